@@ -2,8 +2,8 @@
 
 import { parseArgs } from 'node:util';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { isTimeZone } from '../../shared/domain/calendar/zones.ts';
 import type { TimeZone } from '../../shared/domain/time.ts';
-import { isTimeZone } from '../../shared/domain/zones.ts';
 import type { Paper, PublishWhat } from '../../shared/publish/publish-options.ts';
 import { FORMATS, type Format, formatOf, isReadable } from './formats.ts';
 

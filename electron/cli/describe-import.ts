@@ -1,6 +1,6 @@
-import { agendaItems } from '../../shared/domain/find-item.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
-import { collectRegisters } from '../../shared/domain/registers.ts';
+import { agendaItems } from '../../shared/domain/plan/find-item.ts';
+import { collectRegisters } from '../../shared/domain/registers/registers.ts';
 import { type FidelityReport, isLeftOut } from '../../shared/import/fidelity-report.ts';
 import { terminalLine } from './terminal-line.ts';
 

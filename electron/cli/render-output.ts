@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { assertNever } from '../../shared/base/assert-never.ts';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { mediaType, previewOf } from '../../shared/domain/file-kinds.ts';
+import { mediaType, previewOf } from '../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';

@@ -1,6 +1,6 @@
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { safeHref } from '../../shared/domain/safe-href.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
+import { safeHref } from '../../shared/text/safe-href.ts';
 
 /** Hands an address to the system's browser, mail or phone program; any other scheme than theirs is refused. */
 export async function openLink(

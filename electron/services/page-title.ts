@@ -2,9 +2,9 @@
 // comes back: a window cannot read pages by it.
 
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { safeHref } from '../../shared/domain/safe-href.ts';
 import { MAX_NODES, parseHtmlDocument } from '../../shared/import/html-tree.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
+import { safeHref } from '../../shared/text/safe-href.ts';
 
 export type ReadTitle = (address: string) => Promise<Result<string, IpcError>>;
 

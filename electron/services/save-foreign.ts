@@ -1,4 +1,4 @@
-import { opensSafely } from '../../shared/domain/file-kinds.ts';
+import { opensSafely } from '../../shared/domain/files/file-kinds.ts';
 import type { MarkOrigin } from './mark-origin.ts';
 import type { SaveFile } from './save-file.ts';
 

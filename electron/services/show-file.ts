@@ -4,8 +4,8 @@
 import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { opensSafely } from '../../shared/domain/file-kinds.ts';
-import { fileName } from '../../shared/domain/file-name.ts';
+import { opensSafely } from '../../shared/domain/files/file-kinds.ts';
+import { fileName } from '../../shared/domain/files/file-name.ts';
 import type { FileToSave } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { fileProblem } from './file-problems.ts';

@@ -1,5 +1,5 @@
 import { readRecord } from '../../shared/doc/record.ts';
-import { fileName } from '../../shared/domain/file-name.ts';
+import { fileName } from '../../shared/domain/files/file-name.ts';
 import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
 import type { Host } from '../platform/host.ts';
 import type { OpenMeeting } from '../session/open-meeting.ts';

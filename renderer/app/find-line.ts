@@ -1,4 +1,4 @@
-import { searchWords } from '../../shared/domain/search-words.ts';
+import { searchWords } from '../../shared/domain/search/search-words.ts';
 
 /** Part of the words looked for that a line must have: it may have been changed a little since. */
 const ENOUGH = 0.6;

@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { deriveRun } from '../../shared/domain/run-state.ts';
+import { deriveRun } from '../../shared/domain/run/run-state.ts';
 import { FilesProvider, preloadFiles } from '../features/attachments/files-provider.tsx';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { FollowProvider } from '../features/presence/follow-provider.tsx';

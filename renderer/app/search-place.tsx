@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from 'react';
 import { useLocation } from 'wouter';
-import { wallTime } from '../../shared/domain/zones.ts';
+import { wallTime } from '../../shared/domain/calendar/zones.ts';
 import { viewForDay } from '../features/library/arrange-meetings.ts';
 import type { MeetingSummary } from '../features/library/meeting-summary.ts';
 import { choicesOf } from '../features/search/filters.tsx';

@@ -1,8 +1,8 @@
+import { wallTime } from '../../shared/domain/calendar/zones.ts';
 import type { Meeting } from '../../shared/domain/meeting.ts';
-import { isMeetingOver } from '../../shared/domain/meeting-over.ts';
-import { deriveRun } from '../../shared/domain/run-state.ts';
+import { isMeetingOver } from '../../shared/domain/run/meeting-over.ts';
+import { deriveRun } from '../../shared/domain/run/run-state.ts';
 import type { Instant, TimeZone } from '../../shared/domain/time.ts';
-import { wallTime } from '../../shared/domain/zones.ts';
 import type { MeetingView } from './paths.ts';
 
 /** The view that the day asks for: Plan before the meeting, Run on its days, Actions after the last one. */

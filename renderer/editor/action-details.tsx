@@ -7,7 +7,7 @@ import { Dialog } from 'react-aria-components/Dialog';
 import { Popover } from 'react-aria-components/Popover';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
-import type { ActionStatus } from '../../shared/domain/rich-text.ts';
+import type { ActionStatus } from '../../shared/text/rich-text.ts';
 import { Button, IconButton } from '../ui/button.tsx';
 import { ComboBox } from '../ui/combo-box.tsx';
 import { DateField } from '../ui/date-field.tsx';

@@ -3,7 +3,7 @@
 
 import { type EditorState, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
-import { findLine, placeInLine } from '../../shared/domain/same-line.ts';
+import { findLine, placeInLine } from '../../shared/text/same-line.ts';
 
 interface Spot {
   readonly words: string;

@@ -7,7 +7,7 @@ import type { EditorState } from '@tiptap/pm/state';
 import { type ProsemirrorBinding, ySyncPluginKey } from '@tiptap/y-tiptap';
 import * as Y from 'yjs';
 import { elementsOf } from '../../shared/doc/texts.ts';
-import { NODES_WITH_ID } from '../../shared/domain/nodes-with-id.ts';
+import { NODES_WITH_ID } from '../../shared/text/nodes-with-id.ts';
 
 /** To be called once the editor is mounted: lines that are gone leave the text before the binding looks for what is left. */
 export function takeGoneLinesFirst(state: EditorState): void {

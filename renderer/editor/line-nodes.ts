@@ -1,7 +1,7 @@
 // What a line of the text is (plain, decision, action item, remark) and how one becomes another. Positions and nodes only.
 
 import type { Fragment, Node, ResolvedPos, Schema } from '@tiptap/pm/model';
-import type { RemarkKind } from '../../shared/domain/rich-text.ts';
+import type { RemarkKind } from '../../shared/text/rich-text.ts';
 import { readRemark } from './nodes/remark-view.ts';
 
 export type LineKind = 'actionItem' | 'decision' | RemarkKind;

@@ -3,7 +3,7 @@
 import type { Editor } from '@tiptap/core';
 import { Copy, ExternalLink, Heading, Pencil, Unlink } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
-import { safeHref } from '../../shared/domain/safe-href.ts';
+import { safeHref } from '../../shared/text/safe-href.ts';
 import { IconButton } from '../ui/button.tsx';
 import { announce } from '../ui/live-region.tsx';
 import styles from './link-card.module.css';

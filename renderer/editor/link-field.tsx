@@ -2,7 +2,7 @@ import { type Editor, posToDOMRect } from '@tiptap/core';
 import { useRef, useState } from 'react';
 import { Dialog } from 'react-aria-components/Dialog';
 import { Popover } from 'react-aria-components/Popover';
-import { safeHref } from '../../shared/domain/safe-href.ts';
+import { safeHref } from '../../shared/text/safe-href.ts';
 import { Button } from '../ui/button.tsx';
 import { TextField } from '../ui/text-field.tsx';
 import styles from './editor.module.css';

@@ -1,4 +1,4 @@
-// The editor's schema and typing habits. Nodes, marks and attributes are those of shared/domain/rich-text-check.ts, no
+// The editor's schema and typing habits. Nodes, marks and attributes are those of shared/text/rich-text-check.ts, no
 // more and no less (a test holds both against each other): whatever the binding does not know, it would destroy.
 
 import type { AnyExtension } from '@tiptap/core';

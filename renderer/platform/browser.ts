@@ -1,8 +1,8 @@
 // The host in an ordinary browser: the desktop host's twin on web APIs.
 
 import { createDisposer } from '../../shared/base/disposer.ts';
-import { safeHref } from '../../shared/domain/safe-href.ts';
 import { timerAddress } from '../../shared/ipc/timer-window.ts';
+import { safeHref } from '../../shared/text/safe-href.ts';
 import { openThroughBrowser, saveThroughBrowser } from './browser-files.ts';
 import { createFramePrinter } from './browser-print.ts';
 import { createScreenLock } from './browser-screen-lock.ts';

@@ -7,12 +7,12 @@ import {
   editAttachment,
   type KeptFile,
 } from '../../shared/doc/commands/attachments.ts';
-import { fileKind, formatSize, mediaType } from '../../shared/domain/file-kinds.ts';
-import { renameFile } from '../../shared/domain/file-name.ts';
-import { MAX_FILE_SIZE, MAX_MEETING_FILES } from '../../shared/domain/file-pieces.ts';
+import { wallTime } from '../../shared/domain/calendar/zones.ts';
+import { fileKind, formatSize, mediaType } from '../../shared/domain/files/file-kinds.ts';
+import { renameFile } from '../../shared/domain/files/file-name.ts';
+import { MAX_FILE_SIZE, MAX_MEETING_FILES } from '../../shared/domain/files/file-pieces.ts';
 import type { ItemId } from '../../shared/domain/ids.ts';
 import type { Attachment } from '../../shared/domain/meeting.ts';
-import { wallTime } from '../../shared/domain/zones.ts';
 import { saveProblem } from '../storage/save-problem.ts';
 import type { OpenMeeting } from './open-meeting.ts';
 import type { Services } from './services.tsx';

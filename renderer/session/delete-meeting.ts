@@ -1,9 +1,9 @@
 // Deleting a meeting, and what that means for those it took something over from.
 
 import { setLineStates } from '../../shared/doc/commands/carry-over.ts';
-import { findGivenBack, type GivenBack } from '../../shared/domain/give-back.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
+import { findGivenBack, type GivenBack } from '../../shared/domain/series/give-back.ts';
 import type { Library } from '../storage/library.ts';
 import { type EditServices, editStored } from './edit-stored.ts';
 import { readRegisters } from './read-registers.ts';

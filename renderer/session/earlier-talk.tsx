@@ -3,9 +3,9 @@
 
 import { createContext, type ReactNode, use, useEffect, useState } from 'react';
 import type { Dispose } from '../../shared/base/disposer.ts';
-import { agendaItems } from '../../shared/domain/find-item.ts';
 import type { ItemId } from '../../shared/domain/ids.ts';
 import type { AgendaItem, Meeting } from '../../shared/domain/meeting.ts';
+import { agendaItems } from '../../shared/domain/plan/find-item.ts';
 import { useOpenMeeting } from './meeting-context.tsx';
 import { type Services, useServices } from './services.tsx';
 import { whenIdle } from './when-idle.ts';

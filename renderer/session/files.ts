@@ -3,7 +3,7 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createDisposer, type Dispose } from '../../shared/base/disposer.ts';
-import { isSha256, MAX_MEETING_FILES } from '../../shared/domain/file-pieces.ts';
+import { isSha256, MAX_MEETING_FILES } from '../../shared/domain/files/file-pieces.ts';
 import type { Attachment, Meeting } from '../../shared/domain/meeting.ts';
 import type { KeptFiles } from '../storage/kept-files.ts';
 import type { MeetingShelf } from '../storage/meeting-shelf.ts';

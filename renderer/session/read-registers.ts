@@ -1,4 +1,4 @@
-import type { MeetingRegister } from '../../shared/domain/register-lines.ts';
+import type { MeetingRegister } from '../../shared/domain/registers/register-lines.ts';
 import type { Library } from '../storage/library.ts';
 
 /** The registers of all meetings of this computer as they are now, the latest first. */

@@ -10,7 +10,7 @@ import { restoreItemOf, restoreVersion } from '../../shared/doc/restore-version.
 import { checkVersion, upgrade } from '../../shared/doc/upgrade.ts';
 import type { ItemId, NewId } from '../../shared/domain/ids.ts';
 import type { Meeting } from '../../shared/domain/meeting.ts';
-import type { RunEvent } from '../../shared/domain/run-event.ts';
+import type { RunEvent } from '../../shared/domain/run/run-event.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { Library } from '../storage/library.ts';
 import type { StoredMeeting } from '../storage/stored-meeting.ts';

@@ -3,7 +3,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { MAX_FILE_SIZE } from '../../shared/domain/file-pieces.ts';
+import { MAX_FILE_SIZE } from '../../shared/domain/files/file-pieces.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { BlobRow, LibraryDb } from './library-db.ts';
 import { forgetUnused } from './unused-blobs.ts';

@@ -3,8 +3,8 @@
 
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
-import { type Passage, passagesOf } from '../../shared/domain/passages.ts';
-import { type RegisterLines, registerLines } from '../../shared/domain/register-lines.ts';
+import { type RegisterLines, registerLines } from '../../shared/domain/registers/register-lines.ts';
+import { type Passage, passagesOf } from '../../shared/domain/search/passages.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { LibraryDb, SummaryRow } from './library-db.ts';
 import { buildFacts, type MeetingFacts } from './meeting-summary.ts';

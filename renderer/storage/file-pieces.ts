@@ -3,7 +3,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Dispose } from '../../shared/base/disposer.ts';
-import { type FileManifest, PIECE_SIZE } from '../../shared/domain/file-pieces.ts';
+import { type FileManifest, PIECE_SIZE } from '../../shared/domain/files/file-pieces.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { keepBlob, sha256Of } from './blobs.ts';

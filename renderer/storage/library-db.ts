@@ -3,8 +3,8 @@
 
 import { Dexie, type Table, type Transaction } from 'dexie';
 import type { MeetingId } from '../../shared/domain/ids.ts';
-import type { Passage } from '../../shared/domain/passages.ts';
-import type { RegisterLines } from '../../shared/domain/register-lines.ts';
+import type { RegisterLines } from '../../shared/domain/registers/register-lines.ts';
+import type { Passage } from '../../shared/domain/search/passages.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { MeetingFacts } from './meeting-summary.ts';
 import type { SnapshotKind, VersionFacts } from './version-policy.ts';

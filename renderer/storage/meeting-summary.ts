@@ -1,13 +1,13 @@
 // What lists show of a meeting, derived from the meeting alone: the cache of it can be thrown away at any time.
 
-import { announcedPlan } from '../../shared/domain/announced-plan.ts';
-import { agendaItems } from '../../shared/domain/find-item.ts';
 import type { ItemId, MeetingId } from '../../shared/domain/ids.ts';
 import type { AgendaItem, Day, ItemKind, MeetingRecord } from '../../shared/domain/meeting.ts';
-import { isMeetingOver } from '../../shared/domain/meeting-over.ts';
-import { itemEstimate, planDay } from '../../shared/domain/plan-times.ts';
-import { collectRegisters, plainText } from '../../shared/domain/registers.ts';
-import { deriveRun, type RunState } from '../../shared/domain/run-state.ts';
+import { agendaItems } from '../../shared/domain/plan/find-item.ts';
+import { itemEstimate, planDay } from '../../shared/domain/plan/plan-times.ts';
+import { collectRegisters, plainText } from '../../shared/domain/registers/registers.ts';
+import { announcedPlan } from '../../shared/domain/run/announced-plan.ts';
+import { isMeetingOver } from '../../shared/domain/run/meeting-over.ts';
+import { deriveRun, type RunState } from '../../shared/domain/run/run-state.ts';
 import type { CalendarDate, Duration, Instant, TimeZone } from '../../shared/domain/time.ts';
 import { latestPublished } from '../../shared/publish/published.ts';
 

@@ -4,7 +4,7 @@
 import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
-import type { MeetingRegister } from '../../shared/domain/register-lines.ts';
+import type { MeetingRegister } from '../../shared/domain/registers/register-lines.ts';
 import { stampOf } from './derived.ts';
 import type { LibraryDb } from './library-db.ts';
 

@@ -1,5 +1,5 @@
 import { Pencil, UserRound } from 'lucide-react';
-import { initials, type PeerMark, peerColour, shownName } from '../../shared/domain/peer-colour.ts';
+import { initials, type PeerMark, peerColour, shownName } from '../../shared/domain/people/peer-colour.ts';
 import styles from './avatar.module.css';
 import { cx } from './cx.ts';
 

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { changedParts } from '../../shared/domain/compare-words.ts';
+import { changedParts } from '../../shared/domain/compare/compare-words.ts';
 import styles from './changed-words.module.css';
 
 const TAGS = { same: 'span', removed: 'del', added: 'ins' } as const;

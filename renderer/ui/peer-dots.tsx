@@ -1,4 +1,4 @@
-import { type PeerMark, shownName } from '../../shared/domain/peer-colour.ts';
+import { type PeerMark, shownName } from '../../shared/domain/people/peer-colour.ts';
 import { cx } from './cx.ts';
 import styles from './peer-dots.module.css';
 

@@ -3,8 +3,9 @@
 
 import { Circle, CircleCheck, CircleQuestionMark, Diamond, Info, SquareParking } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
+import { formatDate } from '../../shared/domain/calendar/zones.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
-import { REMARK_WORDS, remarkState } from '../../shared/domain/remark-words.ts';
+import { REMARK_WORDS, remarkState } from '../../shared/domain/registers/remark-words.ts';
 import type {
   ActionItemNode,
   RemarkNode,
@@ -14,9 +15,8 @@ import type {
   RichMark,
   Table,
   TextNode,
-} from '../../shared/domain/rich-text.ts';
-import { safeHref } from '../../shared/domain/safe-href.ts';
-import { formatDate } from '../../shared/domain/zones.ts';
+} from '../../shared/text/rich-text.ts';
+import { safeHref } from '../../shared/text/safe-href.ts';
 import { Chip, type Tone } from './chip.tsx';
 import { cx } from './cx.ts';
 import styles from './rich-text-view.module.css';

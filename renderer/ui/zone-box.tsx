@@ -1,6 +1,6 @@
 import { useCallback, useMemo, useState } from 'react';
+import { knownZones, searchZones } from '../../shared/domain/calendar/zone-search.ts';
 import type { Instant, TimeZone } from '../../shared/domain/time.ts';
-import { knownZones, searchZones } from '../../shared/domain/zone-search.ts';
 import { ComboBox, type ComboBoxProps } from './combo-box.tsx';
 import type { Choice } from './select.tsx';
 

@@ -1,9 +1,9 @@
 // Makes a Meeting of the rows: resolves references, sorts, and finds a place for everything that is not removed, also
 // where peers removed and filled the same day or block at once. A pure function, so all peers show the same.
 
-import { agendaItems } from '../domain/find-item.ts';
 import type { BlockId, DayId, ProposalId } from '../domain/ids.ts';
 import type { AgendaItem, Block, Comment, Day, Meeting, Proposal } from '../domain/meeting.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { arrangeItems, inOrder, type PlacedItem, push, UNPLACED } from './arrange-items.ts';
 import { compare } from './entity.ts';

@@ -1,10 +1,10 @@
 // What changed between two states of a meeting, with who wrote it: what history shows. Reads both, changes neither.
 
 import type * as Y from 'yjs';
-import { compareParts, type PartChanges, type TextChanges } from '../domain/compare-records.ts';
+import { compareParts, type PartChanges, type TextChanges } from '../domain/compare/compare-records.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
-import { NODES_WITH_ID } from '../domain/nodes-with-id.ts';
-import { shownName } from '../domain/peer-colour.ts';
+import { shownName } from '../domain/people/peer-colour.ts';
+import { NODES_WITH_ID } from '../text/nodes-with-id.ts';
 import { entityOf, metaOf, rootOf } from './schema.ts';
 import { elementsOf, fragment } from './texts.ts';
 import type { Writer } from './writers.ts';

@@ -1,6 +1,6 @@
 import type * as Y from 'yjs';
 import type { NewId } from '../domain/ids.ts';
-import { NODES_WITH_ID } from '../domain/nodes-with-id.ts';
+import { NODES_WITH_ID } from '../text/nodes-with-id.ts';
 import { elementsOf, setAttr } from './texts.ts';
 
 /**

@@ -1,15 +1,15 @@
 // Gives children a place where the schema has none for them, losing no text: what two peers' edits can leave behind (a
 // list item without its paragraph) and what only a stranger would write (a heading inside a heading).
 
-import { evenRows } from '../domain/even-rows.ts';
-import type { RichInline } from '../domain/rich-text.ts';
+import { evenRows } from '../text/even-rows.ts';
+import type { RichInline } from '../text/rich-text.ts';
 import {
   joinTexts,
   misplacedChild,
   nodeRule,
   RICH_NODES,
   type RichNodeRule,
-} from '../domain/rich-text-check.ts';
+} from '../text/rich-text-check.ts';
 
 export interface RawNode {
   readonly type: string;

@@ -1,8 +1,8 @@
 // What became of an agenda item that somebody removed, and by whom: for those who were in it, and for who removed it.
 
 import type * as Y from 'yjs';
-import { titleOf } from '../domain/find-item.ts';
 import type { ItemId } from '../domain/ids.ts';
+import { titleOf } from '../domain/plan/find-item.ts';
 import { decidedBy } from './removal.ts';
 import { readRow } from './rows.ts';
 import { entityOf } from './schema.ts';

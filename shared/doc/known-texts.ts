@@ -2,7 +2,7 @@
 // the rest nothing has to be read anew.
 
 import type * as Y from 'yjs';
-import type { RichDoc } from '../domain/rich-text.ts';
+import type { RichDoc } from '../text/rich-text.ts';
 import { readRichText } from './read-rich-text.ts';
 
 type Known = WeakMap<object, RichDoc>;

@@ -2,7 +2,7 @@
 // so at once, or an undone cut, leave two lines of one id: here they are told apart again.
 
 import * as Y from 'yjs';
-import { NODES_WITH_ID } from '../domain/nodes-with-id.ts';
+import { NODES_WITH_ID } from '../text/nodes-with-id.ts';
 import { REPAIR } from './origins.ts';
 import { isRemoved } from './removal.ts';
 import { type Entity, rootOf, TEXT_FIELDS } from './schema.ts';

@@ -1,9 +1,9 @@
 // Tolerant reading of single values: a peer may have written anything, and what is no such value reads as its default.
 
-import { isCalendarDate } from '../domain/rich-text-attrs.ts';
+import { isTimeZone } from '../domain/calendar/zones.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../domain/time.ts';
 import { DAY_MINUTES } from '../domain/time.ts';
-import { isTimeZone } from '../domain/zones.ts';
+import { isCalendarDate } from '../text/rich-text-attrs.ts';
 
 export function text(value: unknown): string {
   return typeof value === 'string' ? value : '';

@@ -3,7 +3,7 @@
 // allow: what is named here is not let near it (renderer/editor/binding-check.ts).
 
 import * as Y from 'yjs';
-import { EMPTY_RICH_DOC, type RichDoc, type RichInline, type RichMark } from '../domain/rich-text.ts';
+import { EMPTY_RICH_DOC, type RichDoc, type RichInline, type RichMark } from '../text/rich-text.ts';
 import {
   MAX_RICH_DEPTH,
   markRule,
@@ -11,7 +11,7 @@ import {
   orderMarks,
   RICH_NODES,
   type RichNodeRule,
-} from '../domain/rich-text-check.ts';
+} from '../text/rich-text-check.ts';
 import { fitContent, type RawNode } from './fit-rich-text.ts';
 
 /** Below it only the text is read, in a paragraph of a table's cell at most: what is read passes `checkRichDoc`. */

@@ -3,7 +3,7 @@
 
 import type * as Y from 'yjs';
 import type { EventId } from '../domain/ids.ts';
-import type { LengthChange, RunEvent } from '../domain/run-event.ts';
+import type { LengthChange, RunEvent } from '../domain/run/run-event.ts';
 import { instant } from './read-fields.ts';
 import { isEntityId } from './schema.ts';
 

@@ -3,7 +3,7 @@
 
 import * as Y from 'yjs';
 import type { AgendaItem, MeetingRecord, Proposal, RecordItem, RecordProposal } from '../domain/meeting.ts';
-import { EMPTY_RICH_DOC, type RichDoc } from '../domain/rich-text.ts';
+import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
 import { addEntity, setMembers } from './entity.ts';
 import { readKnownText } from './known-texts.ts';
 import { keysFor } from './order-key.ts';

@@ -2,8 +2,8 @@
 // the others only the words that differ are written. So the carets and words of people who write meanwhile stay too.
 
 import * as Y from 'yjs';
-import { alignLines, type Line } from '../domain/compare-lines.ts';
-import { changedParts } from '../domain/compare-words.ts';
+import { alignLines, type Line } from '../domain/compare/compare-lines.ts';
+import { changedParts } from '../domain/compare/compare-words.ts';
 import { setAttr } from './texts.ts';
 
 type Part = Y.XmlElement | Y.XmlText;

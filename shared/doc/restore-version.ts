@@ -2,12 +2,12 @@
 // What is written down is restored; what happened (presses, attendance, comments) is not (RULES.md, D100 ff.).
 
 import * as Y from 'yjs';
-import { agendaItems } from '../domain/find-item.ts';
 import type { ItemId, NewId } from '../domain/ids.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
-import { NODES_WITH_ID } from '../domain/nodes-with-id.ts';
-import { collectRegisters } from '../domain/registers.ts';
-import { deriveRun } from '../domain/run-state.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
+import { collectRegisters } from '../domain/registers/registers.ts';
+import { deriveRun } from '../domain/run/run-state.ts';
+import { NODES_WITH_ID } from '../text/nodes-with-id.ts';
 import { VALUE_FIELDS } from './check-document.ts';
 import { addEntity, command } from './entity.ts';
 import { findItem, itemsOf } from './locate.ts';

@@ -2,7 +2,6 @@
 // arrange.ts makes a Meeting of the rows. Texts are not looked at.
 
 import type * as Y from 'yjs';
-import { isLineName } from '../domain/line-numbers.ts';
 import type {
   AgendaItem,
   Attachment,
@@ -17,7 +16,8 @@ import type {
   Proposal,
   Publication,
 } from '../domain/meeting.ts';
-import type { RunEvent } from '../domain/run-event.ts';
+import { isLineName } from '../domain/registers/line-numbers.ts';
+import type { RunEvent } from '../domain/run/run-event.ts';
 import type { CalendarDate, Instant } from '../domain/time.ts';
 import { membersOf } from './entity.ts';
 import * as read from './read-fields.ts';

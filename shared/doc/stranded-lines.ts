@@ -3,7 +3,7 @@
 // puts it back. That is one session, so it comes back once.
 
 import * as Y from 'yjs';
-import { NODES_WITH_ID } from '../domain/nodes-with-id.ts';
+import { NODES_WITH_ID } from '../text/nodes-with-id.ts';
 import { hasLine } from './line-ids.ts';
 import { REPAIR } from './origins.ts';
 import { elementsOf } from './texts.ts';

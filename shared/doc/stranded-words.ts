@@ -3,8 +3,8 @@
 // now, or puts the line back where there is none. That is one session, or the next one on that computer, so they come back once.
 
 import * as Y from 'yjs';
-import { NODES_WITH_ID } from '../domain/nodes-with-id.ts';
-import { findLine, placeInLine } from '../domain/same-line.ts';
+import { NODES_WITH_ID } from '../text/nodes-with-id.ts';
+import { findLine, placeInLine } from '../text/same-line.ts';
 import { REPAIR } from './origins.ts';
 import { type IsNamed, placeOf, type Run, textAround, typesIn } from './stranded-lines.ts';
 import { checkVersion } from './upgrade.ts';

@@ -4,8 +4,8 @@
 
 import * as Y from 'yjs';
 import type { ItemId, ProposalId } from '../domain/ids.ts';
-import type { RichBlock, RichDoc, RichInline, TextNode } from '../domain/rich-text.ts';
-import { nodeRule } from '../domain/rich-text-check.ts';
+import type { RichBlock, RichDoc, RichInline, TextNode } from '../text/rich-text.ts';
+import { nodeRule } from '../text/rich-text-check.ts';
 import { LOCAL } from './origins.ts';
 import { readRichText } from './read-rich-text.ts';
 import { entityOf } from './schema.ts';

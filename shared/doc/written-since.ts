@@ -2,7 +2,7 @@
 // in, never who took something out. Clients become names by writers.ts.
 
 import * as Y from 'yjs';
-import type { RichDoc } from '../domain/rich-text.ts';
+import type { RichDoc } from '../text/rich-text.ts';
 
 /** For each client the clock up to which its writing was known. */
 export type Clocks = ReadonlyMap<number, number>;

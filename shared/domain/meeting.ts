@@ -2,6 +2,7 @@
 // Y.Doc into it, unchanged parts keep their identity); `MeetingRecord` adds the texts, for import, export and JSON.
 // Lists are in display order. References to people are ids into `people`; a reference whose entity is gone is left out.
 
+import type { RichDoc } from '../text/rich-text.ts';
 import type {
   AttachmentId,
   AttendanceId,
@@ -15,8 +16,7 @@ import type {
   ProposalId,
   PublicationId,
 } from './ids.ts';
-import type { RichDoc } from './rich-text.ts';
-import type { RunEvent } from './run-event.ts';
+import type { RunEvent } from './run/run-event.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from './time.ts';
 
 export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal = Proposal> {
@@ -162,7 +162,7 @@ export interface AttendanceSpan {
   readonly id: AttendanceId;
   readonly person: PersonId;
   readonly from: Instant;
-  /** `null`: nobody recorded an end; it is that of the day (shared/domain/attendance.ts, A3). */
+  /** `null`: nobody recorded an end; it is that of the day (shared/domain/attendance/attendance.ts, A3). */
   readonly to: Instant | null;
   /** As written: "off and on", "by phone". */
   readonly note: string;

@@ -1,6 +1,6 @@
 import type { ActionId, NewId, PersonId } from '../domain/ids.ts';
-import type { ActionItemNode, ActionStatus, ProgressNote, RichInline } from '../domain/rich-text.ts';
 import type { CalendarDate } from '../domain/time.ts';
+import type { ActionItemNode, ActionStatus, ProgressNote, RichInline } from '../text/rich-text.ts';
 import { type ActionText, deferral, readActionText } from './action-text.ts';
 import type { ReportDraft } from './fidelity-report.ts';
 import type { PeopleBook } from './people-book.ts';

@@ -1,10 +1,10 @@
 // An agenda without a page around it: lines with times or lengths, as they stand in a mail. They are read as they are when
 // pasted into a plan; what stands above the first of them is the head of the page.
 
+import { wallTime } from '../domain/calendar/zones.ts';
 import type { MeetingRecord, RecordItem } from '../domain/meeting.ts';
-import { EMPTY_RICH_DOC } from '../domain/rich-text.ts';
 import type { TimeZone } from '../domain/time.ts';
-import { wallTime } from '../domain/zones.ts';
+import { EMPTY_RICH_DOC } from '../text/rich-text.ts';
 import { NO_DATE } from './build-agenda.ts';
 import type { ReportDraft } from './fidelity-report.ts';
 import { firstLine } from './first-line.ts';

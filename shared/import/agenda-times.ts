@@ -1,8 +1,8 @@
 // Written starts to lengths and pins: lengths come from differences, a start is pinned only where the flow of lengths would not
 // lead to it (first of a day, behind a gap, behind an item whose length nobody knows). Mirrors planDay of plan-times.ts.
 
-import { parseEstimate } from '../domain/estimate.ts';
-import { formatClock } from '../domain/plan-times.ts';
+import { parseEstimate } from '../domain/plan/estimate.ts';
+import { formatClock } from '../domain/plan/plan-times.ts';
 import { DAY_MINUTES, MINUTE, type TimeOfDay } from '../domain/time.ts';
 import type { ItemDraft } from './agenda-draft.ts';
 import type { ReportDraft } from './fidelity-report.ts';

@@ -1,10 +1,10 @@
 // Days of the record out of the agenda's draft: texts split and built, starts turned to lengths, names to people.
 
+import { addDays } from '../domain/calendar/zones.ts';
 import type { BlockId, DayId, ItemId, PersonId } from '../domain/ids.ts';
 import type { Day, RecordItem } from '../domain/meeting.ts';
-import { EMPTY_RICH_DOC, type RichDoc } from '../domain/rich-text.ts';
 import type { CalendarDate, TimeOfDay } from '../domain/time.ts';
-import { addDays } from '../domain/zones.ts';
+import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
 import type { TextContext } from './action-node.ts';
 import type { BlockDraft, DayDraft, ItemDraft } from './agenda-draft.ts';
 import { type ItemTimes, timeItems } from './agenda-times.ts';

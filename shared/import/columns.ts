@@ -1,6 +1,6 @@
 // Which column of a table says what: by its heading, else by what its cells hold.
 
-import { parseEstimate } from '../domain/estimate.ts';
+import { parseEstimate } from '../domain/plan/estimate.ts';
 import { areNames } from './names.ts';
 import type { PageCell, PageRow, PageTable } from './page.ts';
 import { readTime } from './times.ts';

@@ -1,5 +1,5 @@
 import type { MeetingRecord } from '../domain/meeting.ts';
-import { collectRegisters } from '../domain/registers.ts';
+import { collectRegisters } from '../domain/registers/registers.ts';
 import type { FidelityCounts } from './fidelity-report.ts';
 
 export function countRecord(record: MeetingRecord): FidelityCounts {

@@ -1,7 +1,7 @@
 // Calendar dates as people write them in English pages. A date whose order of day and month is a guess is not read.
 
-import { isCalendarDate } from '../domain/rich-text-attrs.ts';
 import type { CalendarDate } from '../domain/time.ts';
+import { isCalendarDate } from '../text/rich-text-attrs.ts';
 
 export interface WrittenDate {
   /** Place in the text. */

@@ -1,5 +1,5 @@
+import { addDays } from '../domain/calendar/zones.ts';
 import type { CalendarDate } from '../domain/time.ts';
-import { addDays } from '../domain/zones.ts';
 import { calendarDate, findDates, type WrittenDate } from './dates.ts';
 import { oneLine } from './html-text.ts';
 

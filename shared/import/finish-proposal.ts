@@ -3,7 +3,7 @@
 
 import type { ItemId, PersonId, ProposalId } from '../domain/ids.ts';
 import type { ProposalState, RecordProposal } from '../domain/meeting.ts';
-import { EMPTY_RICH_DOC } from '../domain/rich-text.ts';
+import { EMPTY_RICH_DOC } from '../text/rich-text.ts';
 import type { TextContext } from './action-node.ts';
 import { paragraphNode, textNode } from './agenda-draft.ts';
 import { cleanText } from './clean-text.ts';

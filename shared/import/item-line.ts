@@ -1,7 +1,7 @@
 // An agenda item written as one line: "09:00–09:30 Budget (Wanda Ferro, 30 min)", "11:00 45 min Search index
 // trial — Jonas Lindqvist".
 
-import { isLength, parseEstimate } from '../domain/estimate.ts';
+import { isLength, parseEstimate } from '../domain/plan/estimate.ts';
 import type { TimeOfDay } from '../domain/time.ts';
 import { oneLine } from './html-text.ts';
 import { splitNames } from './names.ts';

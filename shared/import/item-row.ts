@@ -1,7 +1,7 @@
 // The agenda item in one row of a table. What a cell holds beyond its column's meaning goes into the preparation notes, so
 // that it is not lost.
 
-import { parseEstimate } from '../domain/estimate.ts';
+import { parseEstimate } from '../domain/plan/estimate.ts';
 import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
 import type { Columns } from './columns.ts';
 import type { ReportDraft } from './fidelity-report.ts';

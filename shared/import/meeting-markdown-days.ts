@@ -2,7 +2,7 @@
 
 import type { BlockId, DayId, ItemId } from '../domain/ids.ts';
 import type { Block, Day, ItemKind, RecordItem } from '../domain/meeting.ts';
-import { parseClock } from '../domain/plan-times.ts';
+import { parseClock } from '../domain/plan/plan-times.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { oneLine } from './html-text.ts';
 import { blockText, field, fieldsOf, type MarkdownSection, sectionsOf } from './meeting-markdown-fields.ts';

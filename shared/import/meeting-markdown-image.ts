@@ -1,5 +1,5 @@
 import type { AttachmentId, NewId } from '../domain/ids.ts';
-import type { ImageNode } from '../domain/rich-text.ts';
+import type { ImageNode } from '../text/rich-text.ts';
 import type { Line } from './meeting-markdown-tree.ts';
 import { inlineText } from './rich-inline.ts';
 

@@ -1,9 +1,9 @@
 // The people of Quorum's own Markdown; texts and items refer to them by name.
 
-import { BLANK_PERSON } from '../domain/blank-person.ts';
+import { isTimeZone } from '../domain/calendar/zones.ts';
 import type { ItemId, NewId, PersonId } from '../domain/ids.ts';
 import type { Person, PersonKind } from '../domain/meeting.ts';
-import { isTimeZone } from '../domain/zones.ts';
+import { BLANK_PERSON } from '../domain/people/blank-person.ts';
 import {
   blockText,
   dottedFields,

@@ -1,7 +1,7 @@
 // Tables that are HTML around cells of Markdown (shared/publish/markdown-table.ts): their tags come as blocks of HTML between
 // the blocks of the cells.
 
-import type { RichBlock } from '../domain/rich-text.ts';
+import type { RichBlock } from '../text/rich-text.ts';
 import type { MarkdownBlock } from './meeting-markdown-tree.ts';
 
 export interface HtmlTable {

@@ -2,7 +2,8 @@
 // that begin with "**Decision D3:**", remarks such that begin with "**Question Q2:**".
 
 import type { ActionId, DecisionId, PersonId, RemarkId } from '../domain/ids.ts';
-import { REMARK_WORDS } from '../domain/remark-words.ts';
+import { REMARK_WORDS } from '../domain/registers/remark-words.ts';
+import type { CalendarDate } from '../domain/time.ts';
 import {
   type ActionItemNode,
   type ActionStatus,
@@ -13,10 +14,9 @@ import {
   type RichBlock,
   type RichDoc,
   type RichInline,
-} from '../domain/rich-text.ts';
-import { isCalendarDate } from '../domain/rich-text-attrs.ts';
-import { checkRichDoc } from '../domain/rich-text-check.ts';
-import type { CalendarDate } from '../domain/time.ts';
+} from '../text/rich-text.ts';
+import { isCalendarDate } from '../text/rich-text-attrs.ts';
+import { checkRichDoc } from '../text/rich-text-check.ts';
 import { oneLine } from './html-text.ts';
 import { type FilesShown, markdownImage } from './meeting-markdown-image.ts';
 import { type HtmlTable, tableBlock, withHtmlTables } from './meeting-markdown-table.ts';

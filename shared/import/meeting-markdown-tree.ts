@@ -2,9 +2,9 @@
 // escaped: only plain separators separate. Knows the syntax, not the meeting.
 
 import createMarkdownIt, { type Token } from 'markdown-it';
-import type { RichInline, RichMark } from '../domain/rich-text.ts';
-import { joinTexts, MAX_RICH_DEPTH } from '../domain/rich-text-check.ts';
-import { safeHref } from '../domain/safe-href.ts';
+import type { RichInline, RichMark } from '../text/rich-text.ts';
+import { joinTexts, MAX_RICH_DEPTH } from '../text/rich-text-check.ts';
+import { safeHref } from '../text/safe-href.ts';
 
 export type MarkdownBlock =
   | { readonly kind: 'heading'; readonly line: number; readonly level: number; readonly inline: Line }

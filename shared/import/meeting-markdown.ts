@@ -1,11 +1,11 @@
 // Reads back the Markdown that Quorum writes (shared/publish/meeting-json.md). Exact where the file is as written; what somebody
 // added by hand and has no place is reported, not dropped.
 
+import { isTimeZone } from '../domain/calendar/zones.ts';
 import type { AttachmentId, DecisionId, ItemId, JoinWayId, NextMeetingId } from '../domain/ids.ts';
 import type { Attachment, JoinWay, JoinWayKind, MeetingRecord, NextMeeting } from '../domain/meeting.ts';
-import { isCalendarDate } from '../domain/rich-text-attrs.ts';
 import type { CalendarDate, TimeZone } from '../domain/time.ts';
-import { isTimeZone } from '../domain/zones.ts';
+import { isCalendarDate } from '../text/rich-text-attrs.ts';
 import type { ReportDraft } from './fidelity-report.ts';
 import { oneLine } from './html-text.ts';
 import { dayHeading, type MarkdownDayContext, readMarkdownDay } from './meeting-markdown-days.ts';

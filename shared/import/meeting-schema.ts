@@ -2,10 +2,10 @@
 // Unknown fields are passed over, texts go through checkRichDoc.
 
 import * as v from 'valibot';
-import { isLineName } from '../domain/line-numbers.ts';
-import { isCalendarDate } from '../domain/rich-text-attrs.ts';
-import { checkRichDoc } from '../domain/rich-text-check.ts';
-import { isTimeZone } from '../domain/zones.ts';
+import { isTimeZone } from '../domain/calendar/zones.ts';
+import { isLineName } from '../domain/registers/line-numbers.ts';
+import { isCalendarDate } from '../text/rich-text-attrs.ts';
+import { checkRichDoc } from '../text/rich-text-check.ts';
 
 /** Slots of a round may hold rounds, but nobody nests them deeper. */
 const MOST_LEVELS = 6;

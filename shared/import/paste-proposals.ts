@@ -3,7 +3,7 @@
 
 import { fail, ok, type Result } from '../base/result.ts';
 import type { RecordProposal } from '../domain/meeting.ts';
-import { formatClock } from '../domain/plan-times.ts';
+import { formatClock } from '../domain/plan/plan-times.ts';
 import type { TextContext } from './action-node.ts';
 import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
 import { lengthOf } from './agenda-times.ts';

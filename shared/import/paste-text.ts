@@ -3,7 +3,7 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import type { NewId } from '../domain/ids.ts';
 import type { Person } from '../domain/meeting.ts';
-import { foldName } from '../domain/person-search.ts';
+import { foldName } from '../domain/people/person-search.ts';
 import { draftReport, type Finding, type FindingKind, type ReportDraft } from './fidelity-report.ts';
 import { TooComplex } from './html-tree.ts';
 import type { PastedLine } from './paste-lines.ts';

@@ -1,9 +1,9 @@
 // The people of a page: one entry a name, in the order in which the page brings them up; lists of attendees come first.
 // Who is named without being on a list is kept as written, and look-alikes are reported, never merged.
 
-import { BLANK_PERSON } from '../domain/blank-person.ts';
 import type { ItemId, NewId, PersonId } from '../domain/ids.ts';
 import type { Person, PersonKind } from '../domain/meeting.ts';
+import { BLANK_PERSON } from '../domain/people/blank-person.ts';
 import type { ReportDraft } from './fidelity-report.ts';
 import { isUserName, lookAlike, nameKey } from './names.ts';
 

@@ -1,7 +1,7 @@
 // What a page says of the meeting's date, opening time and zone outside its agenda.
 
+import { isTimeZone } from '../domain/calendar/zones.ts';
 import type { CalendarDate, TimeOfDay, TimeZone } from '../domain/time.ts';
-import { isTimeZone } from '../domain/zones.ts';
 import { calendarDate, findDates } from './dates.ts';
 import type { ReportDraft } from './fidelity-report.ts';
 import { oneLine, textOf } from './html-text.ts';

@@ -3,8 +3,8 @@
 
 import type { ItemId } from '../domain/ids.ts';
 import type { Day, RecordItem } from '../domain/meeting.ts';
-import { plainText } from '../domain/registers.ts';
-import { EMPTY_RICH_DOC, type RichBlock } from '../domain/rich-text.ts';
+import { plainText } from '../domain/registers/registers.ts';
+import { EMPTY_RICH_DOC, type RichBlock } from '../text/rich-text.ts';
 import type { TextContext } from './action-node.ts';
 import { paragraphNode, textNode } from './agenda-draft.ts';
 import { OPEN_MARK } from './clean-nodes.ts';

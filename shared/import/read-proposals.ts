@@ -1,7 +1,7 @@
 // Proposed topics: a table with who asked for them and for how long, or a list.
 
-import { parseEstimate } from '../domain/estimate.ts';
 import type { RecordProposal } from '../domain/meeting.ts';
+import { parseEstimate } from '../domain/plan/estimate.ts';
 import type { TextContext } from './action-node.ts';
 import { paragraphNode, textNode } from './agenda-draft.ts';
 import { type Columns, findHeader, guessColumns, headerOf } from './columns.ts';

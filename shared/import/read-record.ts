@@ -1,10 +1,10 @@
 // Puts a meeting together from the sections of a page: people first, since names in texts are told by them; then the agenda;
 // then what refers to its items.
 
+import { formatDate, wallTime } from '../domain/calendar/zones.ts';
 import type { BlockId, DayId, NewId } from '../domain/ids.ts';
 import type { Day, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
 import type { CalendarDate, Instant, TimeZone } from '../domain/time.ts';
-import { formatDate, wallTime } from '../domain/zones.ts';
 import type { DayDraft } from './agenda-draft.ts';
 import { readAgenda } from './agenda-reader.ts';
 import { buildDays } from './build-agenda.ts';

@@ -1,8 +1,8 @@
 // The texts of a meeting out of HTML: paragraphs, lists, headings, and the action items and decisions inside them, in whatever
 // way the page marks those. Works on cleaned nodes (clean-nodes.ts). What the schema cannot hold is said to the report.
 
-import { EMPTY_RICH_DOC, type RichBlock, type RichDoc, type RichInline } from '../domain/rich-text.ts';
-import { checkRichDoc } from '../domain/rich-text-check.ts';
+import { EMPTY_RICH_DOC, type RichBlock, type RichDoc, type RichInline } from '../text/rich-text.ts';
+import { checkRichDoc } from '../text/rich-text-check.ts';
 import type { TextContext } from './action-node.ts';
 import { hasBlock, headingLevel, isElement, isList, textOf } from './html-text.ts';
 import type { HtmlElement, HtmlNode } from './html-tree.ts';

@@ -1,8 +1,8 @@
 // Running text: HTML nodes to marked texts, and the cutting and tidying of such lines. Links pass only through safeHref.
 
-import type { RichInline, RichMark } from '../domain/rich-text.ts';
-import { joinTexts } from '../domain/rich-text-check.ts';
-import { safeHref } from '../domain/safe-href.ts';
+import type { RichInline, RichMark } from '../text/rich-text.ts';
+import { joinTexts } from '../text/rich-text-check.ts';
+import { safeHref } from '../text/safe-href.ts';
 import type { ReportDraft } from './fidelity-report.ts';
 import { isBlank, textOf } from './html-text.ts';
 import type { HtmlNode } from './html-tree.ts';

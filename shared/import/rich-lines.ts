@@ -2,7 +2,7 @@
 // others are one paragraph with breaks.
 
 import type { DecisionId } from '../domain/ids.ts';
-import type { RichBlock, RichInline } from '../domain/rich-text.ts';
+import type { RichBlock, RichInline } from '../text/rich-text.ts';
 import { actionNode, type TextContext } from './action-node.ts';
 import { inlineText, sliceInline, tidyInline } from './rich-inline.ts';
 import { markerOf } from './text-markers.ts';

@@ -1,7 +1,7 @@
 // Lists of a text. Action items and decisions among the items stand on their own between the pieces of the list, since the
 // schema has them as blocks; what is nested below an action item is its progress.
 
-import type { ActionItemNode, ListItem, RichBlock, RichInline } from '../domain/rich-text.ts';
+import type { ActionItemNode, ListItem, RichBlock, RichInline } from '../text/rich-text.ts';
 import { isBlank, isElement, isList } from './html-text.ts';
 import type { HtmlElement, HtmlNode } from './html-tree.ts';
 

@@ -1,6 +1,6 @@
 // Tables inside of a text. One of tasks (a tick at the head of a row) becomes the lines that its rows are.
 
-import type { RichBlock } from '../domain/rich-text.ts';
+import type { RichBlock } from '../text/rich-text.ts';
 import type { TextContext } from './action-node.ts';
 import { hasBlock, isBlank, isElement } from './html-text.ts';
 import type { HtmlElement, HtmlNode } from './html-tree.ts';

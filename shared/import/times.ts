@@ -1,7 +1,7 @@
 // Clock times at the head of a cell or heading: "09:00", "9.10 am", "09:00-09:30", "13:00 to 14:00 MST". Approximate ones
 // ("13:00ish", "~9:00") are not read: their words are kept and no start is set.
 
-import { parseClock } from '../domain/plan-times.ts';
+import { parseClock } from '../domain/plan/plan-times.ts';
 import type { TimeOfDay } from '../domain/time.ts';
 
 export interface WrittenTime {

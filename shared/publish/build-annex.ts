@@ -1,15 +1,15 @@
 // What stands after the last day: next meetings, attachments, and proposals with what became of them.
 
 import { assertNever } from '../base/assert-never.ts';
-import { formatSize } from '../domain/file-kinds.ts';
-import { findItem } from '../domain/find-item.ts';
+import { formatDate, formatDateRange, wallTime } from '../domain/calendar/zones.ts';
+import { formatSize } from '../domain/files/file-kinds.ts';
 import type { ProposalId } from '../domain/ids.ts';
 import type { Attachment, Comment, MeetingRecord, RecordProposal } from '../domain/meeting.ts';
-import { shownName } from '../domain/peer-colour.ts';
-import { formatClock } from '../domain/plan-times.ts';
-import { standsFor } from '../domain/proposal-lineage.ts';
-import { deriveRun } from '../domain/run-state.ts';
-import { formatDate, formatDateRange, wallTime } from '../domain/zones.ts';
+import { shownName } from '../domain/people/peer-colour.ts';
+import { findItem } from '../domain/plan/find-item.ts';
+import { formatClock } from '../domain/plan/plan-times.ts';
+import { standsFor } from '../domain/plan/proposal-lineage.ts';
+import { deriveRun } from '../domain/run/run-state.ts';
 import type { BuildContext } from './build-context.ts';
 import { buildRich, createLinkNotes } from './build-rich.ts';
 import type { PrintAttachment, PrintComment, PrintProposal } from './printable.ts';

@@ -1,15 +1,15 @@
 // What a copy says of who was there, from the attendance that was taken and the run of the whole meeting. The run itself may
 // be cut from the copy; what it says of people is not.
 
-import { readAttendance, sittingsOf } from '../domain/attendance.ts';
-import { attendedByDay, type DaysOfPerson, daysOf } from '../domain/attendance-days.ts';
-import { agendaItems } from '../domain/find-item.ts';
+import { readAttendance, sittingsOf } from '../domain/attendance/attendance.ts';
+import { attendedByDay, type DaysOfPerson, daysOf } from '../domain/attendance/attendance-days.ts';
+import { decisionWords } from '../domain/attendance/room-words.ts';
+import { wallTime } from '../domain/calendar/zones.ts';
 import type { MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
-import { formatClock } from '../domain/plan-times.ts';
-import { decisionWords } from '../domain/room-words.ts';
-import { deriveRun } from '../domain/run-state.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
+import { formatClock } from '../domain/plan/plan-times.ts';
+import { deriveRun } from '../domain/run/run-state.ts';
 import type { Instant, TimeZone } from '../domain/time.ts';
-import { wallTime } from '../domain/zones.ts';
 
 export interface AttendanceContext {
   /** What somebody had of the days that are printed; `null` where nobody knows. */

@@ -1,13 +1,13 @@
 // What all builders of the printable share: names, numbers and dates looked up once, from the whole record, so that a copy
 // of day 2 alone still calls its items 2.x and its decisions by their numbers in the meeting.
 
-import { agendaItems } from '../domain/find-item.ts';
+import { wallTime } from '../domain/calendar/zones.ts';
 import type { AttachmentId, DecisionId, ItemId, PersonId } from '../domain/ids.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
-import { collectRegisters, itemNumbers } from '../domain/registers.ts';
-import type { ActionItemNode, DecisionNode, RemarkNode } from '../domain/rich-text.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
+import { collectRegisters, itemNumbers } from '../domain/registers/registers.ts';
 import type { CalendarDate, Instant, TimeZone } from '../domain/time.ts';
-import { wallTime } from '../domain/zones.ts';
+import type { ActionItemNode, DecisionNode, RemarkNode } from '../text/rich-text.ts';
 import { type AttendanceContext, createAttendanceContext } from './build-attendance.ts';
 import type { ItemReference } from './printable-text.ts';
 import type { PublishOptions } from './publish-options.ts';

@@ -1,11 +1,11 @@
 // Days, blocks and items for print: planned and actual times in the meeting's zone, and the texts of each item.
 
-import { formatDuration, formatEstimate, parseEstimate } from '../domain/estimate.ts';
+import { formatDate, wallTime } from '../domain/calendar/zones.ts';
 import type { BlockId, ItemId } from '../domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../domain/meeting.ts';
-import { type DayPlan, formatClock, type PlannedSlot, planDay } from '../domain/plan-times.ts';
-import { deriveRun, type ItemRun } from '../domain/run-state.ts';
-import { formatDate, wallTime } from '../domain/zones.ts';
+import { formatDuration, formatEstimate, parseEstimate } from '../domain/plan/estimate.ts';
+import { type DayPlan, formatClock, type PlannedSlot, planDay } from '../domain/plan/plan-times.ts';
+import { deriveRun, type ItemRun } from '../domain/run/run-state.ts';
 import type { BuildContext } from './build-context.ts';
 import { buildRich, createLinkNotes } from './build-rich.ts';
 import type { PrintBreak, PrintDay, PrintItem, PrintRow } from './printable.ts';

@@ -1,11 +1,11 @@
 // The title block: when and where, the people, and the ways to join.
 
-import { clockElsewhere, momentOf } from '../domain/day-clock.ts';
+import { clockElsewhere, momentOf } from '../domain/calendar/day-clock.ts';
+import { formatDate, formatDateRange, zoneCity, zoneLabel } from '../domain/calendar/zones.ts';
 import type { Day, JoinWay, MeetingRecord, RecordItem } from '../domain/meeting.ts';
-import { planDay } from '../domain/plan-times.ts';
-import { safeHref } from '../domain/safe-href.ts';
+import { planDay } from '../domain/plan/plan-times.ts';
 import { DAY_MINUTES, type TimeZone } from '../domain/time.ts';
-import { formatDate, formatDateRange, zoneCity, zoneLabel } from '../domain/zones.ts';
+import { safeHref } from '../text/safe-href.ts';
 import type { BuildContext } from './build-context.ts';
 import { formatSpan } from './build-days.ts';
 import { buildPeople } from './build-people.ts';

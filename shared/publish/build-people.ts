@@ -1,7 +1,7 @@
 // The people in the title block: who steered, wrote, came, came for a part, and did not. Where attendance was taken, it
 // decides; on days without it the list of attendees says who was expected.
 
-import type { DaysOfPerson } from '../domain/attendance-days.ts';
+import type { DaysOfPerson } from '../domain/attendance/attendance-days.ts';
 import type { MeetingRecord, Person } from '../domain/meeting.ts';
 import type { BuildContext } from './build-context.ts';
 import type { Fact, FactValue } from './printable.ts';

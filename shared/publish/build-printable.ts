@@ -1,11 +1,11 @@
 // From a meeting and what is asked for to the document that is printed. What must not be seen is cut from the record
 // first; everything after that works on the cut record.
 
+import { formatDate, wallTime } from '../domain/calendar/zones.ts';
 import type { DayId } from '../domain/ids.ts';
 import type { Day, MeetingRecord } from '../domain/meeting.ts';
-import { formatClock } from '../domain/plan-times.ts';
+import { formatClock } from '../domain/plan/plan-times.ts';
 import type { Instant, TimeZone } from '../domain/time.ts';
-import { formatDate, wallTime } from '../domain/zones.ts';
 import { buildAttachments, buildClosing, buildProposals } from './build-annex.ts';
 import { createBuildContext } from './build-context.ts';
 import { buildDays } from './build-days.ts';

@@ -2,8 +2,9 @@
 // checked and collected as notes.
 
 import { assertNever } from '../base/assert-never.ts';
-import { actionText, plainText, progressNotes } from '../domain/registers.ts';
-import { REMARK_WORDS, remarkState } from '../domain/remark-words.ts';
+import { formatDate, formatDateRange } from '../domain/calendar/zones.ts';
+import { actionText, plainText, progressNotes } from '../domain/registers/registers.ts';
+import { REMARK_WORDS, remarkState } from '../domain/registers/remark-words.ts';
 import type {
   ActionItemNode,
   DecisionNode,
@@ -12,9 +13,8 @@ import type {
   RichBlock,
   RichDoc,
   RichInline,
-} from '../domain/rich-text.ts';
-import { safeHref } from '../domain/safe-href.ts';
-import { formatDate, formatDateRange } from '../domain/zones.ts';
+} from '../text/rich-text.ts';
+import { safeHref } from '../text/safe-href.ts';
 import type { BuildContext } from './build-context.ts';
 import { isEmptyText } from './cut-record.ts';
 import { longestWord } from './fit-table.ts';

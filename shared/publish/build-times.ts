@@ -1,8 +1,9 @@
 // Planned against actual as an annex: what each item of the days that were held was to take, and took.
 
+import { wallTime } from '../domain/calendar/zones.ts';
 import type { Day, MeetingRecord } from '../domain/meeting.ts';
-import { endWord } from '../domain/pace-word.ts';
-import { formatClock } from '../domain/plan-times.ts';
+import { formatClock } from '../domain/plan/plan-times.ts';
+import { endWord } from '../domain/run/pace-word.ts';
 import {
   deltaWord,
   heldDays,
@@ -11,9 +12,8 @@ import {
   reportRun,
   type Totals,
   timesWord,
-} from '../domain/run-report.ts';
-import { deriveRun } from '../domain/run-state.ts';
-import { wallTime } from '../domain/zones.ts';
+} from '../domain/run/run-report.ts';
+import { deriveRun } from '../domain/run/run-state.ts';
 import type { BuildContext } from './build-context.ts';
 import { dayHeading } from './build-days.ts';
 import type { PrintMinutes, PrintTimes, PrintTimesRow } from './printable.ts';

@@ -1,10 +1,10 @@
 // What a copy must not contain is taken out of the record before anything is built from it, so no writer can leak it.
 
-import { agendaItems } from '../domain/find-item.ts';
-import { isImportSource } from '../domain/import-source.ts';
+import { isImportSource } from '../domain/files/import-source.ts';
 import type { Day, JoinWay, MeetingRecord, RecordItem } from '../domain/meeting.ts';
-import { plainText } from '../domain/registers.ts';
-import { EMPTY_RICH_DOC, type RichDoc } from '../domain/rich-text.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
+import { plainText } from '../domain/registers/registers.ts';
+import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
 import type { PublishOptions } from './publish-options.ts';
 
 export interface Cut {

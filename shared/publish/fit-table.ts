@@ -1,8 +1,8 @@
 // How the table of a text gets onto a page: with whole words wherever there is room for them, else in smaller type. CSS alone
 // cannot say that, so the room is estimated from the longest words; where that errs, browsers print the whole page smaller.
 
-import { plainText } from '../domain/registers.ts';
-import type { TableCell } from '../domain/rich-text.ts';
+import { plainText } from '../domain/registers/registers.ts';
+import type { TableCell } from '../text/rich-text.ts';
 import type { PrintCell } from './printable-text.ts';
 
 /** A longer word, an address mostly, may break anywhere: no column is to be as wide as it. */

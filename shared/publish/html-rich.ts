@@ -3,7 +3,7 @@
 // stand in elements with a direction of their own, which do not count.
 
 import { assertNever } from '../base/assert-never.ts';
-import type { ActionStatus } from '../domain/rich-text.ts';
+import type { ActionStatus } from '../text/rich-text.ts';
 import { fitTable, mayBreak } from './fit-table.ts';
 import { escapeHtml } from './html-text.ts';
 import type {

@@ -2,9 +2,9 @@
 
 import type { PersonId } from '../domain/ids.ts';
 import type { Block, Day, ItemKind, RecordItem } from '../domain/meeting.ts';
-import { formatClock, planDay } from '../domain/plan-times.ts';
-import type { RichDoc } from '../domain/rich-text.ts';
+import { formatClock, planDay } from '../domain/plan/plan-times.ts';
 import type { TimeZone } from '../domain/time.ts';
+import type { RichDoc } from '../text/rich-text.ts';
 import { formatSpan } from './build-days.ts';
 import { isEmptyText } from './cut-record.ts';
 import { type MarkdownNames, renderRichMarkdown } from './markdown-rich.ts';

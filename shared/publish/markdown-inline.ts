@@ -1,8 +1,8 @@
 // Runs of text with marks as Markdown. Delimiters are used only where every reader of CommonMark takes them for marks;
 // elsewhere (inside a word, next to another mark) HTML tags say the same.
 
-import type { RichInline, RichMark, TextNode } from '../domain/rich-text.ts';
-import { safeHref } from '../domain/safe-href.ts';
+import type { RichInline, RichMark, TextNode } from '../text/rich-text.ts';
+import { safeHref } from '../text/safe-href.ts';
 import { codeSpan, escapeLineStart, escapeMarkdown, linkTarget } from './markdown-text.ts';
 
 type MarkType = RichMark['type'];

@@ -2,7 +2,7 @@
 
 import { assertNever } from '../base/assert-never.ts';
 import type { AttachmentId, DecisionId, PersonId } from '../domain/ids.ts';
-import { REMARK_WORDS, remarkState } from '../domain/remark-words.ts';
+import { REMARK_WORDS, remarkState } from '../domain/registers/remark-words.ts';
 import type {
   ActionItemNode,
   DecisionNode,
@@ -11,7 +11,7 @@ import type {
   ProgressNote,
   RemarkNode,
   RichBlock,
-} from '../domain/rich-text.ts';
+} from '../text/rich-text.ts';
 import { renderInlineMarkdown } from './markdown-inline.ts';
 import { renderTableMarkdown } from './markdown-table.ts';
 import { codeFence, fieldText } from './markdown-text.ts';

@@ -1,6 +1,6 @@
 // Tables in Markdown: with pipes where every cell is one line, else as HTML around cells that are Markdown themselves.
 
-import type { RichBlock, Table } from '../domain/rich-text.ts';
+import type { RichBlock, Table } from '../text/rich-text.ts';
 import { renderInlineMarkdown } from './markdown-inline.ts';
 
 export function renderTableMarkdown(table: Table, render: (blocks: readonly RichBlock[]) => string): string {

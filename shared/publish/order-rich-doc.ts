@@ -7,7 +7,7 @@ import type {
   RichMark,
   TableCell,
   TableRow,
-} from '../domain/rich-text.ts';
+} from '../text/rich-text.ts';
 import { type FieldOrder, ordered } from './ordered-fields.ts';
 
 type Node = RichDoc | RichBlock | ListItem | TableRow | TableCell | ProgressNote | RichInline;

@@ -1,6 +1,6 @@
 // The texts of a published meeting: runs of words with their marks, and the lines among them that have a number.
 
-import type { ActionStatus, RemarkKind } from '../domain/rich-text.ts';
+import type { ActionStatus, RemarkKind } from '../text/rich-text.ts';
 
 export interface ItemReference {
   readonly number: string;

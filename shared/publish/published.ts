@@ -4,7 +4,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MeetingRecord, Publication } from '../domain/meeting.ts';
-import { namesOfLines } from '../domain/registers.ts';
+import { namesOfLines } from '../domain/registers/registers.ts';
 import type { PublishWhat } from './publish-options.ts';
 import { hiddenLines } from './without-confidential.ts';
 

@@ -13,7 +13,7 @@ import type {
   PersonKind,
   RecordProposal,
 } from '../domain/meeting.ts';
-import { itemNumbers } from '../domain/registers.ts';
+import { itemNumbers } from '../domain/registers/registers.ts';
 import { type BuildContext, createBuildContext } from './build-context.ts';
 import { stampWords } from './build-printable.ts';
 import { buildTimes, TIMES_TITLE } from './build-times.ts';

@@ -3,8 +3,8 @@
 
 import type { ItemId, ProposalId } from '../domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../domain/meeting.ts';
-import { planDay } from '../domain/plan-times.ts';
-import { namesOfLines } from '../domain/registers.ts';
+import { planDay } from '../domain/plan/plan-times.ts';
+import { namesOfLines } from '../domain/registers/registers.ts';
 import { DAY_MINUTES, type TimeOfDay, type TimeZone } from '../domain/time.ts';
 
 /** The same record where nothing is confidential. */

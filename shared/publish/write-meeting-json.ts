@@ -17,8 +17,8 @@ import type {
   RecordItem,
   RecordProposal,
 } from '../domain/meeting.ts';
-import { formatClock, type PlannedSlot, planDay } from '../domain/plan-times.ts';
-import type { RunEvent } from '../domain/run-event.ts';
+import { formatClock, type PlannedSlot, planDay } from '../domain/plan/plan-times.ts';
+import type { RunEvent } from '../domain/run/run-event.ts';
 import type { TimeZone } from '../domain/time.ts';
 import { orderRichDoc } from './order-rich-doc.ts';
 import { type FieldOrder, ordered } from './ordered-fields.ts';

@@ -7,12 +7,13 @@ const sources = readSources();
 /** Folder -> folders it may import besides itself. The longest matching folder decides. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'shared/base': [],
-  'shared/domain': ['shared/base'],
-  'shared/doc': ['shared/domain', 'shared/base'],
-  'shared/publish': ['shared/domain', 'shared/base'],
-  'shared/import': ['shared/domain', 'shared/base'],
+  'shared/domain': ['shared/text', 'shared/base'],
+  'shared/text': ['shared/domain', 'shared/base'],
+  'shared/doc': ['shared/domain', 'shared/text', 'shared/base'],
+  'shared/publish': ['shared/domain', 'shared/text', 'shared/base'],
+  'shared/import': ['shared/domain', 'shared/text', 'shared/base'],
   'shared/ipc': ['shared/base'],
-  'shared/invite': ['shared/domain', 'shared/base'],
+  'shared/invite': ['shared/domain', 'shared/text', 'shared/base'],
   electron: ['shared'],
   'electron/cli': ['shared', 'electron/services'],
   'electron/relay': ['shared', 'electron/security'],
@@ -34,7 +35,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'shared',
   ],
   'renderer/editor': ['renderer/ui', 'renderer/platform', 'shared'],
-  'renderer/ui': ['shared/domain', 'shared/base'],
+  'renderer/ui': ['shared/domain', 'shared/text', 'shared/base'],
   'renderer/session': ['renderer/stores', 'renderer/storage', 'renderer/sync', 'renderer/platform', 'shared'],
   'renderer/stores': ['shared'],
   'renderer/storage': ['shared'],
@@ -46,7 +47,14 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 const LIVES_IN: Readonly<Record<string, readonly string[]>> = {
   dexie: ['renderer/storage'],
   'y-webrtc': ['renderer/sync'],
-  yjs: ['shared/doc', 'renderer/session', 'renderer/storage', 'renderer/sync', 'renderer/editor'],
+  yjs: [
+    'shared/doc',
+    'shared/text/crdt',
+    'renderer/session',
+    'renderer/storage',
+    'renderer/sync',
+    'renderer/editor',
+  ],
   electron: ['electron'],
   'playwright-core': ['electron/cli'],
 };

@@ -1,5 +1,7 @@
 // A library of years: meetings whose words are as unevenly common as those of a language (Zipf), with names, decisions and
 // action items in them. Deterministic, so that runs compare.
+
+import { addDays } from '../../shared/domain/calendar/zones.ts';
 import type {
   ActionId,
   BlockId,
@@ -10,9 +12,8 @@ import type {
   PersonId,
 } from '../../shared/domain/ids.ts';
 import type { MeetingRecord, Person, RecordItem } from '../../shared/domain/meeting.ts';
-import type { ActionItemNode, RichBlock, RichDoc } from '../../shared/domain/rich-text.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../shared/domain/time.ts';
-import { addDays } from '../../shared/domain/zones.ts';
+import type { ActionItemNode, RichBlock, RichDoc } from '../../shared/text/rich-text.ts';
 
 const VOCABULARY = 40_000;
 const ITEMS = 10;

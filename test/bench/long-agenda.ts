@@ -7,9 +7,9 @@ import { addDay } from '../../shared/doc/commands/days.ts';
 import { addItem } from '../../shared/doc/commands/items.ts';
 import { createMeeting } from '../../shared/doc/commands/meeting.ts';
 import { addPerson, setModerators } from '../../shared/doc/commands/people.ts';
+import { addDays } from '../../shared/domain/calendar/zones.ts';
 import type { ItemId, NewId } from '../../shared/domain/ids.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../../shared/domain/time.ts';
-import { addDays } from '../../shared/domain/zones.ts';
 
 const IN_BLOCK = 6;
 const LENGTHS = ['15', '10', '20?', '10–15', '10', '15'];

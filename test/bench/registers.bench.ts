@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { DERIVED_FORM } from '../../renderer/storage/derived.ts';
-import type { MeetingRegister } from '../../shared/domain/register-lines.ts';
+import type { MeetingRegister } from '../../shared/domain/registers/register-lines.ts';
 import { startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { date, line, person, register } from '../renderer/features/actions/action-rows.ts';

@@ -7,7 +7,7 @@ import * as Y from 'yjs';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { createPassageIndex } from '../../renderer/storage/search/passage-index.ts';
 import { writeRecord } from '../../shared/doc/record.ts';
-import { passagesOf } from '../../shared/domain/passages.ts';
+import { passagesOf } from '../../shared/domain/search/passages.ts';
 import type { CalendarDate } from '../../shared/domain/time.ts';
 import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';

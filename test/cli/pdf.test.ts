@@ -10,10 +10,10 @@ import { exportPdf } from '../../electron/services/export-pdf.ts';
 import { destinationsOf } from '../../electron/services/pdf-destinations.ts';
 import { createPrintFonts } from '../../electron/services/print-fonts.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
-import type { RichBlock } from '../../shared/domain/rich-text.ts';
 import { buildPrintable } from '../../shared/publish/build-printable.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../shared/publish/publish-options.ts';
 import { renderHtml } from '../../shared/publish/render-html.ts';
+import type { RichBlock } from '../../shared/text/rich-text.ts';
 import {
   day,
   doc,

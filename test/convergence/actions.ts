@@ -25,12 +25,12 @@ import { appendRunEvent } from '../../shared/doc/commands/run.ts';
 import { itemsOf } from '../../shared/doc/locate.ts';
 import { readMeeting } from '../../shared/doc/read-meeting.ts';
 import { elementsOf, itemText, proposalNotes, writeRichText } from '../../shared/doc/texts.ts';
-import { type Presence, readAttendance } from '../../shared/domain/attendance.ts';
-import { arrive, leave } from '../../shared/domain/attendance-ticks.ts';
+import { type Presence, readAttendance } from '../../shared/domain/attendance/attendance.ts';
+import { arrive, leave } from '../../shared/domain/attendance/attendance-ticks.ts';
 import type { ActionId, EventId, ItemId, NewId } from '../../shared/domain/ids.ts';
 import type { Meeting } from '../../shared/domain/meeting.ts';
-import type { RichDoc } from '../../shared/domain/rich-text.ts';
 import type { CalendarDate, Instant, TimeOfDay } from '../../shared/domain/time.ts';
+import type { RichDoc } from '../../shared/text/rich-text.ts';
 import { SCHEMA } from '../shared/doc/rich-docs.ts';
 
 /** Numbers that choose; each is read modulo what there is to choose from. */

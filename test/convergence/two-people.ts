@@ -5,7 +5,7 @@ import { createIntake } from '../../renderer/sync/mesh/intake.ts';
 import { PeerChange } from '../../renderer/sync/mesh/peer-change.ts';
 import { readRichText } from '../../shared/doc/read-rich-text.ts';
 import { itemText, writeRichText } from '../../shared/doc/texts.ts';
-import type { RichBlock } from '../../shared/domain/rich-text.ts';
+import type { RichBlock } from '../../shared/text/rich-text.ts';
 import { createScene, fork, present } from '../shared/doc/peers.ts';
 import { doc } from '../shared/publish/sample-record.ts';
 

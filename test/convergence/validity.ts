@@ -8,8 +8,8 @@ import { isRemoved } from '../../shared/doc/removal.ts';
 import { readOrder } from '../../shared/doc/rows.ts';
 import { type Entity, type EntityRoot, rootOf } from '../../shared/doc/schema.ts';
 import type { MeetingRecord, RecordItem } from '../../shared/domain/meeting.ts';
-import type { RichDoc } from '../../shared/domain/rich-text.ts';
-import { checkRichDoc } from '../../shared/domain/rich-text-check.ts';
+import type { RichDoc } from '../../shared/text/rich-text.ts';
+import { checkRichDoc } from '../../shared/text/rich-text-check.ts';
 
 export function textsOf(record: MeetingRecord): RichDoc[] {
   const texts = allItems(record).flatMap(({ prep, minutes }) => [prep, minutes]);

@@ -5,9 +5,9 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { readRichText } from '../../shared/doc/read-rich-text.ts';
-import { plainText } from '../../shared/domain/registers.ts';
-import type { RichDoc } from '../../shared/domain/rich-text.ts';
-import { checkRichDoc } from '../../shared/domain/rich-text-check.ts';
+import { plainText } from '../../shared/domain/registers/registers.ts';
+import type { RichDoc } from '../../shared/text/rich-text.ts';
+import { checkRichDoc } from '../../shared/text/rich-text-check.ts';
 import { type BundledPage, bundlePage } from './support/bundled-page.ts';
 
 let bundled: BundledPage;

@@ -2,7 +2,7 @@
 // so neither a composition nor the spelling checker nor one's own caret notices. Where a browser has no highlights, the
 // caret alone is shown.
 
-import type { PeerColour } from '../../../shared/domain/peer-colour.ts';
+import type { PeerColour } from '../../../shared/domain/people/peer-colour.ts';
 import { highlightOf } from '../highlight.ts';
 
 /** Paints one person's selection and keeps it until the next call; `null` takes it away. */

@@ -4,7 +4,7 @@
 import { Fragment } from '@tiptap/pm/model';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { findByName } from '../../../shared/domain/person-search.ts';
+import { findByName } from '../../../shared/domain/people/person-search.ts';
 
 /** Attributes that hold a person, or a list of them. */
 const PEOPLE = ['assignees', 'helpers', 'by'];

@@ -1,7 +1,7 @@
 import type * as Y from 'yjs';
 import { readRichText } from '../../../shared/doc/read-rich-text.ts';
 import { elementsOf } from '../../../shared/doc/texts.ts';
-import { plainText } from '../../../shared/domain/registers.ts';
+import { plainText } from '../../../shared/domain/registers/registers.ts';
 
 /**
  * Reads the lines of texts, each once, and again after it has changed. `names` are those of people by their ids. `forget`

@@ -1,11 +1,11 @@
 // An action item in words: for its view, and for those who hear it. Pure.
 
 import type { Node } from '@tiptap/pm/model';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import type { ActionItemNode, ActionStatus } from '../../../shared/domain/rich-text.ts';
-import { isCalendarDate } from '../../../shared/domain/rich-text-attrs.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
+import type { ActionItemNode, ActionStatus } from '../../../shared/text/rich-text.ts';
+import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 
 export type ActionAttrs = ActionItemNode['attrs'];
 

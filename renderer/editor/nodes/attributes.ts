@@ -2,7 +2,7 @@
 // pasted may come from anywhere.
 
 import type { Attribute } from '@tiptap/core';
-import type { ActionStatus } from '../../../shared/domain/rich-text.ts';
+import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 
 const STATUSES: readonly string[] = [
   'open',

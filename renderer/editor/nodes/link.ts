@@ -4,7 +4,7 @@
 import { Link } from '@tiptap/extension-link';
 import { Plugin } from '@tiptap/pm/state';
 import { ySyncPluginKey } from '@tiptap/y-tiptap';
-import { safeHref } from '../../../shared/domain/safe-href.ts';
+import { safeHref } from '../../../shared/text/safe-href.ts';
 
 const isSafe = (url: string): boolean => safeHref(url) !== null;
 

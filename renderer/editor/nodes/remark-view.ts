@@ -3,8 +3,8 @@
 import type { Editor } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import type { NodeView } from '@tiptap/pm/view';
-import { REMARK_WORDS, remarkState } from '../../../shared/domain/remark-words.ts';
-import type { RemarkKind, RemarkNode } from '../../../shared/domain/rich-text.ts';
+import { REMARK_WORDS, remarkState } from '../../../shared/domain/registers/remark-words.ts';
+import type { RemarkKind, RemarkNode } from '../../../shared/text/rich-text.ts';
 import styles from '../editor.module.css';
 import { button, element, isOutside, leaveByEscape } from './parts.ts';
 

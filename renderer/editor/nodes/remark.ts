@@ -1,6 +1,6 @@
 import { Node } from '@tiptap/core';
-import { REMARK_WORDS } from '../../../shared/domain/remark-words.ts';
-import type { RemarkKind } from '../../../shared/domain/rich-text.ts';
+import { REMARK_WORDS } from '../../../shared/domain/registers/remark-words.ts';
+import type { RemarkKind } from '../../../shared/text/rich-text.ts';
 import { textAttribute } from './attributes.ts';
 import { remarkView } from './remark-view.ts';
 

@@ -2,7 +2,7 @@
 // when they are due; else that stays in their words: nobody is given work by a guess.
 
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { findByName } from '../../../shared/domain/person-search.ts';
+import { findByName } from '../../../shared/domain/people/person-search.ts';
 
 /** A box that is ticked is the first group. */
 const BOXES = /^\s*(?:([\u2611\u2612]|\[[xX]\](?=\s))|[\u2610\u25a2]|\[ ?\](?=\s))\ufe0f?\s*/;

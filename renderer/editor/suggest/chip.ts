@@ -2,7 +2,7 @@
 // mark in the margin. Plain DOM, so that typing never waits for React.
 
 import type { EditorView } from '@tiptap/pm/view';
-import { formatDate } from '../../../shared/domain/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
 import { keyNames } from '../../ui/kbd.tsx';
 import { announce } from '../../ui/live-region.tsx';
 import { lineAt } from '../line-nodes.ts';

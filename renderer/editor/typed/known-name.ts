@@ -1,6 +1,6 @@
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { foldName } from '../../../shared/domain/person-search.ts';
+import { foldName } from '../../../shared/domain/people/person-search.ts';
 
 const LONGEST_NAME = 4;
 

@@ -2,9 +2,9 @@
 
 import type { Editor } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
-import type { ActionStatus } from '../../../shared/domain/rich-text.ts';
+import { addDays, formatDate } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { addDays, formatDate } from '../../../shared/domain/zones.ts';
+import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { type Line, lineAt } from '../line-nodes.ts';
 import { STATUS_WORDS } from '../nodes/action-words.ts';
 import { readRemark, settleWord } from '../nodes/remark-view.ts';

@@ -3,10 +3,10 @@
 
 import type { Editor, Range } from '@tiptap/core';
 import type { Transaction } from '@tiptap/pm/state';
-import { BLANK_PERSON } from '../../../shared/domain/blank-person.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { findByName, foldName, searchPeople } from '../../../shared/domain/person-search.ts';
+import { BLANK_PERSON } from '../../../shared/domain/people/blank-person.ts';
+import { findByName, foldName, searchPeople } from '../../../shared/domain/people/person-search.ts';
 import { readAction } from '../nodes/action-words.ts';
 import { type ActionLine, actionAt } from './action-at.ts';
 import type { Choice } from './choice.ts';

@@ -1,6 +1,6 @@
 // Registers as rows of cells, for spreadsheets.
 
-import type { Cell } from '../../../shared/domain/csv.ts';
+import type { Cell } from '../../../shared/domain/files/csv.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
 import { type ActionEntry, itemWords, meetingTitle, namesOf } from './action-entry.ts';

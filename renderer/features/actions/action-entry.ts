@@ -1,8 +1,8 @@
 // An action item as a row of a register, with the meeting it is of. Pure.
 
 import type { PersonId } from '../../../shared/domain/ids.ts';
-import { type ActionPlace, laterPlaces } from '../../../shared/domain/later-places.ts';
-import type { ActionLine, MeetingRegister } from '../../../shared/domain/register-lines.ts';
+import { type ActionPlace, laterPlaces } from '../../../shared/domain/registers/later-places.ts';
+import type { ActionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 
 export interface ActionEntry extends ActionLine {

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { type Ticket, ticketsOf } from '../../../shared/domain/tickets.ts';
+import { type Ticket, ticketsOf } from '../../../shared/domain/registers/tickets.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Tick } from '../../ui/tick.tsx';
 import type { ActionEntry } from './action-entry.ts';

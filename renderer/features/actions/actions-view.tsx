@@ -3,11 +3,11 @@
 
 import { ArrowRight, Diamond, MessageCircleQuestionMark, SquareCheck } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { type MeetingRegister, registerLines } from '../../../shared/domain/register-lines.ts';
-import { ticketAddresses } from '../../../shared/domain/tickets.ts';
-import { wallTime } from '../../../shared/domain/zones.ts';
+import { type MeetingRegister, registerLines } from '../../../shared/domain/registers/register-lines.ts';
+import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';

@@ -1,9 +1,9 @@
 // Sorts and groups the rows of a register. Pure: today is passed in.
 
-import type { MeetingRegister } from '../../../shared/domain/register-lines.ts';
-import type { ActionStatus } from '../../../shared/domain/rich-text.ts';
+import { addDays, formatDate } from '../../../shared/domain/calendar/zones.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { addDays, formatDate } from '../../../shared/domain/zones.ts';
+import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
 import { type ActionEntry, isOpen, itemWords, meetingTitle, NO_DATE, namesOf } from './action-entry.ts';
 import type { KnownPeople } from './known-people.ts';

@@ -2,7 +2,7 @@
 
 import { Check, X } from 'lucide-react';
 import type { ActionPatch } from '../../../shared/doc/commands/actions.ts';
-import type { ActionStatus } from '../../../shared/domain/rich-text.ts';
+import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { MenuButton } from '../../ui/menu.tsx';

@@ -7,8 +7,8 @@ import {
   takeBackProgress,
 } from '../../../shared/doc/commands/actions.ts';
 import { command } from '../../../shared/doc/entity.ts';
-import type { ActionLine, ProgressLine } from '../../../shared/domain/register-lines.ts';
-import type { ActionStatus } from '../../../shared/domain/rich-text.ts';
+import type { ActionLine, ProgressLine } from '../../../shared/domain/registers/register-lines.ts';
+import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import type { ActionEntry } from './action-entry.ts';
 
 export interface ActionChange {

@@ -1,7 +1,7 @@
 // Decisions as rows of a register: which earlier one each replaces, and which later one replaced it. Pure.
 
 import type { DecisionId } from '../../../shared/domain/ids.ts';
-import type { DecisionLine, MeetingRegister } from '../../../shared/domain/register-lines.ts';
+import type { DecisionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { itemWords, meetingTitle } from './action-entry.ts';
 import { holdsAll, isIn, wordsOf } from './find-actions.ts';
 

@@ -1,5 +1,5 @@
+import { formatDate, formatDateRange } from '../../../shared/domain/calendar/zones.ts';
 import type { DecisionId } from '../../../shared/domain/ids.ts';
-import { formatDate, formatDateRange } from '../../../shared/domain/zones.ts';
 import { Button } from '../../ui/button.tsx';
 import { ComboBox } from '../../ui/combo-box.tsx';
 import { cx } from '../../ui/cx.ts';

@@ -1,5 +1,5 @@
+import { formatDate, formatDateRange } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { formatDate, formatDateRange } from '../../../shared/domain/zones.ts';
 import { cx } from '../../ui/cx.ts';
 import { InPlace } from '../../ui/in-place.tsx';
 import { type ActionEntry, isOverdue, NO_DATE } from './action-entry.ts';

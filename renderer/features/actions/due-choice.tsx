@@ -1,5 +1,5 @@
+import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { addDays } from '../../../shared/domain/zones.ts';
 import { Button } from '../../ui/button.tsx';
 import { DateField } from '../../ui/date-field.tsx';
 import { NO_DATE } from './action-entry.ts';

@@ -1,5 +1,5 @@
 import { Copy, Download } from 'lucide-react';
-import { type Cell, writeCells, writeCsv } from '../../../shared/domain/csv.ts';
+import { type Cell, writeCells, writeCsv } from '../../../shared/domain/files/csv.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { HostError } from '../../platform/host.ts';
 import { useServices } from '../../session/services.tsx';

@@ -2,7 +2,7 @@
 
 import { Search } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
-import type { MeetingRegister } from '../../../shared/domain/register-lines.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { Button } from '../../ui/button.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { type Choice, Select } from '../../ui/select.tsx';

@@ -1,8 +1,8 @@
 // What one wants to see of a register: filters that combine. Pure; quick enough for thousands of rows at each letter.
 
-import { foldName } from '../../../shared/domain/person-search.ts';
+import { addDays } from '../../../shared/domain/calendar/zones.ts';
+import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { addDays } from '../../../shared/domain/zones.ts';
 import { type ActionEntry, isOpen, isOverdue, itemWords, namesOf } from './action-entry.ts';
 import type { KnownPeople } from './known-people.ts';
 

@@ -1,8 +1,8 @@
 // One person has an id in each meeting they were in. Here they are one again, by e-mail address, else by name.
 
 import type { PersonId } from '../../../shared/domain/ids.ts';
-import { foldName } from '../../../shared/domain/person-search.ts';
-import type { PersonLine, RegisterLines } from '../../../shared/domain/register-lines.ts';
+import { foldName } from '../../../shared/domain/people/person-search.ts';
+import type { PersonLine, RegisterLines } from '../../../shared/domain/registers/register-lines.ts';
 
 export interface KnownPeople {
   /** The key of the person whom a meeting knows as `id`; `null` for who is no longer listed there. */

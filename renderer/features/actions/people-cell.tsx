@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
-import { foldName } from '../../../shared/domain/person-search.ts';
+import { foldName } from '../../../shared/domain/people/person-search.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { InPlace } from '../../ui/in-place.tsx';

@@ -2,7 +2,7 @@
 
 import { createContext, use } from 'react';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
-import type { TicketAddresses } from '../../../shared/domain/tickets.ts';
+import type { TicketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { ActionEntry } from './action-entry.ts';
 import type { KnownPeople } from './known-people.ts';

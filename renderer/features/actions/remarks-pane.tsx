@@ -3,9 +3,9 @@
 import { MessageCircleQuestionMark } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { settleRemark } from '../../../shared/doc/commands/actions.ts';
-import type { MeetingRegister, RemarkLine } from '../../../shared/domain/register-lines.ts';
-import { REMARK_WORDS, remarkState } from '../../../shared/domain/remark-words.ts';
-import { formatDateRange } from '../../../shared/domain/zones.ts';
+import { formatDateRange } from '../../../shared/domain/calendar/zones.ts';
+import type { MeetingRegister, RemarkLine } from '../../../shared/domain/registers/register-lines.ts';
+import { REMARK_WORDS, remarkState } from '../../../shared/domain/registers/remark-words.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { Empty } from '../../ui/empty.tsx';
 import { Tick } from '../../ui/tick.tsx';

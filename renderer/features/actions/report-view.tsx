@@ -2,9 +2,9 @@
 // meeting, which need not be open.
 
 import { useMemo, useState } from 'react';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
-import { ticketAddresses } from '../../../shared/domain/tickets.ts';
-import { wallTime } from '../../../shared/domain/zones.ts';
+import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { useServices } from '../../session/services.tsx';
 import { type AllRegisters, useRegisters } from '../../session/use-registers.ts';
 import { cx } from '../../ui/cx.ts';

@@ -1,4 +1,4 @@
-import type { ActionStatus } from '../../../shared/domain/rich-text.ts';
+import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
 import { InPlaceSelect } from '../../ui/in-place.tsx';
 import { type ActionEntry, meetingTitle } from './action-entry.ts';

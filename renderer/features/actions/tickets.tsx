@@ -3,8 +3,8 @@
 
 import { ExternalLink } from 'lucide-react';
 import { useId, useState } from 'react';
-import { type Ticket, ticketNote, ticketsOf } from '../../../shared/domain/tickets.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { type Ticket, ticketNote, ticketsOf } from '../../../shared/domain/registers/tickets.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';

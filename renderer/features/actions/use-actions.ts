@@ -1,7 +1,7 @@
 // The state of a register of action items, on whichever screen it stands.
 
 import { useMemo, useState } from 'react';
-import type { MeetingRegister } from '../../../shared/domain/register-lines.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { type ActionEntry, actionEntries } from './action-entry.ts';

@@ -2,7 +2,7 @@
 // minutes are (in the open meeting, in one that is closed) is the affair of `write`.
 
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { ActionLine } from '../../../shared/domain/register-lines.ts';
+import type { ActionLine } from '../../../shared/domain/registers/register-lines.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { useToasts } from '../../ui/toast.tsx';
 import { type ActionEntry, meetingTitle } from './action-entry.ts';

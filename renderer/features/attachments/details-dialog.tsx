@@ -1,8 +1,8 @@
 import { type FormEvent, useState } from 'react';
 import { editAttachment } from '../../../shared/doc/commands/attachments.ts';
-import { renameFile } from '../../../shared/domain/file-name.ts';
-import { agendaItems, titleOf } from '../../../shared/domain/find-item.ts';
+import { renameFile } from '../../../shared/domain/files/file-name.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
+import { agendaItems, titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

@@ -3,8 +3,8 @@
 // a meeting itself is left to the import.
 
 import { useEffect, useEffectEvent, useState } from 'react';
-import { itemTitle } from '../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import styles from './attachments.module.css';
 import { useAttach } from './use-attach.ts';

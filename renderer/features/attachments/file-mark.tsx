@@ -10,7 +10,7 @@ import {
   Presentation,
   Sheet,
 } from 'lucide-react';
-import { type FileKind, fileKind } from '../../../shared/domain/file-kinds.ts';
+import { type FileKind, fileKind } from '../../../shared/domain/files/file-kinds.ts';
 
 const MARKS: Readonly<Record<FileKind, LucideIcon>> = {
   image: FileImage,

@@ -3,7 +3,7 @@
 import { Download, ExternalLink, Eye, FileUp, Pencil, Trash } from 'lucide-react';
 import { memo, useState } from 'react';
 import { Button as Press } from 'react-aria-components/Button';
-import { opensSafely, previewOf } from '../../../shared/domain/file-kinds.ts';
+import { opensSafely, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { useFileDesk } from '../../session/file-desk.tsx';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';

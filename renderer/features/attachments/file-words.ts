@@ -1,8 +1,8 @@
 // What is said of a file: what it is, and where its bytes are. Pure.
 
-import { formatSize } from '../../../shared/domain/file-kinds.ts';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatSize } from '../../../shared/domain/files/file-kinds.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
 import type { FileState } from '../../session/files.ts';
 
 /** "Slides · 2.3 MB · Mara Okafor · 11 March 2026", without what is not known. */

@@ -2,10 +2,10 @@
 
 import { FolderDown, Paperclip } from 'lucide-react';
 import { useState } from 'react';
-import { formatSize } from '../../../shared/domain/file-kinds.ts';
-import { agendaItems, titleOf } from '../../../shared/domain/find-item.ts';
+import { formatSize } from '../../../shared/domain/files/file-kinds.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment, Day } from '../../../shared/domain/meeting.ts';
+import { agendaItems, titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { totalSize } from '../../session/attach-files.ts';
 import { useMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';

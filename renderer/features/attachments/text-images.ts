@@ -2,7 +2,7 @@
 // until `dispose`.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import { mediaType, previewOf } from '../../../shared/domain/file-kinds.ts';
+import { mediaType, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import type { FileState } from '../../session/files.ts';

@@ -2,9 +2,9 @@
 
 import { useMemo } from 'react';
 import type { AttachedFile } from '../../../shared/doc/commands/attachments.ts';
-import { itemTitle } from '../../../shared/domain/find-item.ts';
 import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
+import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
 import { type Attached, giveFile, keepFiles } from '../../session/attach-files.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';

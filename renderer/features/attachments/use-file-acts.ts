@@ -2,8 +2,8 @@
 
 import { useMemo } from 'react';
 import { removeAttachment } from '../../../shared/doc/commands/attachments.ts';
-import { mediaType, opensSafely, previewOf } from '../../../shared/domain/file-kinds.ts';
-import { fileName } from '../../../shared/domain/file-name.ts';
+import { mediaType, opensSafely, previewOf } from '../../../shared/domain/files/file-kinds.ts';
+import { fileName } from '../../../shared/domain/files/file-name.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { HostError } from '../../platform/host.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';

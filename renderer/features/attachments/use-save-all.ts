@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
-import { archivePaths } from '../../../shared/domain/archive-paths.ts';
-import { fileName } from '../../../shared/domain/file-name.ts';
+import { archivePaths } from '../../../shared/domain/files/archive-paths.ts';
+import { fileName } from '../../../shared/domain/files/file-name.ts';
 import { HostError } from '../../platform/host.ts';
 import { type ZipEntry, zipFiles } from '../../platform/zip-files.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';

@@ -2,9 +2,9 @@
 
 import { Copy, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
-import { agendaItems } from '../../../shared/domain/find-item.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Version } from '../../session/versions.ts';
 import { Button } from '../../ui/button.tsx';

@@ -1,11 +1,11 @@
 // A version as it read: the agenda in its order with all texts, read-only. The formats of Publish say more about a meeting;
 // this is for finding a passage and copying it.
 
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { itemName } from '../../../shared/domain/compare/record-cards.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
-import { itemName } from '../../../shared/domain/record-cards.ts';
-import { plainText } from '../../../shared/domain/registers.ts';
-import type { RichDoc } from '../../../shared/domain/rich-text.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
+import { plainText } from '../../../shared/domain/registers/registers.ts';
+import type { RichDoc } from '../../../shared/text/rich-text.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { Empty } from '../../ui/empty.tsx';
 import { RichTextView } from '../../ui/rich-text-view.tsx';

@@ -1,8 +1,8 @@
 // What a finding suggests, as a change of the record that is about to be imported. Pure.
 
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
-import { EMPTY_RICH_DOC } from '../../../shared/domain/rich-text.ts';
 import type { Finding } from '../../../shared/import/fidelity-report.ts';
+import { EMPTY_RICH_DOC } from '../../../shared/text/rich-text.ts';
 import { mergePeople } from './merge-people.ts';
 
 export interface Suggestion {

@@ -1,6 +1,6 @@
-import { agendaItems } from '../../../shared/domain/find-item.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { collectRegisters } from '../../../shared/domain/registers.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 
 /** What a record holds, in words: "3 days", "24 items", "1 cancelled item", "21 actions". What there is none of is left out. */
 export function countWords(record: MeetingRecord): readonly string[] {

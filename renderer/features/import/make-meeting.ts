@@ -1,9 +1,9 @@
 import { writeRecord } from '../../../shared/doc/record.ts';
-import { mediaType } from '../../../shared/domain/file-kinds.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { mediaType } from '../../../shared/domain/files/file-kinds.ts';
+import { IMPORT_SOURCE } from '../../../shared/domain/files/import-source.ts';
 import type { AttachmentId, MeetingId } from '../../../shared/domain/ids.ts';
-import { IMPORT_SOURCE } from '../../../shared/domain/import-source.ts';
 import type { Attachment, MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { wallTime } from '../../../shared/domain/zones.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { whyNotKept } from '../../session/attach-files.ts';

@@ -1,9 +1,9 @@
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
-import { type DayPlan, formatClock, planDay } from '../../../shared/domain/plan-times.ts';
-import { collectRegisters } from '../../../shared/domain/registers.ts';
+import { type DayPlan, formatClock, planDay } from '../../../shared/domain/plan/plan-times.ts';
+import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
 import styles from './import-view.module.css';

@@ -1,7 +1,13 @@
+import {
+  formatDate,
+  formatDateRange,
+  instantOf,
+  wallTime,
+  zoneCity,
+} from '../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { formatClock, planDay } from '../../../shared/domain/plan-times.ts';
+import { formatClock, planDay } from '../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { formatDate, formatDateRange, instantOf, wallTime, zoneCity } from '../../../shared/domain/zones.ts';
 
 /** "10–12 Mar 2026, from 09:00 in Phoenix (17:00 your time)"; as much of it as the meeting says, '' without a day. */
 export function whenInvited(days: readonly Day[], zone: TimeZone | null, ownZone: TimeZone): string {

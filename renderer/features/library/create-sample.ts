@@ -1,9 +1,15 @@
 import { writeRecord } from '../../../shared/doc/record.ts';
+import {
+  addDays,
+  daysBetween,
+  formatDate,
+  formatDateRange,
+  wallTime,
+} from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { shiftDays, workingDayFrom } from '../../../shared/domain/shift-dates.ts';
+import { shiftDays, workingDayFrom } from '../../../shared/domain/plan/shift-dates.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { addDays, daysBetween, formatDate, formatDateRange, wallTime } from '../../../shared/domain/zones.ts';
 import { readMeetingJson } from '../../../shared/import/meeting-json.ts';
 import type { Services } from '../../session/services.tsx';
 

@@ -1,6 +1,6 @@
 import { Trash } from 'lucide-react';
+import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { formatDate, wallTime } from '../../../shared/domain/zones.ts';
 import { useServices } from '../../session/services.tsx';
 import { keptUntil } from '../../session/use-meetings.ts';
 import { Button } from '../../ui/button.tsx';

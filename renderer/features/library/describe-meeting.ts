@@ -1,7 +1,5 @@
 // The words of one line of Home: when, what, and in which state. Pure.
 
-import { formatClock } from '../../../shared/domain/plan-times.ts';
-import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import {
   addDays,
   formatDate,
@@ -9,7 +7,9 @@ import {
   instantOf,
   wallTime,
   zoneCity,
-} from '../../../shared/domain/zones.ts';
+} from '../../../shared/domain/calendar/zones.ts';
+import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
+import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import type { Tone } from '../../ui/chip.tsx';
 import type { MeetingSummary } from './meeting-summary.ts';
 

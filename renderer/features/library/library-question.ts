@@ -1,5 +1,5 @@
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import type { BuiltInTemplate } from '../../../shared/domain/templates.ts';
+import type { BuiltInTemplate } from '../../../shared/domain/plan/templates.ts';
 
 /** What a meeting is made of: a template that Quorum brings along, or a meeting or template of this computer. */
 export type TemplateSource =

@@ -2,11 +2,11 @@
 // that the storage keeps; the meeting itself is not opened for it.
 
 import { ArrowRight } from 'lucide-react';
-import { paceWord } from '../../../shared/domain/pace-word.ts';
-import { type ClockPhase, clockAt, formatTimer } from '../../../shared/domain/run-clock.ts';
-import { elapsedAt } from '../../../shared/domain/run-state.ts';
+import { daysBetween, instantOf } from '../../../shared/domain/calendar/zones.ts';
+import { paceWord } from '../../../shared/domain/run/pace-word.ts';
+import { type ClockPhase, clockAt, formatTimer } from '../../../shared/domain/run/run-clock.ts';
+import { elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import { type Duration, type Instant, MINUTE } from '../../../shared/domain/time.ts';
-import { daysBetween, instantOf } from '../../../shared/domain/zones.ts';
 import { useServices } from '../../session/services.tsx';
 import { cx } from '../../ui/cx.ts';
 import { behindPlan } from './arrange-meetings.ts';

@@ -1,11 +1,11 @@
 // Asks what has to be known before a meeting is made of another: what it is called, when it is, and what it takes along.
 
 import { useEffect, useState } from 'react';
+import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { isCalendarDate } from '../../../shared/domain/rich-text-attrs.ts';
-import { shiftDays } from '../../../shared/domain/shift-dates.ts';
+import { shiftDays } from '../../../shared/domain/plan/shift-dates.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { formatDate, wallTime } from '../../../shared/domain/zones.ts';
+import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 import { useServices } from '../../session/services.tsx';
 import { useMeetings } from '../../session/use-meetings.ts';
 import { Button } from '../../ui/button.tsx';

@@ -2,14 +2,14 @@
 // screens.
 
 import { writeRecord } from '../../../shared/doc/record.ts';
+import { addDays, wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { type PlanAgain, planAgain } from '../../../shared/domain/plan-again.ts';
-import { nextFirstDay } from '../../../shared/domain/series.ts';
-import { workingDayFrom } from '../../../shared/domain/shift-dates.ts';
-import { buildFromTemplate } from '../../../shared/domain/templates.ts';
+import { workingDayFrom } from '../../../shared/domain/plan/shift-dates.ts';
+import { buildFromTemplate } from '../../../shared/domain/plan/templates.ts';
+import { type PlanAgain, planAgain } from '../../../shared/domain/series/plan-again.ts';
+import { nextFirstDay } from '../../../shared/domain/series/series.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { addDays, wallTime } from '../../../shared/domain/zones.ts';
 import type { Services } from '../../session/services.tsx';
 import type { TemplateSource } from './library-question.ts';
 import type { MeetingSummary } from './meeting-summary.ts';

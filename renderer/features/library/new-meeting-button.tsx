@@ -1,5 +1,5 @@
 import { LayoutTemplate, Plus, Settings2 } from 'lucide-react';
-import { BUILT_IN_TEMPLATES } from '../../../shared/domain/templates.ts';
+import { BUILT_IN_TEMPLATES } from '../../../shared/domain/plan/templates.ts';
 import { Button } from '../../ui/button.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import type { MeetingSummary } from './meeting-summary.ts';

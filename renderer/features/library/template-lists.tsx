@@ -2,7 +2,7 @@
 
 import { Copy, LayoutTemplate, Pencil, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
-import { BUILT_IN_TEMPLATES } from '../../../shared/domain/templates.ts';
+import { BUILT_IN_TEMPLATES } from '../../../shared/domain/plan/templates.ts';
 import { Button } from '../../ui/button.tsx';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { Empty } from '../../ui/empty.tsx';

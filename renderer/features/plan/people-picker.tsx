@@ -7,7 +7,7 @@ import { addPerson } from '../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { PersonKind } from '../../../shared/domain/meeting.ts';
-import { namesOf, searchPeople } from '../../../shared/domain/person-search.ts';
+import { namesOf, searchPeople } from '../../../shared/domain/people/person-search.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { ComboBox } from '../../ui/combo-box.tsx';

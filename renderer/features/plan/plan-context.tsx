@@ -4,7 +4,7 @@
 import { createContext, type ReactNode, useCallback, useContext, useMemo, useRef } from 'react';
 import type { ItemId, NewId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import type { PeopleById } from '../../../shared/domain/person-search.ts';
+import type { PeopleById } from '../../../shared/domain/people/person-search.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/open-meeting.ts';

@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { findItem } from '../../../shared/domain/find-item.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/open-meeting.ts';
 import { type Follow, FollowContext, type FollowState } from '../../session/people/follow.ts';

@@ -3,9 +3,9 @@
 import { ArrowRight } from 'lucide-react';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
-import { itemTitle } from '../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { deriveRun } from '../../../shared/domain/run-state.ts';
+import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useFollow } from '../../session/people/follow.ts';
 import { firstName } from '../../session/people/people-words.ts';

@@ -3,9 +3,9 @@
 import { X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { itemTitle } from '../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { shownName } from '../../../shared/domain/peer-colour.ts';
+import { shownName } from '../../../shared/domain/people/peer-colour.ts';
+import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import { useIsOffline, useOpenMeeting, usePeopleHere } from '../../session/meeting-context.tsx';
 import { useFollow } from '../../session/people/follow.ts';
 import { doingWords, doubtWords, firstName } from '../../session/people/people-words.ts';

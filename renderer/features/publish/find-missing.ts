@@ -2,8 +2,8 @@
 
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { itemEstimate } from '../../../shared/domain/plan-times.ts';
-import { collectRegisters, itemNumbers } from '../../../shared/domain/registers.ts';
+import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
+import { collectRegisters, itemNumbers } from '../../../shared/domain/registers/registers.ts';
 import type { PublishWhat } from '../../../shared/publish/publish-options.ts';
 import { isMinuted, plannable } from './record-items.ts';
 

@@ -1,6 +1,6 @@
 // The formats a meeting can leave in, and how each is written. Loaded with the Publish view; the writers are pure.
 
-import { fileName } from '../../../shared/domain/file-name.ts';
+import { fileName } from '../../../shared/domain/files/file-name.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';

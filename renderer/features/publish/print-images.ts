@@ -1,9 +1,9 @@
 // The images of the texts as they go into a document that is one file: a camera's pictures made as small as paper needs.
 
-import { mediaType, previewOf } from '../../../shared/domain/file-kinds.ts';
+import { mediaType, previewOf } from '../../../shared/domain/files/file-kinds.ts';
+import { filesInTexts } from '../../../shared/domain/files/text-files.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { filesInTexts } from '../../../shared/domain/text-files.ts';
 import type { MeetingFiles } from '../../session/files.ts';
 
 /** Pixels: 17 cm at 240 dots per inch. */

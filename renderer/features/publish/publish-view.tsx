@@ -3,9 +3,9 @@
 
 import { FileDown } from 'lucide-react';
 import { useDeferredValue, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import { agendaItems } from '../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderHtml } from '../../../shared/publish/render-html.ts';

@@ -1,6 +1,6 @@
-import { agendaItems } from '../../../shared/domain/find-item.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
-import { plainText } from '../../../shared/domain/registers.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { plainText } from '../../../shared/domain/registers/registers.ts';
 
 /** Items that are to be talked about: no breaks, no closes, nothing cancelled. */
 export function plannable(record: MeetingRecord): readonly RecordItem[] {

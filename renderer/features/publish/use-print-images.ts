@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
+import { filesInTexts } from '../../../shared/domain/files/text-files.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { filesInTexts } from '../../../shared/domain/text-files.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { readPrintImages } from './print-images.ts';
 

@@ -1,9 +1,9 @@
 import { Pause, Play, Square, StepForward } from 'lucide-react';
 import { useRef } from 'react';
 import { Link } from 'wouter';
-import { titleOf } from '../../../shared/domain/find-item.ts';
-import { isMeetingOver } from '../../../shared/domain/meeting-over.ts';
-import { itemEstimate } from '../../../shared/domain/plan-times.ts';
+import { titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
+import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import button from '../../ui/button.module.css';
 import { Button } from '../../ui/button.tsx';

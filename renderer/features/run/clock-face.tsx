@@ -1,7 +1,7 @@
 // The one large thing of the screen: numerals, phase in a word, bar. Renders once a second and nothing around it does.
 
 import { useEffect, useRef } from 'react';
-import { type Clock, formatTimer } from '../../../shared/domain/run-clock.ts';
+import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../shared/domain/time.ts';
 import { clockBar } from '../../session/run/clock-bar.ts';
 import {

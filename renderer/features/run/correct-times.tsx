@@ -1,13 +1,13 @@
 // Presses that were made late, put right afterwards: when an item really began, when the day really ended.
 
 import { useState } from 'react';
-import { itemTitle } from '../../../shared/domain/find-item.ts';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { type Turn, turnsOf } from '../../../shared/domain/off-plan.ts';
-import { deriveRun } from '../../../shared/domain/run-state.ts';
+import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
+import { type Turn, turnsOf } from '../../../shared/domain/run/off-plan.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { appendPress } from '../../session/run/press.ts';
 import { useServices } from '../../session/services.tsx';

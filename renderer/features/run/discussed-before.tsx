@@ -1,6 +1,6 @@
 import { History } from 'lucide-react';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
 import { earlierPath, useEarlierTalk } from '../../session/earlier-talk.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Popover } from '../../ui/popover.tsx';

@@ -1,7 +1,7 @@
 import { CornerDownRight } from 'lucide-react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { originWords, proposalsOf } from '../../../shared/domain/proposal-lineage.ts';
+import { originWords, proposalsOf } from '../../../shared/domain/plan/proposal-lineage.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
 import styles from './item-page.module.css';
 

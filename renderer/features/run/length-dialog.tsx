@@ -1,7 +1,7 @@
 // More or less time for the live item, in minutes as typed. The quick ways are buttons and keys of the clock.
 
 import { useState } from 'react';
-import { formatDuration } from '../../../shared/domain/estimate.ts';
+import { formatDuration } from '../../../shared/domain/plan/estimate.ts';
 import { type Duration, minutes } from '../../../shared/domain/time.ts';
 import { useClock } from '../../session/run/use-clock.ts';
 import { Button } from '../../ui/button.tsx';

@@ -1,10 +1,10 @@
 // When something was, in the past: a time of day as typed, and the date that follows from what came before it.
 
 import { type ReactNode, useState } from 'react';
-import { momentAfter } from '../../../shared/domain/off-plan.ts';
-import { parseClock } from '../../../shared/domain/plan-times.ts';
+import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { parseClock } from '../../../shared/domain/plan/plan-times.ts';
+import { momentAfter } from '../../../shared/domain/run/off-plan.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
-import { formatDate, wallTime } from '../../../shared/domain/zones.ts';
 import { clockOf } from '../../session/run/pace-words.ts';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';

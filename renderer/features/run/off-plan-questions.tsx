@@ -1,12 +1,12 @@
 // Two presses that are asked about: they may be one press too many, or hours late, and would spoil what is known of a day.
 
 import { useState } from 'react';
-import { findItem, titleOf } from '../../../shared/domain/find-item.ts';
+import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { dueEnd } from '../../../shared/domain/off-plan.ts';
-import type { RunItem } from '../../../shared/domain/run-order.ts';
+import { findItem, titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { dueEnd } from '../../../shared/domain/run/off-plan.ts';
+import type { RunItem } from '../../../shared/domain/run/run-order.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { formatDate, wallTime } from '../../../shared/domain/zones.ts';
 import { useSync } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

@@ -2,9 +2,9 @@
 // minute, so it changes seldom.
 
 import { useEffect } from 'react';
-import { endWord, type PaceWord, paceWord } from '../../../shared/domain/pace-word.ts';
-import type { BreakAhead, DayProjection } from '../../../shared/domain/project-day.ts';
-import type { RunItem } from '../../../shared/domain/run-order.ts';
+import { endWord, type PaceWord, paceWord } from '../../../shared/domain/run/pace-word.ts';
+import type { BreakAhead, DayProjection } from '../../../shared/domain/run/project-day.ts';
+import type { RunItem } from '../../../shared/domain/run/run-order.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 import { clockOf } from '../../session/run/pace-words.ts';
 import { useProjection } from '../../session/run/use-projection.ts';

@@ -1,14 +1,14 @@
 // What one line of the agenda rail says, as plain text. Pure.
 
-import { momentOf } from '../../../shared/domain/day-clock.ts';
-import { titleOf } from '../../../shared/domain/find-item.ts';
+import { momentOf } from '../../../shared/domain/calendar/day-clock.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
-import { formatClock, itemEstimate, type PlannedSlot } from '../../../shared/domain/plan-times.ts';
-import type { ProjectedItem } from '../../../shared/domain/project-day.ts';
-import { lengthInRun } from '../../../shared/domain/run-length.ts';
-import { deltaWord } from '../../../shared/domain/run-report.ts';
-import { type ItemRun, isOpen, type RunState } from '../../../shared/domain/run-state.ts';
+import { titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { formatClock, itemEstimate, type PlannedSlot } from '../../../shared/domain/plan/plan-times.ts';
+import type { ProjectedItem } from '../../../shared/domain/run/project-day.ts';
+import { lengthInRun } from '../../../shared/domain/run/run-length.ts';
+import { deltaWord } from '../../../shared/domain/run/run-report.ts';
+import { type ItemRun, isOpen, type RunState } from '../../../shared/domain/run/run-state.ts';
 import {
   type CalendarDate,
   type Duration,

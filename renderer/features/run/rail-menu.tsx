@@ -2,7 +2,7 @@
 // its menu at the clock.
 
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { runOrder } from '../../../shared/domain/run-order.ts';
+import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import styles from './rail.module.css';

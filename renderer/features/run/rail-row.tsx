@@ -6,7 +6,7 @@ import { memo } from 'react';
 import { Link } from 'wouter';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem, Day } from '../../../shared/domain/meeting.ts';
-import { heldOn, type ProjectedItem } from '../../../shared/domain/project-day.ts';
+import { heldOn, type ProjectedItem } from '../../../shared/domain/run/project-day.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { usePeopleAt } from '../../session/people/use-people.ts';
 import { clockTone, numerals, timerName } from '../../session/run/clock-words.ts';

@@ -4,10 +4,10 @@
 import { Check, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { agendaItems, agendaLines } from '../../../shared/domain/find-item.ts';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
+import { agendaItems, agendaLines } from '../../../shared/domain/plan/find-item.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { endOfDay } from '../../session/run/moment-words.ts';
 import { useProjection } from '../../session/run/use-projection.ts';

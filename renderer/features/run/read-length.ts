@@ -1,6 +1,6 @@
 // What a chair types for the length of an item, as minutes to add. Pure.
 
-import { parseEstimate } from '../../../shared/domain/estimate.ts';
+import { parseEstimate } from '../../../shared/domain/plan/estimate.ts';
 import { type Duration, MINUTE } from '../../../shared/domain/time.ts';
 
 /** "+12" adds, "−5" takes, "45" or "1 h" is the whole length; `null` for anything else. `length` is the present one. */

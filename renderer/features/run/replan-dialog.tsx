@@ -4,12 +4,12 @@
 import { useMemo, useState } from 'react';
 import { cancelItem } from '../../../shared/doc/commands/items.ts';
 import { postponeItem, returnToProposals } from '../../../shared/doc/commands/postpone.ts';
-import { paceWord } from '../../../shared/domain/pace-word.ts';
-import { replanDay } from '../../../shared/domain/replan.ts';
-import type { RunItem } from '../../../shared/domain/run-order.ts';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { paceWord } from '../../../shared/domain/run/pace-word.ts';
+import { replanDay } from '../../../shared/domain/run/replan.ts';
+import type { RunItem } from '../../../shared/domain/run/run-order.ts';
+import { usualPace } from '../../../shared/domain/run/usual-pace.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { usualPace } from '../../../shared/domain/usual-pace.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { clockOf } from '../../session/run/pace-words.ts';
 import { useProjection } from '../../session/run/use-projection.ts';

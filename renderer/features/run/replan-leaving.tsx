@@ -1,10 +1,10 @@
 // Which item leaves the day, and where it goes: the one that suffers most is suggested.
 
 import { useState } from 'react';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
 import type { DayId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import type { Replan } from '../../../shared/domain/replan.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
+import type { Replan } from '../../../shared/domain/run/replan.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 import { type Choice, Select } from '../../ui/select.tsx';
 import { TextField } from '../../ui/text-field.tsx';

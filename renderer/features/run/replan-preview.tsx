@@ -1,7 +1,7 @@
-import { findItem, titleOf } from '../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { endWord } from '../../../shared/domain/pace-word.ts';
-import { isMoved, type Replan } from '../../../shared/domain/replan.ts';
+import { findItem, titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { endWord } from '../../../shared/domain/run/pace-word.ts';
+import { isMoved, type Replan } from '../../../shared/domain/run/replan.ts';
 import { clockOf, nearestMinute } from '../../session/run/pace-words.ts';
 import { cx } from '../../ui/cx.ts';
 import { useConnected } from './people/use-connected.ts';

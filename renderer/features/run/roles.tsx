@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
-import type { RunRole } from '../../../shared/domain/run-event.ts';
+import type { RunRole } from '../../../shared/domain/run/run-event.ts';
 import { useMeeting } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { announce } from '../../ui/live-region.tsx';

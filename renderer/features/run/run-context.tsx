@@ -4,10 +4,10 @@
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
 import { type ItemFate, readItemFate } from '../../../shared/doc/item-fate.ts';
-import { type FoundItem, findItem } from '../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { passedOver, previousItem } from '../../../shared/domain/next-item.ts';
-import { type RunItem, runOrder } from '../../../shared/domain/run-order.ts';
+import { type FoundItem, findItem } from '../../../shared/domain/plan/find-item.ts';
+import { passedOver, previousItem } from '../../../shared/domain/run/next-item.ts';
+import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { type RunFacts, useRunFacts } from '../../session/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/run/use-run-ticker.ts';

@@ -1,7 +1,7 @@
 // The report as a plain table, for spreadsheets. Pure.
 
-import type { Cell } from '../../../shared/domain/csv.ts';
-import { minutesOf, type ReportDay } from '../../../shared/domain/run-report.ts';
+import type { Cell } from '../../../shared/domain/files/csv.ts';
+import { minutesOf, type ReportDay } from '../../../shared/domain/run/run-report.ts';
 import type { Duration, Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { clockOf } from '../../session/run/pace-words.ts';
 

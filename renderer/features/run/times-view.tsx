@@ -3,9 +3,10 @@
 import { ChevronLeft, Copy, Download } from 'lucide-react';
 import { Fragment, useMemo } from 'react';
 import { Link } from 'wouter';
-import { writeCells, writeCsv } from '../../../shared/domain/csv.ts';
+import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { writeCells, writeCsv } from '../../../shared/domain/files/csv.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { endWord } from '../../../shared/domain/pace-word.ts';
+import { endWord } from '../../../shared/domain/run/pace-word.ts';
 import {
   deltaWord,
   heldDays,
@@ -14,10 +15,9 @@ import {
   type ReportLine,
   reportRun,
   timesWord,
-} from '../../../shared/domain/run-report.ts';
-import { deriveRun } from '../../../shared/domain/run-state.ts';
+} from '../../../shared/domain/run/run-report.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { formatDate } from '../../../shared/domain/zones.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { HostError } from '../../platform/host.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo } from 'react';
 import { itemText } from '../../../shared/doc/texts.ts';
-import { agendaItems, titleOf } from '../../../shared/domain/find-item.ts';
+import { agendaItems, titleOf } from '../../../shared/domain/plan/find-item.ts';
 import type { Finder } from '../../editor/find/find-words.ts';
 import { knownLines } from '../../editor/find/known-lines.ts';
 import type { FoundItem } from '../../editor/find/use-steps.ts';

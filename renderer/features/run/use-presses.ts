@@ -4,11 +4,11 @@
 
 import { useMemo } from 'react';
 import { LOCAL } from '../../../shared/doc/origins.ts';
-import { findItem, itemTitle } from '../../../shared/domain/find-item.ts';
 import type { EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
-import { isForgotten, isOtherDate } from '../../../shared/domain/off-plan.ts';
-import type { LengthChange, RunRole } from '../../../shared/domain/run-event.ts';
-import type { RunItem } from '../../../shared/domain/run-order.ts';
+import { findItem, itemTitle } from '../../../shared/domain/plan/find-item.ts';
+import { isForgotten, isOtherDate } from '../../../shared/domain/run/off-plan.ts';
+import type { LengthChange, RunRole } from '../../../shared/domain/run/run-event.ts';
+import type { RunItem } from '../../../shared/domain/run/run-order.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { appendPress, hasJustMoved, type Press } from '../../session/run/press.ts';

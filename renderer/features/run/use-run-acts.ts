@@ -1,8 +1,8 @@
 // The rarer things that can be done to the run right now, once for the clock's menu and for the palette.
 
 import { useMemo } from 'react';
-import { titleOf } from '../../../shared/domain/find-item.ts';
-import { itemEstimate } from '../../../shared/domain/plan-times.ts';
+import { titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import type { ViewCommand } from '../../ui/view-commands.tsx';
 import { useRun } from './run-context.tsx';
 import { TIMES } from './times-view.tsx';

@@ -3,10 +3,10 @@
 
 import { useEffect } from 'react';
 import { tinykeys } from 'tinykeys';
-import { agendaItems } from '../../../shared/domain/find-item.ts';
-import { itemEstimate } from '../../../shared/domain/plan-times.ts';
-import { clockAt } from '../../../shared/domain/run-clock.ts';
-import { deriveRun } from '../../../shared/domain/run-state.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
+import { clockAt } from '../../../shared/domain/run/run-clock.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { timerName } from '../../session/run/clock-words.ts';
 import { announce } from '../../ui/live-region.tsx';

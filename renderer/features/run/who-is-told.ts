@@ -2,7 +2,7 @@
 
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../shared/domain/meeting.ts';
-import { isMoved, type Replan } from '../../../shared/domain/replan.ts';
+import { isMoved, type Replan } from '../../../shared/domain/run/replan.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { clockOf, nearestMinute } from '../../session/run/pace-words.ts';
 import { speakersOf } from './people/expected-people.ts';

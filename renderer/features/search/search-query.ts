@@ -1,7 +1,7 @@
 // What the search page was asked, as its address keeps it: so that Back comes back to it, and a link leads to it.
 
+import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { addDays } from '../../../shared/domain/zones.ts';
 import type { HitKind, SearchQuestion } from '../../session/use-search.ts';
 import { isKind } from './kinds.tsx';
 

@@ -2,7 +2,7 @@
 
 import { Search, X } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { wallTime } from '../../../shared/domain/zones.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { useServices } from '../../session/services.tsx';
 import { useSearch, useSearchProgress } from '../../session/use-search.ts';
 import { Button, IconButton } from '../../ui/button.tsx';

@@ -1,5 +1,5 @@
+import { isTimeZone } from '../../../shared/domain/calendar/zones.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { isTimeZone } from '../../../shared/domain/zones.ts';
 
 /** The zone this computer is set to. */
 export function computerZone(): TimeZone {

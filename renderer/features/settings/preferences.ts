@@ -3,8 +3,8 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { isTimeZone } from '../../../shared/domain/calendar/zones.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { isTimeZone } from '../../../shared/domain/zones.ts';
 import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
 
 export type Theme = 'system' | 'light' | 'dark';

@@ -1,4 +1,4 @@
-import { type PeerMark, shownName } from '../../../shared/domain/peer-colour.ts';
+import { type PeerMark, shownName } from '../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { useServices } from '../../session/services.tsx';
 import type { PersonHere } from '../../session/sync-types.ts';

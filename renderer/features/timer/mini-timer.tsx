@@ -3,8 +3,8 @@
 import { StepForward, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { itemTitle } from '../../../shared/domain/find-item.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import type { FollowedMeeting } from '../../session/follow-meeting.ts';
 import { clockBar } from '../../session/run/clock-bar.ts';
 import { numerals, timerName } from '../../session/run/clock-words.ts';

@@ -1,7 +1,7 @@
 // What is said when a phase begins and when somebody's turn is near. Pure.
 
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
-import type { Clock } from '../../../shared/domain/run-clock.ts';
+import type { Clock } from '../../../shared/domain/run/run-clock.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
 import type { Told } from '../../session/run/calls.ts';
 import { clockOf } from '../../session/run/pace-words.ts';

@@ -2,10 +2,10 @@
 // a notice if they want that, and that their own item is near. Renders nothing.
 
 import { useEffect, useRef } from 'react';
-import { findItem, itemTitle } from '../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
-import { foldName } from '../../../shared/domain/person-search.ts';
+import { foldName } from '../../../shared/domain/people/person-search.ts';
+import { findItem, itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import { showNotice } from '../../platform/system-notice.ts';
 import { playTone } from '../../platform/tone.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';

@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
-import { findItem } from '../../../shared/domain/find-item.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
-import { itemEstimate } from '../../../shared/domain/plan-times.ts';
-import { clockAt } from '../../../shared/domain/run-clock.ts';
-import { deriveRun } from '../../../shared/domain/run-state.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
+import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
+import { clockAt } from '../../../shared/domain/run/run-clock.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { Progress } from '../../../shared/ipc/contract.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';

@@ -2,13 +2,13 @@
 // and presses *Next* for the small one, which cannot write.
 
 import { useEffect } from 'react';
-import { titleOf } from '../../../shared/domain/find-item.ts';
+import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { nextItem } from '../../../shared/domain/next-item.ts';
-import { isOtherDate } from '../../../shared/domain/off-plan.ts';
-import { runOrder } from '../../../shared/domain/run-order.ts';
-import { deriveRun } from '../../../shared/domain/run-state.ts';
-import { formatDate, wallTime } from '../../../shared/domain/zones.ts';
+import { titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { nextItem } from '../../../shared/domain/run/next-item.ts';
+import { isOtherDate } from '../../../shared/domain/run/off-plan.ts';
+import { runOrder } from '../../../shared/domain/run/run-order.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { appendPress, hasJustMoved } from '../../session/run/press.ts';
 import { useServices } from '../../session/services.tsx';

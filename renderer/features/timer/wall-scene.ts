@@ -1,12 +1,12 @@
 // All that the timer on a wall says at one moment, as plain text. Whoever reads it stands in one place, so every time of
 // day is by the clocks of this computer. Pure.
 
-import { itemTitle } from '../../../shared/domain/find-item.ts';
+import { formatDate, wallTime, zoneDifference, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
-import type { DayProjection } from '../../../shared/domain/project-day.ts';
-import { type Clock, formatTimer } from '../../../shared/domain/run-clock.ts';
+import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
+import type { DayProjection } from '../../../shared/domain/run/project-day.ts';
+import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration, Instant } from '../../../shared/domain/time.ts';
-import { formatDate, wallTime, zoneDifference, zoneLetters } from '../../../shared/domain/zones.ts';
 import { type ClockBar, clockBar } from '../../session/run/clock-bar.ts';
 import { minutesWord, numerals, timerName } from '../../session/run/clock-words.ts';
 import { isOver, liveEnd, nextStart } from '../../session/run/moment-words.ts';

@@ -2,7 +2,7 @@ import { useCallback, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import type { DayProjection } from '../../../shared/domain/project-day.ts';
+import type { DayProjection } from '../../../shared/domain/run/project-day.ts';
 import type { FollowedMeeting } from '../../session/follow-meeting.ts';
 import type { ClockBar } from '../../session/run/clock-bar.ts';
 import { useClock } from '../../session/run/use-clock.ts';

@@ -1,9 +1,9 @@
 // What other people do, in words: "writing here", "reading Archive formats", "last seen 8 s ago, trying again". Pure.
 
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { formatClock } from '../../../shared/domain/plan-times.ts';
+import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
-import { wallTime } from '../../../shared/domain/zones.ts';
 import type { PersonHere } from '../sync-types.ts';
 
 export type Doing = 'writing' | 'selecting' | 'reading';

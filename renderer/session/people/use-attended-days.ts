@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { readAttendance } from '../../../shared/domain/attendance.ts';
-import { attendedByDay, type SatDay } from '../../../shared/domain/attendance-days.ts';
-import { deriveRun } from '../../../shared/domain/run-state.ts';
+import { readAttendance } from '../../../shared/domain/attendance/attendance.ts';
+import { attendedByDay, type SatDay } from '../../../shared/domain/attendance/attendance-days.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { useMeeting } from '../meeting-context.tsx';
 

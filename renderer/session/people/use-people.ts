@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { type PeerMark, peerMarks } from '../../../shared/domain/peer-colour.ts';
+import { type PeerMark, peerMarks } from '../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { useSync } from '../meeting-context.tsx';
 import type { PersonHere } from '../sync-types.ts';

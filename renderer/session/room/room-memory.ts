@@ -1,7 +1,7 @@
 // What this computer remembers of the room of one meeting: its invite, what nobody else has yet, who was here. Device
 // scope, one setting per meeting, the same for all windows. What cannot be read counts as not there.
 
-import { isSha256 } from '../../../shared/domain/file-pieces.ts';
+import { isSha256 } from '../../../shared/domain/files/file-pieces.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';

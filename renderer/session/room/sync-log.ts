@@ -1,7 +1,7 @@
 // What happened to the connection, in words: the lines of the Connection panel's log.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { shownName } from '../../../shared/domain/peer-colour.ts';
+import { shownName } from '../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import type { DroppedPeer, MeshState, RelayView } from '../../sync/mesh/mesh-types.ts';

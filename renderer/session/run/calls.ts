@@ -4,12 +4,12 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
-import { planDay } from '../../../shared/domain/plan-times.ts';
-import { projectDay } from '../../../shared/domain/project-day.ts';
-import { placeOf, runOrder } from '../../../shared/domain/run-order.ts';
-import { deriveRun } from '../../../shared/domain/run-state.ts';
+import { planDay } from '../../../shared/domain/plan/plan-times.ts';
+import { projectDay } from '../../../shared/domain/run/project-day.ts';
+import { placeOf, runOrder } from '../../../shared/domain/run/run-order.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { usualPace } from '../../../shared/domain/run/usual-pace.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
-import { usualPace } from '../../../shared/domain/usual-pace.ts';
 import type { OpenMeeting } from '../open-meeting.ts';
 
 export interface Told {

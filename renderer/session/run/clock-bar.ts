@@ -1,4 +1,4 @@
-import { type Clock, wrapUpAt } from '../../../shared/domain/run-clock.ts';
+import { type Clock, wrapUpAt } from '../../../shared/domain/run/run-clock.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 
 /** What the bar of a clock shows; places are percent of its width. */

@@ -1,6 +1,6 @@
 // The clock in words: what stands over the numerals, in the chip, and what is said aloud. Pure.
 
-import { type Clock, formatTimer } from '../../../shared/domain/run-clock.ts';
+import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../shared/domain/time.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 

@@ -1,14 +1,14 @@
 // Moments of the run in words: when it starts, until when a break lasts, when the day ends. Pure.
 
-import { momentOf } from '../../../shared/domain/day-clock.ts';
-import { heldTimes } from '../../../shared/domain/held-times.ts';
+import { momentOf } from '../../../shared/domain/calendar/day-clock.ts';
+import { formatDate, instantOf, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { endWord, isOnTime } from '../../../shared/domain/pace-word.ts';
-import { formatClock } from '../../../shared/domain/plan-times.ts';
-import { type Expected, heldOn } from '../../../shared/domain/project-day.ts';
-import type { Clock } from '../../../shared/domain/run-clock.ts';
+import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
+import { heldTimes } from '../../../shared/domain/run/held-times.ts';
+import { endWord, isOnTime } from '../../../shared/domain/run/pace-word.ts';
+import { type Expected, heldOn } from '../../../shared/domain/run/project-day.ts';
+import type { Clock } from '../../../shared/domain/run/run-clock.ts';
 import { type Duration, type Instant, MINUTE } from '../../../shared/domain/time.ts';
-import { formatDate, instantOf, zoneLetters } from '../../../shared/domain/zones.ts';
 import { clockOf, expectedWord } from './pace-words.ts';
 import type { RunFacts } from './use-run-facts.ts';
 

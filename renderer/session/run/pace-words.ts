@@ -1,8 +1,9 @@
 // Times of day as the run says them, also for people in two zones. Pure.
 
-import { isOnTime } from '../../../shared/domain/pace-word.ts';
-import { formatClock } from '../../../shared/domain/plan-times.ts';
-import type { Expected } from '../../../shared/domain/project-day.ts';
+import { daysBetween, instantOf, wallTime, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
+import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
+import { isOnTime } from '../../../shared/domain/run/pace-word.ts';
+import type { Expected } from '../../../shared/domain/run/project-day.ts';
 import {
   type CalendarDate,
   DAY_MINUTES,
@@ -10,7 +11,6 @@ import {
   MINUTE,
   type TimeZone,
 } from '../../../shared/domain/time.ts';
-import { daysBetween, instantOf, wallTime, zoneLetters } from '../../../shared/domain/zones.ts';
 
 /** "11:04" by the clocks of `zone`; with "+1" when that is the day after `date`. */
 export function clockOf(instant: Instant, zone: TimeZone, date?: CalendarDate): string {

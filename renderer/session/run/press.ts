@@ -2,11 +2,11 @@ import type * as Y from 'yjs';
 import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
-import type { RunEvent } from '../../../shared/domain/run-event.ts';
-import { pressTime } from '../../../shared/domain/run-log.ts';
-import type { RunState } from '../../../shared/domain/run-state.ts';
+import type { RunEvent } from '../../../shared/domain/run/run-event.ts';
+import { pressTime } from '../../../shared/domain/run/run-log.ts';
+import type { RunState } from '../../../shared/domain/run/run-state.ts';
+import { isGoneOnFrom } from '../../../shared/domain/run/went-on.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { isGoneOnFrom } from '../../../shared/domain/went-on.ts';
 import type { Services } from '../services.tsx';
 import type { SharedClock } from '../sync-types.ts';
 

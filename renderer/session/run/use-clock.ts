@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { itemEstimate } from '../../../shared/domain/plan-times.ts';
-import { type Clock, clockAt } from '../../../shared/domain/run-clock.ts';
+import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
+import { type Clock, clockAt } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../shared/domain/time.ts';
 import type { RunFacts } from './use-run-facts.ts';
 import { useTick } from './use-tick.ts';

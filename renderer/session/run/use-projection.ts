@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { planDay } from '../../../shared/domain/plan-times.ts';
-import { type DayProjection, projectDay } from '../../../shared/domain/project-day.ts';
+import { planDay } from '../../../shared/domain/plan/plan-times.ts';
+import { type DayProjection, projectDay } from '../../../shared/domain/run/project-day.ts';
+import { usualPace } from '../../../shared/domain/run/usual-pace.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { usualPace } from '../../../shared/domain/usual-pace.ts';
 import type { RunFacts } from './use-run-facts.ts';
 import { useTick } from './use-tick.ts';
 

@@ -2,14 +2,14 @@
 // planned. All of it is derived from the meeting; knows neither presses nor what is on screen.
 
 import { useMemo } from 'react';
-import { announcedPlan } from '../../../shared/domain/announced-plan.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
-import { nextItem } from '../../../shared/domain/next-item.ts';
-import type { DayPlan } from '../../../shared/domain/plan-times.ts';
-import { placeOf, type RunItem, runOrder } from '../../../shared/domain/run-order.ts';
-import { deriveRun, type RunState } from '../../../shared/domain/run-state.ts';
+import type { DayPlan } from '../../../shared/domain/plan/plan-times.ts';
+import { announcedPlan } from '../../../shared/domain/run/announced-plan.ts';
+import { nextItem } from '../../../shared/domain/run/next-item.ts';
+import { placeOf, type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
+import { deriveRun, type RunState } from '../../../shared/domain/run/run-state.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
-import { wallTime } from '../../../shared/domain/zones.ts';
 
 export interface RunFacts {
   readonly state: RunState;

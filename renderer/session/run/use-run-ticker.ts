@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { secondsFrom } from '../../../shared/domain/run-clock.ts';
-import type { RunState } from '../../../shared/domain/run-state.ts';
+import { secondsFrom } from '../../../shared/domain/run/run-clock.ts';
+import type { RunState } from '../../../shared/domain/run/run-state.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { createTicker, type Ticker } from './ticker.ts';
 

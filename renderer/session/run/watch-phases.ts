@@ -3,11 +3,11 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import { findItem } from '../../../shared/domain/find-item.ts';
 import type { AgendaItem, Meeting } from '../../../shared/domain/meeting.ts';
-import { itemEstimate } from '../../../shared/domain/plan-times.ts';
-import { type Clock, clockAt, wrapUpAt } from '../../../shared/domain/run-clock.ts';
-import { deriveRun, elapsedAt } from '../../../shared/domain/run-state.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
+import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
+import { type Clock, clockAt, wrapUpAt } from '../../../shared/domain/run/run-clock.ts';
+import { deriveRun, elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
 
 /** Timers may fire a moment early; milliseconds. */

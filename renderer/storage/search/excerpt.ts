@@ -1,7 +1,7 @@
 // What is shown of a passage that was found: the line that says most of what was asked for, shortened around it, and where
 // in it the words stand.
 
-import { searchWords } from '../../../shared/domain/search-words.ts';
+import { searchWords } from '../../../shared/domain/search/search-words.ts';
 import type { MarkedText } from './search-types.ts';
 
 /** Signs of an excerpt: two lines of the search page. */

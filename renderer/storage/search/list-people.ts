@@ -1,4 +1,4 @@
-import { foldWord } from '../../../shared/domain/search-words.ts';
+import { foldWord } from '../../../shared/domain/search/search-words.ts';
 import type { PassageIndex } from './passage-index.ts';
 
 /** Everybody whom a meeting names, once however their name is written, by name. */

@@ -2,7 +2,7 @@
 // word which is everywhere is found as fast as a rare one (minisearch, measured with 500 meetings: 0.2 s for common words).
 
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import type { Passage } from '../../../shared/domain/passages.ts';
+import type { Passage } from '../../../shared/domain/search/passages.ts';
 import type { MeetingFacts } from '../meeting-summary.ts';
 import type { HitKind } from './search-types.ts';
 import { createVocabulary, type Vocabulary } from './vocabulary.ts';

@@ -1,6 +1,6 @@
 // A question taken apart: its words, and which of them must stand together.
 
-import { searchWords } from '../../../shared/domain/search-words.ts';
+import { searchWords } from '../../../shared/domain/search/search-words.ts';
 import { MOST_WORDS } from './vocabulary.ts';
 
 export interface AskedWords {

@@ -1,7 +1,7 @@
 // What can be asked of search, and what it answers. Plain data: it travels between the page and the search's worker.
 
 import type { ItemId, MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
-import type { PassageKind } from '../../../shared/domain/passages.ts';
+import type { PassageKind } from '../../../shared/domain/search/passages.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 
 /** `meeting` is the meeting itself: its title or series. */

@@ -1,7 +1,7 @@
 // All words of the library, each with a number, and which of them a question means: the word itself, those that begin with
 // it, and where it was never written those that are spelt nearly so.
 
-import { isUnspaced, searchWords } from '../../../shared/domain/search-words.ts';
+import { isUnspaced, searchWords } from '../../../shared/domain/search/search-words.ts';
 
 /** Words of a question that are looked at; a bit of a number for each. */
 export const MOST_WORDS = 30;

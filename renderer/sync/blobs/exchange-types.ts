@@ -1,7 +1,7 @@
 // The exchange of files in one room, seen from the session above it and the storage below.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import type { FileManifest } from '../../../shared/domain/file-pieces.ts';
+import type { FileManifest } from '../../../shared/domain/files/file-pieces.ts';
 import type { FileWay } from '../mesh/file-way.ts';
 
 /** The files that came here with the meeting (renderer/storage). All of it may reject with the storage's error. */

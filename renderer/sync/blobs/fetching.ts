@@ -4,7 +4,7 @@
 // in common with it stay.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import { type FileManifest, sizeOfPiece } from '../../../shared/domain/file-pieces.ts';
+import { type FileManifest, sizeOfPiece } from '../../../shared/domain/files/file-pieces.ts';
 import type { Hello } from '../link/link-types.ts';
 import type { FileProgress, FileShelf, FileTrouble, ListedFile } from './exchange-types.ts';
 

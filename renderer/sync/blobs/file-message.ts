@@ -9,7 +9,7 @@ import {
   type FileManifest,
   MAX_FILE_SIZE,
   PIECE_SIZE,
-} from '../../../shared/domain/file-pieces.ts';
+} from '../../../shared/domain/files/file-pieces.ts';
 
 export type FileMessage =
   /** All files of the meeting that the sender has whole. `asks`: it has yet to hear what the other has. */

@@ -1,7 +1,7 @@
 // Answers those who lack a file. Only what the meeting lists, and what came here with it, is given: files of other meetings
 // are nobody's business here.
 
-import { type FileManifest, MAX_FILE_SIZE, PIECE_SIZE } from '../../../shared/domain/file-pieces.ts';
+import { type FileManifest, MAX_FILE_SIZE, PIECE_SIZE } from '../../../shared/domain/files/file-pieces.ts';
 import type { FileShelf } from './exchange-types.ts';
 import type { FileMessage } from './file-message.ts';
 

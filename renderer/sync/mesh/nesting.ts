@@ -4,7 +4,7 @@
 import * as Y from 'yjs';
 import type { Id, Place, UpdateFacts } from './read-update.ts';
 
-/** Reading a text ends at 512 (shared/domain/rich-text-check.ts); Yjs's recursions end from 2,000 on. */
+/** Reading a text ends at 512 (shared/text/rich-text-check.ts); Yjs's recursions end from 2,000 on. */
 export const MAX_LEVELS = 768;
 /** So many of them may stand in something that is not there: only the answer of a damaged copy has such things. */
 const MAX_ADRIFT = 64;

@@ -1,8 +1,8 @@
 import * as Y from 'yjs';
 import type { ActionId, DecisionId, ItemId, RemarkId } from '../../domain/ids.ts';
-import type { ProgressLine } from '../../domain/register-lines.ts';
-import type { ActionItemNode } from '../../domain/rich-text.ts';
-import { RICH_NODES } from '../../domain/rich-text-check.ts';
+import type { ProgressLine } from '../../domain/registers/register-lines.ts';
+import type { ActionItemNode } from '../../text/rich-text.ts';
+import { RICH_NODES } from '../../text/rich-text-check.ts';
 import { command } from '../entity.ts';
 import { findEntity } from '../locate.ts';
 import { elementsOf, itemText, setAttr } from '../texts.ts';

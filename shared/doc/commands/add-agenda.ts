@@ -1,9 +1,9 @@
 import type * as Y from 'yjs';
 import type { BlockId, DayId, ItemId, NewId } from '../../domain/ids.ts';
 import type { AgendaItem, Block, Person, RecordItem } from '../../domain/meeting.ts';
-import { plainText } from '../../domain/registers.ts';
-import type { RichDoc } from '../../domain/rich-text.ts';
+import { plainText } from '../../domain/registers/registers.ts';
 import type { CalendarDate } from '../../domain/time.ts';
+import type { RichDoc } from '../../text/rich-text.ts';
 import { command } from '../entity.ts';
 import { findDay } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';

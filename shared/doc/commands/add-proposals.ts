@@ -1,7 +1,7 @@
 import type * as Y from 'yjs';
 import type { ProposalId } from '../../domain/ids.ts';
 import type { Person, RecordProposal } from '../../domain/meeting.ts';
-import { plainText } from '../../domain/registers.ts';
+import { plainText } from '../../domain/registers/registers.ts';
 import { editEntity } from '../change.ts';
 import { command } from '../entity.ts';
 import { proposalNotes, writeRichText } from '../texts.ts';

@@ -1,5 +1,5 @@
 import type * as Y from 'yjs';
-import type { Presence } from '../../domain/attendance.ts';
+import type { Presence } from '../../domain/attendance/attendance.ts';
 import type { AttendanceId, NewId, PersonId } from '../../domain/ids.ts';
 import { addEntity, command, patchEntity } from '../entity.ts';
 import { findEntity } from '../locate.ts';

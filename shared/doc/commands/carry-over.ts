@@ -1,6 +1,6 @@
 import type * as Y from 'yjs';
-import type { LeftOver } from '../../domain/carry-over.ts';
-import type { LineStates } from '../../domain/give-back.ts';
+import type { LeftOver } from '../../domain/series/carry-over.ts';
+import type { LineStates } from '../../domain/series/give-back.ts';
 import { command } from '../entity.ts';
 import { editAction, settleRemark } from './actions.ts';
 

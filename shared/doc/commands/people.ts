@@ -2,9 +2,9 @@
 // none out, so that undoing the removal brings all of them back.
 
 import type * as Y from 'yjs';
-import { BLANK_PERSON } from '../../domain/blank-person.ts';
 import type { ItemId, NewId, PersonId } from '../../domain/ids.ts';
 import type { Person } from '../../domain/meeting.ts';
+import { BLANK_PERSON } from '../../domain/people/blank-person.ts';
 import { addListed, change, editEntity, removeEntity } from '../change.ts';
 import { setMembers } from '../entity.ts';
 import { findEntity } from '../locate.ts';

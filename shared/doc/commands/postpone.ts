@@ -2,7 +2,7 @@
 
 import type * as Y from 'yjs';
 import type { DayId, ItemId, NewId, ProposalId } from '../../domain/ids.ts';
-import { proposalsOf } from '../../domain/proposal-lineage.ts';
+import { proposalsOf } from '../../domain/plan/proposal-lineage.ts';
 import { addText } from '../copy-text.ts';
 import { command } from '../entity.ts';
 import { findDay, findItem } from '../locate.ts';

@@ -1,7 +1,7 @@
 import type * as Y from 'yjs';
 import type { BlockId, ItemId, NewId, ProposalId } from '../../domain/ids.ts';
 import type { Proposal } from '../../domain/meeting.ts';
-import { canMergeInto, presentersOf } from '../../domain/proposal-lineage.ts';
+import { canMergeInto, presentersOf } from '../../domain/plan/proposal-lineage.ts';
 import { change, editEntity, removeEntity } from '../change.ts';
 import { copyText } from '../copy-text.ts';
 import { addEntity, command, lastKey, patchEntity, setMembers } from '../entity.ts';

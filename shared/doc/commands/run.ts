@@ -1,5 +1,5 @@
 import type * as Y from 'yjs';
-import type { RunEvent } from '../../domain/run-event.ts';
+import type { RunEvent } from '../../domain/run/run-event.ts';
 import { command } from '../entity.ts';
 import { readRun } from '../read-run.ts';
 import { runOf } from '../schema.ts';

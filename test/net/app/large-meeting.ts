@@ -5,8 +5,8 @@ import { addDay } from '../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../shared/doc/commands/items.ts';
 import { createMeeting } from '../../../shared/doc/commands/meeting.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../shared/domain/time.ts';
-import { wallTime } from '../../../shared/domain/zones.ts';
 
 const ZONE = 'Europe/Berlin' as TimeZone;
 const ITEMS = 40;

@@ -1,7 +1,7 @@
 import { getSchema } from '@tiptap/core';
 import { describe, expect, test } from 'vitest';
 import { schemaExtensions } from '../../../renderer/editor/schema.ts';
-import { RICH_MARKS, RICH_NODES, type RichNodeRule } from '../../../shared/domain/rich-text-check.ts';
+import { RICH_MARKS, RICH_NODES, type RichNodeRule } from '../../../shared/text/rich-text-check.ts';
 
 const schema = getSchema([...schemaExtensions({ actions: null, openLink: () => {} })]);
 

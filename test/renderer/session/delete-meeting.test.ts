@@ -4,9 +4,9 @@ import { deleteMeeting } from '../../../renderer/session/delete-meeting.ts';
 import { roomKey } from '../../../renderer/session/room/room-memory.ts';
 import { markCarriedOver } from '../../../shared/doc/commands/carry-over.ts';
 import { writeRecord } from '../../../shared/doc/record.ts';
-import { carryOver, findLeftOver } from '../../../shared/domain/carry-over.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { collectRegisters } from '../../../shared/domain/registers.ts';
+import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
+import { carryOver, findLeftOver } from '../../../shared/domain/series/carry-over.ts';
 import { action, day, doc, emptyRecord, item, remark } from '../../shared/publish/sample-record.ts';
 import { ME, newId, startTestSession, testPage } from './test-session.ts';
 

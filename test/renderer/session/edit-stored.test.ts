@@ -10,7 +10,7 @@ import { metaOf, SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import type { ActionId, ItemId, MeetingId } from '../../../shared/domain/ids.ts';
-import type { MeetingRegister } from '../../../shared/domain/register-lines.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { date, present } from '../../shared/doc/peers.ts';
 import { action, doc as text } from '../../shared/publish/sample-record.ts';
 import { refuseWrites } from '../storage/test-db.ts';

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { OpenMeeting } from '../../../renderer/session/open-meeting.ts';
 import { writeFileMessage } from '../../../renderer/sync/blobs/file-message.ts';
 import { addAttachment, removeAttachment } from '../../../shared/doc/commands/attachments.ts';
-import { MAX_MEETING_FILES, PIECE_SIZE } from '../../../shared/domain/file-pieces.ts';
+import { MAX_MEETING_FILES, PIECE_SIZE } from '../../../shared/domain/files/file-pieces.ts';
 import { anyBytes, type Computer, createComputer, FileEnd } from '../sync/blobs/file-world.ts';
 import { fakeMesh, RELAY } from './room/mesh-facts.ts';
 import { newId, startTestSession, testPage } from './test-session.ts';

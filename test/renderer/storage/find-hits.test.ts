@@ -4,7 +4,7 @@ import { findHits } from '../../../renderer/storage/search/find-hits.ts';
 import { createPassageIndex } from '../../../renderer/storage/search/passage-index.ts';
 import { isWithin } from '../../../renderer/storage/search/vocabulary.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { searchWords } from '../../../shared/domain/search-words.ts';
+import { searchWords } from '../../../shared/domain/search/search-words.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 
 const TODAY = '2026-03-10' as CalendarDate;

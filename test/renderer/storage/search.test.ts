@@ -10,8 +10,8 @@ import { createMeeting, editMeta } from '../../../shared/doc/commands/meeting.ts
 import { addPerson } from '../../../shared/doc/commands/people.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, NewId } from '../../../shared/domain/ids.ts';
-import type { RichBlock } from '../../../shared/domain/rich-text.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../shared/domain/time.ts';
+import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import { newPlace, testClock } from './test-db.ts';
 
 let ids = 0;

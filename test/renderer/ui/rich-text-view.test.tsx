@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import { RichTextView } from '../../../renderer/ui/rich-text-view.tsx';
-import type { RichBlock } from '../../../shared/domain/rich-text.ts';
+import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import {
   action,
   bullets,

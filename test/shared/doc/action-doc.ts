@@ -1,5 +1,5 @@
 import type { ActionId, PersonId } from '../../../shared/domain/ids.ts';
-import type { RichDoc } from '../../../shared/domain/rich-text.ts';
+import type { RichDoc } from '../../../shared/text/rich-text.ts';
 
 export const withAction: RichDoc = {
   type: 'doc',

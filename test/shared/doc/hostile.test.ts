@@ -7,14 +7,14 @@ import { readRichText } from '../../../shared/doc/read-rich-text.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
-import { compareRecords } from '../../../shared/domain/compare-records.ts';
+import { compareRecords } from '../../../shared/domain/compare/compare-records.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { isCalendarDate } from '../../../shared/domain/rich-text-attrs.ts';
-import { checkRichDoc } from '../../../shared/domain/rich-text-check.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { readMeetingJson } from '../../../shared/import/meeting-json.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
+import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
+import { checkRichDoc } from '../../../shared/text/rich-text-check.ts';
 import { expectValid, textsOf } from '../../convergence/validity.ts';
 import { createRandom, hostileUpdate, startOfMeeting, wrongRoots } from './hostile.ts';
 

@@ -5,7 +5,7 @@ import { hasLine, partLines } from '../../../shared/doc/line-ids.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { elementsOf, itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { collectRegisters } from '../../../shared/domain/registers.ts';
+import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import { withAction } from './action-doc.ts';
 import { createScene, fork, meet, present } from './peers.ts';
 

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { readRichText } from '../../../shared/doc/read-rich-text.ts';
 import { writeRichText } from '../../../shared/doc/texts.ts';
-import { checkRichDoc } from '../../../shared/domain/rich-text-check.ts';
+import { checkRichDoc } from '../../../shared/text/rich-text-check.ts';
 import { element, emptyText, richDoc, SCHEMA } from './rich-docs.ts';
 
 describe('reading a text', () => {

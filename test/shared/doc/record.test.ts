@@ -6,7 +6,7 @@ import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
-import { EMPTY_RICH_DOC } from '../../../shared/domain/rich-text.ts';
+import { EMPTY_RICH_DOC } from '../../../shared/text/rich-text.ts';
 import { createScene } from './peers.ts';
 import { richDoc } from './rich-docs.ts';
 

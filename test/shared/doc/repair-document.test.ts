@@ -8,8 +8,8 @@ import { repairDocument } from '../../../shared/doc/repair-document.ts';
 import { ENTITY_ROOTS, type Entity } from '../../../shared/doc/schema.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
-import { agendaItems } from '../../../shared/domain/find-item.ts';
 import type { BlockId, ItemId } from '../../../shared/domain/ids.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { createRandom, hostileUpdate, startOfMeeting } from './hostile.ts';
 import { fork, meet, newId, present, type } from './peers.ts';
 

@@ -3,8 +3,8 @@
 import { Schema } from '@tiptap/pm/model';
 import fc from 'fast-check';
 import * as Y from 'yjs';
-import type { RichBlock, RichDoc, RichInline } from '../../../shared/domain/rich-text.ts';
-import { joinTexts, orderMarks, RICH_MARKS, RICH_NODES } from '../../../shared/domain/rich-text-check.ts';
+import type { RichBlock, RichDoc, RichInline } from '../../../shared/text/rich-text.ts';
+import { joinTexts, orderMarks, RICH_MARKS, RICH_NODES } from '../../../shared/text/rich-text-check.ts';
 
 const words = fc.string({
   unit: fc.constantFrom('a', 'b', ' ', 'é', '漢', '👍', '\n'),

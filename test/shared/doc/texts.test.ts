@@ -10,8 +10,8 @@ import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { readRichText } from '../../../shared/doc/read-rich-text.ts';
 import { elementsOf, itemText, proposalNotes, writeRichText } from '../../../shared/doc/texts.ts';
-import type { RichDoc } from '../../../shared/domain/rich-text.ts';
-import { checkRichDoc } from '../../../shared/domain/rich-text-check.ts';
+import type { RichDoc } from '../../../shared/text/rich-text.ts';
+import { checkRichDoc } from '../../../shared/text/rich-text-check.ts';
 import { createScene, fork, meet, updatesOf } from './peers.ts';
 import { emptyText, richDoc, SCHEMA } from './rich-docs.ts';
 

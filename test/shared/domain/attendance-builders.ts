@@ -1,9 +1,8 @@
 // People, spans and items of one morning, told in minutes since its start.
-import type { Attendance, Stretch } from '../../../shared/domain/attendance.ts';
-
-import { BLANK_PERSON } from '../../../shared/domain/blank-person.ts';
+import type { Attendance, Stretch } from '../../../shared/domain/attendance/attendance.ts';
 import type { AttendanceId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
 import type { AttendanceSpan, Person } from '../../../shared/domain/meeting.ts';
+import { BLANK_PERSON } from '../../../shared/domain/people/blank-person.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 
 const NINE = Date.UTC(2026, 2, 10, 9);

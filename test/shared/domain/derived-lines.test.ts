@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { agendaItems } from '../../../shared/domain/find-item.ts';
-import { passagesOf } from '../../../shared/domain/passages.ts';
-import { registerLines } from '../../../shared/domain/register-lines.ts';
-import { collectRegisters } from '../../../shared/domain/registers.ts';
-import type { RichDoc, TableCell } from '../../../shared/domain/rich-text.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
+import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
+import { passagesOf } from '../../../shared/domain/search/passages.ts';
+import type { RichDoc, TableCell } from '../../../shared/text/rich-text.ts';
 import { importFixture } from '../import/import-fixture.ts';
 
 const { record } = importFixture('spring-review.md');

@@ -1,7 +1,7 @@
 // Presses of a run for tests, with only what a test speaks of.
 
 import type { EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
-import type { LengthChange, RunEvent, RunRole } from '../../../shared/domain/run-event.ts';
+import type { LengthChange, RunEvent, RunRole } from '../../../shared/domain/run/run-event.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 
 export const A = 'a' as ItemId;

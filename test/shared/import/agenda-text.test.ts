@@ -1,6 +1,6 @@
 // Agendas that are nothing but lines with times, as the import at Home reads them.
 import { describe, expect, test } from 'vitest';
-import { formatClock } from '../../../shared/domain/plan-times.ts';
+import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import { importPage } from '../../../shared/import/import-page.ts';
 import { allItems, importOptions, importText } from './import-fixture.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { NewId } from '../../../shared/domain/ids.ts';
-import type { RichBlock } from '../../../shared/domain/rich-text.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { openFile } from '../../../shared/import/open-file.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
+import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import { sampleRecord } from '../publish/sample-record.ts';
 
 const NOW = 1_773_100_000_000 as Instant;

@@ -1,9 +1,9 @@
 // Invented pages of the shapes that occur: what becomes of each, and that none of their words is lost.
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { formatClock, planDay } from '../../../shared/domain/plan-times.ts';
-import { checkRichDoc } from '../../../shared/domain/rich-text-check.ts';
+import { formatClock, planDay } from '../../../shared/domain/plan/plan-times.ts';
 import type { ImportResult } from '../../../shared/import/import-page.ts';
+import { checkRichDoc } from '../../../shared/text/rich-text-check.ts';
 import { accountedWords, missingWords, surplus, visibleWords } from './accounting.ts';
 import {
   actionLines,

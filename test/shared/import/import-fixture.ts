@@ -2,11 +2,11 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { NewId, PersonId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
-import { collectRegisters, plainText } from '../../../shared/domain/registers.ts';
-import type { RichBlock } from '../../../shared/domain/rich-text.ts';
+import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { type ImportResult, importPage } from '../../../shared/import/import-page.ts';
 import type { ImportOptions } from '../../../shared/import/read-record.ts';
+import type { RichBlock } from '../../../shared/text/rich-text.ts';
 
 export const PAGES = fileURLToPath(new URL('../../fixtures/pages/', import.meta.url));
 export const SAMPLE = fileURLToPath(

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { NewId, PersonId } from '../../../shared/domain/ids.ts';
-import { formatClock } from '../../../shared/domain/plan-times.ts';
-import { plainText } from '../../../shared/domain/registers.ts';
+import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
+import { plainText } from '../../../shared/domain/registers/registers.ts';
 import type { CalendarDate, TimeOfDay } from '../../../shared/domain/time.ts';
 import { type AgendaOptions, readPastedAgenda } from '../../../shared/import/paste-agenda.ts';
 import { LONGEST_PASTE } from '../../../shared/import/paste-text.ts';

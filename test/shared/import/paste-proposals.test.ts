@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ItemId, NewId } from '../../../shared/domain/ids.ts';
-import { plainText } from '../../../shared/domain/registers.ts';
+import { plainText } from '../../../shared/domain/registers/registers.ts';
 import { type ProposalOptions, readPastedProposals } from '../../../shared/import/paste-proposals.ts';
 import { anyText } from '../../fixtures/any-text.ts';
 import { person } from '../publish/sample-record.ts';

@@ -1,8 +1,8 @@
 // The real page this all is for. It is not part of the project: it is read where it lies beside it.
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { formatClock, planDay } from '../../../shared/domain/plan-times.ts';
-import { checkRichDoc } from '../../../shared/domain/rich-text-check.ts';
+import { formatClock, planDay } from '../../../shared/domain/plan/plan-times.ts';
+import { checkRichDoc } from '../../../shared/text/rich-text-check.ts';
 import { accountedWords, missingWords, surplus, visibleWords } from './accounting.ts';
 import { actionLines, allItems, importText, itemNamed, namesOf, outline, SAMPLE } from './import-fixture.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { formatClock } from '../../../shared/domain/plan-times.ts';
+import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import { readTime } from '../../../shared/import/times.ts';
 
 const read = (text: string) => {

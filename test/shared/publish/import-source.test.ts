@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { IMPORT_SOURCE } from '../../../shared/domain/import-source.ts';
+import { IMPORT_SOURCE } from '../../../shared/domain/files/import-source.ts';
 import type { Attachment, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import MarkdownIt from 'markdown-it';
 import { type DefaultTreeAdapterMap, parseFragment } from 'parse5';
 import { describe, expect, test } from 'vitest';
-import type { RichBlock, RichInline, RichMark } from '../../../shared/domain/rich-text.ts';
 import { renderInlineMarkdown } from '../../../shared/publish/markdown-inline.ts';
 import { renderRichMarkdown } from '../../../shared/publish/markdown-rich.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
+import type { RichBlock, RichInline, RichMark } from '../../../shared/text/rich-text.ts';
 import { anyText } from '../../fixtures/any-text.ts';
 import { action, bullets, emptyRecord, link, NOW, para, point, sampleRecord, text } from './sample-record.ts';
 

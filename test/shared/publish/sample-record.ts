@@ -1,6 +1,5 @@
 // A meeting with one of everything, in invented content, and a long one for pagination.
 
-import { BLANK_PERSON } from '../../../shared/domain/blank-person.ts';
 import type {
   ActionId,
   AttachmentId,
@@ -18,6 +17,8 @@ import type {
   RemarkId,
 } from '../../../shared/domain/ids.ts';
 import type { Day, MeetingRecord, Person, RecordItem } from '../../../shared/domain/meeting.ts';
+import { BLANK_PERSON } from '../../../shared/domain/people/blank-person.ts';
+import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../../../shared/domain/time.ts';
 import type {
   ActionItemNode,
   DecisionNode,
@@ -27,9 +28,8 @@ import type {
   RichDoc,
   RichInline,
   RichMark,
-} from '../../../shared/domain/rich-text.ts';
-import { EMPTY_RICH_DOC } from '../../../shared/domain/rich-text.ts';
-import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../../../shared/domain/time.ts';
+} from '../../../shared/text/rich-text.ts';
+import { EMPTY_RICH_DOC } from '../../../shared/text/rich-text.ts';
 
 export const text = (words: string, ...marks: RichMark[]): RichInline =>
   marks.length === 0 ? { type: 'text', text: words } : { type: 'text', text: words, marks };

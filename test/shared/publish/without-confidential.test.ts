@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { AttachmentId, CommentId, ItemId, PersonId, ProposalId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
-import { collectRegisters } from '../../../shared/domain/registers.ts';
+import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { publicationOf } from '../../../shared/publish/published.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';

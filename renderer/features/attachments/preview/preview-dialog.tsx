@@ -2,7 +2,7 @@
 
 import { ChevronLeft, ChevronRight, Download, ExternalLink, ZoomIn, ZoomOut } from 'lucide-react';
 import { useCallback, useEffect, useState } from 'react';
-import { previewOf } from '../../../../shared/domain/file-kinds.ts';
+import { previewOf } from '../../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';

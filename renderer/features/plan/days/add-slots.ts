@@ -1,9 +1,9 @@
 import { addSlot } from '../../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
-import { BLANK_PERSON } from '../../../../shared/domain/blank-person.ts';
 import type { ItemId, NewId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
+import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
 import { parseQuickEntry } from '../logic/quick-entry.ts';
 import type { Plan } from '../plan-context.tsx';
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { TextField } from '../../../ui/text-field.tsx';

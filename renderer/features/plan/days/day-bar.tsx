@@ -1,7 +1,7 @@
 import { Plus } from 'lucide-react';
 import type { DragEvent } from 'react';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { IconButton } from '../../../ui/button.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';

@@ -5,7 +5,7 @@
 import { memo } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Block, Day } from '../../../../shared/domain/meeting.ts';
-import type { DayPlan, PlannedStretch } from '../../../../shared/domain/plan-times.ts';
+import type { DayPlan, PlannedStretch } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { blockBudget } from '../logic/block-budget.ts';
 import type { DragPreview } from '../logic/drag-preview.ts';

@@ -2,11 +2,11 @@
 // together; each row edits its own item.
 
 import { memo, useCallback, useMemo, useRef, useState } from 'react';
-import { clockElsewhere, dayClock } from '../../../../shared/domain/day-clock.ts';
+import { clockElsewhere, dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
+import { formatDate, zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { DAY_MINUTES, type TimeZone } from '../../../../shared/domain/time.ts';
-import { formatDate, zoneCity } from '../../../../shared/domain/zones.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Empty } from '../../../ui/empty.tsx';
 import { dayPlan } from '../logic/day-plan.ts';

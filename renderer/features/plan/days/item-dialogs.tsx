@@ -3,9 +3,9 @@
 
 import { memo, useState } from 'react';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
-import { findItem } from '../../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, ItemKind } from '../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';

@@ -4,10 +4,10 @@
 import { Lock, Pin } from 'lucide-react';
 import { memo, useContext, useEffect } from 'react';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
-import { parseEstimate } from '../../../../shared/domain/estimate.ts';
 import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
-import { itemEstimate } from '../../../../shared/domain/plan-times.ts';
+import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
+import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { usePeopleAt } from '../../../session/people/use-people.ts';
 import { Chip } from '../../../ui/chip.tsx';

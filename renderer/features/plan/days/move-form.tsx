@@ -1,6 +1,6 @@
 import { useContext } from 'react';
-import { findItem } from '../../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { DayActsContext } from './day-acts.tsx';
 import { PlaceForm } from './place-form.tsx';

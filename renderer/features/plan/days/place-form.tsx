@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { BlockPlace } from '../../../../shared/doc/commands/item-places.ts';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Select } from '../../../ui/select.tsx';

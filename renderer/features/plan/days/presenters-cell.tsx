@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { setPresenters } from '../../../../shared/doc/commands/people.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
-import { shortName } from '../../../../shared/domain/person-search.ts';
+import { shortName } from '../../../../shared/domain/people/person-search.ts';
 import { PeopleField } from '../people-picker.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from './day-table.module.css';

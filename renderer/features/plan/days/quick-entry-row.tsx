@@ -6,13 +6,13 @@ import { type ClipboardEvent, type KeyboardEvent, memo, useId, useState } from '
 import { addItem } from '../../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
-import { dayClock } from '../../../../shared/domain/day-clock.ts';
-import { parseEstimate } from '../../../../shared/domain/estimate.ts';
+import { dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
 import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
-import { namesOf } from '../../../../shared/domain/person-search.ts';
-import { pinnedFrom } from '../../../../shared/domain/plan-times.ts';
+import { namesOf } from '../../../../shared/domain/people/person-search.ts';
+import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
+import { pinnedFrom } from '../../../../shared/domain/plan/plan-times.ts';
 import { type CalendarDate, MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
 import { Chip } from '../../../ui/chip.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { announce } from '../../../ui/live-region.tsx';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { dayClock } from '../../../../shared/domain/day-clock.ts';
-import { findItem } from '../../../../shared/domain/find-item.ts';
+import { dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { formatClock } from '../../../../shared/domain/plan-times.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { TextField } from '../../../ui/text-field.tsx';

@@ -1,8 +1,8 @@
 import { editItem } from '../../../../shared/doc/commands/items.ts';
-import { typedElsewhere } from '../../../../shared/domain/day-clock.ts';
-import { findItem } from '../../../../shared/domain/find-item.ts';
+import { typedElsewhere } from '../../../../shared/domain/calendar/day-clock.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
-import { formatClock, parseClock } from '../../../../shared/domain/plan-times.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { formatClock, parseClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { timeOfDay } from '../../../../shared/domain/time.ts';
 import { announce } from '../../../ui/live-region.tsx';
 import { EditCell } from '../edit-cell.tsx';

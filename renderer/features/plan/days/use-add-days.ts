@@ -1,9 +1,9 @@
 import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../../shared/doc/commands/days.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { addDays, wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { addDays, wallTime } from '../../../../shared/domain/zones.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { usePlan } from '../plan-context.tsx';

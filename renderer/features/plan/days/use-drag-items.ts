@@ -3,9 +3,9 @@
 
 import { type DragEvent, useCallback, useEffect, useMemo, useState } from 'react';
 import type { Place } from '../../../../shared/doc/commands/item-places.ts';
-import { findItem } from '../../../../shared/domain/find-item.ts';
 import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { announce } from '../../../ui/live-region.tsx';
 import { type Dragged, type DragPreview, previewMove, previewProposal } from '../logic/drag-preview.ts';

@@ -6,8 +6,8 @@ import { duplicateItem } from '../../../../shared/doc/commands/duplicate-item.ts
 import { cancelItem, editItem, removeItem, restoreItem } from '../../../../shared/doc/commands/items.ts';
 import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
-import { findItem, itemTitle } from '../../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { findItem, itemTitle } from '../../../../shared/domain/plan/find-item.ts';
 import { announce } from '../../../ui/live-region.tsx';
 import { dayPlan } from '../logic/day-plan.ts';
 import { findPlace } from '../logic/move-target.ts';

@@ -2,9 +2,9 @@
 // among them. By pointer: a click on the grip, or Shift with a click anywhere in a row. By key: Shift arrows, Ctrl A.
 
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { agendaLines } from '../../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
+import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
 import { announce } from '../../../ui/live-region.tsx';
 
 export interface Select {

@@ -5,7 +5,7 @@ import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { setPresenters } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
-import { formatClock } from '../../../../shared/domain/plan-times.ts';
+import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { timeOfDay } from '../../../../shared/domain/time.ts';
 import { Button } from '../../../ui/button.tsx';
 import type { DayWarning, OverlapWarning, PresenterWarning } from '../logic/warning.ts';

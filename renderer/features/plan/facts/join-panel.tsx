@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import { addJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
 import type { JoinWayId } from '../../../../shared/domain/ids.ts';
 import type { JoinWay } from '../../../../shared/domain/meeting.ts';
-import { safeHref } from '../../../../shared/domain/safe-href.ts';
+import { safeHref } from '../../../../shared/text/safe-href.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';

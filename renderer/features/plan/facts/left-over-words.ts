@@ -1,6 +1,6 @@
 // What a meeting left open, as the next one is asked to take it.
 
-import type { RegisteredRemark } from '../../../../shared/domain/registers.ts';
+import type { RegisteredRemark } from '../../../../shared/domain/registers/registers.ts';
 
 export function actionsWords(count: number): string {
   return count === 1 ? 'The open action item, for review' : `The ${count} open action items, for review`;

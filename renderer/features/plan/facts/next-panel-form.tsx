@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { addNextMeeting, editNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Select } from '../../../ui/select.tsx';

@@ -3,14 +3,14 @@
 
 import { useMemo, useState } from 'react';
 import { readRecord } from '../../../../shared/doc/record.ts';
-import { findLeftOver } from '../../../../shared/domain/carry-over.ts';
+import { addDays, daysBetween, formatDate, wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
-import type { AgendaTaken } from '../../../../shared/domain/plan-again.ts';
-import { nextFirstDay } from '../../../../shared/domain/series.ts';
-import { isWorkingDay, spreadDays } from '../../../../shared/domain/shift-dates.ts';
+import { isWorkingDay, spreadDays } from '../../../../shared/domain/plan/shift-dates.ts';
+import { findLeftOver } from '../../../../shared/domain/series/carry-over.ts';
+import type { AgendaTaken } from '../../../../shared/domain/series/plan-again.ts';
+import { nextFirstDay } from '../../../../shared/domain/series/series.ts';
+import { undatedName } from '../../../../shared/domain/series/undated-name.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { undatedName } from '../../../../shared/domain/undated-name.ts';
-import { addDays, daysBetween, formatDate, wallTime } from '../../../../shared/domain/zones.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';

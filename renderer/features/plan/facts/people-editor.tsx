@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
-import { attendedWords } from '../../../../shared/domain/attendance-days.ts';
+import { attendedWords } from '../../../../shared/domain/attendance/attendance-days.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
-import { findByName } from '../../../../shared/domain/person-search.ts';
+import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { clockAt } from '../../../session/people/people-words.ts';
 import { useAttendedDays } from '../../../session/people/use-attended-days.ts';

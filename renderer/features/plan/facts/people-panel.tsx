@@ -1,9 +1,9 @@
 import { Pencil, Users } from 'lucide-react';
 import { useState } from 'react';
-import type { SatDay } from '../../../../shared/domain/attendance-days.ts';
+import type { SatDay } from '../../../../shared/domain/attendance/attendance-days.ts';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
-import { shortName } from '../../../../shared/domain/person-search.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
+import { shortName } from '../../../../shared/domain/people/person-search.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useAttendedDays } from '../../../session/people/use-attended-days.ts';
 import { Avatar } from '../../../ui/avatar.tsx';

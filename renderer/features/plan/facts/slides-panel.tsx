@@ -1,6 +1,6 @@
 import { FileText, Paperclip } from 'lucide-react';
 import { addJoinWay, editJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
-import { isImportSource } from '../../../../shared/domain/import-source.ts';
+import { isImportSource } from '../../../../shared/domain/files/import-source.ts';
 import { useFileDesk } from '../../../session/file-desk.tsx';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { idsTaken } from '../../../../shared/domain/carry-over.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
+import { idsTaken } from '../../../../shared/domain/series/carry-over.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { neighboursOf, type SeriesMeeting } from './next-panel-entries.ts';

@@ -3,7 +3,6 @@ import { useState } from 'react';
 import { editDay } from '../../../../shared/doc/commands/days.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
-import type { TimeZone } from '../../../../shared/domain/time.ts';
 import {
   addDays,
   daysBetween,
@@ -13,7 +12,8 @@ import {
   zoneCity,
   zoneDifference,
   zoneLabel,
-} from '../../../../shared/domain/zones.ts';
+} from '../../../../shared/domain/calendar/zones.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';

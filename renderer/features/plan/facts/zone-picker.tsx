@@ -1,5 +1,5 @@
+import { zoneCity, zoneLabel } from '../../../../shared/domain/calendar/zones.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
-import { zoneCity, zoneLabel } from '../../../../shared/domain/zones.ts';
 import { Button } from '../../../ui/button.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { Popover } from '../../../ui/popover.tsx';

@@ -1,9 +1,9 @@
 // Whether an apology as people write it speaks of a time: "Wednesday from 13:00 on, another meeting; back for Thursday"
 // says nothing about Tuesday. What it does not say is taken for the whole meeting.
 
-import { parseClock } from '../../../../shared/domain/plan-times.ts';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { parseClock } from '../../../../shared/domain/plan/plan-times.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
 
 const DAY_NAMES = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?s?\b/gi;
 const MONTHS = '(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*';

@@ -2,7 +2,7 @@
 // end; nothing is guessed otherwise.
 
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
-import { type DayPlan, itemEstimate } from '../../../../shared/domain/plan-times.ts';
+import { type DayPlan, itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 
 /** In minutes; breaks count neither as used nor as available. */

@@ -1,5 +1,5 @@
+import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { addDays } from '../../../../shared/domain/zones.ts';
 
 /** A date as a date field gives it (`2026-03-10`); `null` while it is not yet one. */
 export function asCalendarDate(text: string): CalendarDate | null {

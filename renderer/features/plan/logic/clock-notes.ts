@@ -7,12 +7,12 @@ import {
   clockElsewhere,
   dayClock,
   momentOf,
-} from '../../../../shared/domain/day-clock.ts';
-import { formatDuration } from '../../../../shared/domain/estimate.ts';
+} from '../../../../shared/domain/calendar/day-clock.ts';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
-import { formatClock } from '../../../../shared/domain/plan-times.ts';
+import { formatDuration } from '../../../../shared/domain/plan/estimate.ts';
+import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { type CalendarDate, DAY_MINUTES, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
 import { dayPlan } from './day-plan.ts';
 import { differenceWords } from './slot-words.ts';
 

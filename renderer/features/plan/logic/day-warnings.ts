@@ -1,10 +1,10 @@
 // Everything that does not fit in a day's plan.
 
-import { parseEstimate } from '../../../../shared/domain/estimate.ts';
-import { agendaItems } from '../../../../shared/domain/find-item.ts';
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
-import type { PeopleById } from '../../../../shared/domain/person-search.ts';
-import { type DayPlan, itemEstimate } from '../../../../shared/domain/plan-times.ts';
+import type { PeopleById } from '../../../../shared/domain/people/person-search.ts';
+import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { type DayPlan, itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
 import { overlapWarnings } from './overlap-warnings.ts';
 import { presenterWarnings } from './presenter-warnings.ts';

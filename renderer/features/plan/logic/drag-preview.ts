@@ -3,8 +3,8 @@
 import type { BlockPlace, Place } from '../../../../shared/doc/commands/item-places.ts';
 import type { ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, Proposal } from '../../../../shared/domain/meeting.ts';
-import type { DayPlan, PlannedSlot } from '../../../../shared/domain/plan-times.ts';
-import { presentersOf } from '../../../../shared/domain/proposal-lineage.ts';
+import type { DayPlan, PlannedSlot } from '../../../../shared/domain/plan/plan-times.ts';
+import { presentersOf } from '../../../../shared/domain/plan/proposal-lineage.ts';
 import type { TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
 import { dayPlan } from './day-plan.ts';
 import { newItem, withItemsAt, withStarts } from './moved-days.ts';

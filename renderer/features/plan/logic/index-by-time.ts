@@ -1,7 +1,7 @@
-import { dayClock } from '../../../../shared/domain/day-clock.ts';
+import { dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
 import type { BlockId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
-import { pinnedFrom } from '../../../../shared/domain/plan-times.ts';
+import { pinnedFrom } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
 import { beforeClose } from './before-close.ts';
 import { dayPlan } from './day-plan.ts';

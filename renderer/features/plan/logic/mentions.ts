@@ -3,7 +3,7 @@
 
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
-import { findByName, searchPeople } from '../../../../shared/domain/person-search.ts';
+import { findByName, searchPeople } from '../../../../shared/domain/people/person-search.ts';
 
 export interface Mentions {
   readonly people: readonly PersonId[];

@@ -2,9 +2,9 @@
 // that stays as it is keeps its identity.
 
 import type { BlockPlace, Place } from '../../../../shared/doc/commands/item-places.ts';
-import { findItem } from '../../../../shared/domain/find-item.ts';
 import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Block, Day } from '../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { PinChange } from './pins-after-move.ts';
 
 export function withMove(days: readonly Day[], moving: readonly ItemId[], to: Place): readonly Day[] {

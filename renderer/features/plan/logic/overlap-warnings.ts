@@ -1,7 +1,7 @@
 // Where the items before a pinned start are longer than the time there is for them, surely or perhaps.
 
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
-import { type DayPlan, itemEstimate } from '../../../../shared/domain/plan-times.ts';
+import { type DayPlan, itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { fitLengths } from './fit-lengths.ts';
 import type { OverlapWarning } from './warning.ts';

@@ -1,11 +1,11 @@
 // Presenters who are not there, who would have to be in two places, or for whom it is night.
 
-import { clockElsewhere } from '../../../../shared/domain/day-clock.ts';
-import { agendaItems } from '../../../../shared/domain/find-item.ts';
+import { clockElsewhere } from '../../../../shared/domain/calendar/day-clock.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, Person } from '../../../../shared/domain/meeting.ts';
-import type { PeopleById } from '../../../../shared/domain/person-search.ts';
-import type { DayPlan } from '../../../../shared/domain/plan-times.ts';
+import type { PeopleById } from '../../../../shared/domain/people/person-search.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { DAY_MINUTES, type TimeZone, timeOfDay } from '../../../../shared/domain/time.ts';
 import { isAway } from './away.ts';
 import type { PresenterWarning } from './warning.ts';

@@ -1,10 +1,10 @@
 // One typed line becomes an agenda item: "10:30 45m Recovery rehearsals @ruya @ben #DOC-118", "break 15", "12:00 lunch
 // 1h", "9:00-9:30 Welcome". Reads, creates nothing: who is not yet in the meeting is returned by name.
 
-import { isLength } from '../../../../shared/domain/estimate.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { ItemKind, Person } from '../../../../shared/domain/meeting.ts';
-import { parseClock } from '../../../../shared/domain/plan-times.ts';
+import { isLength } from '../../../../shared/domain/plan/estimate.ts';
+import { parseClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { type TimeOfDay, timeOfDay } from '../../../../shared/domain/time.ts';
 import { type Mentions, readMentions } from './mentions.ts';
 

@@ -1,11 +1,11 @@
 // Several items begin earlier or later by the same time. What flows behind them follows by itself; what is pinned behind
 // them holds.
 
-import { dayClock } from '../../../../shared/domain/day-clock.ts';
-import { parseEstimate } from '../../../../shared/domain/estimate.ts';
+import { dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
-import type { DayPlan } from '../../../../shared/domain/plan-times.ts';
+import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
+import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE, type TimeZone, timeOfDay } from '../../../../shared/domain/time.ts';
 import { plannedStart } from './day-plan.ts';
 import { findPlace } from './move-target.ts';

@@ -1,9 +1,9 @@
 // The words for a planned slot, in the meeting's zone and in the reader's: what the eye sees and what is read aloud.
 
-import { formatDuration, parseEstimate } from '../../../../shared/domain/estimate.ts';
-import { formatClock } from '../../../../shared/domain/plan-times.ts';
+import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDuration, parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
+import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { DAY_MINUTES, MINUTE, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
-import { zoneCity } from '../../../../shared/domain/zones.ts';
 
 /** "09:00–09:10"; one time alone for what has no length; '' for what has no start. */
 export function formatSlot(start: number | null, end: number | null): string {

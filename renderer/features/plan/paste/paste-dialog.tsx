@@ -2,10 +2,10 @@
 
 import { useDeferredValue, useMemo, useState } from 'react';
 import { addAgenda } from '../../../../shared/doc/commands/add-agenda.ts';
+import { formatDate, wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { formatDate, wallTime } from '../../../../shared/domain/zones.ts';
 import type { PasteProblem } from '../../../../shared/import/paste-text.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';

@@ -1,10 +1,10 @@
 import { CircleCheck } from 'lucide-react';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
 import type { AgendaItem, Block, Day, Person } from '../../../../shared/domain/meeting.ts';
-import { namesOf, type PeopleById } from '../../../../shared/domain/person-search.ts';
-import type { DayPlan } from '../../../../shared/domain/plan-times.ts';
-import { formatClock, planDay } from '../../../../shared/domain/plan-times.ts';
+import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
+import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
+import { formatClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
 import type { Finding } from '../../../../shared/import/fidelity-report.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';

@@ -3,11 +3,11 @@
 
 import type { Result } from '../../../../shared/base/result.ts';
 import type { AddedAgenda } from '../../../../shared/doc/commands/add-agenda.ts';
+import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId, NewId } from '../../../../shared/domain/ids.ts';
 import type { Day, Person } from '../../../../shared/domain/meeting.ts';
-import { findByName } from '../../../../shared/domain/person-search.ts';
+import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { addDays } from '../../../../shared/domain/zones.ts';
 import type { KnownItem } from '../../../../shared/import/finish-proposal.ts';
 import {
   type PastedAgenda,

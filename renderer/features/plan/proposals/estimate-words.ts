@@ -1,6 +1,6 @@
 // The time a proposal asks for, in words: the range behind a doubt, and what is read aloud.
 
-import { formatDuration, likelyRange, parseEstimate } from '../../../../shared/domain/estimate.ts';
+import { formatDuration, likelyRange, parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 
 /** "45–75 min", "1 h 30 – 2 h 30"; `null` for a time that is sure or cannot be read. */

@@ -1,7 +1,7 @@
 import { CornerDownRight } from 'lucide-react';
 import { memo } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { originWords, proposalsOf } from '../../../../shared/domain/proposal-lineage.ts';
+import { originWords, proposalsOf } from '../../../../shared/domain/plan/proposal-lineage.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { usePlanPeople } from '../plan-context.tsx';

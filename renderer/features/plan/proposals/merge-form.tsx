@@ -3,11 +3,11 @@
 
 import { useMemo, useState } from 'react';
 import { mergeIntoProposal, mergeProposal } from '../../../../shared/doc/commands/proposals.ts';
+import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
 import type { ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
-import { namesOf } from '../../../../shared/domain/person-search.ts';
-import { canMergeInto } from '../../../../shared/domain/proposal-lineage.ts';
-import { formatDate } from '../../../../shared/domain/zones.ts';
+import { namesOf } from '../../../../shared/domain/people/person-search.ts';
+import { canMergeInto } from '../../../../shared/domain/plan/proposal-lineage.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { ComboBox } from '../../../ui/combo-box.tsx';

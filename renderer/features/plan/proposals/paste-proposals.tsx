@@ -3,8 +3,8 @@
 import { useDeferredValue, useMemo, useState } from 'react';
 import { addProposals } from '../../../../shared/doc/commands/add-proposals.ts';
 import type { RecordProposal } from '../../../../shared/domain/meeting.ts';
-import { namesOf, type PeopleById } from '../../../../shared/domain/person-search.ts';
-import { plainText } from '../../../../shared/domain/registers.ts';
+import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
+import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import type { PasteProblem } from '../../../../shared/import/paste-text.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Chip } from '../../../ui/chip.tsx';

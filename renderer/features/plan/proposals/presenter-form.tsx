@@ -1,5 +1,5 @@
 import { setProposalPresenters } from '../../../../shared/doc/commands/people.ts';
-import { namesOf } from '../../../../shared/domain/person-search.ts';
+import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { Button } from '../../../ui/button.tsx';
 import { PeoplePicker } from '../people-picker.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';

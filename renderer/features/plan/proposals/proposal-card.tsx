@@ -6,7 +6,7 @@ import { memo, useEffect, useRef, useState } from 'react';
 import { editProposal } from '../../../../shared/doc/commands/proposals.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
-import { namesOf } from '../../../../shared/domain/person-search.ts';
+import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { cx } from '../../../ui/cx.ts';

@@ -4,12 +4,12 @@
 import { Pencil, X } from 'lucide-react';
 import { type KeyboardEvent, useState } from 'react';
 import { addComment, editComment, removeComment } from '../../../../shared/doc/commands/comments.ts';
+import { formatDate, wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Comment } from '../../../../shared/domain/meeting.ts';
-import { shownName } from '../../../../shared/domain/peer-colour.ts';
-import { formatClock } from '../../../../shared/domain/plan-times.ts';
+import { shownName } from '../../../../shared/domain/people/peer-colour.ts';
+import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
-import { formatDate, wallTime } from '../../../../shared/domain/zones.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';

@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { readRichText } from '../../../../shared/doc/read-rich-text.ts';
 import { proposalNotes } from '../../../../shared/doc/texts.ts';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
-import type { RichDoc } from '../../../../shared/domain/rich-text.ts';
+import type { RichDoc } from '../../../../shared/text/rich-text.ts';
 import { Button } from '../../../ui/button.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { RichTextView } from '../../../ui/rich-text-view.tsx';

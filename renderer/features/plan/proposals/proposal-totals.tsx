@@ -1,11 +1,11 @@
+import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import {
   formatDuration,
   formatEstimate,
   likelyRange,
   parseEstimate,
   sumEstimates,
-} from '../../../../shared/domain/estimate.ts';
-import type { Proposal } from '../../../../shared/domain/meeting.ts';
+} from '../../../../shared/domain/plan/estimate.ts';
 import { minutes } from '../../../../shared/domain/time.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { dayPlan } from '../logic/day-plan.ts';

@@ -1,11 +1,11 @@
 // Which proposals are listed, and in which order: by their state, by words that are looked for, and sorted. Also where one
 // stands in the whole list after it was moved among those that are listed.
 
-import { likelyRange, parseEstimate } from '../../../../shared/domain/estimate.ts';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Proposal, ProposalState } from '../../../../shared/domain/meeting.ts';
-import { foldName, namesOf, type PeopleById } from '../../../../shared/domain/person-search.ts';
-import { presentersOf } from '../../../../shared/domain/proposal-lineage.ts';
+import { foldName, namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
+import { likelyRange, parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
+import { presentersOf } from '../../../../shared/domain/plan/proposal-lineage.ts';
 
 export type Shown = 'open' | 'scheduled' | 'declined';
 export type Sort = 'order' | 'longest' | 'shortest' | 'asker' | 'topic';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { setGuestOf } from '../../../../shared/doc/commands/people.ts';
-import { formatTimes, readTimes } from '../../../../shared/domain/attendance-times.ts';
+import { formatTimes, readTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { clockOf } from '../../../session/run/pace-words.ts';

@@ -2,7 +2,7 @@
 
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
-import { foldName } from '../../../../shared/domain/person-search.ts';
+import { foldName } from '../../../../shared/domain/people/person-search.ts';
 
 export interface Expected {
   readonly person: Person;

@@ -11,7 +11,7 @@ import {
   useState,
 } from 'react';
 import { tinykeys } from 'tinykeys';
-import { type Attendance, readAttendance } from '../../../../shared/domain/attendance.ts';
+import { type Attendance, readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { useMeeting, useSync } from '../../../session/meeting-context.tsx';
 import { useOffered } from '../../../ui/view-commands.tsx';

@@ -1,7 +1,7 @@
 import { Users } from 'lucide-react';
-import { attendedIn } from '../../../../shared/domain/attended.ts';
+import { attendedIn } from '../../../../shared/domain/attendance/attended.ts';
+import { roomWords, timesOfItem } from '../../../../shared/domain/attendance/room-words.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
-import { roomWords, timesOfItem } from '../../../../shared/domain/room-words.ts';
 import { firstName } from '../../../session/people/people-words.ts';
 import { clockOf } from '../../../session/run/pace-words.ts';
 import { Button } from '../../../ui/button.tsx';

@@ -1,10 +1,10 @@
 // The stretch whose attendance is looked at: the one that runs, today's that is over, an earlier one, or one that is yet
 // to begin, when the first are already there. Pure.
 
-import type { Attendance, Presence, Stretch } from '../../../../shared/domain/attendance.ts';
+import type { Attendance, Presence, Stretch } from '../../../../shared/domain/attendance/attendance.ts';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
-import { wallTime } from '../../../../shared/domain/zones.ts';
 
 export interface Sitting extends Stretch {
   readonly state: 'before' | 'live' | 'over';

@@ -2,10 +2,10 @@
 // the same keys lead back to the words.
 
 import { useId, useState } from 'react';
+import { formatDate, wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
-import { searchPeople } from '../../../../shared/domain/person-search.ts';
+import { searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
-import { formatDate, wallTime } from '../../../../shared/domain/zones.ts';
 import { useSync } from '../../../session/meeting-context.tsx';
 import { clockOf } from '../../../session/run/pace-words.ts';
 import { Button } from '../../../ui/button.tsx';

@@ -9,9 +9,15 @@ import {
   setGuestOf,
 } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
-import type { Presence } from '../../../../shared/domain/attendance.ts';
-import { arrive, isSlip, leave, retime, type Tick } from '../../../../shared/domain/attendance-ticks.ts';
-import type { TypedTimes } from '../../../../shared/domain/attendance-times.ts';
+import type { Presence } from '../../../../shared/domain/attendance/attendance.ts';
+import {
+  arrive,
+  isSlip,
+  leave,
+  retime,
+  type Tick,
+} from '../../../../shared/domain/attendance/attendance-ticks.ts';
+import type { TypedTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
 import type { ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';

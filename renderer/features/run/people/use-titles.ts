@@ -1,5 +1,5 @@
-import { itemTitle } from '../../../../shared/domain/find-item.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { itemTitle } from '../../../../shared/domain/plan/find-item.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 
 export function useTitles(): (item: ItemId) => string | null {

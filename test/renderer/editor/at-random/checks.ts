@@ -3,7 +3,7 @@ import { yXmlFragmentToProseMirrorRootNode } from '@tiptap/y-tiptap';
 import * as Y from 'yjs';
 import { readRichText } from '../../../../shared/doc/read-rich-text.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
-import { checkRichDoc } from '../../../../shared/domain/rich-text-check.ts';
+import { checkRichDoc } from '../../../../shared/text/rich-text-check.ts';
 import { linesOf, type Person } from './person.ts';
 
 export function checkPerson(person: Person): void {

@@ -7,8 +7,8 @@ import { mountEditor } from '../../../../renderer/editor/mount.ts';
 import { createPeopleSource } from '../../../../renderer/editor/people-source.ts';
 import { elementsOf, itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import type { ItemId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
-import { NODES_WITH_ID } from '../../../../shared/domain/nodes-with-id.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { NODES_WITH_ID } from '../../../../shared/text/nodes-with-id.ts';
 import { createScene, present } from '../../../shared/doc/peers.ts';
 import {
   action,

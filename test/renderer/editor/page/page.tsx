@@ -5,9 +5,9 @@ import { StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import * as Y from 'yjs';
 import { TextEditor } from '../../../../renderer/editor/text-editor.tsx';
-import { BLANK_PERSON } from '../../../../shared/domain/blank-person.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
+import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 
 const doc = new Y.Doc();

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { recognise, recogniseDue } from '../../../../renderer/editor/suggest/recognise.ts';
-import { BLANK_PERSON } from '../../../../shared/domain/blank-person.ts';
-import { agendaItems } from '../../../../shared/domain/find-item.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
-import { plainText } from '../../../../shared/domain/registers.ts';
+import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { importFixture, importText, SAMPLE } from '../../../shared/import/import-fixture.ts';
 

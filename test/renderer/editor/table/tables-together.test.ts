@@ -12,8 +12,8 @@ import { schemaExtensions } from '../../../../renderer/editor/schema.ts';
 import * as change from '../../../../renderer/editor/table/change-table.ts';
 import { type CellPlace, cellAt } from '../../../../renderer/editor/table/place.ts';
 import { readRichText } from '../../../../shared/doc/read-rich-text.ts';
-import { plainText } from '../../../../shared/domain/registers.ts';
-import { checkRichDoc } from '../../../../shared/domain/rich-text-check.ts';
+import { plainText } from '../../../../shared/domain/registers/registers.ts';
+import { checkRichDoc } from '../../../../shared/text/rich-text-check.ts';
 
 const schema = getSchema([...schemaExtensions({ actions: null, openLink: () => {} })]);
 

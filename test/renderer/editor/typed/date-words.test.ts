@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readDateWords } from '../../../../renderer/editor/typed/date-words.ts';
-import { isCalendarDate } from '../../../../shared/domain/rich-text-attrs.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { isCalendarDate } from '../../../../shared/text/rich-text-attrs.ts';
 
 /** A Thursday. */
 const TODAY = '2026-12-17' as CalendarDate;

@@ -2,7 +2,7 @@
 
 import { type ActionEntry, actionEntries } from '../../../../renderer/features/actions/action-entry.ts';
 import type { ActionId, ItemId, MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
-import type { ActionLine, MeetingRegister } from '../../../../shared/domain/register-lines.ts';
+import type { ActionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 
 export const date = (text: string) => text as CalendarDate;

@@ -17,8 +17,8 @@ import {
 } from '../../../../renderer/features/actions/find-actions.ts';
 import { knowPeople } from '../../../../renderer/features/actions/known-people.ts';
 import type { DecisionId, PersonId } from '../../../../shared/domain/ids.ts';
-import type { DecisionLine, MeetingRegister } from '../../../../shared/domain/register-lines.ts';
-import type { ActionStatus } from '../../../../shared/domain/rich-text.ts';
+import type { DecisionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import type { ActionStatus } from '../../../../shared/text/rich-text.ts';
 import { date, line, person, register, rows } from './action-rows.ts';
 
 /** A Wednesday. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { suggestionOf } from '../../../../renderer/features/import/apply-suggestion.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
-import { EMPTY_RICH_DOC } from '../../../../shared/domain/rich-text.ts';
 import type { Finding, FindingKind } from '../../../../shared/import/fidelity-report.ts';
+import { EMPTY_RICH_DOC } from '../../../../shared/text/rich-text.ts';
 import { day, doc, emptyRecord, item, para, person } from '../../../shared/publish/sample-record.ts';
 
 const text = doc(para('Two rehearsals a year.'));

@@ -3,7 +3,7 @@ import { countWords } from '../../../../renderer/features/import/count-words.ts'
 import { mergePeople } from '../../../../renderer/features/import/merge-people.ts';
 import { sortFindings } from '../../../../renderer/features/import/sort-findings.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
-import { collectRegisters } from '../../../../shared/domain/registers.ts';
+import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
 import type { Finding, FindingKind } from '../../../../shared/import/fidelity-report.ts';
 import { action, day, doc, emptyRecord, ids, item, person } from '../../../shared/publish/sample-record.ts';
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readSample } from '../../../../renderer/features/library/create-sample.ts';
-import { collectRegisters } from '../../../../shared/domain/registers.ts';
-import { isWorkingDay } from '../../../../shared/domain/shift-dates.ts';
+import { isWorkingDay } from '../../../../shared/domain/plan/shift-dates.ts';
+import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { readMeetingJson } from '../../../../shared/import/meeting-json.ts';
 

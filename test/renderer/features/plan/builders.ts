@@ -1,9 +1,9 @@
 // Days, items and people for the tests of the plan, with only the fields a test speaks of.
 
-import { BLANK_PERSON } from '../../../../shared/domain/blank-person.ts';
 import type { BlockId, DayId, ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, Person } from '../../../../shared/domain/meeting.ts';
-import { parseClock } from '../../../../shared/domain/plan-times.ts';
+import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
+import { parseClock } from '../../../../shared/domain/plan/plan-times.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 
 type ItemFields = Omit<Partial<AgendaItem>, 'start' | 'id'> & { readonly at?: string };

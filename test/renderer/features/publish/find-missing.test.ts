@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { findMissing } from '../../../../renderer/features/publish/find-missing.ts';
-import { fileName } from '../../../../shared/domain/file-name.ts';
+import { fileName } from '../../../../shared/domain/files/file-name.ts';
 import type { RecordItem } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { action, day, doc, emptyRecord, ids, item, para } from '../../../shared/publish/sample-record.ts';

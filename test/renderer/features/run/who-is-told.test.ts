@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { whoIsTold } from '../../../../renderer/features/run/who-is-told.ts';
+import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../../../shared/domain/ids.ts';
-import { parseClock, planDay } from '../../../../shared/domain/plan-times.ts';
-import { replanDay } from '../../../../shared/domain/replan.ts';
-import { deriveRun } from '../../../../shared/domain/run-state.ts';
+import { parseClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { replanDay } from '../../../../shared/domain/run/replan.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
-import { instantOf } from '../../../../shared/domain/zones.ts';
 import { start } from '../../../shared/domain/presses.ts';
 import { day, item, person } from '../plan/builders.ts';
 

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { type WallScene, wallScene } from '../../../../renderer/features/timer/wall-scene.ts';
+import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
-import { nextItem } from '../../../../shared/domain/next-item.ts';
-import { itemEstimate, planDay } from '../../../../shared/domain/plan-times.ts';
-import { projectDay } from '../../../../shared/domain/project-day.ts';
-import { clockAt } from '../../../../shared/domain/run-clock.ts';
-import type { RunEvent } from '../../../../shared/domain/run-event.ts';
-import { runOrder } from '../../../../shared/domain/run-order.ts';
-import { deriveRun } from '../../../../shared/domain/run-state.ts';
+import { itemEstimate, planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { nextItem } from '../../../../shared/domain/run/next-item.ts';
+import { projectDay } from '../../../../shared/domain/run/project-day.ts';
+import { clockAt } from '../../../../shared/domain/run/run-clock.ts';
+import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
+import { runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
+import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
 import type { CalendarDate, Duration, Instant, TimeZone } from '../../../../shared/domain/time.ts';
-import { usualPace } from '../../../../shared/domain/usual-pace.ts';
-import { instantOf } from '../../../../shared/domain/zones.ts';
 import { A, B, next, plain, start } from '../../../shared/domain/presses.ts';
 import { day, item } from '../plan/builders.ts';
 

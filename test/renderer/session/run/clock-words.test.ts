@@ -8,9 +8,9 @@ import {
   timerName,
 } from '../../../../renderer/session/run/clock-words.ts';
 import { plannedWord } from '../../../../renderer/session/run/pace-words.ts';
-import { paceWord } from '../../../../shared/domain/pace-word.ts';
-import type { Clock } from '../../../../shared/domain/run-clock.ts';
-import { deltaWord } from '../../../../shared/domain/run-report.ts';
+import { paceWord } from '../../../../shared/domain/run/pace-word.ts';
+import type { Clock } from '../../../../shared/domain/run/run-clock.ts';
+import { deltaWord } from '../../../../shared/domain/run/run-report.ts';
 import { type CalendarDate, type Duration, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
 
 const s = (seconds: number) => (seconds * 1000) as Duration;

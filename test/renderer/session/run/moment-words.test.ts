@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { endOfDay, startWord } from '../../../../renderer/session/run/moment-words.ts';
 import type { RunFacts } from '../../../../renderer/session/run/use-run-facts.ts';
+import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
-import { nextItem } from '../../../../shared/domain/next-item.ts';
-import { parseClock, planDay } from '../../../../shared/domain/plan-times.ts';
-import type { RunEvent } from '../../../../shared/domain/run-event.ts';
-import { runOrder } from '../../../../shared/domain/run-order.ts';
-import { deriveRun } from '../../../../shared/domain/run-state.ts';
+import { parseClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { nextItem } from '../../../../shared/domain/run/next-item.ts';
+import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
+import { runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
-import { instantOf } from '../../../../shared/domain/zones.ts';
 import { A, plain, start } from '../../../shared/domain/presses.ts';
 import { day, item } from '../../features/plan/builders.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { expectedWord } from '../../../../renderer/session/run/pace-words.ts';
-import { parseClock } from '../../../../shared/domain/plan-times.ts';
+import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
+import { parseClock } from '../../../../shared/domain/plan/plan-times.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../../shared/domain/time.ts';
-import { instantOf } from '../../../../shared/domain/zones.ts';
 
 const ZONE = 'America/Phoenix' as TimeZone;
 const DATE = '2026-03-11' as CalendarDate;

@@ -6,7 +6,7 @@ import { openUndo } from '../../../../renderer/session/undo.ts';
 import { editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
-import { deriveRun } from '../../../../shared/domain/run-state.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { createScene, fork, meet, newId, outline } from '../../../shared/doc/peers.ts';
 

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import { watchPhases } from '../../../../renderer/session/run/watch-phases.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
-import type { RunEvent } from '../../../../shared/domain/run-event.ts';
+import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { A, at, extend, plain, start } from '../../../shared/domain/presses.ts';
 import { day, item } from '../../features/plan/builders.ts';

@@ -3,7 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { type FileMessage, writeFileMessage } from '../../../../renderer/sync/blobs/file-message.ts';
-import { countPieces, PIECE_SIZE } from '../../../../shared/domain/file-pieces.ts';
+import { countPieces, PIECE_SIZE } from '../../../../shared/domain/files/file-pieces.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { refuseWrites } from '../../storage/test-db.ts';
 import { anyBytes, Computer, createComputer } from './file-world.ts';

@@ -5,7 +5,7 @@ import {
   readFileMessage,
   writeFileMessage,
 } from '../../../../renderer/sync/blobs/file-message.ts';
-import { countPieces, MAX_FILE_SIZE, PIECE_SIZE } from '../../../../shared/domain/file-pieces.ts';
+import { countPieces, MAX_FILE_SIZE, PIECE_SIZE } from '../../../../shared/domain/files/file-pieces.ts';
 
 const hash = fc
   .uint8Array({ minLength: 32, maxLength: 32 })

@@ -10,7 +10,7 @@ import {
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import type { ActionId, DecisionId, PersonId, RemarkId } from '../../../../shared/domain/ids.ts';
-import { registerLines } from '../../../../shared/domain/register-lines.ts';
+import { registerLines } from '../../../../shared/domain/registers/register-lines.ts';
 import { decision, doc as text } from '../../publish/sample-record.ts';
 import { withAction } from '../action-doc.ts';
 import { createScene, date, fork, meet, present, updatesOf } from '../peers.ts';

@@ -4,8 +4,8 @@ import { recordAttendance } from '../../../../shared/doc/commands/attendance.ts'
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
-import { type Presence, readAttendance } from '../../../../shared/domain/attendance.ts';
-import { arrive, isSlip, leave, retime } from '../../../../shared/domain/attendance-ticks.ts';
+import { type Presence, readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
+import { arrive, isSlip, leave, retime } from '../../../../shared/domain/attendance/attendance-ticks.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import { at, stretch, timesOf } from '../../domain/attendance-builders.ts';
 import { createScene, fork, meet, newId, present, updatesOf } from '../peers.ts';

@@ -3,7 +3,7 @@ import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { runOf } from '../../../../shared/doc/schema.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import type { RunEvent } from '../../../../shared/domain/run-event.ts';
+import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { createScene } from '../peers.ts';
 
 describe('the run', () => {

@@ -13,10 +13,10 @@ import type {
 import { TextEditor } from '../../../../../renderer/editor/text-editor.tsx';
 import sheet from '../../../../../renderer/features/run/item-page.module.css';
 import run from '../../../../../renderer/features/run/run-view.module.css';
-import { BLANK_PERSON } from '../../../../../shared/domain/blank-person.ts';
 import type { PersonId } from '../../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../../shared/domain/meeting.ts';
-import { peerMarks } from '../../../../../shared/domain/peer-colour.ts';
+import { BLANK_PERSON } from '../../../../../shared/domain/people/blank-person.ts';
+import { peerMarks } from '../../../../../shared/domain/people/peer-colour.ts';
 import type { CalendarDate } from '../../../../../shared/domain/time.ts';
 
 type Side = 'mara' | 'ruya';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { blockBudget } from '../../../../../renderer/features/plan/logic/block-budget.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
-import { planDay } from '../../../../../shared/domain/plan-times.ts';
+import { planDay } from '../../../../../shared/domain/plan/plan-times.ts';
 import { day, item } from '../builders.ts';
 
 function budget(...blocks: readonly (readonly AgendaItem[])[]) {

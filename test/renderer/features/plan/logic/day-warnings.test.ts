@@ -3,7 +3,7 @@ import { dayWarnings } from '../../../../../renderer/features/plan/logic/day-war
 import { minutesTooLong, warningKey } from '../../../../../renderer/features/plan/logic/warning.ts';
 import { warningWords } from '../../../../../renderer/features/plan/logic/warning-words.ts';
 import type { AgendaItem, Person } from '../../../../../shared/domain/meeting.ts';
-import { planDay } from '../../../../../shared/domain/plan-times.ts';
+import { planDay } from '../../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../../shared/domain/time.ts';
 import { day, item, person } from '../builders.ts';
 

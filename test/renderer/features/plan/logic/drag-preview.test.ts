@@ -5,9 +5,9 @@ import {
   previewProposal,
 } from '../../../../../renderer/features/plan/logic/drag-preview.ts';
 import type { BlockPlace } from '../../../../../shared/doc/commands/item-places.ts';
-import { agendaItems } from '../../../../../shared/domain/find-item.ts';
 import type { PersonId } from '../../../../../shared/domain/ids.ts';
-import { formatClock, type PlannedSlot } from '../../../../../shared/domain/plan-times.ts';
+import { agendaItems } from '../../../../../shared/domain/plan/find-item.ts';
+import { formatClock, type PlannedSlot } from '../../../../../shared/domain/plan/plan-times.ts';
 import type { TimeOfDay } from '../../../../../shared/domain/time.ts';
 import { proposal } from '../../../../shared/domain/a-proposal.ts';
 import { day, item } from '../builders.ts';

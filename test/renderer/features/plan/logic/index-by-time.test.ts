@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { indexByTime } from '../../../../../renderer/features/plan/logic/index-by-time.ts';
 import type { BlockId } from '../../../../../shared/domain/ids.ts';
-import { parseClock } from '../../../../../shared/domain/plan-times.ts';
+import { parseClock } from '../../../../../shared/domain/plan/plan-times.ts';
 import { day, item } from '../builders.ts';
 
 const evening = day('1', [

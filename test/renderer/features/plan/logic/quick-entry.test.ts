@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseQuickEntry } from '../../../../../renderer/features/plan/logic/quick-entry.ts';
-import { parseEstimate } from '../../../../../shared/domain/estimate.ts';
+import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
 import { anyText } from '../../../../fixtures/any-text.ts';
 import { person } from '../builders.ts';
 

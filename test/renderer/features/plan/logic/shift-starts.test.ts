@@ -7,7 +7,7 @@ import {
 import { addSlot } from '../../../../../shared/doc/commands/items.ts';
 import { readMeeting } from '../../../../../shared/doc/read-meeting.ts';
 import type { ItemId } from '../../../../../shared/domain/ids.ts';
-import { planDay } from '../../../../../shared/domain/plan-times.ts';
+import { planDay } from '../../../../../shared/domain/plan/plan-times.ts';
 import type { TimeOfDay } from '../../../../../shared/domain/time.ts';
 import { createScene, newId, present } from '../../../../shared/doc/peers.ts';
 import { day, item } from '../builders.ts';

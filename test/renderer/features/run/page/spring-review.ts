@@ -1,4 +1,6 @@
 // An invented three-day meeting of the kind the Run view is for: blocks, ranges, pins, a break, a cancelled item.
+
+import { instantOf } from '../../../../../shared/domain/calendar/zones.ts';
 import type {
   ActionId,
   AttachmentId,
@@ -10,11 +12,10 @@ import type {
   PersonId,
 } from '../../../../../shared/domain/ids.ts';
 import type { Block, Day, MeetingRecord, Person, RecordItem } from '../../../../../shared/domain/meeting.ts';
-import { parseClock } from '../../../../../shared/domain/plan-times.ts';
-import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../../../../shared/domain/rich-text.ts';
-import type { RunEvent } from '../../../../../shared/domain/run-event.ts';
+import { parseClock } from '../../../../../shared/domain/plan/plan-times.ts';
+import type { RunEvent } from '../../../../../shared/domain/run/run-event.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../../../shared/domain/time.ts';
-import { instantOf } from '../../../../../shared/domain/zones.ts';
+import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../../../../shared/text/rich-text.ts';
 
 const ZONE = 'America/Phoenix' as TimeZone;
 const WED = '2026-03-11' as CalendarDate;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { expectedFor, notHere, partOf } from '../../../../../renderer/features/run/people/expected-people.ts';
-import { BLANK_PERSON } from '../../../../../shared/domain/blank-person.ts';
 import type { PersonId } from '../../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../../shared/domain/meeting.ts';
+import { BLANK_PERSON } from '../../../../../shared/domain/people/blank-person.ts';
 
 const person = (name: string, over: Partial<Person> = {}): Person => ({
   id: name as PersonId,

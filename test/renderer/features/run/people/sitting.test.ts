@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { findSitting, isHere, presencesIn } from '../../../../../renderer/features/run/people/sitting.ts';
-import { readAttendance } from '../../../../../shared/domain/attendance.ts';
+import { readAttendance } from '../../../../../shared/domain/attendance/attendance.ts';
 import type { AttendanceSpan } from '../../../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../../../shared/domain/time.ts';
 import { at, someone, span, stay, stretch } from '../../../../shared/domain/attendance-builders.ts';

@@ -14,7 +14,7 @@ import {
 } from '../../../../../../shared/doc/commands/proposals.ts';
 import { proposalNotes, writeRichText } from '../../../../../../shared/doc/texts.ts';
 import type { NewId, PersonId, ProposalId } from '../../../../../../shared/domain/ids.ts';
-import { parseClock } from '../../../../../../shared/domain/plan-times.ts';
+import { parseClock } from '../../../../../../shared/domain/plan/plan-times.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../../../../shared/domain/time.ts';
 
 const NAMES = ['Mara Okafor', 'Leila Sato', 'Hugo Brandt', 'Rüya Aydın', 'Ben Osei', 'Yael Adler'] as const;

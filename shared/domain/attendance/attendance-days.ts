@@ -1,0 +1,79 @@
+// What everybody had of the days of a meeting, for lists of people: "from 10:40", "not Wed", "only Tue".
+
+import { daysBetween, formatDate, wallTime } from '../calendar/zones.ts';
+import type { PersonId } from '../ids.ts';
+import type { Person } from '../meeting.ts';
+import type { CalendarDate, TimeZone } from '../time.ts';
+import type { Attendance, Stretch } from './attendance.ts';
+import { type ClockOf, timesWords } from './attendance-words.ts';
+import { type Attended, attendedIn } from './attended.ts';
+
+/** A date on which the meeting sat. */
+export interface SatDay {
+  readonly date: CalendarDate;
+  readonly within: readonly Stretch[];
+  /** `null`: attendance was not taken. */
+  readonly attended: ReadonlyMap<PersonId, Attended> | null;
+}
+
+export function attendedByDay(
+  attendance: Attendance,
+  people: readonly Person[],
+  sittings: readonly Stretch[],
+  zone: TimeZone,
+): readonly SatDay[] {
+  const days = new Map<CalendarDate, readonly Stretch[]>();
+  for (const sitting of sittings) {
+    const { date } = wallTime(sitting.from, zone);
+    days.set(date, [...(days.get(date) ?? []), sitting]);
+  }
+  return [...days].map(([date, within]) => {
+    const attended = attendedIn(attendance, people, within);
+    return { date, within, attended: attended && new Map(attended.map((one) => [one.person.id, one])) };
+  });
+}
+
+export interface DaysOfPerson {
+  /** They came, or nobody said that they did not. */
+  readonly came: boolean;
+  /** Missed something. */
+  readonly missed: boolean;
+  readonly words: string;
+}
+
+/** `clock` is `null` where no zone is known: nobody can say then at what time somebody came. */
+export function daysOf(person: Person, days: readonly SatDay[], clock: ClockOf | null): DaysOfPerson {
+  const isExpected = person.kind === 'attendee' || person.kind === 'guest';
+  const each = days.map(({ date, within, attended }) => {
+    const one = attended?.get(person.id);
+    const part = one?.part ?? (isExpected ? 'whole' : 'none');
+    const isPart = part === 'part';
+    const times = !one ? '' : clock ? timesWords(one, within, clock) : isPart ? 'for a part' : one.note;
+    return { day: dayName(date, days), part, times };
+  });
+  const there = each.filter(({ part }) => part !== 'none');
+  const away = each.filter(({ part }) => part === 'none');
+  const named = ({ day, times }: { day: string; times: string }) => (times === '' ? day : `${day} ${times}`);
+  const words =
+    each.length === 1 || there.length === 0
+      ? (each[0]?.times ?? '')
+      : away.length > there.length
+        ? `only ${there.map(named).join(', ')}`
+        : each
+            .flatMap((one) => (one.part === 'none' ? `not ${one.day}` : one.times === '' ? [] : named(one)))
+            .join(', ');
+  return { came: there.length > 0, missed: each.some(({ part }) => part !== 'whole'), words };
+}
+
+/** "present", "not Wed", "not present"; '' where attendance was not taken, and for who is only named. */
+export function attendedWords(person: Person, days: readonly SatDay[], clock: ClockOf | null): string {
+  if (person.kind === 'named' || days.every(({ attended }) => attended === null)) return '';
+  const { came, words } = daysOf(person, days, clock);
+  return came ? words || 'present' : 'not present';
+}
+
+/** "Wed", or where that could be several "Wed 11 Mar". */
+function dayName(date: CalendarDate, days: readonly SatDay[]): string {
+  const [first, last] = [days[0]?.date ?? date, days.at(-1)?.date ?? date];
+  return formatDate(date, daysBetween(first, last) < 7 ? 'day' : 'short');
+}

@@ -1,0 +1,46 @@
+// What a tick, its removal and typed times make of what is recorded of a person. The document writes the difference
+// (shared/doc/commands/attendance.ts).
+
+import { type Instant, MINUTE } from '../time.ts';
+import type { Presence } from './attendance.ts';
+import type { TypedTimes } from './attendance-times.ts';
+
+/** A press that is taken back this soon was a slip, and leaves nothing behind: neither a gap nor a presence. */
+const SLIP = 2 * MINUTE;
+
+/** A tick as somebody set it, to know what to put back if it was a slip. */
+export interface Tick {
+  readonly at: Instant;
+  /** What was recorded before it. */
+  readonly before: readonly Presence[];
+}
+
+/** Who is ticked for the first time came at `since`; who was there already comes back now. */
+export function arrive(presences: readonly Presence[], at: Instant, since = at): readonly Presence[] {
+  const last = presences.at(-1);
+  if (last && last.to === null) return presences;
+  if (last?.left && last.to !== null && Math.abs(at - last.to) <= SLIP) {
+    return [...presences.slice(0, -1), { ...last, to: null, left: false }];
+  }
+  return [...presences, { from: last ? at : since, to: null, left: false, note: '', spans: [] }];
+}
+
+export function leave(presences: readonly Presence[], at: Instant): readonly Presence[] {
+  return presences.flatMap((presence) => {
+    if (presence.to !== null) return presence;
+    return presence.from >= at ? [] : { ...presence, to: at, left: true };
+  });
+}
+
+export function isSlip(tick: Tick | undefined, at: Instant): tick is Tick {
+  return tick !== undefined && at - tick.at <= SLIP;
+}
+
+/** Typed times take the place of the recorded ones, and a remark that of the old one; either alone leaves the other. */
+export function retime(presences: readonly Presence[], { times, note }: TypedTimes): readonly Presence[] {
+  if (times.length === 0 && note !== '') return presences.map((presence) => ({ ...presence, note }));
+  return times.map(({ from, to }, index) => {
+    const old = presences[index];
+    return { from, to, left: to !== null, note: note || (old?.note ?? ''), spans: old?.spans ?? [] };
+  });
+}

@@ -1,0 +1,30 @@
+// Attendance in words: "from 10:40", "until 12:00", "off and on". Times of day are the caller's, who knows the zone.
+
+import type { Instant } from '../time.ts';
+import type { Stretch } from './attendance.ts';
+import { type Attended, isEarly, isLate } from './attended.ts';
+
+export type ClockOf = (at: Instant) => string;
+
+/** "from 10:40", "10:40–12:00", "until 10:50 and from 11:10", "off and on"; '' for all of `within`, or none of it. */
+export function timesWords(
+  { part, times, note }: Attended,
+  within: readonly Stretch[],
+  clock: ClockOf,
+): string {
+  const words = part === 'part' ? partWords(times, within, clock) : '';
+  return words === '' || note === '' || words === note ? words || note : `${words}, ${note}`;
+}
+
+function partWords(times: readonly Stretch[], within: readonly Stretch[], clock: ClockOf): string {
+  const window: Stretch = { from: within[0]?.from ?? (0 as Instant), to: within.at(-1)?.to ?? null };
+  // Each coming and going is worth its time once; more of them are a habit.
+  if (times.length > 2) return 'off and on';
+  return times.map((time) => stretchWords(time, window, clock)).join(' and ');
+}
+
+function stretchWords(time: Stretch, window: Stretch, clock: ClockOf): string {
+  const from = clock(time.from);
+  if (time.to === null || !isEarly(time, window)) return `from ${from}`;
+  return isLate(time, window) ? `${from}–${clock(time.to)}` : `until ${clock(time.to)}`;
+}

@@ -1,0 +1,146 @@
+// What changed between two states of a meeting, in words that a reader of it understands: names instead of ids, each
+// change with its place. Equal records have no changes; the same records have the same changes on every computer.
+
+import { EMPTY_RICH_DOC, type RichDoc } from '../../text/rich-text.ts';
+import { type TextLine, textLines } from '../../text/text-lines.ts';
+import type { ItemId, PersonId } from '../ids.ts';
+import type { MeetingRecord } from '../meeting.ts';
+import { agendaItems } from '../plan/find-item.ts';
+import { type CardChanges, type Change, compareCards } from './compare-cards.ts';
+import { alignLines, type LinePair, linesChanged } from './compare-lines.ts';
+import * as cards from './record-cards.ts';
+
+export interface RecordChange {
+  /** The item it is about; `null` for the other parts of the meeting. */
+  readonly item: ItemId | null;
+  /** The title of the item as it is now, or the part: "People", "Logistics". */
+  readonly place: string;
+  readonly kind: 'added' | 'removed' | 'changed';
+  /** '' where there was nothing. */
+  readonly before: string;
+  readonly after: string;
+}
+
+/** What changed in one item, one proposal, or one other part of the meeting. */
+export interface PartChanges {
+  readonly part:
+    | 'items'
+    | 'proposals'
+    | Exclude<keyof MeetingRecord, 'attendance' | 'comments' | 'publications'>
+    | 'blocks';
+  /** Of the item or proposal. */
+  readonly id: string | null;
+  /** The item it is about, or that what changed belongs to. */
+  readonly item: ItemId | null;
+  readonly place: string;
+  /** Which of the two states has it. */
+  readonly isIn: 'both' | 'before' | 'after';
+  /** Of everything but texts. */
+  readonly changes: readonly Change[];
+  readonly texts: readonly TextChanges[];
+}
+
+export interface TextChanges {
+  readonly field: 'prep' | 'minutes' | 'notes';
+  readonly place: string;
+  /** All lines of both states; `after` of the text it is in now. */
+  readonly lines: readonly LinePair<TextLine>[];
+  readonly after: RichDoc;
+}
+
+/**
+ * Texts are compared line by line by their words, not by their looks. When a meeting was made is no change. Parts that
+ * are the same object, or say the same, cost next to nothing.
+ */
+export function compareRecords(before: MeetingRecord, after: MeetingRecord): readonly RecordChange[] {
+  return compareParts(before, after).flatMap(({ item, place, changes, texts }) => [
+    ...changes.map((change) => ({ item, place, ...change })),
+    ...texts.flatMap((text) =>
+      linesChanged(text.lines).map((change) => ({ item, place: text.place, ...change })),
+    ),
+  ]);
+}
+
+/** The same with the lines around what changed. Only parts in which something did. */
+export function compareParts(before: MeetingRecord, after: MeetingRecord): readonly PartChanges[] {
+  if (before === after) return [];
+  const names = namesOf(before, after);
+  const compare = <C extends cards.PlacedCard>(
+    cardsOf: (record: MeetingRecord, names: cards.Names) => readonly C[],
+  ) => compareCards(cardsOf(before, names), cardsOf(after, names));
+  const others = (
+    part: PartChanges['part'],
+    place: string,
+    cardsOf: (record: MeetingRecord, names: cards.Names) => cards.PlacedCard[],
+  ): PartChanges[] =>
+    compare(cardsOf).map((found) => {
+      const { changes } = found;
+      return { part, id: null, item: itemOf(found), place, isIn: 'both', changes, texts: [] };
+    });
+  const text = (
+    field: TextChanges['field'],
+    place: string,
+    from: RichDoc = EMPTY_RICH_DOC,
+    to: RichDoc = EMPTY_RICH_DOC,
+  ): TextChanges[] => {
+    if (isEqual(from, to)) return [];
+    const lines = alignLines(textLines(from, names.person), textLines(to, names.person));
+    return linesChanged(lines).length === 0 ? [] : [{ field, place, lines, after: to }];
+  };
+  const parts = [
+    ...others('meta', 'Meeting', cards.metaCards),
+    ...others('logistics', 'Logistics', cards.logisticsCards),
+    ...others('people', 'People', cards.peopleCards),
+    ...others('days', 'Days', cards.dayCards),
+    ...others('blocks', 'Blocks', cards.blockCards),
+    ...compare(cards.itemCards).map((found): PartChanges => {
+      const { before: from, after: to, changes } = found;
+      const [item, place] = [itemOf(found), (to ?? from)?.name ?? ''];
+      const texts = [
+        ...text('prep', `${place}, preparation`, from?.source.prep, to?.source.prep),
+        ...text('minutes', place, from?.source.minutes, to?.source.minutes),
+      ];
+      const isIn = from === null ? 'after' : to === null ? 'before' : 'both';
+      return { part: 'items', id: item, item, place, isIn, changes, texts };
+    }),
+    ...compare(cards.proposalCards).map(({ before: from, after: to, changes }): PartChanges => {
+      const card = to ?? from;
+      const texts = text('notes', `Proposals: ${card?.name ?? ''}`, from?.source.notes, to?.source.notes);
+      const where = { id: card?.id ?? null, item: null, place: 'Proposals', isIn: 'both' } as const;
+      return { part: 'proposals', ...where, changes, texts };
+    }),
+    ...others('run', 'Run', cards.runCards),
+    ...others('attachments', 'Attachments', cards.attachmentCards),
+    ...others('next', 'Next meetings', cards.nextCards),
+  ];
+  return parts.filter(({ changes, texts }) => changes.length + texts.length > 0);
+}
+
+function itemOf({ before, after }: CardChanges<cards.PlacedCard>): ItemId | null {
+  return (after ?? before)?.item ?? null;
+}
+
+/** Names of both states, so that a new name of a person is one change and not one in each line about them. */
+function namesOf(before: MeetingRecord, after: MeetingRecord): cards.Names {
+  const people = new Map<PersonId, string>();
+  const items = new Map<ItemId, string>();
+  for (const record of [before, after]) {
+    for (const { id, name } of record.people) people.set(id, name);
+    for (const item of agendaItems(record.days)) items.set(item.id, cards.itemName(item));
+  }
+  return {
+    person: (id) => people.get(id) || 'somebody',
+    item: (id) => (id === null ? '' : (items.get(id) ?? 'an item that is gone')),
+  };
+}
+
+/** Plain data only. */
+function isEqual(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  if (Array.isArray(a) !== Array.isArray(b)) return false;
+  const keys = Object.keys(a);
+  if (keys.length !== Object.keys(b).length) return false;
+  const [left, right] = [a as Readonly<Record<string, unknown>>, b as Readonly<Record<string, unknown>>];
+  return keys.every((key) => Object.hasOwn(right, key) && isEqual(left[key], right[key]));
+}

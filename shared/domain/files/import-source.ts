@@ -1,0 +1,11 @@
+// The page that a meeting was imported from stays among its files, to look things up in. It is no paper of the meeting: no
+// published copy lists it.
+
+import type { Attachment } from '../meeting.ts';
+
+export const IMPORT_SOURCE = 'Source of the import';
+
+/** Told by its label: who gives it another one makes it a paper like the others. */
+export function isImportSource({ label }: Attachment): boolean {
+  return label === IMPORT_SOURCE;
+}

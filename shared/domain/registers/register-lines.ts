@@ -1,0 +1,142 @@
+// The action items and decisions of one meeting as plain lines that need the meeting no more: with its title, its people and
+// the titles of its items. What registers are made of, of one meeting and across all; kept as a cache, derived from the texts.
+
+import type { ActionItemNode, RemarkNode, RichInline } from '../../text/rich-text.ts';
+import { readAttendance } from '../attendance/attendance.ts';
+import { decisionWords } from '../attendance/room-words.ts';
+import { wallTime } from '../calendar/zones.ts';
+import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
+import type { MeetingRecord, Person } from '../meeting.ts';
+import { agendaItems } from '../plan/find-item.ts';
+import { formatClock } from '../plan/plan-times.ts';
+import { deriveRun } from '../run/run-state.ts';
+import type { CalendarDate, TimeZone } from '../time.ts';
+import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
+
+export type PersonLine = Pick<Person, 'id' | 'name' | 'email'>;
+
+/** Where a line stands in the minutes. */
+interface ItemOfLine {
+  readonly item: ItemId;
+  /** "2.3"; '' for a break and the close. */
+  readonly itemNumber: string;
+  readonly itemTitle: string;
+  /** The day of the item. */
+  readonly day: CalendarDate;
+}
+
+export interface ProgressLine {
+  readonly date: CalendarDate | null;
+  readonly by: PersonId | null;
+  readonly text: string;
+}
+
+export interface ActionLine extends ItemOfLine, Omit<ActionItemNode['attrs'], 'id'> {
+  readonly id: ActionId;
+  /** 1.. in agenda order: A1, A2, ... */
+  readonly number: number;
+  readonly text: string;
+  /** Addresses that its text and progress notes link to. */
+  readonly links: readonly string[];
+  /** As written: the oldest first. */
+  readonly progress: readonly ProgressLine[];
+}
+
+export interface DecisionLine extends ItemOfLine {
+  readonly id: DecisionId;
+  /** 1.. in agenda order: D1, D2, ... */
+  readonly number: number;
+  readonly replaces: DecisionId | null;
+  readonly text: string;
+  /** Who was in the room, in a line; '' where attendance was not taken. */
+  readonly room: string;
+}
+
+/** Information, a question or a parked topic. */
+export interface RemarkLine extends ItemOfLine, Omit<RemarkNode['attrs'], 'id'> {
+  readonly id: RemarkId;
+  /** 1.. in agenda order, each kind for itself. */
+  readonly number: number;
+  readonly text: string;
+}
+
+export interface RegisterLines {
+  readonly title: string;
+  readonly series: string;
+  readonly template: boolean;
+  readonly firstDay: CalendarDate | null;
+  readonly people: readonly PersonLine[];
+  readonly actions: readonly ActionLine[];
+  readonly decisions: readonly DecisionLine[];
+  readonly remarks: readonly RemarkLine[];
+}
+
+/** Among those of other meetings. */
+export interface MeetingRegister extends RegisterLines {
+  readonly meeting: MeetingId;
+}
+
+/** In agenda order. */
+export function registerLines(record: MeetingRecord): RegisterLines {
+  const { meta, days, people } = record;
+  const { actions, decisions, remarks } = collectRegisters(record);
+  const places = placesOf(record);
+  const rooms = decisions.length === 0 ? new Map<ItemId, string>() : roomsOf(record);
+  return {
+    title: meta.title,
+    series: meta.series,
+    template: meta.template,
+    firstDay: days[0]?.date ?? null,
+    people: people.map(({ id, name, email }) => ({ id, name, email })),
+    actions: actions.flatMap(({ action, item, text, number }) => {
+      const place = places.get(item);
+      if (!place) return [];
+      const progress = progressNotes(action).map(({ attrs, content = [] }) => ({
+        ...attrs,
+        text: plainText(content).replace(/\s+/gu, ' ').trim(),
+      }));
+      const links = linksIn(action.content.flatMap(({ content = [] }) => content));
+      return [{ ...action.attrs, ...place, number, text, links, progress }];
+    }),
+    decisions: decisions.flatMap(({ decision, item, text, number }) => {
+      const place = places.get(item);
+      return place ? [{ ...decision.attrs, ...place, number, text, room: rooms.get(item) ?? '' }] : [];
+    }),
+    remarks: remarks.flatMap(({ remark, item, text, number }) => {
+      const place = places.get(item);
+      return place ? [{ ...remark.attrs, ...place, number, text }] : [];
+    }),
+  };
+}
+
+function placesOf(record: MeetingRecord): ReadonlyMap<ItemId, ItemOfLine> {
+  const numbers = itemNumbers(record);
+  return new Map(
+    record.days.flatMap((day) =>
+      agendaItems([day]).map(({ id, title }) => {
+        const place = { item: id, itemNumber: numbers.get(id) ?? '', itemTitle: title, day: day.date };
+        return [id, place] as const;
+      }),
+    ),
+  );
+}
+
+/** Who was in the room for each item, by the clock of the meeting. */
+function roomsOf(record: MeetingRecord): ReadonlyMap<ItemId, string> {
+  const attendance = readAttendance(record, deriveRun(record.run).stays);
+  const zone = record.meta.timeZone;
+  const clock = (at: Parameters<typeof wallTime>[0]) =>
+    `${formatClock(wallTime(at, zone ?? ('UTC' as TimeZone)).minutes)}${zone ? '' : ' UTC'}`;
+  return new Map(
+    agendaItems(record.days).map((item) => [item.id, decisionWords(attendance, record.people, item, clock)]),
+  );
+}
+
+function linksIn(content: readonly RichInline[]): readonly string[] {
+  const links = content.flatMap((node) =>
+    node.type === 'text'
+      ? (node.marks ?? []).flatMap((mark) => ('attrs' in mark ? mark.attrs.href : []))
+      : [],
+  );
+  return [...new Set(links)];
+}

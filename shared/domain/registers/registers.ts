@@ -1,0 +1,171 @@
+// The registers of a meeting: every action item, decision and remark, in agenda order, found where they live: inside the texts.
+// Derived each time, never stored. Knows nothing of screens or formats.
+
+import type {
+  ActionItemNode,
+  DecisionNode,
+  ListItem,
+  ProgressNote,
+  RemarkNode,
+  RichBlock,
+  RichDoc,
+  RichInline,
+  TableCell,
+  TableRow,
+} from '../../text/rich-text.ts';
+import type { ItemId } from '../ids.ts';
+import type { MeetingRecord, RecordItem } from '../meeting.ts';
+import { agendaItems } from '../plan/find-item.ts';
+import { createNumbering, isLineName, lineName } from './line-numbers.ts';
+import { REMARK_WORDS } from './remark-words.ts';
+
+export interface RegisteredAction {
+  readonly action: ActionItemNode;
+  readonly item: ItemId;
+  /** What is to be done, in one line and without its progress notes. */
+  readonly text: string;
+  /** A1, A2, ... (line-numbers.ts) */
+  readonly number: number;
+}
+
+export interface RegisteredDecision {
+  readonly decision: DecisionNode;
+  readonly item: ItemId;
+  readonly text: string;
+  /** D1, D2, ... */
+  readonly number: number;
+}
+
+export interface RegisteredRemark {
+  readonly remark: RemarkNode;
+  readonly item: ItemId;
+  readonly text: string;
+  /** Each kind for itself: Q1, Q2, T1, ... */
+  readonly number: number;
+}
+
+export interface Registers {
+  readonly actions: readonly RegisteredAction[];
+  readonly decisions: readonly RegisteredDecision[];
+  /** Information, questions and parked topics, settled ones too. */
+  readonly remarks: readonly RegisteredRemark[];
+}
+
+type RichNode = RichDoc | RichBlock | ListItem | TableRow | TableCell | ProgressNote | RichInline;
+
+/** Items are visited in agenda order, sub-slots after the text of their round; preparation comes before minutes. */
+export function collectRegisters(record: MeetingRecord): Registers {
+  const actions: RegisteredAction[] = [];
+  const decisions: RegisteredDecision[] = [];
+  const remarks: RegisteredRemark[] = [];
+  const numberOf = createNumbering(record.publications);
+
+  const visit = (node: RichNode, item: ItemId): void => {
+    if (node.type === 'actionItem') {
+      actions.push({ action: node, item, text: actionText(node), number: numberOf(nameOf(node)) });
+    } else if (node.type === 'decision') {
+      const text = oneLine(plainText(node.content ?? []));
+      decisions.push({ decision: node, item, text, number: numberOf(nameOf(node)) });
+    } else if (node.type === 'remark') {
+      const text = oneLine(plainText(node.content ?? []));
+      remarks.push({ remark: node, item, text, number: numberOf(nameOf(node)) });
+    } else {
+      for (const child of childrenOf(node)) visit(child, item);
+    }
+  };
+
+  for (const item of agendaItems(record.days)) {
+    visit(item.prep, item.id);
+    visit(item.minutes, item.id);
+  }
+  return { actions, decisions, remarks };
+}
+
+function nameOf(node: ActionItemNode | DecisionNode | RemarkNode): string {
+  if (node.type === 'remark') return lineName(REMARK_WORDS[node.attrs.kind].letter, node.attrs.id);
+  return lineName(node.type === 'decision' ? 'D' : 'A', node.attrs.id);
+}
+
+/** The names of all lines that there are, in agenda order. */
+export function namesOfLines(record: MeetingRecord): readonly string[] {
+  const { actions, decisions, remarks } = collectRegisters(record);
+  return [
+    ...actions.map(({ action }) => nameOf(action)),
+    ...decisions.map(({ decision }) => nameOf(decision)),
+    ...remarks.map(({ remark }) => nameOf(remark)),
+  ].filter(isLineName);
+}
+
+/**
+ * The numbers items are spoken of by: `2.3` is the third item of the second day, `2.3.1` the first sub-slot of a round.
+ * Breaks and the close have none.
+ */
+export function itemNumbers(record: MeetingRecord): ReadonlyMap<ItemId, string> {
+  const numbers = new Map<ItemId, string>();
+  const count = (items: readonly RecordItem[], prefix: string): void => {
+    let last = 0;
+    for (const item of items) {
+      if (item.kind === 'break' || item.kind === 'close') continue;
+      last += 1;
+      numbers.set(item.id, `${prefix}.${last}`);
+      count(item.slots, `${prefix}.${last}`);
+    }
+  };
+  record.days.forEach((day, index) => {
+    const items = day.blocks.flatMap((block) => block.items);
+    count(items, `${index + 1}`);
+  });
+  return numbers;
+}
+
+/** The words alone; blocks are separated by `\n`, and a hard break is one too. */
+export function plainText(nodes: RichNode | readonly RichNode[]): string {
+  const list: readonly RichNode[] = isList(nodes) ? nodes : [nodes];
+  let text = '';
+  let afterBlock = false;
+  for (const node of list) {
+    const inline = node.type === 'text' || node.type === 'hardBreak';
+    const own = ownText(node);
+    if (!inline && own === '') continue;
+    if (text !== '' && (afterBlock || !inline)) text += '\n';
+    text += own;
+    afterBlock = !inline;
+  }
+  return text;
+}
+
+/** An image that nobody described says at least that it is there: a text of images is not empty. */
+function ownText(node: RichNode): string {
+  switch (node.type) {
+    case 'text':
+      return node.text;
+    case 'hardBreak':
+      return '\n';
+    case 'image':
+      return node.attrs.alt.trim() || 'Image';
+    default:
+      return plainText(childrenOf(node));
+  }
+}
+
+/** What the action asks for: its first paragraph, in one line. */
+export function actionText(action: ActionItemNode): string {
+  return oneLine(plainText(action.content.filter((part) => part.type === 'paragraph')));
+}
+
+/** The dated notes on how an action went, oldest first as written. */
+export function progressNotes(action: ActionItemNode): readonly ProgressNote[] {
+  return action.content.filter((part) => part.type === 'progressNote');
+}
+
+function childrenOf(node: RichNode): readonly RichNode[] {
+  return 'content' in node && node.content ? node.content : [];
+}
+
+function isList(nodes: RichNode | readonly RichNode[]): nodes is readonly RichNode[] {
+  return Array.isArray(nodes);
+}
+
+function oneLine(text: string): string {
+  return text.replace(/\s+/gu, ' ').trim();
+}

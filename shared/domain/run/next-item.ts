@@ -1,0 +1,101 @@
+// What comes next in a run: for the press that moves on, and for whoever is called to speak. Knows no clock.
+
+import type { ItemId } from '../ids.ts';
+import type { AgendaItem, Day } from '../meeting.ts';
+import { agendaItems } from '../plan/find-item.ts';
+import type { CalendarDate } from '../time.ts';
+import type { RunItem } from './run-order.ts';
+import { placeOf } from './run-order.ts';
+import { isOpen, type RunState, type Stay } from './run-state.ts';
+
+/** An item whose turn is still to come. */
+export interface Turn extends RunItem {
+  /** It was jumped over, and comes when the rest of the day is done: its planned start holds no more. */
+  readonly isLate: boolean;
+}
+
+/**
+ * What *Next* or *Start* would make live. While a day runs, that is of this day; once it was ended, of a later one, that of
+ * `today` before all others, though something was left of it. What was left comes when no later day has anything, and what was passed over when nothing else
+ * is left at all.
+ */
+export function nextItem(
+  order: readonly RunItem[],
+  state: RunState,
+  today: CalendarDate | null = null,
+): RunItem | null {
+  const { stays } = state;
+  // Until a day is ended, one stay begins when the one before it ends.
+  const began = stays.findLastIndex(({ begunBy }, i) => begunBy !== stays[i - 1]?.endedBy);
+  const here = state.item === null ? null : lastPlace(order, stays.slice(began));
+  if (here) return turnsToCome(order, here, state)[0] ?? null;
+  const day = lastPlace(order, stays)?.day.id;
+  const later = order.slice(order.findLastIndex((each) => each.day.id === day) + 1);
+  const passed = passedOver([...new Set(order.map(({ day }) => day))], state);
+  const isNext = ({ item }: RunItem) => isOpen(state, item.id) && !passed.has(item.id);
+  const due = later.find((each) => each.day.date === today && isNext(each));
+  return (
+    due ??
+    later.find(isNext) ??
+    order.find(isNext) ??
+    order.find(({ item }) => isOpen(state, item.id)) ??
+    null
+  );
+}
+
+/**
+ * What comes only when somebody picks it, while a day runs: items that were skipped, and on a day that was begun further
+ * down those that stand before all that had time.
+ */
+export function passedOver(
+  days: readonly Day[],
+  { item, done, skipped }: Pick<RunState, 'item' | 'done' | 'skipped'>,
+): ReadonlySet<ItemId> {
+  const before = days.flatMap((day) => {
+    const lines = agendaItems([day]);
+    const first = lines.findIndex(({ id }) => id === item || done.has(id));
+    const hasFirst = (round: AgendaItem) => round.slots.some(({ id }) => id === lines[first]?.id);
+    return lines.slice(0, Math.max(0, first)).filter((line) => !hasFirst(line));
+  });
+  return new Set([...skipped.keys(), ...before.map(({ id }) => id)]);
+}
+
+/** Where the run stands, or stood: what was live last may have been cancelled or removed since. */
+function lastPlace(order: readonly RunItem[], stays: readonly Stay[]): RunItem | null {
+  const last = stays.findLast(({ item }) => placeOf(order, item) !== null);
+  return last ? placeOf(order, last.item) : null;
+}
+
+/**
+ * What is still to come on the day of `from`, in the order in which *Next* takes it: all that follows, then what was jumped
+ * over, but for breaks. A round that is live itself is followed by its first sub-slot.
+ */
+export function turnsToCome(
+  order: readonly RunItem[],
+  from: RunItem,
+  run: Pick<RunState, 'item' | 'done' | 'waiting' | 'skipped'>,
+): readonly Turn[] {
+  const today = order.filter(({ day }) => day.id === from.day.id);
+  const index = today.findIndex(({ item }) => item.id === from.item.id);
+  const start = index < 0 ? today.findIndex(({ round }) => round === from.item.id) : index + 1;
+  const passed = passedOver([from.day], run);
+  const jumped = today.slice(0, start).filter(({ item }) => item.kind !== 'break');
+  return [
+    ...today.slice(start).map((each) => ({ ...each, isLate: false })),
+    ...jumped.map((each) => ({ ...each, isLate: true })),
+  ].filter(({ item }) => isOpen(run, item.id) && !passed.has(item.id));
+}
+
+/** What *Back* returns to: of the live day, the item that was left last, other than by going back itself. */
+export function previousItem(
+  order: readonly RunItem[],
+  live: RunItem | null,
+  { item, done, waiting }: RunState,
+): RunItem | null {
+  const endOf = (each: RunItem) => done.get(each.item.id)?.end ?? 0;
+  return order
+    .filter(
+      ({ item: { id }, day }) => day.id === live?.day.id && id !== item && done.has(id) && !waiting.has(id),
+    )
+    .reduce<RunItem | null>((last, each) => (last && endOf(last) >= endOf(each) ? last : each), null);
+}

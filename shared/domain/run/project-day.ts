@@ -1,0 +1,201 @@
+// Where a running day is heading: when the items to come will start at this pace, how far behind it is, what will not be
+// reached. A range, because lengths are guesses; a pinned start holds and absorbs what is late before it. Knows no clock.
+
+import { momentOf } from '../calendar/day-clock.ts';
+import { daysBetween, wallTime } from '../calendar/zones.ts';
+import type { ItemId } from '../ids.ts';
+import type { AgendaItem, Day } from '../meeting.ts';
+import { type DayPlan, itemEstimate, planDay } from '../plan/plan-times.ts';
+import {
+  type CalendarDate,
+  DAY_MINUTES,
+  type Duration,
+  type Instant,
+  MINUTE,
+  type TimeZone,
+} from '../time.ts';
+import { passedOver, turnsToCome } from './next-item.ts';
+import { lengthInRun, restOfLive } from './run-length.ts';
+import { placeOf, type RunItem, runOrder } from './run-order.ts';
+import { isOpen, type RunState } from './run-state.ts';
+import type { UsualPace } from './usual-pace.ts';
+
+/** When something is likely to be, and between which moments. */
+export interface Expected {
+  readonly low: Instant;
+  readonly likely: Instant;
+  readonly high: Instant;
+}
+
+export interface ProjectedItem {
+  readonly start: Expected;
+  readonly end: Expected;
+  /** A pinned start that can still be kept. */
+  readonly kept: boolean;
+  /** It is kept although what stands before it would end at another time. */
+  readonly absorbs: boolean;
+  /** Minutes that are missing before a kept start for all that stands before it. */
+  readonly short: number;
+  /** Its turn would come only after a pinned start that follows it. */
+  readonly reached: boolean;
+}
+
+/** A pinned break: the promise that one stops for it. */
+export interface BreakAhead {
+  readonly at: Instant;
+  /** Minutes that are missing before it for all that stands before it. */
+  readonly short: number;
+}
+
+export interface DayProjection {
+  /** Items to come after the live one. */
+  readonly items: ReadonlyMap<ItemId, ProjectedItem>;
+  /** Positive is behind; `null` where nothing was planned to compare with. So are the next two. */
+  readonly behind: Duration | null;
+  /** How much later than planned the live block ends. */
+  readonly blockOver: Duration | null;
+  readonly dayOver: Duration | null;
+  readonly end: Expected | null;
+  readonly notReached: number;
+  /** The next one whose start is pinned, also when that has passed. */
+  readonly stop: BreakAhead | null;
+}
+
+const NOTHING: DayProjection = {
+  items: new Map(),
+  behind: null,
+  blockOver: null,
+  dayOver: null,
+  end: null,
+  notReached: 0,
+  stop: null,
+};
+
+/** Closer ends than this are one time. */
+const ONE_TIME = 2 * MINUTE;
+
+/** Minutes before its time from which on a day is started. */
+export const EARLY = 60;
+/** When a day begins that has no planned times, in minutes of the day. */
+const MORNING = 8 * 60;
+
+/**
+ * The date a day is really held on: the planned one, unless its latest start says otherwise (a day that was moved without
+ * changing the plan). Starts after midnight belong to the evening before, until it is time for the day to begin once more;
+ * and starts right before midnight to a day that begins at midnight: in UTC that is a morning in Japan.
+ */
+export function heldOn(
+  day: Day,
+  run: Pick<RunState, 'item' | 'startedAt' | 'done'>,
+  zone: TimeZone,
+): CalendarDate {
+  const starts = runOrder([day]).flatMap(({ item }) => {
+    if (item.id === run.item && run.startedAt !== null) return run.startedAt;
+    return run.done.get(item.id)?.start ?? [];
+  });
+  if (starts.length === 0) return day.date;
+  const { date, minutes: clock } = wallTime(Math.max(...starts) as Instant, zone);
+  const late = daysBetween(day.date, date);
+  const isEarly = late === -1 && clock >= DAY_MINUTES - EARLY;
+  const isNight = late === 1 && clock < (planDay(day, zone).start ?? MORNING) - EARLY;
+  return isEarly || isNight ? day.date : date;
+}
+
+export function projectDay(
+  day: Day,
+  plan: DayPlan,
+  run: RunState,
+  zone: TimeZone,
+  now: Instant,
+  pace: UsualPace,
+): DayProjection {
+  const order = runOrder([day]);
+  const current = placeOf(order, run.item);
+  if (!current) return NOTHING;
+  const date = heldOn(day, run, zone);
+  // By real minutes: in the night in which clocks go back, what they show is no moment.
+  const at = (elapsed: number | null | undefined) =>
+    elapsed === null || elapsed === undefined ? null : momentOf(date, elapsed, zone);
+  const late = (end: Instant, planned: number | null | undefined) => {
+    const due = at(planned);
+    return due === null ? null : ((end - due) as Duration);
+  };
+
+  const rest = restOfLive(current.item, run, now);
+  const ends = (length: Duration) => (now + length) as Instant;
+  let cursor: Expected = { low: ends(rest.low), likely: ends(rest.low), high: ends(rest.high) };
+  let blockEnd = cursor.likely;
+  let isInBlock = true;
+  let stop: BreakAhead | null = null;
+  const behind = late(cursor.likely, plan.slots.get(current.item.id)?.to);
+  const items = new Map<ItemId, ProjectedItem>();
+  let waiting: { readonly id: ItemId; readonly start: Instant }[] = [];
+  for (const { item, block, isLate } of turnsToCome(order, current, run)) {
+    const slot = plan.slots.get(item.id);
+    const pin = slot?.pinned && !isLate ? at(slot.from) : null;
+    const kept = pin !== null && pin >= now;
+    const absorbs = kept && (Math.abs(cursor.low - pin) > MINUTE || Math.abs(cursor.high - pin) > MINUTE);
+    const short = kept ? Math.max(0, Math.round((cursor.likely - pin) / MINUTE)) : 0;
+    if (pin !== null && item.kind === 'break') stop ??= { at: pin, short };
+    if (kept) {
+      for (const { id, start } of waiting) {
+        const before = items.get(id);
+        if (before && start >= pin) items.set(id, { ...before, reached: false });
+      }
+      waiting = [];
+      cursor = { low: pin, likely: pin, high: pin };
+    } else {
+      waiting.push({ id: item.id, start: cursor.likely });
+    }
+    const start = joined(cursor);
+    cursor = after(cursor, item, run, pace);
+    items.set(item.id, { start, end: joined(cursor), kept, absorbs, short, reached: true });
+    isInBlock &&= block.id === current.block.id;
+    if (isInBlock) blockEnd = cursor.likely;
+  }
+  return {
+    items,
+    behind: behind === null ? null : ((behind + outOfTurn(order, current, run)) as Duration),
+    blockOver: late(blockEnd, plan.blocks.get(current.block.id)?.to),
+    dayOver: late(cursor.likely, plan.to),
+    end: joined(cursor),
+    notReached: [...items.values()].filter((item) => !item.reached).length,
+    stop,
+  };
+}
+
+/**
+ * Planned time by which the live item's place in the plan misleads: what stands before it and is still to come is behind,
+ * what stands after it and had its turn is ahead.
+ */
+function outOfTurn(order: readonly RunItem[], live: RunItem, run: RunState): number {
+  const isLive = ({ item, round }: RunItem) => item.id === live.item.id || round === live.item.id;
+  const place = order.findIndex(isLive);
+  const passed = passedOver([live.day], run);
+  return order.reduce((sum, each, i) => {
+    const { id } = each.item;
+    if (id === live.item.id || passed.has(id)) return sum;
+    const planned = itemEstimate(each.item)?.low ?? 0;
+    const had = run.done.get(id)?.spent ?? 0;
+    const rest = isOpen(run, id) ? Math.max(0, planned - had) : 0;
+    return sum + (i < place || isLive(each) ? rest : rest - planned);
+  }, 0);
+}
+
+function after(start: Expected, item: AgendaItem, run: RunState, pace: UsualPace): Expected {
+  const { low, high } = lengthInRun(item, run);
+  // Of an item that was left by going back, the rest is to come.
+  const had = run.done.get(item.id)?.spent ?? 0;
+  const end = (from: Instant, length: Duration, part: number) =>
+    (from + Math.max(0, Math.round(length * (item.kind === 'break' ? 1 : part)) - had)) as Instant;
+  return {
+    low: end(start.low, low, pace.low),
+    likely: end(start.likely, low, pace.likely),
+    high: end(start.high, high, pace.high),
+  };
+}
+
+function joined(expected: Expected): Expected {
+  const { low, likely, high } = expected;
+  return high - low >= ONE_TIME ? expected : { low: likely, likely, high: likely };
+}

@@ -1,0 +1,185 @@
+// Planned against actual: what each item was to take and took, summed for blocks and days. In whole minutes throughout, so
+// that what is shown adds up. Knows no clock: what is still live counts with the stays it has finished.
+
+import { momentOf } from '../calendar/day-clock.ts';
+import type { ItemId } from '../ids.ts';
+import type { AgendaItem, Block, Day } from '../meeting.ts';
+import { parseEstimate } from '../plan/estimate.ts';
+import { titleOf } from '../plan/find-item.ts';
+import { itemEstimate } from '../plan/plan-times.ts';
+import { type CalendarDate, type Duration, type Instant, MINUTE, minutes, type TimeZone } from '../time.ts';
+import { announcedPlan, takenOutOf } from './announced-plan.ts';
+import { type HeldTimes, heldTimes } from './held-times.ts';
+import { heldOn } from './project-day.ts';
+import { isOpen, type RunState } from './run-state.ts';
+
+/** Of what is over; once the day is, also of what was not run. */
+export interface Totals {
+  readonly planned: Duration;
+  readonly spent: Duration;
+  /** What was spent beyond the plan; negative is under. */
+  readonly over: Duration;
+}
+
+export interface ReportLine {
+  readonly item: ItemId;
+  readonly title: string;
+  readonly plannedStart: Instant | null;
+  /** `null` without a length: the plan has no time for it, and all it takes is over. */
+  readonly planned: Duration | null;
+  /** `null` while it was not started. */
+  readonly start: Instant | null;
+  readonly isLive: boolean;
+  /** `null` while it has had no time, or only the stay that goes on. */
+  readonly spent: Duration | null;
+  /** `null` while it may still take its time. */
+  readonly over: Duration | null;
+}
+
+export interface ReportBlock extends Totals {
+  readonly block: Block;
+  readonly lines: readonly ReportLine[];
+}
+
+export interface ReportSum extends Totals {
+  readonly title: string;
+}
+
+export interface ReportDay {
+  readonly day: Day;
+  /** The date it was held on. */
+  readonly date: CalendarDate;
+  readonly blocks: readonly ReportBlock[];
+  /** What stands below the blocks: time that was no item's, where there was any, and all of it together. */
+  readonly sums: readonly ReportSum[];
+  readonly plannedStart: Instant | null;
+  readonly plannedEnd: Instant | null;
+  /** `null` while it has had no time. */
+  readonly held: HeldTimes | null;
+  /** How much later than planned it ended; `null` while it runs. */
+  readonly late: Duration | null;
+}
+
+export function reportRun(days: readonly Day[], run: RunState, zone: TimeZone): readonly ReportDay[] {
+  return days.map((day) => {
+    const date = heldOn(day, run, zone);
+    const plan = announcedPlan(day, run, zone);
+    const at = (elapsed: number | null | undefined) =>
+      elapsed === null || elapsed === undefined ? null : momentOf(date, elapsed, zone);
+    const held = heldTimes(day, run, zone);
+    const end = held?.end ?? null;
+    const blocks = day.blocks.map((block) => {
+      const lines = plannedAsOne(block.items, run).map((item): ReportLine => {
+        const planned = itemEstimate(item)?.low ?? null;
+        const had = timeOf(item, run);
+        const counts = (end !== null || !mayGoOn(item, run)) && (had.spent ?? planned) !== null;
+        return {
+          ...{ item: item.id, title: titleOf(item), planned, ...had },
+          plannedStart: at(plan.slots.get(item.id)?.from),
+          over: counts ? (((had.spent ?? 0) - (planned ?? 0)) as Duration) : null,
+        };
+      });
+      return { block, lines, ...sum(lines.filter(({ over }) => over !== null)) };
+    });
+    const items = sum(blocks);
+    const gone = minutes(takenOutOf(day, run).reduce((total, each) => total - each.minutes, 0));
+    // With what was no item's time, all of it together is as long as the day was to be, and was.
+    const window = minutes((plan.to ?? 0) - (plan.from ?? 0));
+    const free = end === null ? 0 : Math.max(0, window - items.planned - gone);
+    const others = [
+      sumOf('Taken out of the day', gone, 0),
+      sumOf('Pauses and free time', free, wholeMinutes(held?.paused ?? (0 as Duration))),
+    ].filter(({ planned, spent }) => planned > 0 || spent > 0);
+    const plannedEnd = at(plan.to);
+    return {
+      ...{ day, date, blocks, held, plannedStart: at(plan.from), plannedEnd },
+      sums: [...others, { title: end === null ? 'So far' : 'In all', ...sum([items, ...others]) }],
+      late: end === null || plannedEnd === null ? null : ((end - plannedEnd) as Duration),
+    };
+  });
+}
+
+/**
+ * Items and the slots of rounds, as far as each has a plan of its own. A round with a length for slots that have none was
+ * planned as a whole, and so was one that was live itself.
+ */
+function plannedAsOne(items: readonly AgendaItem[], run: RunState): readonly AgendaItem[] {
+  return items.flatMap((item) => {
+    if (item.cancelled !== null) return [];
+    const slots = plannedAsOne(item.slots, run);
+    const isWhole =
+      parseEstimate(item.duration) !== null && slots.some((slot) => itemEstimate(slot) === null);
+    return slots.length === 0 || isWhole || run.done.has(item.id) ? [item] : slots;
+  });
+}
+
+/** What an item had, with its slots. */
+function timeOf(item: AgendaItem, run: RunState): Pick<ReportLine, 'start' | 'isLive' | 'spent'> {
+  const own = new Set(withSlots(item).map(({ id }) => id));
+  const stays = run.stays.filter((stay) => own.has(stay.item));
+  const lengths = stays.flatMap(({ start, end, paused }) => (end === null ? [] : end - start - paused));
+  const spent = lengths.reduce((sum, length) => sum + length, 0);
+  return {
+    start: stays[0]?.start ?? null,
+    isLive: lengths.length < stays.length,
+    spent: lengths.length === 0 ? null : wholeMinutes(spent as Duration),
+  };
+}
+
+/** Whether it, or a slot of it, is live or still to come. */
+function mayGoOn(item: AgendaItem, run: RunState): boolean {
+  const slots = item.slots.filter(({ cancelled }) => cancelled === null);
+  if (slots.length > 0) return slots.some((slot) => mayGoOn(slot, run));
+  return item.id === run.item || isOpen(run, item.id);
+}
+
+function withSlots(item: AgendaItem): readonly AgendaItem[] {
+  return [item, ...item.slots.filter(({ cancelled }) => cancelled === null).flatMap(withSlots)];
+}
+
+/** "Planned 10:00–11:30, held 10:20–12:20"; while it runs "started 10:20". */
+export function timesWord(
+  { plannedStart, plannedEnd, held }: ReportDay,
+  clock: (at: Instant) => string,
+): string {
+  const planned = plannedStart && plannedEnd && `Planned ${clock(plannedStart)}–${clock(plannedEnd)}`;
+  const real =
+    held &&
+    (held.end === null ? `started ${clock(held.start)}` : `held ${clock(held.start)}–${clock(held.end)}`);
+  return [planned, real].filter(Boolean).join(', ');
+}
+
+/** Days on which something is over already: what is still live has taken nothing yet. */
+export function heldDays(report: readonly ReportDay[]): readonly ReportDay[] {
+  return report.filter(({ blocks }) => blocks.some(({ lines }) => lines.some(({ spent }) => spent !== null)));
+}
+
+function wholeMinutes(length: Duration): Duration {
+  return (Math.round(length / MINUTE) * MINUTE) as Duration;
+}
+
+/** In whole minutes. */
+export function minutesOf(length: Duration): number {
+  // Without the sum, what is rounded to nothing from below would be a negative zero.
+  return Math.round(length / MINUTE) + 0;
+}
+
+/** "−4", "+12", "0": minutes under or over what was planned. */
+export function deltaWord(delta: Duration): string {
+  const minutes = minutesOf(delta);
+  return minutes === 0 ? '0' : minutes < 0 ? `−${-minutes}` : `+${minutes}`;
+}
+
+function sumOf(title: string, planned: number, spent: number): ReportSum {
+  return {
+    title,
+    planned: planned as Duration,
+    spent: spent as Duration,
+    over: (spent - planned) as Duration,
+  };
+}
+
+function sum(parts: readonly { readonly [K in keyof Totals]: Duration | null }[]): Totals {
+  const of = (key: keyof Totals) => parts.reduce((all, part) => all + (part[key] ?? 0), 0) as Duration;
+  return { planned: of('planned'), spent: of('spent'), over: of('over') };
+}

@@ -1,0 +1,223 @@
+// The state of a running meeting, derived from its log of presses. Knows no clock: `now` is passed in. Knows no agenda:
+// an item is an id, its planned length comes from the caller.
+//
+// Rules (the tests name them):
+// R1  The log is a set: order of arrival and copies do not matter. Presses are read by `at`, then by id. Who appends uses
+//     `pressTime`, so a press always sorts after those its author had seen, whatever the computers' clocks say.
+// R2  `start` counts only while nothing runs: two chairs who start at once start once.
+// R3  `next` counts only while its `from` is live: two chairs who advance at once advance once. It ends a pause.
+// R4  `pause` counts only while running, `resume` only while paused, `end` only while running or paused; and all of them
+//     only while the item is live that their author saw: who was cut off does not stop the clock of an item they never saw.
+// R5  `end` ends the day; a later `start` opens the next. An item that is started again goes on: its time adds up.
+// R6  `undo` takes a press back as if it had never been made; an undo can itself be undone by a later undo. What others
+//     pressed in the same situation, at once or since, goes with it: it must not come to count in its place.
+// R7  `extend` counts for its item whenever it is pressed. What it, or a `replan`, gave to an item or took from it is over
+//     with the day when the item had no time by then: an `end` that counts drops it.
+// R8  A press of an unknown type (a newer app) or without a proper time changes nothing.
+// R9  `back` counts as `next` does; the item that is left waits for its turn again.
+// R10 `skip` counts for an item that has had no time. The item stays open; it is skipped until it becomes live.
+// R11 `replan` counts only while no other came after the one its author had seen: two who re-plan at once re-plan once.
+// R12 `hand-over` counts whenever it is pressed: a role is with the last person it was handed to.
+// R13 `backdate` has a press that began or ended a turn count from an earlier moment, as if it had been made then, but never
+//     from before the turn that it followed. The last one for a press counts.
+// R14 What a `replan` took out of a day stays known with its time and place: the day is measured against what was announced.
+
+import type { EventId, ItemId, PersonId } from '../ids.ts';
+import type { Duration, Instant } from '../time.ts';
+import type { LengthChange, RunEvent } from './run-event.ts';
+import { type Act, standingActs } from './run-log.ts';
+
+/** Time an item has had: first start, last end, and what was really spent (without pauses and other items between). */
+export interface ItemRun {
+  readonly start: Instant;
+  readonly end: Instant;
+  readonly spent: Duration;
+}
+
+/** One stretch in which an item was live. */
+export interface Stay {
+  readonly item: ItemId;
+  readonly start: Instant;
+  /** `null`: still live. */
+  readonly end: Instant | null;
+  /** Pauses in it that are over. */
+  readonly paused: Duration;
+  /** The presses that made it live and no longer live. */
+  readonly begunBy: EventId;
+  readonly endedBy: EventId | null;
+}
+
+/** An item that left its day by re-planning. */
+export type TakenOut = Required<LengthChange>;
+
+export interface RunState {
+  readonly phase: 'before' | 'running' | 'paused' | 'ended';
+  /** The live item. */
+  readonly item: ItemId | null;
+  /** Start of the live item, in this stay. */
+  readonly startedAt: Instant | null;
+  readonly pausedAt: Instant | null;
+  /** Pauses in the live item that are over (in this stay). */
+  readonly pausedFor: Duration;
+  /** The press that made the live item live. */
+  readonly startEvent: EventId | null;
+  /** In order of time; the last one may be open. */
+  readonly stays: readonly Stay[];
+  /** Items that have had time. Holds the live item only when it had an earlier stay. */
+  readonly done: ReadonlyMap<ItemId, ItemRun>;
+  /** Items that had time and were left by going back: their turn comes again. */
+  readonly waiting: ReadonlySet<ItemId>;
+  /** Items that were passed over, still open but not what comes next, with the press to undo to bring them back. */
+  readonly skipped: ReadonlyMap<ItemId, EventId>;
+  /** Minutes added to (or taken from) items. */
+  readonly extended: ReadonlyMap<ItemId, number>;
+  readonly takenOut: readonly TakenOut[];
+  readonly chair: PersonId | null;
+  readonly noteTaker: PersonId | null;
+  /** What a new `replan` says in `after`. */
+  readonly lastReplan: EventId | null;
+}
+
+const ZERO = 0 as Duration;
+
+/** The state while the log is read: written in place, so that a long log costs its length and not its square. */
+interface Draft
+  extends Mutable<Omit<RunState, 'stays' | 'done' | 'waiting' | 'skipped' | 'extended' | 'takenOut'>> {
+  readonly stays: Stay[];
+  readonly done: Map<ItemId, ItemRun>;
+  readonly waiting: Set<ItemId>;
+  readonly skipped: Map<ItemId, EventId>;
+  readonly extended: Map<ItemId, number>;
+  readonly takenOut: TakenOut[];
+}
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+/** Reads the log. Pure; any order of the same presses gives the same state. */
+export function deriveRun(events: readonly RunEvent[]): RunState {
+  const run: Draft = {
+    phase: 'before',
+    item: null,
+    startedAt: null,
+    pausedAt: null,
+    pausedFor: ZERO,
+    startEvent: null,
+    stays: [],
+    done: new Map(),
+    waiting: new Set(),
+    skipped: new Map(),
+    extended: new Map(),
+    takenOut: [],
+    chair: null,
+    noteTaker: null,
+    lastReplan: null,
+  };
+  for (const act of standingActs(events)) press(run, act);
+  const { item, startedAt, pausedFor, startEvent } = run;
+  if (item !== null && startedAt !== null && startEvent !== null) {
+    run.stays.push({
+      ...{ item, start: startedAt, end: null, paused: pausedFor },
+      ...{ begunBy: startEvent, endedBy: null },
+    });
+  }
+  return run;
+}
+
+function press(run: Draft, act: Act): void {
+  const { phase } = run;
+  switch (act.type) {
+    case 'start':
+      if (phase === 'before' || phase === 'ended') enter(run, act.item, act);
+      return;
+    case 'next':
+    case 'back':
+      if (run.item !== act.from || act.to === act.from) return;
+      leave(run, act);
+      if (act.type === 'back') run.waiting.add(act.from);
+      enter(run, act.to, act);
+      return;
+    case 'pause':
+      if (phase !== 'running' || !sawLive(run, act)) return;
+      run.phase = 'paused';
+      run.pausedAt = act.at;
+      return;
+    case 'resume':
+      if (phase !== 'paused' || !sawLive(run, act)) return;
+      run.phase = 'running';
+      run.pausedFor = pauses(run, act.at);
+      run.pausedAt = null;
+      return;
+    case 'end':
+      if (run.item === null || !sawLive(run, act)) return;
+      leave(run, act);
+      run.phase = 'ended';
+      for (const item of run.extended.keys()) if (!run.done.has(item)) run.extended.delete(item);
+      return;
+    case 'skip':
+      if (run.item === act.item || run.done.has(act.item) || run.skipped.has(act.item)) return;
+      run.skipped.set(act.item, act.id);
+      return;
+    case 'extend':
+      extend(run, act);
+      return;
+    case 'replan':
+      if (act.after !== run.lastReplan) return;
+      for (const { after, ...change } of act.changes) {
+        if (after === undefined) extend(run, change);
+        else run.takenOut.push({ ...change, after });
+      }
+      run.lastReplan = act.id;
+      return;
+    case 'hand-over':
+      run[act.role === 'chair' ? 'chair' : 'noteTaker'] = act.person;
+      return;
+    case 'backdate':
+    // Its press has come at the right time already (run-log.ts).
+  }
+}
+
+function sawLive(run: Draft, { from }: { readonly from?: ItemId | null }): boolean {
+  return (from ?? run.item) === run.item;
+}
+
+function enter(run: Draft, item: ItemId, { at, id }: Act): void {
+  run.waiting.delete(item);
+  run.skipped.delete(item);
+  run.phase = 'running';
+  run.item = item;
+  run.startedAt = at;
+  run.startEvent = id;
+}
+
+function leave(run: Draft, { at: end, id: endedBy }: Act): void {
+  const { item, startedAt: start, startEvent: begunBy } = run;
+  if (item === null || start === null || begunBy === null) return;
+  const earlier = run.done.get(item);
+  run.done.set(item, { start: earlier?.start ?? start, end, spent: elapsedAt(run, end) });
+  run.stays.push({ item, start, end, paused: pauses(run, end), begunBy, endedBy });
+  run.item = run.startedAt = run.pausedAt = run.startEvent = null;
+  run.pausedFor = ZERO;
+}
+
+function extend(run: Draft, { item, minutes }: LengthChange): void {
+  if (Number.isFinite(minutes)) run.extended.set(item, (run.extended.get(item) ?? 0) + minutes);
+}
+
+function pauses(run: RunState, now: Instant): Duration {
+  const running = run.pausedAt === null ? 0 : Math.max(0, now - run.pausedAt);
+  return (run.pausedFor + running) as Duration;
+}
+
+/** Time the live item has had: this stay without its pauses, and earlier stays. 0 when nothing is live. */
+export function elapsedAt(state: RunState, now: Instant): Duration {
+  if (state.item === null || state.startedAt === null) return ZERO;
+  const earlier = state.done.get(state.item)?.spent ?? 0;
+  // While paused the time stands at the press, also for a screen whose last tick was just before it.
+  const until = state.pausedAt ?? now;
+  const stay = Math.max(0, until - state.startedAt - state.pausedFor);
+  return (earlier + stay) as Duration;
+}
+
+/** Whether the turn of an item is still to come: it had no time, or was left by going back. Skipped items are open. */
+export function isOpen(run: Pick<RunState, 'item' | 'done' | 'waiting'>, item: ItemId): boolean {
+  return item !== run.item && (!run.done.has(item) || run.waiting.has(item));
+}

@@ -1,0 +1,175 @@
+// What a meeting says, cut into the passages that search finds and leads to. Kept as a cache, derived from the meeting.
+// An action item or decision is a passage of its own and no part of the text it stands in: nothing is found twice.
+
+import type { ActionItemNode, RichBlock, RichDoc } from '../../text/rich-text.ts';
+import { textLines } from '../../text/text-lines.ts';
+import { formatDate } from '../calendar/zones.ts';
+import type { ItemId, PersonId, ProposalId } from '../ids.ts';
+import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
+import { actionText, collectRegisters, plainText, progressNotes } from '../registers/registers.ts';
+import type { CalendarDate } from '../time.ts';
+
+export const PASSAGE_KINDS = [
+  'item',
+  'decision',
+  'action',
+  'minutes',
+  'preparation',
+  'proposal',
+  'file',
+  'people',
+  'plan',
+] as const;
+/** `plan` is what belongs to no item: names of days and blocks, ways to join, next meetings. */
+export type PassageKind = (typeof PASSAGE_KINDS)[number];
+
+export interface Passage {
+  readonly kind: PassageKind;
+  /** Where it leads; `null` is the meeting as a whole. */
+  readonly item: ItemId | null;
+  readonly proposal: ProposalId | null;
+  /** Of the item or proposal; '' for what belongs to none. */
+  readonly title: string;
+  /** One line for each line of the text; '' where only the title says something. */
+  readonly text: string;
+  /** Of the day it was planned for; `null` for what belongs to no day. */
+  readonly date: CalendarDate | null;
+  /** Names of those it concerns: who presents, asked for it, or has to do it. */
+  readonly people: readonly string[];
+  /** As written in the plan: "ARCH-118", an address. */
+  readonly tickets: readonly string[];
+  /** What became of it, in a word or two: "done", "declined"; '' where there is nothing to say. */
+  readonly outcome: string;
+}
+
+type Part = Partial<Passage> & Pick<Passage, 'kind'>;
+
+const BLANK = {
+  item: null,
+  proposal: null,
+  title: '',
+  text: '',
+  date: null,
+  people: [],
+  tickets: [],
+  outcome: '',
+} as const;
+
+/** What texts said when they were last asked, with the names of that time: most do not change from one time to the next. */
+const wordsIn = new WeakMap<RichDoc, { readonly everybody: string; readonly words: string }>();
+
+/** In agenda order; then what belongs to no item. Passages that say nothing are left out. */
+export function passagesOf(record: MeetingRecord): readonly Passage[] {
+  const names = new Map(record.people.map(({ id, name }) => [id, name]));
+  const namesOf = (people: readonly PersonId[]) => people.flatMap((id) => names.get(id) || []);
+  const everybody = JSON.stringify([...names]);
+  const words = (doc: RichDoc) => {
+    const last = wordsIn.get(doc);
+    if (last?.everybody === everybody) return last.words;
+    const text = textLines({ ...doc, content: doc.content.flatMap(said) }, (id) => names.get(id) ?? '');
+    const words = text.map((line) => line.words).join('\n');
+    wordsIn.set(doc, { everybody, words });
+    return words;
+  };
+  const { actions, decisions } = collectRegisters(record);
+
+  const ofItem = (item: RecordItem, date: CalendarDate): readonly Part[] => {
+    const { id, title, tickets, cancelled } = item;
+    const at = { item: id, title, date, people: namesOf(item.presenters) };
+    const outcome = cancelled === null ? '' : 'cancelled';
+    const text = [...tickets, item.presenterNote, cancelled ?? ''].filter(Boolean).join('\n');
+    return [
+      { kind: 'item', ...at, text, tickets, outcome },
+      { kind: 'preparation', ...at, text: words(item.prep) },
+      { kind: 'minutes', ...at, text: words(item.minutes) },
+      ...decisions
+        .filter((entry) => entry.item === id)
+        .map((entry): Part => ({ kind: 'decision', ...at, text: entry.text })),
+      ...actions
+        .filter((entry) => entry.item === id)
+        .map(({ action }): Part => {
+          const people = namesOf([...action.attrs.assignees, ...action.attrs.helpers]);
+          return { kind: 'action', ...at, people, text: actionWords(action), outcome: stateWords(action) };
+        }),
+      ...item.slots.flatMap((slot) => ofItem(slot, date)),
+    ];
+  };
+  const ofProposal = (proposal: RecordProposal): Part => {
+    const { id, item, title, state, reason, requestedBy } = proposal;
+    const comments = record.comments.filter((comment) => comment.proposal === id);
+    const text = [words(proposal.notes), reason, ...comments.map(({ by, text }) => `${by}: ${text}`)];
+    const outcome = state === 'open' ? '' : state;
+    const people = namesOf(requestedBy);
+    return {
+      kind: 'proposal',
+      item,
+      proposal: id,
+      title,
+      text: text.filter(Boolean).join('\n'),
+      people,
+      outcome,
+    };
+  };
+  const parts: readonly Part[] = [
+    ...record.days.flatMap(({ date, blocks }) =>
+      blocks.flatMap(({ items }) => items.flatMap((item) => ofItem(item, date))),
+    ),
+    ...record.proposals.map(ofProposal),
+    ...record.attachments.map(({ item, name, label, author }): Part => {
+      return {
+        kind: 'file',
+        item,
+        title: label || name,
+        text: label ? name : '',
+        people: author ? [author] : [],
+      };
+    }),
+    { kind: 'people', text: [...names.values()].filter(Boolean).join('\n') },
+    { kind: 'plan', text: planWords(record) },
+  ];
+  return parts.map((part) => ({ ...BLANK, ...part })).filter(saysSomething);
+}
+
+function saysSomething({ kind, title, text }: Passage): boolean {
+  const hasTitle = kind === 'item' || kind === 'proposal' || kind === 'file';
+  return text !== '' || (hasTitle && title !== '');
+}
+
+/** The block without action items and decisions. */
+function said(block: RichBlock): readonly RichBlock[] {
+  switch (block.type) {
+    case 'actionItem':
+    case 'decision':
+      return [];
+    case 'bulletList':
+    case 'orderedList': {
+      const content = block.content.map((entry) => ({ ...entry, content: entry.content.flatMap(said) }));
+      return [{ ...block, content }];
+    }
+    case 'blockquote':
+      return [{ ...block, content: block.content.flatMap(said) }];
+    default:
+      return [block];
+  }
+}
+
+function actionWords(action: ActionItemNode): string {
+  return [actionText(action), ...progressNotes(action).map((note) => plainText(note))]
+    .filter(Boolean)
+    .join('\n');
+}
+
+function stateWords({ attrs: { status, due } }: ActionItemNode): string {
+  if (status !== 'open') return status === 'in-progress' ? 'in progress' : status;
+  return due === null ? 'open' : `due ${formatDate(due, 'long')}`;
+}
+
+function planWords({ days, logistics, next }: MeetingRecord): string {
+  return [
+    ...days.flatMap(({ title, blocks }) => [title, ...blocks.map((block) => block.title)]),
+    ...logistics.map(({ label, value, details }) => [label, value, details].filter(Boolean).join(', ')),
+    ...next.map(({ title, dates, mode, note }) => [title, dates, mode, note].filter(Boolean).join(', ')),
+  ]
+    .filter(Boolean)
+    .join('\n');
+}

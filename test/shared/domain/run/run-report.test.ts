@@ -1,0 +1,178 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { endWord } from '../../../../shared/domain/run/pace-word.ts';
+import { minutesOf, reportRun, timesWord } from '../../../../shared/domain/run/run-report.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
+import { type Instant, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
+import { day, item } from '../../../renderer/features/plan/builders.ts';
+import { next, plain, start } from '../presses.ts';
+
+const ZONE = 'UTC' as TimeZone;
+const nine = Date.UTC(2026, 2, 10, 9);
+const at = (min: number) => (nine + min * 60_000) as Instant;
+const id = (text: string) => text as ItemId;
+const clock = (when: Instant) => new Date(when).toISOString().slice(11, 16);
+
+describe('planned against actual', () => {
+  const one = day(
+    'd',
+    [item('a', { at: '09:00', duration: '30' }), item('b', { duration: '20' })],
+    [item('talk'), item('open', { duration: '10' })],
+  );
+  const run = deriveRun([
+    start('1', at(5), id('a')),
+    next('2', at(47), id('a'), id('b')),
+    next('3', at(60), id('b'), id('talk')),
+    plain('4', at(70), 'end'),
+  ]);
+
+  test('says for each item and block what was planned, taken and over', () => {
+    const [report] = reportRun([one], run, ZONE);
+    expect(report?.blocks.flatMap(({ lines }) => lines)).toMatchObject([
+      {
+        item: 'a',
+        plannedStart: at(0),
+        start: at(5),
+        planned: minutes(30),
+        spent: minutes(42),
+        over: minutes(12),
+      },
+      { item: 'b', plannedStart: at(30), start: at(47), over: -minutes(7) },
+      { item: 'talk', planned: null, spent: minutes(10), over: minutes(10) },
+      { item: 'open', planned: minutes(10), start: null, spent: null, over: -minutes(10) },
+    ]);
+    expect(report?.blocks.map(({ over }) => over)).toEqual([minutes(5), 0]);
+    expect(report?.sums).toEqual([
+      { title: 'In all', planned: minutes(60), spent: minutes(65), over: minutes(5) },
+    ]);
+  });
+
+  test('a day that began late and had a pause says when it ended, and where the time went', () => {
+    const short = day('d', [item('a', { at: '10:00', duration: '60' }), item('b', { duration: '30' })]);
+    const presses = [
+      start('1', at(80), id('a')),
+      plain('2', at(100), 'pause'),
+      plain('3', at(160), 'resume'),
+      next('4', at(180), id('a'), id('b')),
+      plain('5', at(200), 'end'),
+    ];
+    const [report] = reportRun([short], deriveRun(presses), ZONE);
+    expect(report && timesWord(report, clock)).toBe('Planned 10:00–11:30, held 10:20–12:20');
+    expect(endWord(report?.late ?? null).text).toBe('50 min late');
+    expect(report?.sums).toEqual([
+      { title: 'Pauses and free time', planned: 0, spent: minutes(60), over: minutes(60) },
+      { title: 'In all', planned: minutes(90), spent: minutes(120), over: minutes(30) },
+    ]);
+    const [running] = reportRun([short], deriveRun(presses.slice(0, 4)), ZONE);
+    expect(running && timesWord(running, clock)).toBe('Planned 10:00–11:30, started 10:20');
+    expect(running?.late).toBeNull();
+    expect(running?.sums.at(-1), 'what is to come is neither won nor lost').toEqual({
+      title: 'So far',
+      planned: minutes(60),
+      spent: minutes(100),
+      over: minutes(40),
+    });
+  });
+
+  test('time that the plan left free counts as planned, so that the sums are those of the clock', () => {
+    const gap = day('d', [
+      item('a', { at: '09:00', duration: '30' }),
+      item('b', { at: '10:00', duration: '30' }),
+    ]);
+    const [report] = reportRun(
+      [gap],
+      deriveRun([start('1', at(0), id('a')), next('2', at(30), id('a'), id('b')), plain('3', at(60), 'end')]),
+      ZONE,
+    );
+    expect(report?.sums).toEqual([
+      { title: 'Pauses and free time', planned: minutes(30), spent: 0, over: -minutes(30) },
+      { title: 'In all', planned: minutes(90), spent: minutes(60), over: -minutes(30) },
+    ]);
+    expect(report?.late).toBe(-minutes(30));
+  });
+
+  test('a round whose slots have no lengths of their own was planned as a whole', () => {
+    const slots = [item('x', { duration: '15' }), item('y')];
+    const report = (duration: string) =>
+      reportRun(
+        [day('d', [item('round', { kind: 'round', at: '09:00', duration, slots })])],
+        deriveRun([
+          start('1', at(0), id('x')),
+          next('2', at(18), id('x'), id('y')),
+          plain('3', at(41), 'end'),
+        ]),
+        ZONE,
+      )[0];
+    expect(report('30')?.blocks[0]?.lines).toMatchObject([
+      { item: 'round', planned: minutes(30), start: at(0), spent: minutes(41), over: minutes(11) },
+    ]);
+    expect(report('')?.blocks[0]?.lines).toMatchObject([
+      { item: 'x', over: minutes(3) },
+      { item: 'y', planned: null, over: minutes(23) },
+    ]);
+  });
+
+  test('what was left of a day and is taken up on the next makes no pause of the night', () => {
+    const tomorrow = 24 * 60;
+    const [report] = reportRun(
+      [one],
+      deriveRun([
+        start('1', at(0), id('a')),
+        plain('2', at(30), 'end'),
+        start('3', at(tomorrow), id('b')),
+        plain('4', at(tomorrow + 20), 'end'),
+      ]),
+      ZONE,
+    );
+    expect(report?.sums.map(({ title }) => title)).toEqual(['In all']);
+  });
+
+  test('what is live says when it was really started', () => {
+    const live = deriveRun([start('1', at(5), id('a')), next('2', at(47), id('a'), id('b'))]);
+    const lines = reportRun([one], live, ZONE)[0]?.blocks[0]?.lines;
+    expect(lines?.[1]).toMatchObject({ item: 'b', start: at(47), spent: null, over: null });
+  });
+
+  test('all that is shown adds up, whatever the seconds', () => {
+    fc.assert(
+      fc.property(
+        fc.array(fc.tuple(fc.nat(90), fc.integer({ min: 1, max: 5400 }), fc.integer({ min: 0, max: 600 })), {
+          minLength: 1,
+          maxLength: 10,
+        }),
+        (lengths) => {
+          const items = lengths.map(([planned], i) =>
+            item(`i${i}`, planned ? { duration: `${planned} min` } : {}),
+          );
+          const half = Math.ceil(items.length / 2);
+          let now = 0;
+          const presses = lengths.flatMap(([, spent, idle], i) => {
+            const began = now + idle;
+            now = began + spent;
+            return [start(`s${i}`, at(began / 60), id(`i${i}`)), plain(`e${i}`, at(now / 60), 'end')];
+          });
+          const [report] = reportRun(
+            [day('d', items.slice(0, half), items.slice(half))],
+            deriveRun(presses),
+            ZONE,
+          );
+          const lines = report?.blocks.flatMap((block) => block.lines) ?? [];
+          const pauses = report?.sums.slice(0, -1) ?? [];
+          const sum = (key: 'planned' | 'spent' | 'over') =>
+            [...lines, ...pauses].reduce((all, line) => all + minutesOf(line[key] ?? minutes(0)), 0);
+          const all = report?.sums.at(-1);
+          const [planned, spent, over] = [sum('planned'), sum('spent'), sum('over')];
+          expect(all).toEqual({
+            title: 'In all',
+            planned: minutes(planned),
+            spent: minutes(spent),
+            over: minutes(over),
+          });
+          expect(over).toBe(spent - planned);
+        },
+      ),
+      { numRuns: 50 },
+    );
+  });
+});
