@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import optimizeLocales from '@react-aria/optimize-locales-plugin';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
@@ -6,7 +7,7 @@ import { compiledAhead } from './compiled-ahead.ts';
 import { pdfData } from './pdf-data.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
-const root = new URL('..', import.meta.url).pathname;
+const root = fileURLToPath(new URL('..', import.meta.url));
 const { version } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
 
 /** The page: `dist/renderer`, loaded by the shell over `app://quorum`, by `npm start` and by the relay over HTTP. */

@@ -1,8 +1,9 @@
 import { builtinModules } from 'node:module';
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import { copyPrintFonts } from './copy-print-fonts.ts';
 
-const root = new URL('..', import.meta.url).pathname;
+const root = fileURLToPath(new URL('..', import.meta.url));
 const node = [...builtinModules, ...builtinModules.map((name) => `node:${name}`)];
 
 /** The main process: one ESM file with every dependency in it, so that the package needs no node_modules. */

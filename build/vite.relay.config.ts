@@ -1,7 +1,8 @@
 import { builtinModules } from 'node:module';
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 
-const root = new URL('..', import.meta.url).pathname;
+const root = fileURLToPath(new URL('..', import.meta.url));
 const node = [...builtinModules, ...builtinModules.map((name) => `node:${name}`)];
 
 /** The relay: one file that needs nothing but Node, for the desktop app's own process, the container and the service. */

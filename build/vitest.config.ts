@@ -1,7 +1,8 @@
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
-const root = new URL('..', import.meta.url).pathname;
+const root = fileURLToPath(new URL('..', import.meta.url));
 
 // Two kinds of tests by cost: `fast` needs Node only; `slow` starts real browsers or builds, one file at a time.
 export default defineConfig({

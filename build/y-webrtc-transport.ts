@@ -1,9 +1,10 @@
 // Puts our transport under y-webrtc without editing it: inside that package, and nowhere else, its imports of simple-peer
 // and lib0's websocket mean ours. Its BroadcastChannel goes quiet: windows of one profile meet in the store
 // (renderer/storage/stored-meeting.ts), which has the only path between them; nor does it write the document for it.
+import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 
-const ROOT = new URL('..', import.meta.url).pathname;
+const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
 /** What y-webrtc imports -> the file that it gets. */
 export const REPLACED: Readonly<Record<string, string>> = {

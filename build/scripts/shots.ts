@@ -98,12 +98,12 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   await page.clock.runFor(12_000);
   await shoot('run-live');
   const timer = page.waitForEvent('popup');
-  await page.keyboard.press('Control+Shift+T');
+  await page.keyboard.press('ControlOrMeta+Shift+T');
   const wall = await timer;
   await wall.getByRole('timer').waitFor();
   await shoot('timer', wall);
   await wall.close();
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').waitFor();
   await shoot('palette');
   await page.keyboard.press('Escape');
@@ -117,7 +117,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   await page.getByRole('button', { name: /^Decisions/ }).click();
   await page.getByRole('table').waitFor();
   await shoot('sample-decisions');
-  await page.keyboard.press('Control+Shift+H');
+  await page.keyboard.press('ControlOrMeta+Shift+H');
   await page.getByRole('main', { name: 'Version' }).getByRole('listitem').first().waitFor();
   await shoot('history');
   await place('#/actions');
@@ -177,7 +177,7 @@ async function together(app: App, page: Page, shoot: (name: string) => Promise<v
       .getByRole('link', { name: 'Run' })
       .click();
     await other.getByRole('textbox', { name: /^Minutes/ }).click();
-    await other.keyboard.press('Control+End');
+    await other.keyboard.press('ControlOrMeta+End');
     await other.keyboard.type(' Tomo adds a line.');
     await page.getByText('Tomo adds a line.').first().waitFor();
     await page.getByRole('dialog').getByText('Tomo Kimura').waitFor();
@@ -185,7 +185,7 @@ async function together(app: App, page: Page, shoot: (name: string) => Promise<v
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^Live with 1/ }).waitFor();
     await shoot('run-together');
-    await page.keyboard.press('Control+Shift+C');
+    await page.keyboard.press('ControlOrMeta+Shift+C');
     await page.getByRole('dialog', { name: 'Connection' }).waitFor();
     await shoot('connection');
     await page.keyboard.press('Escape');

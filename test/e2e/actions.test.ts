@@ -40,7 +40,7 @@ const stateOf = (words: string) =>
   page.getByRole('row').getByRole('button', { name: new RegExp(`State of: ${words}`) });
 
 test('the register of a meeting is edited in place, with notes, reasons and the way back', async () => {
-  await page.keyboard.press('Control+3');
+  await page.keyboard.press('ControlOrMeta+3');
   await find('load test');
   await page.getByRole('button', { name: /^A\d+ ?book a two-day load test/, expanded: false }).click();
   await details().getByRole('textbox', { name: 'Add a note' }).fill('Lyon offers 19 May');
@@ -108,12 +108,12 @@ test('a decision says which earlier one it replaces', async () => {
 });
 
 test('questions and parked topics are listed until they are settled', async () => {
-  await page.keyboard.press('Control+2');
+  await page.keyboard.press('ControlOrMeta+2');
   await page.getByRole('textbox', { name: /^Minutes/ }).click();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.press('Enter');
   await page.keyboard.type('q: Who tells Lyon?');
-  await page.keyboard.press('Control+3');
+  await page.keyboard.press('ControlOrMeta+3');
   await page.getByRole('button', { name: /^Questions, topics/ }).click();
   await page.getByRole('checkbox', { name: 'answered: Who tells Lyon?' }).press('Space');
   await row('Who tells Lyon?').getByText('answered').waitFor();

@@ -29,10 +29,10 @@ test('who was in the room, from the roll to the published page', async () => {
     await page.getByRole('button', { name: /sample meeting/ }).click();
     await view('Run');
     await page.getByRole('textbox', { name: /^Minutes/ }).click();
-    await press('Control+Enter');
+    await press('ControlOrMeta+Enter');
     await page.clock.runFor(3 * 60_000);
 
-    await press('Control+Shift+P');
+    await press('ControlOrMeta+Shift+P');
     await say('oskar');
     await attendance.getByRole('button', { name: 'The others are here' }).press('Enter');
     await present('17 present');
@@ -60,10 +60,10 @@ test('who was in the room, from the roll to the published page', async () => {
       .and(page.locator(':focus'))
       .waitFor();
 
-    await press('Control+Enter');
+    await press('ControlOrMeta+Enter');
     await page.getByRole('heading', { level: 1, name: 'Programme news' }).waitFor();
     await present('17 present');
-    await press('Control+Shift+D');
+    await press('ControlOrMeta+Shift+D');
     await page.keyboard.type('Nothing is moved this year');
     await page.clock.runFor(10 * 60_000);
 

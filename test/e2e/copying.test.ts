@@ -73,7 +73,7 @@ const MINUTES = `<h4 data-pm-slice="0 0 []">Lyon</h4><ul><li><p>Two racks</p><ul
 
 test('minutes copied into a mail or a wiki say who, by when, and what was decided', async () => {
   await paste({ text: '', html: MINUTES }, page);
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   const copied = await copy();
   expect(copied.text).toBe(`Lyon
 - Two racks
@@ -97,14 +97,14 @@ third`);
   // Here it is what it was, and says nothing twice.
   const other = await openMinutes();
   await paste(copied, other);
-  await other.keyboard.press('Control+a');
+  await other.keyboard.press('ControlOrMeta+a');
   page = other;
   expect((await copy()).text).toBe(copied.text);
 });
 
 test('words out of the middle of a line are copied as words', async () => {
   await page.keyboard.type('d: Keep it');
-  await page.keyboard.press('Control+Shift+ArrowLeft');
+  await page.keyboard.press('ControlOrMeta+Shift+ArrowLeft');
   const copied = await copy();
   expect(copied.text).toBe('it');
   expect(await readElsewhere(copied)).toBe('it');
@@ -119,7 +119,7 @@ test('an action item that is copied into another meeting is still for the same p
     await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
   }
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   const all = await copy();
   await page.getByText('order racks').last().click({ clickCount: 3 });
   const line = await copy();
@@ -130,7 +130,7 @@ test('an action item that is copied into another meeting is still for the same p
   await paste(line, other);
   await other.keyboard.press('Enter');
   await paste(all, other);
-  await other.keyboard.press('Control+End');
+  await other.keyboard.press('ControlOrMeta+End');
   await paste(line, other);
   const lines = other.getByRole('group', { name: 'Action item, Hugo Brandt, open' });
   await expect.poll(() => lines.count()).toBe(3);

@@ -80,7 +80,7 @@ describe('moving lines', () => {
     });
     const moved = ['[- theirs two long enough to stay where it is mine', '[- below', ']', '- one', ']'];
     expect(await outline()).toEqual(moved);
-    await press('Control+z', 'Control+z');
+    await press('ControlOrMeta+z', 'ControlOrMeta+z');
     expect(await outline()).toEqual([
       '[- one',
       '- theirs two long enough to stay where it is',
@@ -88,7 +88,7 @@ describe('moving lines', () => {
       ']',
       ']',
     ]);
-    await press('Control+Shift+z', 'Control+Shift+z');
+    await press('ControlOrMeta+Shift+z', 'ControlOrMeta+Shift+z');
     expect(await outline()).toEqual(moved);
   });
 
@@ -130,7 +130,7 @@ describe('moving lines', () => {
     await handle.click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
     expect(await outline()).toEqual(['third', 'second']);
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     expect(await outline()).toEqual(['third', '<decision>first</decision>', 'second']);
   });
 });
@@ -156,7 +156,7 @@ describe('suggestions', () => {
       .locator('main')
       .getByRole('group', { name: 'Action item, Rüya Aydın, due Tue 16 Mar, open' })
       .waitFor();
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     expect(await outline()).toEqual([
       '<decision>Agreed that we keep the engine</decision>[- Rüya to book the test by 16 March',
       ']',
@@ -185,7 +185,7 @@ describe('suggestions', () => {
     await type('and');
     await press('Enter');
     await offer('a decision').waitFor({ state: 'hidden' });
-    await press('Control+a', 'Delete');
+    await press('ControlOrMeta+a', 'Delete');
     await type('Decision: none');
     await offer('a decision').waitFor();
     await press('Escape');
@@ -263,7 +263,7 @@ describe('composing while others write into the same line', () => {
     await client.send('Input.insertText', { text: '日本' });
     await settled();
     expect(await outline()).toEqual(['new start, they 日本 end too']);
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     expect(await outline()).toEqual(['new start, they  end too']);
   });
 

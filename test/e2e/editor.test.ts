@@ -97,7 +97,7 @@ describe('writing', () => {
     await client.send('Input.dispatchKeyEvent', { type: 'keyDown', key: 'Undo', commands: ['undo'] });
     await expect.poll(stored).not.toContain('two');
     expect(await stored()).toContain('<paragraph>one</paragraph>');
-    await press('Control+y');
+    await press('ControlOrMeta+y');
     expect(await stored()).toContain('<paragraph>one</paragraph><paragraph>two</paragraph>');
   });
 
@@ -107,9 +107,9 @@ describe('writing', () => {
       const other = document.body.appendChild(document.createElement('input'));
       other.focus();
     });
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     await page.keyboard.type('two');
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     await expect.poll(() => page.locator('body > input').inputValue()).toBe('');
     expect(await stored()).toContain('<paragraph>one</paragraph>');
     await page.locator('body > input').evaluate((input) => input.remove());
@@ -119,11 +119,11 @@ describe('writing', () => {
     await type('one');
     await press('Enter');
     await type('two');
-    await press('Control+Home');
+    await press('ControlOrMeta+Home');
     await nextFrame();
-    await press('Alt+Shift+ArrowDown', 'Control+End');
+    await press('Alt+Shift+ArrowDown', 'ControlOrMeta+End');
     await nextFrame();
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     await remotely((text, Y) => text.push([new Y.XmlElement('paragraph')]));
     await type('x');
     expect(await stored()).toContain('<paragraph>onex</paragraph><paragraph>two</paragraph>');
@@ -133,7 +133,7 @@ describe('writing', () => {
     await type('one');
     await press('Enter');
     await type('q: ');
-    await press('Control+Shift+Home');
+    await press('ControlOrMeta+Shift+Home');
     await nextFrame();
     await remotely((text) => text.delete(0, 1));
     await expect(page.getByRole('group', { name: /^Question/ }).count()).resolves.toBe(1);
@@ -169,9 +169,9 @@ describe('writing', () => {
   });
 
   test('decision and action by keys', async () => {
-    await press('Control+Shift+D');
+    await press('ControlOrMeta+Shift+D');
     await type('Keep it');
-    await press('Control+Shift+A');
+    await press('ControlOrMeta+Shift+A');
     await type('Book it');
     expect(await stored()).toMatch(/^<decision[^>]*>Keep it<\/decision><actionitem.*Book it/);
   });
@@ -195,7 +195,7 @@ describe('writing', () => {
     await press('Home', 'Shift+ArrowDown', 'Delete');
     expect(await cells()).toBe(8);
     expect(await stored()).toMatch(/^<table header="true">(?!.*Racks).*Site/);
-    await press('Control+a', 'Delete');
+    await press('ControlOrMeta+a', 'Delete');
     expect(await stored()).toBe('<paragraph></paragraph>');
   });
 
@@ -210,9 +210,9 @@ describe('writing', () => {
     await page.evaluate(() => window.peer.show('other'));
     await page.evaluate(() => window.peer.show('minutes'));
     await field().click();
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     expect(await stored()).toBe('<paragraph></paragraph><paragraph>theirs</paragraph>');
-    await press('Control+Shift+z');
+    await press('ControlOrMeta+Shift+z');
     expect(await stored()).toBe('<paragraph>mine</paragraph><paragraph>theirs</paragraph>');
   });
 
@@ -248,7 +248,7 @@ describe('writing', () => {
 
   test('letters of others come behind one’s own caret, and leave alone what was chosen for the next letter', async () => {
     await type('mine');
-    await press('Control+b');
+    await press('ControlOrMeta+b');
     await remotely((text) => {
       const line = text.get(0) as import('yjs').XmlElement;
       (line.get(0) as import('yjs').XmlText).insert(4, ' theirs', { italic: {} });
@@ -297,7 +297,7 @@ describe('writing', () => {
 
 describe('one undo', () => {
   const undone = async () => {
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     return (await stored()).replace(/<\/?paragraph>/g, '|').replace(/\|+/g, '|');
   };
 
@@ -322,7 +322,7 @@ describe('one undo', () => {
     expect(await undone()).toBe('|one two|');
   });
 
-  test.each(['Control+Shift+A', 'Control+Shift+D', 'Control+Shift+8'])(
+  test.each(['ControlOrMeta+Shift+A', 'ControlOrMeta+Shift+D', 'ControlOrMeta+Shift+8'])(
     'takes back %s, and neither the words before nor those after',
     async (keys) => {
       await type('Said so');
@@ -331,7 +331,7 @@ describe('one undo', () => {
       await press(keys, 'End');
       const made = await stored();
       await type('!');
-      await press('Control+z');
+      await press('ControlOrMeta+z');
       expect(await stored()).toBe(made);
       expect(await undone()).toBe('|Said so|');
     },
@@ -339,7 +339,7 @@ describe('one undo', () => {
 
   test('takes back what a sign at the start of a line made of it', async () => {
     await type('d: Keep it');
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     expect(await stored()).toMatch(/^<decision id="id\d"><\/decision>$/);
     expect(await undone()).toBe('|d:|');
   });
@@ -396,7 +396,7 @@ describe('a caret that the browser puts beside the controls of a line', () => {
     await press('ArrowLeft');
     await nextFrame();
     await type(' two');
-    await press('Control+Home');
+    await press('ControlOrMeta+Home');
     await nextFrame();
     await type('XYZ ');
     expect(await stored()).toMatch(/XYZ first<.*>mid two<.*>last</);
@@ -432,7 +432,7 @@ describe('arrows', () => {
   test('with Shift take one line after the other, and one letter after the other', async () => {
     await press('Home', 'Shift+ArrowUp', 'Shift+ArrowUp');
     expect(await page.evaluate(() => String(getSelection()))).not.toContain('first');
-    await press('Control+Home', 'ArrowDown', 'ArrowDown', 'Home', 'Shift+ArrowLeft', 'Shift+ArrowLeft');
+    await press('ControlOrMeta+Home', 'ArrowDown', 'ArrowDown', 'Home', 'Shift+ArrowLeft', 'Shift+ArrowLeft');
     expect(await page.evaluate(() => String(getSelection()).trim())).toBe('n');
   });
 });
@@ -442,10 +442,10 @@ describe('keys that follow each other at once', () => {
     await type('one');
     await press('Enter');
     await type('a: last');
-    await press('Control+Home', 'Control+End');
+    await press('ControlOrMeta+Home', 'ControlOrMeta+End');
     await type('!');
     expect(await stored()).toContain('>last!<');
-    await press('Control+Home', 'Control+Shift+End');
+    await press('ControlOrMeta+Home', 'ControlOrMeta+Shift+End');
     expect(await page.evaluate(() => String(getSelection()))).toMatch(/^one\s[\s\S]*last!/);
   });
 
@@ -483,7 +483,7 @@ describe('typed in a line', () => {
   test('names are found by any part of them, chosen by arrows, and written out in plain text', async () => {
     await type('thank @jonas lindqvist, @mara okafor and @jonas for it; ');
     expect(await stored()).toContain('thank Jonas Lindqvist, Mara Okafor and Jonas Lindqvist for it; ');
-    await press('Control+a', 'Delete');
+    await press('ControlOrMeta+a', 'Delete');
     await type('thanks to @');
     await options('People').nth(1).waitFor();
     expect(await options('People').allTextContents()).toEqual(['Mara Okafor', 'Jonas Lindqvist']);
@@ -586,9 +586,9 @@ describe('typed in a line', () => {
     await type('The fall review is on Monday, on the first floor');
     await press('Enter');
     await type('s/on/in/');
-    await press('Enter', 'Control+z');
+    await press('Enter', 'ControlOrMeta+z');
     expect(await stored()).toContain('on the first floor</paragraph>');
-    await press('Control+Shift+z');
+    await press('ControlOrMeta+Shift+z');
     await type('s/Tuesday/Friday/');
     await press('Enter');
     await type('- next');
@@ -615,7 +615,7 @@ describe('links', () => {
     const link = field().getByRole('link');
     expect(await link.getAttribute('rel')).toBe('noopener noreferrer');
     await link.click();
-    await link.click({ modifiers: ['Control'] });
+    await link.click({ modifiers: ['ControlOrMeta'] });
     expect(await page.evaluate(() => window.peer.opened)).toEqual(['https://example.org/a']);
     expect(page.url()).toBe(bundled.url);
   });
@@ -633,13 +633,13 @@ describe('links', () => {
     expect(await card.getByRole('alert').textContent()).toContain('It wants a sign-in.');
     expect(await stored()).toContain('>https://example.org/private</link>');
     await field().click();
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     expect(await stored()).toContain('>https://example.org/plan</link>');
   });
 
   test('Ctrl Shift K links the selection', async () => {
     await type('word');
-    await press('Shift+Home', 'Control+Shift+K');
+    await press('Shift+Home', 'ControlOrMeta+Shift+K');
     await page.getByRole('textbox', { name: 'Address' }).fill('example.org/x');
     await press('Enter');
     expect(await stored()).toBe('<paragraph><link href="https://example.org/x">word</link></paragraph>');
@@ -655,7 +655,7 @@ describe('links', () => {
       await press('Enter');
     }
     await type('word');
-    await press('Shift+Home', 'Control+Shift+K');
+    await press('Shift+Home', 'ControlOrMeta+Shift+K');
     const address = await page.getByRole('textbox', { name: 'Address' }).boundingBox();
     const word = await field().getByText('word').boundingBox();
     expect(Math.abs((address?.y ?? 0) - (word?.y ?? 0))).toBeLessThan(100);

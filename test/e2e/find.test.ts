@@ -29,10 +29,10 @@ const press = async (...keys: readonly string[]) => {
 
 test('from the text through the whole meeting and back, replacing on the way', async () => {
   await minutes().click();
-  await press('Control+End', 'Enter');
+  await press('ControlOrMeta+End', 'Enter');
   await page.keyboard.type('One zebra, two Zébras, three zebras. Zebr');
   const { hash } = new URL(page.url());
-  await press('Control+f');
+  await press('ControlOrMeta+f');
   await bar().waitFor();
   await page.keyboard.type('zebra');
   await expect.poll(count).toBe('1 of 3');
@@ -46,7 +46,7 @@ test('from the text through the whole meeting and back, replacing on the way', a
   await expect.poll(count).toBe('1 of 1');
   await bar().getByRole('button', { name: 'Whole words' }).click();
 
-  await press('Control+h');
+  await press('ControlOrMeta+h');
   await bar().getByRole('textbox', { name: 'Replace with' }).fill('horse');
   await bar()
     .getByRole('button', { name: /^Replace all 3/ })
@@ -56,11 +56,11 @@ test('from the text through the whole meeting and back, replacing on the way', a
   // The caret is where it was, behind "Zebr".
   await page.keyboard.type('a');
   await minutes().getByText('One horse, two horses, three horses. Zebra').waitFor();
-  await press('Control+z', 'Control+z');
+  await press('ControlOrMeta+z', 'ControlOrMeta+z');
   await minutes().getByText('One zebra, two Zébras, three zebras. Zebr').waitFor();
 
   // A word of other items: on to them, and back to where one was.
-  await press('Control+f');
+  await press('ControlOrMeta+f');
   await bar().getByRole('textbox', { name: 'Find' }).fill('the');
   await bar()
     .getByRole('button', { name: /^\d+ in \d+ items$/ })

@@ -59,7 +59,7 @@ describe('the library', () => {
     const page = await app.open();
     await page.getByRole('heading', { level: 1, name: 'Plan your first meeting' }).waitFor();
     await newMeeting(page, 'Board meeting');
-    await page.keyboard.press('Control+Shift+L');
+    await page.keyboard.press('ControlOrMeta+Shift+L');
     await page.getByRole('link', { name: 'Board meeting' }).waitFor();
     expect(await page.title()).toBe('Home - Quorum');
   });
@@ -74,7 +74,7 @@ describe('the library', () => {
   test('deletes with an undo instead of a question', async () => {
     const page = await app.open();
     await newMeeting(page, 'Board meeting');
-    await page.keyboard.press('Control+Shift+L');
+    await page.keyboard.press('ControlOrMeta+Shift+L');
     await page.getByRole('button', { name: 'More for Board meeting' }).click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
     await page.getByRole('heading', { level: 1, name: 'Plan your first meeting' }).waitFor();
@@ -111,13 +111,13 @@ describe('keys', () => {
   test('reach commands, meetings and items through the palette', async () => {
     const page = await app.open();
     await importPage(page);
-    await page.keyboard.press('Control+k');
+    await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('dialog', { name: 'Command palette' }).waitFor();
     await page.keyboard.type('kiosk');
     await page.getByRole('menuitem', { name: /^Kiosk displays/ }).waitFor();
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { level: 1, name: /^Kiosk displays/ }).waitFor();
-    await page.keyboard.press('Control+3');
+    await page.keyboard.press('ControlOrMeta+3');
     await page.getByRole('heading', { level: 1, name: 'Action items' }).waitFor();
   });
 
@@ -135,7 +135,7 @@ describe('keys', () => {
           }).observe(document.body, { childList: true, subtree: true });
         }),
     );
-    await page.keyboard.press('Control+k');
+    await page.keyboard.press('ControlOrMeta+k');
     expect(await hasFocus).toBe(true);
   });
 
@@ -145,7 +145,7 @@ describe('keys', () => {
     await openSample(page);
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     await page.getByRole('dialog', { name: /^Share/ }).waitFor();
-    await page.keyboard.press('Control+k');
+    await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('dialog', { name: 'Command palette' }).waitFor();
     await page.keyboard.type('kiosk');
     await page.getByRole('menuitem', { name: /^Kiosk displays/ }).waitFor();
@@ -158,7 +158,7 @@ describe('keys', () => {
     await name.press('End');
     await page.keyboard.press('?');
     expect(await name.inputValue()).toBe('Who is it?');
-    await page.keyboard.press('Control+/');
+    await page.keyboard.press('ControlOrMeta+/');
     await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
   });
 
@@ -181,7 +181,7 @@ describe('keys', () => {
 test('an action ticked off in the table is done in the minutes, and the way back is at hand', async () => {
   const page = await app.open();
   await importPage(page);
-  await page.keyboard.press('Control+3');
+  await page.keyboard.press('ControlOrMeta+3');
   const box = page.getByRole('checkbox', { name: /^Done: list what the old import/ });
   await box.waitFor();
   // The box itself is hidden behind its drawing; a user presses the drawing.
@@ -212,10 +212,10 @@ test('the focus goes on with the work when what had it is gone', async () => {
   const focused = page.locator(':focus');
   await importPage(page);
   await page.getByRole('main', { name: 'Plan' }).and(focused).waitFor();
-  await page.keyboard.press('Control+Shift+L');
+  await page.keyboard.press('ControlOrMeta+Shift+L');
   await page.getByRole('link', { name: /spring review/ }).press('Enter');
   await page.getByRole('main').filter({ hasText: 'Overdue' }).and(focused).waitFor();
-  await page.keyboard.press('Control+1');
+  await page.keyboard.press('ControlOrMeta+1');
   await page.getByRole('button', { name: /^Actions for Tuesday/ }).press('Enter');
   await page.getByRole('menuitem', { name: 'Start day 1' }).press('Enter');
   await page
@@ -240,19 +240,19 @@ describe.each(['light', 'dark'] as const)('in the %s theme', (theme) => {
     await importPage(page, () => check('import'));
     await check('plan');
     for (const [keys, place] of [
-      ['Control+3', 'actions'],
-      ['Control+4', 'publish'],
-      ['Control+Shift+H', 'history'],
+      ['ControlOrMeta+3', 'actions'],
+      ['ControlOrMeta+4', 'publish'],
+      ['ControlOrMeta+Shift+H', 'history'],
     ] as const) {
       await page.keyboard.press(keys);
       await page.waitForURL(new RegExp(`/${place}$`));
       await page.getByRole('heading', { level: 1 }).waitFor();
       await check(place);
     }
-    await page.keyboard.press('Control+Shift+L');
+    await page.keyboard.press('ControlOrMeta+Shift+L');
     await page.getByRole('heading', { level: 2, name: 'Past' }).waitFor();
     await check('home');
-    await page.keyboard.press('Control+k');
+    await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('dialog').waitFor();
     await check('palette');
     expect(found).toEqual([]);

@@ -24,7 +24,7 @@ test('a full disk is said aloud, and what was typed meanwhile is saved when ther
   await page.goto(page.url().replace(/plan$/, 'run'));
   const minutes = page.getByRole('textbox', { name: /^Minutes/ });
   await minutes.click();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('Before. ');
   await page.getByText(SAVED).first().waitFor();
 

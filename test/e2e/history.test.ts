@@ -27,14 +27,14 @@ const view = (name: string) =>
 async function write(words: string): Promise<void> {
   await view('Run');
   await minutes().click();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type(words);
 }
 
 test('a version is kept by name, compared, restored and the restore undone', async () => {
   await openSample(page);
   await write(`${'Read aloud\n'.repeat(9)}Agreed: the old index stays.`);
-  await page.keyboard.press('Control+Shift+H');
+  await page.keyboard.press('ControlOrMeta+Shift+H');
   await page.getByRole('button', { name: 'Keep a version' }).click();
   await page.keyboard.type('Before the vote');
   await page.keyboard.press('Enter');
@@ -42,7 +42,7 @@ test('a version is kept by name, compared, restored and the restore undone', asy
 
   await write(' Nobody knows why.');
   await view('Plan');
-  await page.keyboard.press('Control+Shift+H');
+  await page.keyboard.press('ControlOrMeta+Shift+H');
   const change = version().getByRole('listitem').filter({ hasText: 'Nobody knows why.' });
   await change.getByText('by Ines Maur').waitFor();
   expect(await change.locator('ins').textContent()).toBe(' Nobody knows why.');

@@ -52,7 +52,7 @@ describe.each(pages)('a meeting from $name', ({ file, name }) => {
     await page.getByRole('button', { name: /^Next/ }).waitFor();
     const minutes = page.getByRole('textbox', { name: /^Minutes/ });
     await minutes.click();
-    await page.keyboard.press('Control+End');
+    await page.keyboard.press('ControlOrMeta+End');
     await page.keyboard.press('Enter');
     await page.keyboard.type('Ærøskøbing votes for 3 × 5 and “quotes” it');
     await expectSaved(page);

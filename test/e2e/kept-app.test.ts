@@ -39,11 +39,11 @@ const shows = (title: string | RegExp) => page.getByRole('heading', { level: 1, 
 test('without its server the app opens with its meetings, and every screen of it is there', async () => {
   await page.reload();
   await shows(/spring review/);
-  await page.keyboard.press('Control+2');
+  await page.keyboard.press('ControlOrMeta+2');
   await shows('Welcome and code of conduct');
-  await page.keyboard.press('Control+3');
+  await page.keyboard.press('ControlOrMeta+3');
   await shows('Action items');
-  await page.keyboard.press('Control+4');
+  await page.keyboard.press('ControlOrMeta+4');
   await shows('Publish minutes');
   expect(app.problems).toEqual([]);
 });

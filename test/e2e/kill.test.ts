@@ -223,7 +223,7 @@ describe('the app, killed while its user writes minutes', () => {
         shown = text;
       });
       await minutesOf(page).click();
-      await page.keyboard.press('Control+End');
+      await page.keyboard.press('ControlOrMeta+End');
       await page.keyboard.type(` ${begins}`, { delay: 20 });
       await covered;
       // Killed between two keys of a sentence that goes on.

@@ -44,7 +44,7 @@ test('a meeting is there again after the browser has lost its database, and Home
   await notice.getByRole('button', { name: 'Close' }).click();
   await notice.waitFor({ state: 'detached' });
   await home.getByRole('link', { name: /spring review/ }).click();
-  await home.keyboard.press('Control+1');
+  await home.keyboard.press('ControlOrMeta+1');
   await home.getByRole('heading', { level: 1, name: /spring review/ }).waitFor();
   expect(after.problems).toEqual([]);
 });

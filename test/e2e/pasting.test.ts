@@ -1,5 +1,7 @@
 // What other apps put on the clipboard, pasted into the editor in a real Chromium under the app's own policy.
+
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
@@ -94,7 +96,7 @@ describe('what comes from', () => {
     const folder = new URL('../fixtures/clipboard/', import.meta.url);
     await paste('text/html', readFileSync(new URL(`${app}.clip`, folder), 'utf8'));
     const result = outline((await pasted()).content as readonly Part[]);
-    await expect(result).toMatchFileSnapshot(new URL(`${app}.txt`, folder).pathname);
+    await expect(result).toMatchFileSnapshot(fileURLToPath(new URL(`${app}.txt`, folder)));
   });
 
   test('a task of Confluence keeps whose it is and when it is due, as far as they are known here', async () => {
@@ -229,7 +231,7 @@ const VECTORS = [
 test('nothing that is pasted runs, loads or leads to where it may not', async () => {
   for (const vector of VECTORS) {
     await paste('text/html', vector);
-    await page.keyboard.press('Control+End');
+    await page.keyboard.press('ControlOrMeta+End');
     await page.keyboard.press('Enter');
   }
   const text = await pasted();

@@ -125,7 +125,7 @@ describe('an agenda', () => {
     await page.keyboard.type('soon');
     await page.keyboard.press('Enter');
     await page.getByRole('alert').getByText('“soon” is not a time').waitFor();
-    await page.keyboard.press('Control+A');
+    await page.keyboard.press('ControlOrMeta+A');
     await page.keyboard.type('9h15');
     await page.keyboard.press('Enter');
     await says(/Pinned/);
@@ -251,16 +251,16 @@ describe('an agenda', () => {
     };
     await carry('Enter');
     await expect.poll(async () => (await rows())[0]).toBe('09:00–10:00 60? Kiosk displays');
-    await page.keyboard.press('Control+z');
+    await page.keyboard.press('ControlOrMeta+z');
     await shows(...was);
-    await page.keyboard.press('Control+Shift+z');
+    await page.keyboard.press('ControlOrMeta+Shift+z');
     await expect.poll(async () => (await rows())[0]).toBe('09:00–10:00 60? Kiosk displays');
-    await page.keyboard.press('Control+z');
+    await page.keyboard.press('ControlOrMeta+z');
     await cell('title', 0).focus();
     await page.keyboard.press('Alt+Shift+ArrowDown');
     await carry('Escape');
     await says(/put back/);
-    await page.keyboard.press('Control+z');
+    await page.keyboard.press('ControlOrMeta+z');
     await shows(...was);
   });
 
@@ -437,7 +437,7 @@ describe('an agenda', () => {
     await page.getByRole('button', { name: 'Undo' }).click();
     await expect.poll(async () => (await rows())[1]).toBe('09:10–09:30 20 News');
     await page.locator('[data-cell="grip"]').nth(0).focus();
-    await page.keyboard.press('Control+Z');
+    await page.keyboard.press('ControlOrMeta+Z');
     await expect.poll(() => plan().getByText('Cancelled: nothing new').isVisible()).toBe(true);
 
     // The first item gives the beginning of the day away and gets it back.
@@ -457,7 +457,7 @@ describe('an agenda', () => {
     await add('5m Rota');
     await choose('Actions for Block 1', 'Move block down');
     await expect.poll(async () => (await rows())[0]).toBe('09:00–09:05 5 Rota');
-    await page.keyboard.press('Control+z');
+    await page.keyboard.press('ControlOrMeta+z');
     await expect.poll(async () => (await rows())[0]).toBe('09:00–09:10 10 Welcome');
   });
 
@@ -486,7 +486,7 @@ describe('an agenda', () => {
       '10:30–11:00 30 Lunch',
     );
     expect(await focusedCell()).toBe('Kiosk displays');
-    await page.keyboard.press('Control+z');
+    await page.keyboard.press('ControlOrMeta+z');
     await shows(...was);
     // The row was made anew, and the focus is still in it.
     expect(await focusedCell()).toBe('Kiosk displays');

@@ -75,11 +75,11 @@ describe('people who are here', () => {
 
   test('are offered as present in one press, with who is on no list, and recorded by nothing else', async () => {
     await put(TOMO, { user: 'u9', name: 'Petra Lund', item: 'search' });
-    await page.keyboard.press('Control+Shift+P');
+    await page.keyboard.press('ControlOrMeta+Shift+P');
     await list('Attendance').getByText('0 of 9').waitFor();
     await list('Attendance').getByRole('button', { name: 'The 3 connected are here' }).click();
     await list('Attendance').getByText('3 of 10').waitFor();
-    await page.keyboard.press('Control+Shift+P');
+    await page.keyboard.press('ControlOrMeta+Shift+P');
     await put(TOMO, LEILA);
     await list('In the room').getByText('Leila Sato is connected.').waitFor();
     await list('In the room').getByRole('button', { name: 'Is here' }).click();

@@ -171,7 +171,7 @@ test('comments are added, one’s own are changed, all are taken out and come ba
 
   const own = thread.getByRole('listitem').filter({ hasText: 'Half an hour it is.' });
   await own.getByRole('button', { name: /^Change/ }).click();
-  await page.keyboard.press('Control+A');
+  await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.type('An hour');
   await page.keyboard.press('Shift+Enter');
   await page.keyboard.type('it is.');
@@ -285,7 +285,7 @@ test('a pasted list is shown as several proposals first, and taken back in one s
   await dialog.getByRole('row', { name: '15m Lost keys Nova Lind' }).waitFor();
   await dialog.getByText(/^New in this meeting/).waitFor();
   await expectNothing('pasted');
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await listed(...OPEN, 'Opening hours', 'Lost keys');
   await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toBe('Propose');
   await button('Undo').click();

@@ -31,7 +31,7 @@ async function write(words: string): Promise<void> {
   await view('Run');
   const minutes = page.getByRole('textbox', { name: /^Minutes/ });
   await minutes.click();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type(words);
 }
 
@@ -65,7 +65,7 @@ test('minutes are published as a version, and say so when they are changed', asy
 test('an item is marked confidential while it is spoken of, and copies know nothing of it', async () => {
   await write('Nobody may read this.');
   const title = (await page.locator('article h1').textContent()) ?? '';
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.keyboard.type('confidential');
   await page.keyboard.press('Enter');
   await page.locator('article').getByText('Confidential', { exact: true }).waitFor();

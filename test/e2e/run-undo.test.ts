@@ -17,24 +17,24 @@ test('who moves on and takes it back by key is where they were, and loses no wor
     await page.getByRole('button', { name: /sample meeting/ }).click();
     await page.getByRole('link', { name: 'Run', exact: true }).click();
     await page.getByRole('textbox', { name: /^Minutes of Welcome/ }).click();
-    await press('Control+Enter');
+    await press('ControlOrMeta+Enter');
     await page.getByRole('button', { name: /^Next: / }).waitFor();
     await page.keyboard.type('Hello all');
     await page.clock.runFor(60_000);
 
-    await press('Control+Enter');
+    await press('ControlOrMeta+Enter');
     await message.waitFor();
     await writing(/^Minutes of (?!Welcome)/);
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     await item(/^Welcome/);
     expect(await message.count()).toBe(0);
-    await press('Control+Shift+z');
+    await press('ControlOrMeta+Shift+z');
     await page.getByRole('button', { name: 'Back to live' }).waitFor();
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     await page.getByRole('button', { name: 'Back to live' }).waitFor({ state: 'detached' });
     await writing(/^Minutes of Welcome/);
     await page.getByText('Hello all').waitFor();
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     await page.getByText('Hello all').waitFor({ state: 'detached' });
     expect(app.problems).toEqual([]);
   } finally {

@@ -137,14 +137,14 @@ describe('the clock', () => {
 
   test('stands while paused, and says for how long', async () => {
     await open();
-    await page.keyboard.press('Control+Shift+Space');
+    await page.keyboard.press('ControlOrMeta+Shift+Space');
     await page.getByText('Paused 0:0').waitFor();
     await said(/ left of 30, paused\.$/);
     const stood = await numerals();
     await seconds(200);
     expect(await numerals()).toBe(stood);
     await page.getByText('Paused 3:20').waitFor();
-    await page.keyboard.press('Control+Shift+Space');
+    await page.keyboard.press('ControlOrMeta+Shift+Space');
     await said(/ left of 30\./);
     await seconds(2);
     expect(await numerals()).not.toBe(stood);
@@ -155,7 +155,7 @@ describe('the clock', () => {
     await open();
     await button('+5 min').click();
     await page.getByText('of 35:00').waitFor();
-    await page.keyboard.press('Control+Shift+Alt+Equal');
+    await page.keyboard.press('ControlOrMeta+Shift+Alt+Equal');
     await page.getByText('of 36:00').click();
     await page.getByLabel('Length in minutes').fill('twelve more');
     await page.keyboard.press('Enter');
@@ -174,7 +174,7 @@ describe('moving on', () => {
     await open();
     await minutes().click();
     const text = await minutes().textContent();
-    await page.keyboard.press('Control+Enter');
+    await page.keyboard.press('ControlOrMeta+Enter');
     await page.getByText('Moved on to Recovery rehearsals', { exact: true }).waitFor();
     expect(await heading()).toBe('Recovery rehearsals');
     await button('Undo').click();
@@ -193,7 +193,7 @@ describe('moving on', () => {
     await minutes().click();
     await page.keyboard.press('Alt+ArrowDown');
     await writing.waitFor();
-    await page.keyboard.press('Control+l');
+    await page.keyboard.press('ControlOrMeta+l');
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
     await button(/^Next:/).click();
     await page.getByText('Moved on to Recovery rehearsals', { exact: true }).waitFor();
@@ -212,7 +212,7 @@ describe('moving on', () => {
   test('goes back to the item before, passes over the next, and brings it back', async () => {
     await open();
     const rail = page.getByRole('navigation', { name: 'Agenda' });
-    await page.keyboard.press('Control+Shift+Period');
+    await page.keyboard.press('ControlOrMeta+Shift+Period');
     await rail.getByRole('link', { name: /Recovery rehearsals.*Skipped, still open/ }).click();
     await button(/^Next: Early loans data/).waitFor();
     await button('More for Recovery rehearsals').click();
@@ -250,7 +250,7 @@ describe('moving on', () => {
     await button(/^End day/).click();
     await button(/^Start: Plans for the year/).waitFor();
     await page.getByText('Starts Thu 12 Mar 09:00').waitFor();
-    await page.keyboard.press('Control+Enter');
+    await page.keyboard.press('ControlOrMeta+Enter');
     await page.getByRole('alertdialog', { name: 'Start Thursday 12 March today?' }).waitFor();
     expect((await log()).at(-1), 'one press too many').toBe('end');
     await button('Start today').click();
@@ -367,7 +367,7 @@ describe('looking at another item', () => {
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
     await page.keyboard.press('Alt+ArrowDown');
     await page.getByRole('heading', { level: 1, name: 'Recovery rehearsals' }).waitFor();
-    await page.keyboard.press('Control+l');
+    await page.keyboard.press('ControlOrMeta+l');
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
   });
 
@@ -422,7 +422,7 @@ describe('narrow windows', () => {
     await page.getByRole('link', { name: /Summer hours/ }).waitFor();
     await page.keyboard.press('Escape');
     expect(await page.getByRole('navigation', { name: 'Agenda' }).count()).toBe(0);
-    await page.keyboard.press('Control+Shift+Backslash');
+    await page.keyboard.press('ControlOrMeta+Shift+Backslash');
     await page.getByRole('complementary', { name: 'Clock and people' }).waitFor();
   });
 
@@ -477,7 +477,7 @@ describe('accessibility', () => {
     await look('Last minute');
     await page.clock.setFixedTime('2026-03-11T18:36:10Z');
     await look('Over by 2 min');
-    await page.keyboard.press('Control+Shift+Space');
+    await page.keyboard.press('ControlOrMeta+Shift+Space');
     await look(/^Paused/);
     await moveOnTo(/Break/);
     await look(/^Break until/);
@@ -514,7 +514,7 @@ describe('in the app', () => {
     await page.keyboard.press('Enter');
     await page.keyboard.press('Tab');
     await page.keyboard.type('nested');
-    await page.keyboard.press('Control+Shift+A');
+    await page.keyboard.press('ControlOrMeta+Shift+A');
     await page.keyboard.type('write to the venue');
     const hash = new URL(page.url()).hash;
     await page.locator('[data-saving="saved"]').waitFor();

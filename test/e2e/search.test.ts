@@ -32,7 +32,7 @@ async function axeFinds(): Promise<readonly string[]> {
 test('a slip of the pen leads to the line, marked in its text, and Back to what was asked', async () => {
   await page.getByRole('heading', { level: 1 }).waitFor();
   await openSample(page);
-  await page.keyboard.press('Control+Shift+F');
+  await page.keyboard.press('ControlOrMeta+Shift+F');
   await page.getByRole('searchbox', { name: 'Search everything' }).waitFor();
   await page.keyboard.type('nobody wtaches');
   const hit = page.getByRole('link', { name: /^Minutes.*nobody watches/ });

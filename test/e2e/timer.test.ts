@@ -45,10 +45,10 @@ test('everybody in the room sees the clock that the chair has', async () => {
   await chair.getByRole('link', { name: 'Home' }).click();
   await chair.getByRole('link', { name: /^hugo brandt/ }).waitFor();
   await openSample(chair);
-  await chair.keyboard.press('Control+2');
+  await chair.keyboard.press('ControlOrMeta+2');
   await chair.getByRole('button', { name: /^Start/ }).waitFor();
   const popup = chair.waitForEvent('popup');
-  await chair.keyboard.press('Control+Shift+T');
+  await chair.keyboard.press('ControlOrMeta+Shift+T');
   const wall = await popup;
   await wall.setViewportSize({ width: 1280, height: 720 });
   await wall.getByText('Starts 09:00').waitFor();
@@ -72,18 +72,18 @@ test('everybody in the room sees the clock that the chair has', async () => {
     await clock.resume();
   };
   await at('15:45:00', 'Starts 09:00', '15:00', [wall]);
-  await press('16:00:00', 'Control+Enter');
+  await press('16:00:00', 'ControlOrMeta+Enter');
   await wall.getByRole('heading', { name: 'Welcome and code of conduct' }).waitFor();
   await at('16:07:30', 'Remaining', '2:30');
   await at('16:08:30', 'Wrap up', '1:30');
-  await press('16:09:00', 'Control+Shift+Space');
+  await press('16:09:00', 'ControlOrMeta+Shift+Space');
   await at('16:09:20', 'Paused 0:20', '1:00');
-  await press('16:10:00', 'Control+Shift+Space');
+  await press('16:10:00', 'ControlOrMeta+Shift+Space');
   await at('16:10:30', 'Last minute', '0:30');
   await at('16:23:30', 'Over time', '+12:30');
 
   // The third item is of the person at the chair's computer.
-  await press('16:24:00', 'Control+Enter');
+  await press('16:24:00', 'ControlOrMeta+Enter');
   await clock.pauseAt('2026-03-10T16:39:30Z');
   await chair
     .getByText(/^Your item “.+” starts in about 5 min, at 09:44/)
@@ -92,8 +92,8 @@ test('everybody in the room sees the clock that the chair has', async () => {
   await chair.getByText('called, starts about 09:44').waitFor();
   await clock.resume();
 
-  await press('16:44:00', 'Control+Enter');
-  await press('17:44:00', 'Control+Enter');
+  await press('16:44:00', 'ControlOrMeta+Enter');
+  await press('17:44:00', 'ControlOrMeta+Enter');
   await at('17:50:00', 'Break until 11:14', '24:00');
   expect(found).toEqual([]);
 

@@ -30,7 +30,7 @@ const peopleOf = (page: Page): Locator => page.getByRole('complementary').getByT
 
 async function write(page: Page, words: string): Promise<void> {
   await minutesOf(page).click();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type(words);
 }
 
@@ -132,7 +132,7 @@ test('who writes on while another turns, indents or moves the line goes on in it
   const [host, guest] = [await apps[0]?.open(), await apps[1]?.open('#/join')] as [Page, Page];
   const invite = await share(host);
   await accept(guest, invite, new URL(host.url()).hash);
-  const acts = ['Control+Shift+D', 'Control+Shift+8', 'Tab', 'Alt+Shift+ArrowUp'];
+  const acts = ['ControlOrMeta+Shift+D', 'ControlOrMeta+Shift+8', 'Tab', 'Alt+Shift+ArrowUp'];
   const lineOf = (act: string) => `With ${act} the hall is cold`;
   await write(host, `\n${acts.map((act) => `${lineOf(act)}\n`).join('')}`);
   await minutesOf(guest)
@@ -166,7 +166,7 @@ test('who writes on while another turns, indents or moves the line goes on in it
     await minutesOf(host)
       .getByText(`${lineOf(act)}, 12 degrees and`)
       .waitFor();
-    await host.keyboard.press('Control+Shift+A');
+    await host.keyboard.press('ControlOrMeta+Shift+A');
     await typed;
     await minutesOf(host)
       .getByText(`${lineOf(act)}, 12 degrees and so it was the whole winter long`, { exact: true })

@@ -21,7 +21,7 @@ const minutesOf = (page: Page): Locator => page.getByRole('textbox', { name: /^M
 
 async function write(page: Page, words: string): Promise<void> {
   await minutesOf(page).click();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type(words);
 }
 

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 
 /** The sample meeting, through the palette, as it is offered wherever the library is not empty. */
 export async function openSample(page: Page): Promise<void> {
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').waitFor();
   await page.keyboard.type('sample');
   await page.getByRole('menuitem', { name: /sample meeting/i }).waitFor();

@@ -1,7 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
-const root = new URL('../../../', import.meta.url).pathname;
+const root = fileURLToPath(new URL('../../../', import.meta.url));
 
 test('every rule of the document is named by a test, and every rule a test names exists', () => {
   const rules = readFileSync(`${root}shared/doc/RULES.md`, 'utf8').matchAll(/\*\*(D\d+)\*\*/g);
