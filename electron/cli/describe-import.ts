@@ -1,7 +1,7 @@
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { agendaItems } from '../../shared/domain/plan/find-item.ts';
 import { collectRegisters } from '../../shared/domain/registers/registers.ts';
-import { type FidelityReport, isLeftOut } from '../../shared/import/fidelity-report.ts';
+import { type FidelityReport, isLeftOut } from '../../shared/import/report/fidelity-report.ts';
 import { terminalLine } from './terminal-line.ts';
 
 const LONGEST_TITLE = 80;

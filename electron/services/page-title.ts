@@ -2,7 +2,7 @@
 // comes back: a window cannot read pages by it.
 
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { MAX_NODES, parseHtmlDocument } from '../../shared/import/html-tree.ts';
+import { MAX_NODES, parseHtmlDocument } from '../../shared/import/tree/html-tree.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
 

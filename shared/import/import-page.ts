@@ -3,17 +3,21 @@
 
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
-import { readAgendaText, textOfPage } from './agenda-text.ts';
-import { countRecord } from './count-record.ts';
-import { draftReport, type FidelityReport, type ReportDraft } from './fidelity-report.ts';
-import { readHtmlPage } from './html-page.ts';
-import { MAX_NODES, TooComplex } from './html-tree.ts';
+import { readHtmlPage } from './formats/html-page.ts';
+import { readMarkdownPage } from './formats/markdown-page.ts';
+import {
+  MEETING_MARKDOWN,
+  MEETING_MARKDOWN_VERSION,
+  readMeetingMarkdown,
+} from './formats/quorum/meeting-markdown.ts';
 import { type ImportProblem, NO_MEETING, TOO_COMPLEX } from './import-problem.ts';
-import { readMarkdownPage } from './markdown-page.ts';
-import { MEETING_MARKDOWN, MEETING_MARKDOWN_VERSION, readMeetingMarkdown } from './meeting-markdown.ts';
-import type { Page } from './page.ts';
-import { hasAgenda, isMeetingPage, placeParts } from './place-parts.ts';
-import { type ImportOptions, readRecord } from './read-record.ts';
+import { readAgendaText, textOfPage } from './recognise/agenda/agenda-text.ts';
+import { hasAgenda, isMeetingPage, placeParts } from './recognise/place-parts.ts';
+import { type ImportOptions, readRecord } from './recognise/read-record.ts';
+import { countRecord } from './report/count-record.ts';
+import { draftReport, type FidelityReport, type ReportDraft } from './report/fidelity-report.ts';
+import { MAX_NODES, TooComplex } from './tree/html-tree.ts';
+import type { Page } from './tree/page.ts';
 
 export interface PageSource {
   /** File name; its ending says how to read the text where the text itself does not. */

@@ -4,9 +4,9 @@
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
+import { meetingSchema } from './formats/quorum/meeting-schema.ts';
+import { withoutDangling } from './formats/quorum/without-dangling.ts';
 import type { ImportProblem } from './import-problem.ts';
-import { meetingSchema } from './meeting-schema.ts';
-import { withoutDangling } from './without-dangling.ts';
 
 /** Opens the block of data in a web page that Quorum wrote. */
 export const MEETING_IN_PAGE = '<script type="application/json" id="quorum-meeting">';

@@ -5,13 +5,13 @@ import { strFromU8 } from 'fflate';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { readBundle } from './bundle.ts';
-import { countRecord } from './count-record.ts';
-import { decodeText } from './decode-text.ts';
-import type { FidelityReport, Finding } from './fidelity-report.ts';
+import { decodeText } from './formats/decode-text.ts';
 import { importPage } from './import-page.ts';
 import type { ImportProblem } from './import-problem.ts';
 import { MEETING_IN_PAGE, readMeetingJson } from './meeting-json.ts';
-import type { ImportOptions } from './read-record.ts';
+import type { ImportOptions } from './recognise/read-record.ts';
+import { countRecord } from './report/count-record.ts';
+import type { FidelityReport, Finding } from './report/fidelity-report.ts';
 
 export interface OpenedFile {
   /** `page` was read with doubt and wants a look; the others are Quorum's own forms and exact. */

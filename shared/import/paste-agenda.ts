@@ -4,14 +4,14 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import type { Day, RecordItem } from '../domain/meeting.ts';
 import type { CalendarDate } from '../domain/time.ts';
-import type { DayDraft } from './agenda-draft.ts';
-import { readAgenda } from './agenda-reader.ts';
-import { buildDays } from './build-agenda.ts';
-import { calendarDate } from './dates.ts';
-import { readAgendaLines } from './paste-lines.ts';
-import { type Pasted, type PasteOptions, type PasteProblem, readPasted } from './paste-text.ts';
-import { placedText } from './placed-part.ts';
-import { zoneOf } from './vocabulary.ts';
+import { readAgendaLines } from './paste/paste-lines.ts';
+import { type Pasted, type PasteOptions, type PasteProblem, readPasted } from './paste/paste-text.ts';
+import type { DayDraft } from './recognise/agenda/agenda-draft.ts';
+import { readAgenda } from './recognise/agenda/agenda-reader.ts';
+import { buildDays } from './recognise/agenda/build-agenda.ts';
+import { calendarDate } from './recognise/dates/dates.ts';
+import { placedText } from './recognise/placed-part.ts';
+import { zoneOf } from './recognise/vocabulary.ts';
 
 export interface AgendaOptions extends PasteOptions {
   /** Date of the day that it is pasted into. */

@@ -4,17 +4,17 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import type { RecordProposal } from '../domain/meeting.ts';
 import { formatClock } from '../domain/plan/plan-times.ts';
-import type { TextContext } from './action-node.ts';
-import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
-import { lengthOf } from './agenda-times.ts';
-import type { ReportDraft } from './fidelity-report.ts';
-import { finishProposal, type KnownItem, knownItems } from './finish-proposal.ts';
-import { type LineContext, readItem } from './paste-lines.ts';
-import type { TextLine } from './paste-rows.ts';
-import { type Pasted, type PasteOptions, type PasteProblem, readPasted } from './paste-text.ts';
-import { placedText } from './placed-part.ts';
-import { readProposals } from './read-proposals.ts';
-import { zoneOf } from './vocabulary.ts';
+import { type LineContext, readItem } from './paste/paste-lines.ts';
+import type { TextLine } from './paste/paste-rows.ts';
+import { type Pasted, type PasteOptions, type PasteProblem, readPasted } from './paste/paste-text.ts';
+import { type ItemDraft, paragraphNode, textNode } from './recognise/agenda/agenda-draft.ts';
+import { lengthOf } from './recognise/agenda/agenda-times.ts';
+import { finishProposal, type KnownItem, knownItems } from './recognise/agenda/finish-proposal.ts';
+import { readProposals } from './recognise/agenda/read-proposals.ts';
+import { placedText } from './recognise/placed-part.ts';
+import { zoneOf } from './recognise/vocabulary.ts';
+import type { ReportDraft } from './report/fidelity-report.ts';
+import type { TextContext } from './rich-text/action-node.ts';
 
 export interface ProposalOptions extends PasteOptions {
   /** On the agenda of the meeting: a proposal may say that it became one of them. */

@@ -1,7 +1,7 @@
 // What a finding suggests, as a change of the record that is about to be imported. Pure.
 
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
-import type { Finding } from '../../../shared/import/fidelity-report.ts';
+import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
 import { EMPTY_RICH_DOC } from '../../../shared/text/rich-text.ts';
 import { mergePeople } from './merge-people.ts';
 

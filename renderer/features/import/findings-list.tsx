@@ -2,7 +2,7 @@ import { CircleCheck } from 'lucide-react';
 import { useState } from 'react';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import type { Finding } from '../../../shared/import/fidelity-report.ts';
+import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
 import { Button } from '../../ui/button.tsx';
 import { suggestionOf } from './apply-suggestion.ts';
 import styles from './import-view.module.css';

@@ -1,6 +1,6 @@
 // Puts what the import doubted into the groups a person works through. Pure.
 
-import { type Finding, type FindingKind, isLeftOut } from '../../../shared/import/fidelity-report.ts';
+import { type Finding, type FindingKind, isLeftOut } from '../../../shared/import/report/fidelity-report.ts';
 
 export interface FindingGroup {
   readonly title: string;

@@ -1,7 +1,7 @@
 import { CircleCheck, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import type { Finding } from '../../../shared/import/fidelity-report.ts';
+import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ZoneBox } from '../../ui/zone-box.tsx';

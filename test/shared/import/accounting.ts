@@ -1,8 +1,8 @@
 // Counts the visible words of a page and the places where an import put them. Reads pages its own way, with patterns that fit
 // the fixtures, so that it cannot repeat a fault of the importer.
 
-import { isLeftOut } from '../../../shared/import/fidelity-report.ts';
 import type { ImportResult } from '../../../shared/import/import-page.ts';
+import { isLeftOut } from '../../../shared/import/report/fidelity-report.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = {
   amp: '&',

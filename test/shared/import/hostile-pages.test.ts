@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { isLeftOut } from '../../../shared/import/fidelity-report.ts';
 import { type ImportResult, importPage } from '../../../shared/import/import-page.ts';
 import { openFile } from '../../../shared/import/open-file.ts';
+import { isLeftOut } from '../../../shared/import/report/fidelity-report.ts';
 import { checkRichDoc } from '../../../shared/text/rich-text-check.ts';
 import { anyText } from '../../fixtures/any-text.ts';
 import { allItems, importOptions, importText } from './import-fixture.ts';

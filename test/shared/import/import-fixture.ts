@@ -5,7 +5,7 @@ import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.t
 import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { type ImportResult, importPage } from '../../../shared/import/import-page.ts';
-import type { ImportOptions } from '../../../shared/import/read-record.ts';
+import type { ImportOptions } from '../../../shared/import/recognise/read-record.ts';
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
 
 export const PAGES = fileURLToPath(new URL('../../fixtures/pages/', import.meta.url));

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { lookAlike, looksLikeName, splitNames } from '../../../shared/import/names.ts';
+import { lookAlike, looksLikeName, splitNames } from '../../../shared/import/recognise/people/names.ts';
 
 describe('splitNames', () => {
   test.each([

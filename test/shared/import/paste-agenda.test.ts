@@ -4,8 +4,8 @@ import type { NewId, PersonId } from '../../../shared/domain/ids.ts';
 import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
 import type { CalendarDate, TimeOfDay } from '../../../shared/domain/time.ts';
+import { LONGEST_PASTE } from '../../../shared/import/paste/paste-text.ts';
 import { type AgendaOptions, readPastedAgenda } from '../../../shared/import/paste-agenda.ts';
-import { LONGEST_PASTE } from '../../../shared/import/paste-text.ts';
 import { anyText } from '../../fixtures/any-text.ts';
 import { at, person } from '../publish/sample-record.ts';
 

@@ -5,7 +5,7 @@ import { formatDateRange } from '../../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { datesOf } from '../../../../shared/import/read-dates.ts';
+import { datesOf } from '../../../../shared/import/recognise/dates/read-dates.ts';
 
 export interface SeriesMeeting {
   readonly id: MeetingId;

@@ -6,7 +6,7 @@ import { formatDate, wallTime } from '../../../../shared/domain/calendar/zones.t
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import type { PasteProblem } from '../../../../shared/import/paste-text.ts';
+import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { PasteProblem } from '../../../../shared/import/paste-text.ts';
+import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Strip } from '../../../ui/strip.tsx';
 import { TextField } from '../../../ui/text-field.tsx';

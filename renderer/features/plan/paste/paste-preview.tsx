@@ -5,7 +5,7 @@ import { namesOf, type PeopleById } from '../../../../shared/domain/people/perso
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { formatClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
-import type { Finding } from '../../../../shared/import/fidelity-report.ts';
+import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import styles from './paste.module.css';

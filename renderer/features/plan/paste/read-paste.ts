@@ -8,15 +8,15 @@ import type { DayId, NewId } from '../../../../shared/domain/ids.ts';
 import type { Day, Person } from '../../../../shared/domain/meeting.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import type { KnownItem } from '../../../../shared/import/finish-proposal.ts';
+import type { PastedLine } from '../../../../shared/import/paste/paste-lines.ts';
+import type { PasteOptions, PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
 import {
   type PastedAgenda,
   type PastedDay,
   readPastedAgenda,
 } from '../../../../shared/import/paste-agenda.ts';
-import type { PastedLine } from '../../../../shared/import/paste-lines.ts';
 import { type PastedProposals, readPastedProposals } from '../../../../shared/import/paste-proposals.ts';
-import type { PasteOptions, PasteProblem } from '../../../../shared/import/paste-text.ts';
+import type { KnownItem } from '../../../../shared/import/recognise/agenda/finish-proposal.ts';
 import { parseQuickEntry } from '../logic/quick-entry.ts';
 
 export interface PasteContext {

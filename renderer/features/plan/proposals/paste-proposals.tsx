@@ -5,7 +5,7 @@ import { addProposals } from '../../../../shared/doc/commands/add-proposals.ts';
 import type { RecordProposal } from '../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
-import type { PasteProblem } from '../../../../shared/import/paste-text.ts';
+import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { suggestionOf } from '../../../../renderer/features/import/apply-suggestion.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
-import type { Finding, FindingKind } from '../../../../shared/import/fidelity-report.ts';
+import type { Finding, FindingKind } from '../../../../shared/import/report/fidelity-report.ts';
 import { EMPTY_RICH_DOC } from '../../../../shared/text/rich-text.ts';
 import { day, doc, emptyRecord, item, para, person } from '../../../shared/publish/sample-record.ts';
 

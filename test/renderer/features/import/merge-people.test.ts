@@ -4,7 +4,7 @@ import { mergePeople } from '../../../../renderer/features/import/merge-people.t
 import { sortFindings } from '../../../../renderer/features/import/sort-findings.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
-import type { Finding, FindingKind } from '../../../../shared/import/fidelity-report.ts';
+import type { Finding, FindingKind } from '../../../../shared/import/report/fidelity-report.ts';
 import { action, day, doc, emptyRecord, ids, item, person } from '../../../shared/publish/sample-record.ts';
 
 const minutes = doc(

@@ -1,0 +1,237 @@
+// Texts in the Markdown of shared/publish/meeting-json.md: action items are tasks in a list marked `*`, decisions are paragraphs
+// that begin with "**Decision D3:**", remarks such that begin with "**Question Q2:**".
+
+import type { ActionId, DecisionId, PersonId, RemarkId } from '../../../domain/ids.ts';
+import { REMARK_WORDS } from '../../../domain/registers/remark-words.ts';
+import type { CalendarDate } from '../../../domain/time.ts';
+import {
+  type ActionItemNode,
+  type ActionStatus,
+  EMPTY_RICH_DOC,
+  type ListItem,
+  type ProgressNote,
+  type RemarkKind,
+  type RichBlock,
+  type RichDoc,
+  type RichInline,
+} from '../../../text/rich-text.ts';
+import { isCalendarDate } from '../../../text/rich-text-attrs.ts';
+import { checkRichDoc } from '../../../text/rich-text-check.ts';
+import { inlineText, sliceInline } from '../../rich-text/rich-inline.ts';
+import { oneLine } from '../../tree/html-text.ts';
+import { type FilesShown, markdownImage } from './meeting-markdown-image.ts';
+import { type HtmlTable, tableBlock, withHtmlTables } from './meeting-markdown-table.ts';
+import { type Line, type MarkdownBlock, unmask, unmaskInline } from './meeting-markdown-tree.ts';
+
+export interface MarkdownTextContext extends FilesShown {
+  person(name: string): PersonId;
+  /** Id of the decision with that number; `null` when the file has none. */
+  decision(number: number): DecisionId | null;
+  /** Says that something could not be kept. */
+  lost(line: number, text: string): void;
+}
+
+export function markdownText(blocks: readonly MarkdownBlock[], context: MarkdownTextContext): RichDoc {
+  const content = richBlocks(blocks, context);
+  if (content.length === 0) return EMPTY_RICH_DOC;
+  const checked = checkRichDoc({ type: 'doc', content });
+  if (checked.ok) return checked.value;
+  context.lost(blocks[0]?.line ?? 1, `${checked.error.path} ${checked.error.problem}`);
+  return EMPTY_RICH_DOC;
+}
+
+function richBlocks(blocks: readonly MarkdownBlock[], context: MarkdownTextContext): RichBlock[] {
+  return withHtmlTables(blocks).flatMap((block) => richBlock(block, context));
+}
+
+function richBlock(block: MarkdownBlock | HtmlTable, context: MarkdownTextContext): RichBlock[] {
+  switch (block.kind) {
+    case 'heading': {
+      const level = block.inline.comments.includes('3') ? 3 : block.inline.comments.includes('2') ? 2 : 1;
+      return [{ type: 'heading', attrs: { level }, ...contentOf(block.inline.nodes) }];
+    }
+    case 'paragraph':
+      return [
+        markdownImage(block.inline, context) ??
+          decisionOf(block.inline, context) ??
+          remarkOf(block.inline, context) ?? { type: 'paragraph', ...contentOf(block.inline.nodes) },
+      ];
+    case 'list':
+      return block.mark === '*' && block.items.every(isTask)
+        ? block.items.map((item) => actionOf(item, context))
+        : [listOf(block, context)];
+    case 'quote': {
+      const content = richBlocks(block.blocks, context);
+      return content.length === 0 ? [] : [{ type: 'blockquote', content }];
+    }
+    case 'code': {
+      const language = block.language === '' ? null : block.language;
+      const text = block.text === '' ? {} : { content: [{ type: 'text', text: block.text } as const] };
+      return [{ type: 'codeBlock', attrs: { language }, ...text }];
+    }
+    case 'table': {
+      const [head = [], ...body] = block.rows;
+      const header = head.some(({ nodes }) => nodes.length > 0);
+      const rows = (header ? block.rows : body).map((row) =>
+        row.map((line): RichBlock[] => [{ type: 'paragraph', ...contentOf(line.nodes) }]),
+      );
+      return tableBlock(header, rows);
+    }
+    case 'html-table':
+      return tableBlock(
+        block.header,
+        block.rows.map((row) => row.map((cell) => richBlocks(cell, context))),
+      );
+    case 'rule':
+      return [{ type: 'horizontalRule' }];
+    case 'html':
+      if (!/^\s*<!--[\s\S]*-->\s*$/.test(block.text)) context.lost(block.line, block.text);
+      return [];
+  }
+}
+
+function contentOf(nodes: readonly RichInline[]): { content?: RichInline[] } {
+  const content = unmaskInline(nodes);
+  return content.length === 0 ? {} : { content };
+}
+
+function listOf(block: Extract<MarkdownBlock, { kind: 'list' }>, context: MarkdownTextContext): RichBlock {
+  const items = block.items.map((item): ListItem => {
+    const content = richBlocks(item, context);
+    return {
+      type: 'listItem',
+      content: content[0]?.type === 'paragraph' ? content : [{ type: 'paragraph' }, ...content],
+    };
+  });
+  return block.start === null
+    ? { type: 'bulletList', content: items }
+    : { type: 'orderedList', attrs: { start: block.start }, content: items };
+}
+
+const DECISION = /^Decision D(\d{1,6}):\s*/;
+
+/** Number of the decision in a line, `null` when it is none. */
+export function decisionNumber(line: Line): number | null {
+  const number = /^Decision D(\d{1,6}):$/.exec(boldHead(line))?.[1];
+  return number === undefined ? null : Number(number);
+}
+
+/** The bold text that a line begins with, '' without one. */
+function boldHead({ nodes: [first] }: Line): string {
+  return first?.type === 'text' && first.marks?.some((mark) => mark.type === 'bold') ? first.text : '';
+}
+
+function decisionOf(line: Line, context: MarkdownTextContext): RichBlock | null {
+  const number = decisionNumber(line);
+  if (number === null) return null;
+  const text = inlineText(line.nodes);
+  const tail = /\s*\(replaces (?:D(\d{1,6})|an earlier decision)\)$/.exec(text);
+  const start = DECISION.exec(text)?.[0].length ?? 0;
+  const replaces = tail?.[1] === undefined ? null : context.decision(Number(tail[1]));
+  const id = context.decision(number) ?? (context.newId() as DecisionId);
+  return {
+    type: 'decision',
+    attrs: { id, replaces },
+    ...contentOf(sliceInline(line.nodes, start, tail?.index)),
+  };
+}
+
+const REMARKS = (Object.keys(REMARK_WORDS) as RemarkKind[]).map((kind) => {
+  const { name, letter, settled } = REMARK_WORDS[kind];
+  return { kind, head: new RegExp(`^${name} ${letter}\\d{1,6}:$`), tail: ` (${settled})` };
+});
+
+function remarkOf(line: Line, context: MarkdownTextContext): RichBlock | null {
+  const head = boldHead(line);
+  const form = REMARKS.find((each) => each.head.test(head));
+  if (!form) return null;
+  const text = inlineText(line.nodes);
+  const settled = text.endsWith(form.tail);
+  const start = head.length + (/^\s*/.exec(text.slice(head.length))?.[0].length ?? 0);
+  const end = settled ? text.length - form.tail.length : undefined;
+  return {
+    type: 'remark',
+    attrs: { id: context.newId() as RemarkId, kind: form.kind, settled },
+    ...contentOf(sliceInline(line.nodes, start, end)),
+  };
+}
+
+const TASK = /^\[([ xX])\](?:\s+|$)/;
+
+function isTask(item: readonly MarkdownBlock[]): boolean {
+  const [first] = item;
+  return first?.kind === 'paragraph' && TASK.test(inlineText(first.inline.nodes));
+}
+
+const STATUSES: readonly ActionStatus[] = ['open', 'in-progress', 'done', 'deferred', 'cancelled'];
+
+function actionOf(item: readonly MarkdownBlock[], context: MarkdownTextContext): ActionItemNode {
+  const [first, ...below] = item;
+  const nodes = first?.kind === 'paragraph' ? first.inline.nodes : [];
+  const text = inlineText(nodes);
+  const task = TASK.exec(text);
+  const glue = /^(.*?)—\s?/s.exec(text.slice(task?.[0].length ?? 0));
+  const start = (task?.[0].length ?? 0) + (glue?.[0].length ?? 0);
+  const tail = /\s*\(([^()]*)\)$/.exec(text.slice(start));
+  const facts = readFacts(tail?.[1] ?? '');
+  const attrs = {
+    id: context.newId() as ActionId,
+    assignees: namesIn(glue?.[1] ?? '').map(context.person),
+    helpers: namesIn(facts.get('helpers') ?? '').map(context.person),
+    due: isCalendarDate(facts.get('due')) ? (facts.get('due') as CalendarDate) : null,
+    status: (facts.get('status') as ActionStatus | undefined) ?? (task?.[1] === ' ' ? 'open' : 'done'),
+    deferredTo: facts.get('deferred to') ?? null,
+    carriedFrom: facts.get('carried from') ?? null,
+  } as const;
+  const words = sliceInline(nodes, start, tail ? start + tail.index : undefined);
+  return {
+    type: 'actionItem',
+    attrs,
+    content: [
+      { type: 'paragraph', ...contentOf(words) },
+      ...below.flatMap((block) => notesOf(block, context)),
+    ],
+  };
+}
+
+/** "due 2026-03-16; done; helpers: Name": values stay masked where they are lists of names. */
+function readFacts(text: string): Map<string, string> {
+  const facts = new Map<string, string>();
+  for (const piece of text.split(';').map((part) => part.trim())) {
+    const status = STATUSES.find((word) => word.replace('-', ' ') === piece);
+    const [, key = '', value = ''] =
+      /^(due)\s+(\S+)$/.exec(piece) ?? /^(helpers|deferred to|carried from):\s*(.*)$/.exec(piece) ?? [];
+    if (status !== undefined) facts.set('status', status);
+    else if (key !== '') facts.set(key, key === 'helpers' ? value : unmask(value));
+  }
+  return facts;
+}
+
+export function namesIn(text: string): string[] {
+  return text
+    .split(',')
+    .map((name) => oneLine(unmask(name)))
+    .filter((name) => name !== '');
+}
+
+/** `- 2026-03-10, Name: text` */
+function notesOf(block: MarkdownBlock, context: MarkdownTextContext): ProgressNote[] {
+  if (block.kind !== 'list') {
+    context.lost(block.line, 'inline' in block ? inlineText(block.inline.nodes) : '');
+    return [];
+  }
+  return block.items.map((item): ProgressNote => {
+    const [first] = item;
+    const nodes = first?.kind === 'paragraph' ? first.inline.nodes : [];
+    const head = /^([^:]*):\s?/.exec(inlineText(nodes));
+    const [one = '', two = ''] = (head?.[1] ?? '').split(',').map((part) => unmask(part).trim());
+    const date = isCalendarDate(one) ? (one as CalendarDate) : null;
+    const by = date === null ? one : two;
+    const content = sliceInline(nodes, head?.[0].length ?? 0);
+    return {
+      type: 'progressNote',
+      attrs: { date, by: by === '' ? null : context.person(by) },
+      ...contentOf(content),
+    };
+  });
+}

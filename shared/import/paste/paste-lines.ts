@@ -1,0 +1,162 @@
+// An agenda as lines of text: days, blocks, moderators, items in the app's short form or as a page would write them, and
+// under an item its preparation.
+
+import type { ItemKind } from '../../domain/meeting.ts';
+import type { TimeOfDay } from '../../domain/time.ts';
+import {
+  type BlockDraft,
+  type DayDraft,
+  type ItemDraft,
+  paragraphNode,
+  textNode,
+} from '../recognise/agenda/agenda-draft.ts';
+import { readItemLine } from '../recognise/agenda/item-line.ts';
+import { type DayLabel, mergeLabels, readDayLabel } from '../recognise/dates/day-label.ts';
+import { readTime, takeHours, type WrittenTime } from '../recognise/dates/times.ts';
+import { splitNames } from '../recognise/people/names.ts';
+import { isBreakLabel, isCloseLabel, moderatorLabel } from '../recognise/vocabulary.ts';
+import type { ReportDraft } from '../report/fidelity-report.ts';
+import type { TextLine } from './paste-rows.ts';
+
+/** An item as one typed line says it. */
+export interface PastedLine {
+  readonly kind: ItemKind;
+  readonly start: TimeOfDay | null;
+  readonly duration: string;
+  readonly title: string;
+  /** Names of the presenters. */
+  readonly presenters: readonly string[];
+  readonly tickets: readonly string[];
+  /** Names that several people answer to. */
+  readonly unclear: readonly { readonly typed: string; readonly candidates: readonly string[] }[];
+}
+
+export interface LineContext {
+  readonly report: ReportDraft;
+  readonly accepts: (name: string) => boolean;
+  readonly readLine: (line: string) => PastedLine | null;
+}
+
+/** Hours that stand over items. */
+type HoursLine = WrittenTime & { readonly line: number };
+
+export function readAgendaLines(lines: readonly TextLine[], context: LineContext): DayDraft[] {
+  const { report } = context;
+  const days: DayDraft[] = [];
+  /** `hours` stand over the items that follow; `isAlone`: so far one item is below them. */
+  const at: { open: ItemDraft | null; hours: HoursLine | null; isAlone: boolean } = {
+    open: null,
+    hours: null,
+    isAlone: false,
+  };
+  const written = new Map<DayDraft, string>();
+
+  const lastDay = (line: number): DayDraft => days.at(-1) ?? addDay({ line, label: null, blocks: [] });
+  for (const { line, text, isInner, isHeading } of lines) {
+    const label = moderatorLabel(text);
+    const { words, hours } = isInner ? { words: text, hours: null } : takeHours(text);
+    const over = hours && { ...hours, line };
+    const begin = over && { ...over, end: null };
+    const day = isInner ? null : readDayLabel(words);
+    if (label > 0) startModerators(text.slice(label), line);
+    else if (isInner && at.open) at.open.notes.push(paragraphNode([textNode(text)], line));
+    else if (day) {
+      startDay(day, line, text);
+      startHours(begin);
+    } else if (over && words === '') startHours(over);
+    else if (
+      (isHeading && readTime(words) === null) ||
+      (text.endsWith(':') && /^[^:]{1,60}:?$/.test(words))
+    ) {
+      startBlock(words.replace(/:$/, ''), line);
+      startHours(begin);
+    } else if (/[\p{L}\p{N}]/u.test(text)) addItem(readItem(text, line, context));
+    else report.find('leftover', line, text, 'There are no words in this line. It was left out.');
+  }
+  startHours(null);
+  for (const [day, text] of written)
+    if (day.blocks.length === 0)
+      report.find('leftover', day.line, text, 'Nothing is planned below this day. It was left out.');
+  return days.filter((day) => day.blocks.length > 0);
+
+  /** "Day 1", and in the next line its date, are one day. */
+  function startDay(label: DayLabel, line: number, text: string): void {
+    const last = days.at(-1);
+    const both = last?.blocks.length === 0 && last.label ? mergeLabels(last.label, label) : null;
+    if (!last || !both) written.set(addDay({ line, label, blocks: [] }), text);
+    else {
+      last.label = both;
+      written.set(last, `${written.get(last)}, ${text}`);
+    }
+  }
+
+  function addDay(day: DayDraft): DayDraft {
+    days.push(day);
+    at.open = null;
+    return day;
+  }
+
+  /** A block without items is still being described. */
+  function addBlock(line: number): BlockDraft {
+    const { blocks } = lastDay(line);
+    const last = blocks.at(-1);
+    if (last && last.items.length === 0) return last;
+    const block: BlockDraft = { line, title: '', moderators: [], items: [] };
+    blocks.push(block);
+    return block;
+  }
+
+  function startBlock(title: string, line: number): void {
+    const last = addBlock(line);
+    if (last.title === '') last.title = title;
+    else lastDay(line).blocks.push({ line, title, moderators: [], items: [] });
+  }
+
+  function startModerators(names: string, line: number): void {
+    const found = splitNames(names);
+    addBlock(line).moderators = found.names;
+    for (const words of [...found.notes, ...found.rest]) {
+      report.find('leftover', line, words, 'This stands beside a moderator and has no place in the meeting.');
+    }
+  }
+
+  function startHours(hours: HoursLine | null): void {
+    if (at.hours)
+      report.find('leftover', at.hours.line, at.hours.text, 'No item starts at this time. It was left out.');
+    at.hours = hours;
+    at.isAlone = false;
+  }
+
+  /** Hours over items say when the first of them starts; one that is alone below its hours takes all of them. */
+  function addItem(read: ItemDraft): void {
+    const { items } = lastDay(read.line).blocks.at(-1) ?? addBlock(read.line);
+    const first = at.isAlone ? items.pop() : undefined;
+    if (first) items.push({ ...first, end: null });
+    const over = read.start === null || read.start === at.hours?.start ? at.hours : null;
+    const item = over ? { ...read, start: over.start, end: read.end ?? over.end } : read;
+    if (over) at.hours = null;
+    startHours(null);
+    at.isAlone = over?.end != null && read.end === null;
+    items.push(item);
+    at.open = item;
+  }
+}
+
+/** A line as an item, in either form. */
+export function readItem(text: string, line: number, { report, accepts, readLine }: LineContext): ItemDraft {
+  const texts = { notes: [], prep: [], minutes: [] };
+  const short = readLine(text);
+  if (short) {
+    for (const { typed, candidates } of short.unclear) {
+      report.find('look-alike', line, typed, `This could be ${candidates.join(' or ')}. Nobody was taken.`);
+    }
+    const { kind, start, duration, title, presenters, tickets } = short;
+    const plain = { end: null, presenterNote: '', cancelled: false };
+    return { line, kind, title, start, duration, presenters, tickets, ...plain, ...texts };
+  }
+  const { words, hours } = takeHours(text);
+  const after = words !== '' && hours?.end != null ? { start: hours.start, end: hours.end } : null;
+  const { read: _, ...item } = readItemLine(after ? words : text, accepts);
+  const kind = isBreakLabel(item.title) ? 'break' : isCloseLabel(item.title) ? 'close' : 'topic';
+  return { line, kind, ...item, ...(item.start === null ? after : null), ...texts };
+}

@@ -1,0 +1,98 @@
+// What is the same for whatever is pasted into a meeting: limits, its people behind the names, what was not understood.
+
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { NewId } from '../../domain/ids.ts';
+import type { Person } from '../../domain/meeting.ts';
+import { foldName } from '../../domain/people/person-search.ts';
+import { createPeopleBook, type PeopleBook } from '../recognise/people/people-book.ts';
+import { draftReport, type Finding, type FindingKind, type ReportDraft } from '../report/fidelity-report.ts';
+import { TooComplex } from '../tree/html-tree.ts';
+import type { PastedLine } from './paste-lines.ts';
+import { type PastedParts, pastedParts } from './paste-rows.ts';
+
+export interface PasteOptions {
+  readonly newId: NewId;
+  /** Of the meeting. */
+  readonly people: readonly Person[];
+  /** The name of a person for one that was pasted; the same where there is none. */
+  readonly meant: (name: string) => string;
+  /** Reads a line in the app's own short form; `null` for one that is not in it. */
+  readonly readLine: (line: string) => PastedLine | null;
+}
+
+export interface Pasted {
+  /** Those who are not of the meeting yet. */
+  readonly people: readonly Person[];
+  readonly findings: readonly Finding[];
+}
+
+export interface PasteContext {
+  readonly report: ReportDraft;
+  readonly people: PeopleBook;
+}
+
+export type PasteProblem = 'empty' | 'too-long';
+
+export const LONGEST_PASTE = 200_000;
+
+/** What a page should say, and a pasted text need not. */
+const EXPECTED: readonly FindingKind[] = ['person', 'preparation', 'untimed', 'date'];
+
+type Read<Content> = (parts: PastedParts, context: PasteContext) => Result<Content, PasteProblem>;
+
+/** Any text gives an answer; `read` says what its rows or lines are. */
+export function readPasted<Content>(
+  text: string,
+  options: PasteOptions,
+  read: Read<Content>,
+): Result<Content & Pasted, PasteProblem> {
+  const first = readOnce(text, options, read, new Map());
+  if (!first.ok) return first;
+  // "Anna" may stand above the "Anna Berg" that she is: who is in a text is known when it has been read.
+  return readOnce(text, options, read, namesIn(options.people, first.value.people));
+}
+
+/** Full names by themselves and by each part that only one person has, as names that are typed are found. */
+function namesIn(listed: readonly Person[], fresh: readonly Person[]): ReadonlyMap<string, string> {
+  const names = new Map<string, string | null>();
+  for (const { name } of [...listed, ...fresh]) {
+    const whole = foldName(name);
+    const parts = whole.split(' ');
+    if (parts.length === 1) continue;
+    for (const part of new Set([whole, ...parts])) names.set(part, names.has(part) ? null : name);
+  }
+  for (const { name } of listed) names.set(foldName(name), name);
+  return new Map([...names].flatMap(([part, name]) => (name === null ? [] : [[part, name]])));
+}
+
+function readOnce<Content>(
+  text: string,
+  options: PasteOptions,
+  read: Read<Content>,
+  names: ReadonlyMap<string, string>,
+): Result<Content & Pasted, PasteProblem> {
+  if (text.trim() === '') return fail('empty');
+  if (text.length > LONGEST_PASTE) return fail('too-long');
+  const meant = (name: string) => {
+    const own = options.meant(name);
+    return names.get(foldName(own)) ?? own;
+  };
+  const report = draftReport();
+  const known = new Set(options.people.map(({ id }) => id));
+  const book = createPeopleBook(options.newId, report, options.people);
+  const people: PeopleBook = {
+    ...book,
+    name: (name, line, as) => book.name(meant(name), line, as),
+    isKnown: (name) => names.has(foldName(name)) || book.isKnown(meant(name)),
+  };
+  try {
+    const content = read(pastedParts(text), { report, people });
+    if (!content.ok) return content;
+    const fresh = book.finish().filter(({ id }) => !known.has(id));
+    const findings = report.finish().findings.filter(({ kind }) => !EXPECTED.includes(kind));
+    return ok({ ...content.value, people: fresh, findings });
+  } catch (error) {
+    if (error instanceof TooComplex) return fail('too-long');
+    throw error;
+  }
+}

@@ -1,0 +1,143 @@
+// An agenda item written as one line: "09:00–09:30 Budget (Wanda Ferro, 30 min)", "11:00 45 min Search index
+// trial — Jonas Lindqvist".
+
+import { isLength, parseEstimate } from '../../../domain/plan/estimate.ts';
+import type { TimeOfDay } from '../../../domain/time.ts';
+import { oneLine } from '../../tree/html-text.ts';
+import { readTime } from '../dates/times.ts';
+import { splitNames } from '../people/names.ts';
+
+export interface ItemLine {
+  readonly start: TimeOfDay | null;
+  readonly end: TimeOfDay | null;
+  readonly duration: string;
+  readonly title: string;
+  readonly presenters: readonly string[];
+  readonly presenterNote: string;
+  readonly cancelled: boolean;
+  /** The words that are not in the fields as written. */
+  readonly read: readonly string[];
+}
+
+const NUMBER = /^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,2}[.)]|[A-Z]\.)\s+/;
+const CANCELLED_LABEL =
+  /^\s*(?:cancell?ed|dropped|withdrawn)\s*[:–—-]\s*|\s*[([]\s*(?:cancell?ed|dropped|withdrawn)\s*[)\]]\s*$/i;
+const TAIL = /\s*[([]([^()[\]]{1,120})[)\]]\s*$/;
+/** A length behind a comma or dash. */
+const LOOSE = /(?:,|\s[–—-])\s*(~?\d[\w ~?+.-]{0,14})$/;
+/** What may stand between a time or a length and the title. */
+const DIVIDER = /^\s*[:–—|.,-]+\s*/;
+const MOST_LENGTH_WORDS = 4;
+const BY =
+  /(?:\s+[–—]\s+|\s+-\s+|,?\s+(?:presented by|led by|presenter:|speaker:|lead:)\s+)((?:(?!\s-\s)[^–—]){3,120})$/i;
+
+/** A title that is nothing but one: only the word that cancels it is taken out. */
+export function readTitle(text: string): ItemLine {
+  const label = CANCELLED_LABEL.exec(text);
+  const title = label ? oneLine(text.replace(label[0], ' ')) : text;
+  const none = { start: null, end: null, duration: '', presenters: [], presenterNote: '' };
+  return { ...none, title, cancelled: label !== null, read: label ? [label[0]] : [] };
+}
+
+/** `accepts` says whether a name at the end of the line is one of a person. */
+export function readItemLine(text: string, accepts: (name: string) => boolean): ItemLine {
+  const read: string[] = [];
+  let rest = oneLine(text);
+  const take = (pattern: RegExp): RegExpExecArray | null => {
+    const match = pattern.exec(rest);
+    if (match) {
+      read.push(match[0]);
+      rest = oneLine(rest.slice(0, match.index) + rest.slice(match.index + match[0].length));
+    }
+    return match;
+  };
+  if (readTime(rest) === null) take(NUMBER);
+  const time = readTime(rest);
+  if (time) {
+    read.push(time.text);
+    rest = time.rest;
+    take(DIVIDER);
+  }
+  const cancelled = take(CANCELLED_LABEL) !== null;
+  let duration = '';
+  const presenters: string[] = [];
+  const notes: string[] = [];
+  for (let tail = TAIL.exec(rest); tail; tail = TAIL.exec(rest)) {
+    const parts = readTail(tail[1] ?? '', accepts);
+    if (!parts || (parts.duration !== '' && duration !== '')) break;
+    duration = parts.duration || duration;
+    presenters.unshift(...parts.names);
+    take(TAIL);
+  }
+  const takeLoose = (): void => {
+    const loose = duration === '' ? LOOSE.exec(rest) : null;
+    if (!loose || !parseEstimate(loose[1] ?? '') || !/[a-z]/i.test(loose[1] ?? '')) return;
+    duration = oneLine(loose[1] ?? '');
+    take(LOOSE);
+  };
+  takeLoose();
+  const by = presenters.length === 0 ? BY.exec(rest) : null;
+  if (by) {
+    const found = splitNames(by[1] ?? '');
+    const isLabelled = !/^\s+[–—-]\s/.test(by[0]);
+    const fits = found.names.length > 0 && found.rest.length === 0;
+    if (fits && (isLabelled || found.names.every(accepts))) {
+      presenters.push(...found.names);
+      notes.push(...found.notes);
+      take(BY);
+      takeLoose();
+    }
+  }
+  const first = duration === '' ? leadingLength(rest) : '';
+  if (first !== '') {
+    duration = first;
+    read.push(first);
+    rest = oneLine(rest.slice(first.length));
+    take(DIVIDER);
+  }
+  return {
+    start: time?.start ?? null,
+    end: time?.end ?? null,
+    duration,
+    title: rest,
+    presenters,
+    presenterNote: notes.join('; '),
+    cancelled,
+    read,
+  };
+}
+
+/** "45 min" before a title; '' where there is none. */
+function leadingLength(text: string): string {
+  const words = text.split(' ', MOST_LENGTH_WORDS + 1);
+  for (let count = words.length - 1; count > 0; count -= 1) {
+    const length = words.slice(0, count).join(' ').replace(/[,:]$/, '');
+    if (isLength(length)) return length;
+  }
+  return '';
+}
+
+/** Parentheses at the end of a line that hold a length, names, or both, and nothing else. */
+function readTail(text: string, accepts: (name: string) => boolean): Tail | null {
+  if (/^\s*\d{1,3}\s*$/.test(text)) return null;
+  const tail = readPieces(text, accepts);
+  return tail ?? (parseEstimate(text) ? { duration: text.trim(), names: [] } : null);
+}
+
+interface Tail {
+  readonly duration: string;
+  readonly names: readonly string[];
+}
+
+function readPieces(text: string, accepts: (name: string) => boolean): Tail | null {
+  let duration = '';
+  const names: string[] = [];
+  for (const piece of text.split(/\s*[,;/]\s*/)) {
+    const { names: found, rest } = splitNames(piece, true);
+    if (parseEstimate(piece) && duration === '') duration = piece.trim();
+    else if (rest.length === 0 && found.length > 0 && found.every(accepts)) {
+      names.push(...found);
+    } else return null;
+  }
+  return { duration, names };
+}

@@ -1,0 +1,54 @@
+// Tables inside of a text. One of tasks (a tick at the head of a row) becomes the lines that its rows are.
+
+import type { RichBlock } from '../../text/rich-text.ts';
+import { markerOf } from '../recognise/outcomes/text-markers.ts';
+import { hasBlock, isBlank, isElement } from '../tree/html-text.ts';
+import type { HtmlElement, HtmlNode } from '../tree/html-tree.ts';
+import { type PageRow, tableRows } from '../tree/page.ts';
+import type { TextContext } from './action-node.ts';
+import { inlineLines } from './rich-inline.ts';
+import { lineBlocks } from './rich-lines.ts';
+import type { BuildBlocks } from './rich-list.ts';
+
+/** `flat`: it is nested too deep to be a table. */
+export function tableBlocks(
+  table: HtmlElement,
+  depth: number,
+  build: BuildBlocks,
+  context: TextContext,
+  flat: boolean,
+): RichBlock[] {
+  const caption = table.children.find((child) => isElement(child, 'caption'));
+  const above = isElement(caption) ? build(caption.children, caption.line, depth) : [];
+  const rows = tableRows(table).filter(({ cells }) => cells.some(({ nodes }) => !isBlank(nodes)));
+  if (rows.length === 0) return above;
+  const isFrame = rows.every(({ cells }) => cells.length === 1);
+  if (flat || isFrame || rows.some(isTask))
+    return [...above, ...rows.flatMap((row) => rowLines(row, depth, build, context))];
+  const content = rows.map(({ cells }) => ({
+    type: 'tableRow' as const,
+    content: cells.map(({ nodes, line }) => {
+      const blocks = build(nodes, line, depth + 3);
+      return { type: 'tableCell' as const, content: blocks.length > 0 ? blocks : [EMPTY] };
+    }),
+  }));
+  const header = rows[0]?.cells.every((cell) => cell.head || isBlank(cell.nodes)) ?? false;
+  return [...above, { type: 'table', attrs: { header }, content }];
+}
+
+const EMPTY = { type: 'paragraph' } as const;
+
+function isTask({ cells }: PageRow): boolean {
+  return markerOf(cells.find(({ text }) => text !== '')?.text ?? '')?.kind === 'action';
+}
+
+function rowLines({ cells, line }: PageRow, depth: number, build: BuildBlocks, context: TextContext) {
+  const filled = cells.filter(({ nodes }) => !isBlank(nodes));
+  if (filled.some(({ nodes }) => nodes.some(hasBlock)))
+    return filled.flatMap((cell) => build(cell.nodes, cell.line, depth));
+  const glued = filled.flatMap((cell, i): HtmlNode[] => [
+    ...(i === 0 ? [] : [{ type: 'text', text: ' | ' } as const]),
+    ...cell.nodes,
+  ]);
+  return lineBlocks(inlineLines(glued, line, context.report), line, context);
+}
