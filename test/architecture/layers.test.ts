@@ -13,6 +13,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'shared/publish': ['shared/domain', 'shared/text', 'shared/base'],
   'shared/import': ['shared/domain', 'shared/text', 'shared/base'],
   'shared/ipc': ['shared/base'],
+  'shared/relay': ['shared/invite', 'shared/base'],
   'shared/invite': ['shared/domain', 'shared/text', 'shared/base'],
   electron: ['shared'],
   'electron/cli': ['shared', 'electron/services'],
