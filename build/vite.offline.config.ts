@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import { findAppFile } from '../electron/security/app-files.ts';
@@ -15,6 +15,7 @@ const WORKER = 'service-worker.js';
  */
 function listFiles() {
   return globSync('**/*.*', { cwd: page })
+    .map((name) => name.replaceAll(sep, '/'))
     .filter((name) => findAppFile(page, name) && !name.endsWith('.map') && name !== WORKER)
     .sort()
     .map((name) => ({ url: name, revision: name.startsWith('assets/') ? null : hashOf(name) }));

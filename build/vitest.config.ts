@@ -1,38 +1,29 @@
-import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
+import { ROOT } from './scripts/project.ts';
+import { CORE_TESTS, PURE_TESTS, SYSTEM_TESTS } from './test-tiers.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
+// Timeouts are there to catch hangs; a busy machine must not fail a test.
+const unit = { testTimeout: 60_000, expect: { poll: { timeout: 20_000 } } };
+const system = { ...unit, fileParallelism: false, hookTimeout: 120_000 };
 
-// Two kinds of tests by cost: `fast` needs Node only; `slow` starts real browsers or builds, one file at a time.
 export default defineConfig({
-  root,
+  root: ROOT,
   plugins: [yWebrtcTransport()],
   test: {
     server: { deps: { inline: ['y-webrtc'] } },
+    // The default leaves one core idle, which is half of a small CI machine.
+    maxWorkers: '100%',
     projects: [
+      { ...unit, name: 'pure', include: [...PURE_TESTS], isolate: false },
       {
-        extends: true,
-        test: {
-          name: 'fast',
-          include: ['test/**/*.test.ts', 'test/**/*.test.tsx'],
-          exclude: ['test/e2e/**', 'test/electron/**', 'test/net/**', 'test/cli/**'],
-          // For what hangs. What is only slow, because others use the machine as well, is no failure.
-          testTimeout: 30_000,
-        },
+        ...unit,
+        name: 'fast',
+        include: ['test/**/*.test.{ts,tsx}'],
+        exclude: [...PURE_TESTS, ...SYSTEM_TESTS],
       },
-      {
-        extends: true,
-        test: {
-          name: 'slow',
-          include: ['test/{e2e,electron,net,cli}/**/*.test.ts'],
-          fileParallelism: false,
-          testTimeout: 60_000,
-          // What is waited for comes; a busy machine takes longer than the usual second.
-          expect: { poll: { timeout: 20_000 } },
-          hookTimeout: 120_000,
-        },
-      },
-    ],
+      { ...system, name: 'core', include: [...CORE_TESTS] },
+      { ...system, name: 'slow', include: [...SYSTEM_TESTS], exclude: [...CORE_TESTS] },
+    ].map((test) => ({ extends: true, test })),
   },
 });

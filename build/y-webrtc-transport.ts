@@ -2,7 +2,7 @@
 // and lib0's websocket mean ours. Its BroadcastChannel goes quiet: windows of one profile meet in the store
 // (renderer/storage/stored-meeting.ts), which has the only path between them; nor does it write the document for it.
 import { fileURLToPath } from 'node:url';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
@@ -23,7 +23,9 @@ export function yWebrtcTransport(): Plugin {
     enforce: 'pre',
     resolveId(source, importer) {
       const file = REPLACED[source];
-      return file && importer && /\/y-webrtc\/(?:src|dist)\//.test(importer) ? ROOT + file : null;
+      return file && importer && /\/y-webrtc\/(?:src|dist)\//.test(normalizePath(importer))
+        ? normalizePath(ROOT + file)
+        : null;
     },
   };
 }

@@ -23,7 +23,7 @@ async function main(): Promise<void> {
   const results: BenchResult[] = [];
   for (const name of wanted.length > 0 ? wanted : names) {
     console.error(`bench ${name} ...`);
-    const { bench }: { bench: Bench } = await import(join(ROOT, 'test', 'bench', `${name}.bench.ts`));
+    const { bench }: { bench: Bench } = await import(`../../test/bench/${name}.bench.ts`);
     results.push(...(await bench()));
   }
   console.log(JSON.stringify({ machine: machine(), versions: versions(), results }, null, 2));

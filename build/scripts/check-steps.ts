@@ -1,6 +1,6 @@
 // The checks that need no running app: format and lint, then types room by room (each with its own libraries, so that
 // shared/ cannot see the DOM and the page cannot see Node).
-import { bin, run } from './project.ts';
+import { bin, type Command, run } from './project.ts';
 
 export interface Step {
   readonly name: string;
@@ -28,6 +28,6 @@ export async function runSteps(steps: readonly Step[]): Promise<number> {
   return failed;
 }
 
-async function passes(command: string, args: readonly string[]): Promise<boolean> {
+async function passes(command: Command, args: readonly string[]): Promise<boolean> {
   return (await run(command, args)) === 0;
 }

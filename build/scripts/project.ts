@@ -1,23 +1,30 @@
 // Where things are, and how the scripts run other programs.
 import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
-/** A program that came with the dependencies. */
-export function bin(name: string): string {
-  return join(ROOT, 'node_modules', '.bin', process.platform === 'win32' ? `${name}.cmd` : name);
+/** A program and its first arguments. */
+export type Command = readonly string[];
+
+const TOOL_PACKAGES = { biome: '@biomejs/biome', tsc: 'typescript', vitest: 'vitest' } as const;
+
+/** Runs a tool's script with this Node. npm's `.cmd` shims would need a shell, which splits paths at spaces. */
+export function bin(name: keyof typeof TOOL_PACKAGES): Command {
+  const folder = join(ROOT, 'node_modules', TOOL_PACKAGES[name]);
+  const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  return [process.execPath, join(folder, manifest.bin[name])];
 }
 
 /** Runs a program in the project's folder with its output shown; resolves with the exit code. */
-export function run(command: string, args: readonly string[]): Promise<number> {
+export function run([program = '', ...first]: Command, args: readonly string[]): Promise<number> {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, args, {
+    const child = spawn(program, [...first, ...args], {
       cwd: ROOT,
       stdio: ['ignore', 'inherit', 'inherit'],
       env: { ...process.env, PATH: `${join(ROOT, 'node_modules', '.bin')}${delimiter}${process.env.PATH}` },
-      shell: process.platform === 'win32',
     });
     child.on('error', reject);
     child.on('exit', (code) => resolve(code ?? 1));

@@ -27,7 +27,7 @@ export function testsOnSpareElectron(): OnElectron {
   if ('missing' in electron) return electron;
   const files = readdirSync(join(ROOT, 'test', 'electron')).filter((name) => name.endsWith('.test.ts'));
   return {
-    command: [...AS_USER, 'xvfb-run', '-a', bin('vitest')],
+    command: [...AS_USER, 'xvfb-run', '-a', ...bin('vitest')],
     files: files.map((name) => `test/electron/${name}`),
     dist,
   };

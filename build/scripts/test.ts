@@ -1,11 +1,11 @@
-// Everything `.ci/run` runs: checks, then all tests on the built app. Ends with the line `N passed, N failed[, N skipped]`.
-// With arguments it runs only the tests they name (as vitest's filters) and none of the checks.
+// `npm test`, `test:fast` and `test:slow` (see build/test-tiers.ts). Ends with `N passed, N failed[, N skipped]`.
+// Further arguments go to vitest. `npm test -- FILTER` looks in every tier and skips the lint and type checks.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { ensureBuild } from './build-app.ts';
 import { CHECK_STEPS, runSteps } from './check-steps.ts';
-import { bin, run } from './project.ts';
+import { bin, type Command, ROOT, run } from './project.ts';
 import { testsOnSpareElectron } from './spare-electron.ts';
 import { ensureTestTools } from './tools.ts';
 
@@ -15,22 +15,35 @@ interface Report {
   readonly numPendingTests: number;
   readonly numTotalTests: number;
   readonly success: boolean;
+  readonly testResults?: readonly { name: string; startTime: number; endTime: number }[];
 }
 
-const filters = process.argv.slice(2);
+/** Tier -> its vitest projects. */
+const TIERS: Readonly<Record<string, readonly string[]>> = {
+  fast: ['pure', 'fast'],
+  default: ['pure', 'fast', 'core'],
+  slow: ['slow'],
+};
+
+const [tier = 'default', ...filters] = process.argv.slice(2);
+const isWholeTier = filters.length === 0;
+const projects = tier === 'default' && !isWholeTier ? [] : (TIERS[tier] ?? [tier]);
 try {
-  ensureTestTools();
-  await ensureBuild();
+  if (tier !== 'fast') {
+    ensureTestTools();
+    await ensureBuild();
+  }
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   console.log('0 passed, 1 failed');
   process.exit(1);
 }
 
-const steps = filters.length === 0 ? CHECK_STEPS : [];
+const steps = tier === 'default' && isWholeTier ? CHECK_STEPS : [];
 const failedSteps = await runSteps(steps);
-const reports = [await runTests([bin('vitest')], filters)];
-if (filters.length === 0) reports.push(...(await runShellOnElectron()));
+const reports = [await runTests(bin('vitest'), [...projects.map((name) => `--project=${name}`), ...filters])];
+if (tier === 'slow' && isWholeTier) reports.push(...(await runShellOnElectron()));
+if (isWholeTier) printSlowestFiles(reports);
 const sum = (count: (report: Report) => number) => reports.reduce((all, report) => all + count(report), 0);
 const passed = steps.length - failedSteps + sum((report) => report.numPassedTests);
 // A run that broke without a failed test (a crash, a file that does not load) is a failure all the same.
@@ -38,6 +51,17 @@ const failed = failedSteps + sum((report) => report.numFailedTests || (report.su
 const pending = sum((report) => report.numPendingTests);
 process.exitCode = failed === 0 ? 0 : 1;
 console.log(`${passed} passed, ${failed} failed${pending > 0 ? `, ${pending} skipped` : ''}`);
+
+function printSlowestFiles(runs: readonly Report[]): void {
+  const files = runs
+    .flatMap((report) => report.testResults ?? [])
+    .map(({ name, startTime, endTime }) => ({ name, seconds: Math.round((endTime - startTime) / 1000) }))
+    .filter(({ seconds }) => seconds >= 3)
+    .sort((a, b) => b.seconds - a.seconds);
+  if (files.length > 0) console.log('Slowest files, from first test to last:');
+  for (const { name, seconds } of files)
+    console.log(`${String(seconds).padStart(5)} s  ${relative(ROOT, name)}`);
+}
 
 /** The shell's tests once more, on a real Electron, where the first run had none and one can be had. */
 async function runShellOnElectron(): Promise<readonly Report[]> {
@@ -50,15 +74,11 @@ async function runShellOnElectron(): Promise<readonly Report[]> {
   return [await runTests(electron.command, electron.files)];
 }
 
-async function runTests(
-  [program = '', ...before]: readonly string[],
-  files: readonly string[],
-): Promise<Report> {
+async function runTests(vitest: Command, files: readonly string[]): Promise<Report> {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-test-'));
   try {
     const file = join(folder, 'report.json');
-    const code = await run(program, [
-      ...before,
+    const code = await run(vitest, [
       'run',
       '--config',
       'build/vitest.config.ts',

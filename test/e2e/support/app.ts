@@ -6,10 +6,13 @@ import { type BrowserContext, chromium, type Page } from 'playwright-core';
 import { type ServedApp, serveApp } from '../../../build/scripts/serve.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../../build/scripts/tools.ts';
 
+/** Playwright injects its init scripts into every frame, and sandboxed previews rightly refuse them. */
+const BLOCKED_INIT_SCRIPT = /^Blocked script execution in 'about:srcdoc'/;
+
 export interface App {
   readonly url: string;
   readonly context: BrowserContext;
-  /** What the pages threw, refused or logged as errors; a test that ends with any of it has failed. */
+  /** What the pages threw, refused or logged as errors; `close` rejects if any is left in here. */
   readonly problems: string[];
   /** A window on `hash` ("#/m/...") of the app; the first one is the library. */
   open(hash?: string): Promise<Page>;
@@ -48,7 +51,8 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
   const problems: string[] = [];
   context.on('weberror', (error) => problems.push(String(error.error())));
   context.on('console', (message) => {
-    if (message.type() === 'error') problems.push(message.text());
+    if (message.type() === 'error' && !BLOCKED_INIT_SCRIPT.test(message.text()))
+      problems.push(message.text());
   });
   return {
     url: served.url,
@@ -64,6 +68,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
       await context.close();
       if (!options.served) await served.close();
       if (!options.profile) rmSync(profile, { recursive: true, force: true });
+      if (problems.length > 0) throw new Error(`The page reported errors:\n${problems.join('\n')}`);
     },
   };
 }
