@@ -7,7 +7,7 @@ WORKDIR /quorum
 COPY package.json package-lock.json ./
 # The desktop shell's binary is not needed for a page and a relay.
 ENV ELECTRON_SKIP_BINARY_DOWNLOAD=1
-RUN npm ci --no-audit --no-fund
+RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY tsconfig.json ./
 COPY build build
 COPY shared shared

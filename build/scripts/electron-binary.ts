@@ -10,6 +10,11 @@ export type ElectronBinary = { readonly path: string } | { readonly missing: tru
 /** Long enough for 110 MB over an ordinary line; a line slower than that gets the browser, and tries again next time. */
 const FETCH_LIMIT_MS = 150_000;
 
+const EXECUTABLES: Partial<Record<NodeJS.Platform, string>> = {
+  win32: 'electron.exe',
+  darwin: 'Electron.app/Contents/MacOS/Electron',
+};
+
 interface Machine {
   readonly platform: NodeJS.Platform;
   readonly env: NodeJS.ProcessEnv;
@@ -40,7 +45,9 @@ export function installedElectron(folder = packageFolder(), env = process.env): 
   const pathFile = join(folder, 'path.txt');
   const name = existsSync(pathFile) ? readFileSync(pathFile, 'utf8').trim() : '';
   const dist = env.ELECTRON_OVERRIDE_DIST_PATH;
-  const path = dist ? join(dist, name || 'electron') : join(folder, 'dist', name);
+  const path = dist
+    ? join(dist, name || (EXECUTABLES[process.platform] ?? 'electron'))
+    : join(folder, 'dist', name);
   if ((dist || name) && existsSync(path)) return { path };
   return { missing: true, reason: "Electron's binary is not here" };
 }

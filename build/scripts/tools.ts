@@ -1,12 +1,12 @@
 // Finds the programs that tests need (a Chromium, poppler; for the network laboratory iproute2 and Python) and installs
 // them where that is possible without asking: as root on a Debian system. Elsewhere it says what to install.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { accessSync, constants, existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { accessSync, constants, existsSync, statSync } from 'node:fs';
+import { chromiumCandidates, pathCandidates } from './program-paths.ts';
 
-/** Flags for a Chromium that tests drive: no sandbox (root), nothing fetched or synced in the background. */
+/** Flags for a Chromium that tests drive: root cannot have the sandbox; nothing is fetched or synced in the background. */
 export const CHROMIUM_FLAGS: readonly string[] = [
-  '--no-sandbox',
+  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
   '--disable-gpu',
   '--disable-quic',
   '--no-first-run',
@@ -15,29 +15,25 @@ export const CHROMIUM_FLAGS: readonly string[] = [
   '--disable-sync',
 ];
 
-const CHROMIUM_NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
-
-/** The first of these programs that is on PATH. */
-export function which(names: readonly string[]): string | null {
-  for (const folder of (process.env.PATH ?? '').split(delimiter)) {
-    for (const name of names) {
-      const file = join(folder, name);
-      try {
-        accessSync(file, constants.X_OK);
-        return file;
-      } catch (error) {
-        if (!(error instanceof Error)) throw error;
-      }
-    }
-  }
-  return null;
-}
-
-/** The Chromium to drive: `QUORUM_CHROMIUM`, or one on PATH; `null` when there is none. */
+/** The Chromium to drive: `QUORUM_CHROMIUM`, or an installed one; `null` when there is none. */
 export function findChromium(): string | null {
   const named = process.env.QUORUM_CHROMIUM;
   if (named) return existsSync(named) ? named : null;
-  return which(CHROMIUM_NAMES);
+  return chromiumCandidates(process).find(isProgram) ?? null;
+}
+
+/** The first of these programs that is on PATH. */
+export function which(names: readonly string[]): string | null {
+  return pathCandidates(names, process).find(isProgram) ?? null;
+}
+
+function isProgram(file: string): boolean {
+  try {
+    accessSync(file, constants.X_OK);
+    return statSync(file).isFile();
+  } catch {
+    return false;
+  }
 }
 
 /** Whether a missing program may be installed without asking. */
@@ -51,7 +47,7 @@ export function ensureTestTools(): void {
   const installs = canInstall();
   if (missing.length > 0 && !installs) {
     throw new Error(
-      `The tests need ${missing.join(' and ')}. Install ${missing.length > 1 ? 'them' : 'it'} (on Debian: sudo apt-get install ${missing.join(' ')}), or set QUORUM_CHROMIUM to a Chromium.`,
+      `The tests need ${missing.join(' and ')}. Install ${missing.length > 1 ? 'them' : 'it'} (on Debian: sudo apt-get install ${missing.join(' ')}; for macOS and Windows see docs/contributing.md). \`npm run test:fast\` needs neither.`,
     );
   }
   // The laboratory needs root as well; where it cannot be, its tests say so and are skipped (test/net/lab/available.ts).
@@ -60,6 +56,12 @@ export function ensureTestTools(): void {
   // A display for the Electron of spare-electron.ts.
   if (installs && which(['micromamba']) && !which(['xvfb-run'])) missing.push('xvfb', 'xauth', 'libgtk-3-0');
   if (missing.length > 0) install(missing);
+}
+
+/** A program that few tests need: installs its Debian packages where allowed. `null` when it cannot be had. */
+export function optionalTool(names: readonly string[], packages: readonly string[]): string | null {
+  if (!which(names) && canInstall()) install(packages);
+  return which(names);
 }
 
 function install(packages: readonly string[]): void {
