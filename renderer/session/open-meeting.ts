@@ -80,6 +80,7 @@ export async function openMeeting(
     memory,
     wholeCopy,
     meeting: session.parts.meeting,
+    beforeMerge: () => versions.keepBeforeMerge(),
     waiting: () => access.store.getState().kind === 'waiting',
   });
   const offRoom = sync.room.subscribe(({ room }) => {
@@ -165,7 +166,6 @@ function startSession(
   const { doc } = stored;
   const off = createDisposer();
   const keeper = createSummaryKeeper(stored, doc, now);
-  if (stored.isNew) keeper.changed('later');
 
   const mirror = watchMeeting(doc, (next) => {
     const { meta, run } = meeting.getState();

@@ -45,6 +45,7 @@ export interface Versions {
 export interface OwnVersions extends Versions {
   /** Keeps the document and its last good state, which is the caller's to destroy. `reason` is for people. */
   keepForRepair(reason: string): Promise<Y.Doc | null>;
+  keepBeforeMerge(): void;
   dispose: Dispose;
 }
 
@@ -125,6 +126,7 @@ export function openVersions(options: VersionsOptions): OwnVersions {
     keep,
     read: (version) => library.readVersion(version),
     restore,
+    keepBeforeMerge: () => void stored.keepBeforeMerge().then(read).catch(console.warn),
     keepForRepair: async (reason) => {
       const good = await stored.keepVersions(reason);
       await read();

@@ -1,4 +1,4 @@
-// States of meetings that are kept because a repair put another in their place: the spoilt one and the last good one.
+// States of meetings that are kept before a merge, or around a repair (the spoilt one and the last good one).
 // Apart from the snapshots, which the log builds on: nothing is ever built on a spoilt state. History lists them with the
 // others (versions.ts).
 
@@ -9,7 +9,7 @@ import type { Instant } from '../../shared/domain/time.ts';
 import { crc32 } from './checksum.ts';
 import { filesOf } from './derived.ts';
 import { loadLastGood } from './last-good.ts';
-import type { LibraryDb } from './library-db.ts';
+import type { KeptRow, LibraryDb } from './library-db.ts';
 
 /** Rows for a meeting; the oldest go. */
 export const KEPT_ROWS = 10;
@@ -29,17 +29,39 @@ export async function keepVersions(
     { state: 'spoilt' as const, at: now, ...contentOf(doc) },
     ...(good ? [{ state: 'good' as const, at: good.at, ...contentOf(good.doc) }] : []),
   ];
-  await db.transaction('rw', db.kept, db.keptBytes, async () => {
-    for (const { state, at, bytes, files } of states) {
-      const sums = { size: bytes.length, crc: crc32(bytes), files };
-      const facts = { meeting, state, at, keptAt: now, reason, ...sums };
-      await db.keptBytes.add({ id: await db.kept.add(facts), bytes });
+  const rows = states.map((state) => ({ ...state, meeting, keptAt: now, reason }));
+  await addRows(db, meeting, rows, (all) => all.filter((row) => !isBeforeMerge(row)).slice(0, -KEPT_ROWS));
+  return good?.doc ?? null;
+}
+
+/** Counted apart from repairs, so that frequent merges never push those out. */
+const MERGE_ROWS = 20;
+
+/** Encodes the document before it returns, so the caller can merge at once without waiting for the disk. */
+export function keepBeforeMerge(db: LibraryDb, meeting: MeetingId, doc: Y.Doc, now: Instant): Promise<void> {
+  const row: NewRow = { meeting, state: 'before-merge', at: now, keptAt: now, reason: '', ...contentOf(doc) };
+  return addRows(db, meeting, [row], (all) => all.filter(isBeforeMerge).slice(0, -MERGE_ROWS));
+}
+
+type NewRow = Omit<KeptRow, 'size' | 'crc'> & { readonly bytes: Uint8Array };
+
+const isBeforeMerge = ({ state }: KeptRow): boolean => state === 'before-merge';
+
+function addRows(
+  db: LibraryDb,
+  meeting: MeetingId,
+  rows: readonly NewRow[],
+  expired: (oldestFirst: KeptRow[]) => KeptRow[],
+): Promise<void> {
+  return db.transaction('rw', db.kept, db.keptBytes, async () => {
+    for (const { bytes, ...row } of rows) {
+      const id = await db.kept.add({ ...row, size: bytes.length, crc: crc32(bytes) });
+      await db.keptBytes.add({ id, bytes });
     }
     const all = await db.kept.where('meeting').equals(meeting).sortBy('id');
-    const gone = all.slice(0, -KEPT_ROWS).map(({ id = 0 }) => id);
+    const gone = expired(all).map(({ id = 0 }) => id);
     await Promise.all([db.kept.bulkDelete(gone), db.keptBytes.bulkDelete(gone)]);
   });
-  return good?.doc ?? null;
 }
 
 function contentOf(doc: Y.Doc) {

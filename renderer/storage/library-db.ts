@@ -96,11 +96,11 @@ export interface DamagedRow {
   readonly bytes: Uint8Array;
 }
 
-/** A state of a meeting that was kept because another took its place: the spoilt one and the last good one. */
+/** A state of a meeting that was kept because another took its place: around a repair, or before a merge. */
 export interface KeptRow {
   readonly id?: number;
   readonly meeting: MeetingId;
-  readonly state: 'spoilt' | 'good';
+  readonly state: 'spoilt' | 'good' | 'before-merge';
   /** When it was kept. */
   readonly keptAt: Instant;
   /** The last change in it. */

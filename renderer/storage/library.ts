@@ -14,10 +14,9 @@ import { crc32 } from './checksum.ts';
 import { type Compactor, createCompactor } from './compactor.ts';
 import { derive, derivedTables, putDerived } from './derived.ts';
 import { dropOldPieces } from './file-pieces.ts';
-import type { FirstCopy } from './first-copy.ts';
 import { updateIndex } from './indexer.ts';
 import { type DatabasePlace, LibraryDb } from './library-db.ts';
-import { asLoaded, loadMeeting, setAside } from './load-meeting.ts';
+import { loadMeeting, setAside } from './load-meeting.ts';
 import { watchMeetings } from './meeting-index.ts';
 import { type Joining, joinMeeting, purgeMeeting } from './meeting-rows.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './meeting-shelf.ts';
@@ -41,10 +40,9 @@ export interface Library {
   /**
    * Keeps a place for a meeting that will come from others, and what `room` gives to be remembered of its room: it opens
    * as an empty document, and lists show it by the title of its invite. One that is here already stays as it is; a
-   * deleted one is restored. Nothing of it is kept when `room` throws. `copy` is the library's from then on: the meeting
-   * opens with it where nothing of it was here.
+   * deleted one is restored. Nothing of it is kept when `room` throws.
    */
-  join(id: MeetingId, title: string, room: Joining['room'], copy?: FirstCopy | null): Promise<void>;
+  join(id: MeetingId, title: string, room: Joining['room']): Promise<void>;
   /** All that a meeting says, to make another of. Throws, with a reason for the user, where that would be less. */
   read(id: MeetingId): Promise<MeetingRecord>;
   /** The same meeting as a draft that has not run. Throws, with a reason for the user, where a copy would hold less. */
@@ -156,22 +154,13 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     });
   }
 
-  /** Copies that came before their meetings were joined, for the opening that follows. */
-  const brought = new Map<MeetingId, FirstCopy>();
-
-  async function join(
-    id: MeetingId,
-    title: string,
-    room: Joining['room'],
-    copy?: FirstCopy | null,
-  ): Promise<void> {
+  async function join(id: MeetingId, title: string, room: Joining['room']): Promise<void> {
     const inMemory = unsaved.has(id);
-    const had = await joinMeeting(db, id, {
+    await joinMeeting(db, id, {
       title,
       room: (kept, written) => room(kept, written || inMemory),
       now: now(),
     });
-    if (copy && !had && !inMemory) brought.set(id, copy);
   }
 
   async function open(id: MeetingId, how: OpenMode = 'normal'): Promise<Result<StoredMeeting, OpenError>> {
@@ -179,9 +168,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     unsaved.delete(id);
     if (kept) return ok(kept);
     try {
-      const copy = brought.get(id);
-      brought.delete(id);
-      const loaded = copy ? asLoaded(copy) : await loadMeeting(db, id, { wholeOnly: how === 'whole-copy' });
+      const loaded = await loadMeeting(db, id, { wholeOnly: how === 'whole-copy' });
       if (!loaded) return fail({ code: 'not-found', message: 'This meeting is not on this computer.' });
       const { damage } = loaded;
       if (damage?.lost && how === 'normal') return fail(damagedError(damage));

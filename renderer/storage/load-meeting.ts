@@ -7,7 +7,6 @@ import { LOADED } from '../../shared/doc/origins.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { crc32 } from './checksum.ts';
-import type { FirstCopy } from './first-copy.ts';
 import { type LibraryDb, rowsAfter, type SnapshotRow, snapshotsFrom, type UpdateRow } from './library-db.ts';
 
 export interface Unreadable {
@@ -29,8 +28,6 @@ export interface Damage {
 
 export interface LoadedMeeting {
   readonly doc: Y.Doc;
-  /** What of the document is not on the disk yet. */
-  readonly unwritten?: Uint8Array;
   readonly base: SnapshotRow | null;
   /** The rows applied over the base. */
   readonly rows: readonly UpdateRow[];
@@ -70,11 +67,6 @@ export async function loadMeeting(
 }
 
 const NOTHING = { base: null, rows: [], through: 0, damage: null };
-
-/** A meeting of which nothing is on the disk yet. */
-export function asLoaded({ doc, bytes }: FirstCopy): LoadedMeeting {
-  return { doc, unwritten: bytes, ...NOTHING };
-}
 
 /** In one transaction, so that no compaction moves the ground between the snapshot and its rows. */
 function readStored(db: LibraryDb, meeting: MeetingId, undecodable: ReadonlySet<number>): Promise<Stored> {

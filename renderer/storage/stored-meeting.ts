@@ -10,7 +10,7 @@ import { crc32 } from './checksum.ts';
 import { dayOf } from './compaction.ts';
 import type { Compactor } from './compactor.ts';
 import { type Derived, putDerived } from './derived.ts';
-import { keepVersions } from './kept-versions.ts';
+import { keepBeforeMerge, keepVersions } from './kept-versions.ts';
 import { loadLastGood } from './last-good.ts';
 import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
 import { type Damage, isVerified, type LoadedMeeting } from './load-meeting.ts';
@@ -20,8 +20,6 @@ import type { VersionFacts } from './version-policy.ts';
 export interface StoredMeeting {
   readonly id: MeetingId;
   readonly doc: Y.Doc;
-  /** It came just now, as a whole: lists know nothing of it yet. */
-  readonly isNew: boolean;
   /** What was lost, when it was opened in spite of damage. */
   readonly damage: Damage | null;
   readonly status: SaveStatus;
@@ -40,6 +38,8 @@ export interface StoredMeeting {
    * reason for the user, when it is not on the disk.
    */
   keepVersion(facts: VersionFacts): Promise<void>;
+  /** Saves the document as it is at the call, before edits made apart are applied. */
+  keepBeforeMerge(): Promise<void>;
   /** Makes the versions that come by themselves, as far as they are due. */
   makeVersions(): Promise<void>;
   /** Whether a repair would find a good state of it on this computer. */
@@ -187,7 +187,6 @@ export function openStoredMeeting(
   }
   if (part === 'write') {
     doc.on('update', onUpdate);
-    if (loaded.unwritten) log.append(loaded.unwritten, true);
     const ats = [...(loaded.base ? [loaded.base.at] : []), ...loaded.rows.map((row) => row.at)];
     if (ats.length >= COMPACT_AT_OPENING || new Set(ats.map(dayOf)).size > 1) compactInPause();
   }
@@ -195,7 +194,6 @@ export function openStoredMeeting(
   const meeting: StoredMeeting = {
     id,
     doc,
-    isNew: loaded.unwritten !== undefined,
     damage: loaded.damage,
     get status() {
       return log.status;
@@ -219,6 +217,7 @@ export function openStoredMeeting(
       if (outcome === 'superseded') outcome = await once();
       if (outcome !== 'compacted' && outcome !== 'not-needed') throw new Error(NOT_KEPT);
     },
+    keepBeforeMerge: () => keepBeforeMerge(db, id, doc, now()),
     makeVersions: async () => {
       await log.settled();
       await compacting;

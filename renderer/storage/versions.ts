@@ -22,7 +22,7 @@ export interface Version {
    * Why it is there: on purpose, before the first edit of a later day, every so often while people wrote, or around a
    * repair (the spoilt state, and the last good one before it).
    */
-  readonly why: VersionReason | 'day' | 'edited' | 'spoilt' | 'good';
+  readonly why: VersionReason | 'day' | 'edited' | 'spoilt' | 'good' | 'before-merge';
   /** The name it was given, or what a repair was for; '' for all others. */
   readonly name: string;
   /** Who named it, pressed or restored; '' where nobody is known. */

@@ -127,28 +127,21 @@ async function benchDocuments(): Promise<readonly BenchResult[]> {
 
 async function benchJoining(): Promise<readonly BenchResult[]> {
   const results: BenchResult[] = [];
-  for (const { megabytes, goal } of SIZES) {
-    const read: number[] = [];
+  for (const { megabytes } of SIZES) {
     const atOnce: number[] = [];
     for (let round = 0; round < 3; round += 1) {
-      const world = await openWorld('loopback', TEN.slice(0, 3));
+      const world = await openWorld('loopback', TEN.slice(0, 2));
       try {
-        const [host, reader, hasty] = world.peers as [Peer, Peer, Peer];
+        const [host, guest] = world.peers as [Peer, Peer];
         const large = await openLarge(host, megabytes);
-        read.push(await joinLarge(host, reader, large, 60_000, 'when read'));
-        faults.push(...(await findFaults([host, reader], { within: 20_000 })));
-        await reader.page.close();
-        atOnce.push(await joinLarge(host, hasty, large, 60_000, 'at once'));
-        faults.push(...(await findFaults([host, hasty], { within: 20_000 })));
+        atOnce.push(await joinLarge(host, guest, large, 60_000));
+        faults.push(...(await findFaults([host, guest], { within: 20_000 })));
       } finally {
         await world.close();
       }
     }
     const joining = `joining ${megabytes} MB, from Join to all there, median`;
-    results.push(
-      figure(`${joining}; the invite was read`, quantile(read, 0.5), 'ms', goal),
-      figure(`${joining}; pressed at once`, quantile(atOnce, 0.5), 'ms', goal),
-    );
+    results.push(figure(joining, quantile(atOnce, 0.5), 'ms'));
   }
   return results;
 }

@@ -357,7 +357,7 @@ describe('with others played by the test', () => {
       await page.evaluate(() => window.fake.merge());
       await page
         .getByRole('region', { name: 'Notice' })
-        .getByText('Back online. 4 changes from 2 people merged, nothing was lost.')
+        .getByText('Back online. 4 changes from 2 people merged.')
         .waitFor();
       await button('Show changes').click();
       const panel = dialog('Changes merged');

@@ -71,18 +71,13 @@ async function noteTitles(page: Page): Promise<() => Promise<readonly string[]>>
 async function accept(page: Page, invite: string, item: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Invite' }).fill(invite);
   await page.getByRole('textbox', { name: 'Your name' }).fill('Ines Maur');
-  // As the host has it, which the invite does not say.
-  await page
-    .getByRole('region', { name: 'Invited to' })
-    .getByText(/^10–12 Mar 2026, from 09:00/)
-    .waitFor();
   const titles = await noteTitles(page);
   await page.getByRole('button', { name: 'Join' }).click();
   await chip(page, /^Live with 1/).waitFor();
   // Straight to the view of its day: no other is made on the way.
   const views = (await titles()).flatMap((title) => /, (\w+) - Quorum$/.exec(title)?.slice(1) ?? []);
   expect([...new Set(views)]).toHaveLength(1);
-  // What it joined with was a copy of some moments ago: what has come since is no merge.
+  // The first copy is no merge.
   expect(await page.getByText('merged').count()).toBe(0);
   await page.goto(`${served.url}${item}`);
   await minutesOf(page).waitFor();

@@ -15,6 +15,7 @@ const REASONS: Readonly<Record<Exclude<Version['why'], 'named'>, string>> = {
   saved: 'Saved as a file',
   restore: 'Before a restore',
   imported: 'Imported',
+  'before-merge': 'Before a merge',
   merged: 'Merged with others',
   day: 'End of the day',
   edited: 'While writing',

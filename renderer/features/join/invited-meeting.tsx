@@ -1,12 +1,8 @@
 import { Calendar, TriangleAlert } from 'lucide-react';
-import type { Meeting } from '../../../shared/domain/meeting.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';
 import { isLoopback, relayName } from '../../platform/relay-places.ts';
-import { relaysToVisit } from '../../session/join-meeting.ts';
-import { useServices } from '../../session/services.tsx';
 import styles from './join-view.module.css';
 import type { CopyHere } from './use-copy-here.ts';
-import { whenInvited } from './when-invited.ts';
 
 const WORDS: Readonly<Record<CopyHere, string>> = {
   asking: '',
@@ -21,27 +17,18 @@ const WORDS: Readonly<Record<CopyHere, string>> = {
 };
 
 /** Which meeting an invite is for, where its people meet, and what of it is here. */
-export function InvitedMeeting(props: {
-  readonly invite: Invite;
-  readonly copy: CopyHere;
-  /** As the others have it, once that is known. */
-  readonly meeting: Meeting | null;
-}) {
-  const { invite, copy, meeting } = props;
-  const { ownZone } = useServices();
-  const when = meeting ? whenInvited(meeting.days, meeting.meta.timeZone, ownZone) : '';
+export function InvitedMeeting(props: { readonly invite: Invite; readonly copy: CopyHere }) {
+  const { invite, copy } = props;
   const blocked = location.protocol === 'https:' && invite.relays.every((relay) => /^ws:/i.test(relay));
   return (
     <section aria-label="Invited to" aria-live="polite" className={styles.meeting}>
       <Calendar />
       <div>
-        <p className={styles.title}>{meeting?.meta.title || invite.title || 'Untitled meeting'}</p>
+        <p className={styles.title}>{invite.title || 'Untitled meeting'}</p>
         <p className={styles.where}>
           Meets at{' '}
           {invite.relays.map((relay) => (isLoopback(relay) ? 'this computer' : relayName(relay))).join(', ')}
         </p>
-        {/* Its place is kept: what is below must not move while somebody is about to press it. */}
-        {copy === 'none' && relaysToVisit(invite).length > 0 && <p className={styles.when}>{when}</p>}
         {WORDS[copy] && <p className={styles.copy}>{WORDS[copy]}</p>}
         {blocked && (
           <p className={styles.warning}>

@@ -7,7 +7,6 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { decodeInvite } from '../../../shared/invite/find-invite.ts';
 import { joinByInvite, prefetchConnection, reachRelays } from '../../session/join-meeting.ts';
 import { useServices } from '../../session/services.tsx';
-import { useFirstCopy } from '../../session/use-first-copy.ts';
 import { Button } from '../../ui/button.tsx';
 import { NameField } from '../../ui/name-field.tsx';
 import { Strip } from '../../ui/strip.tsx';
@@ -38,15 +37,7 @@ export function JoinView(props: JoinViewProps) {
   const read = useMemo(() => (text.trim() ? decodeInvite(text) : null), [text]);
   const invite = read?.ok ? read.value : null;
   const copy = useCopyHere(invite);
-  const first = useFirstCopy(copy === 'none' ? invite : null);
   const noName = name.trim() === '';
-  const shown = useRef(invite);
-  useEffect(() => {
-    shown.current = invite;
-    return () => {
-      shown.current = null;
-    };
-  }, [invite]);
 
   const enter = async (event: FormEvent) => {
     event.preventDefault();
@@ -57,10 +48,7 @@ export function JoinView(props: JoinViewProps) {
     setBusy(true);
     setProblem('');
     try {
-      const copy = await first.take();
-      // That can take a while: they went elsewhere, or pasted another invite.
-      if (shown.current !== invite) return setBusy(false);
-      const joined = joinByInvite(services, invite, copy);
+      const joined = joinByInvite(services, invite);
       reachRelays(host, invite);
       await joined;
       // Then only: the disk writes one after the other, and the meeting waits for its place on it.
@@ -104,7 +92,7 @@ export function JoinView(props: JoinViewProps) {
           error={inviteError(read, pressed)}
           className={styles.invite}
         />
-        {invite && <InvitedMeeting invite={invite} copy={copy} meeting={first.meeting} />}
+        {invite && <InvitedMeeting invite={invite} copy={copy} />}
         <NameField
           inputRef={nameField}
           value={name}
@@ -125,11 +113,6 @@ export function JoinView(props: JoinViewProps) {
             <Button size="lg" onPress={() => props.onJoined(invite.meeting)}>
               Open my copy as it is
             </Button>
-          )}
-          {busy && (
-            <p role="status" className={styles.coming}>
-              The meeting is on its way...
-            </p>
           )}
         </div>
       </form>

@@ -80,7 +80,7 @@ export function InvitePart(props: { readonly invite: Invite; readonly own: OwnPa
             <KeyRound />
             <span>
               The invite is the key: whoever has it can read and change the whole meeting, and pass it on.
-              Send it as you would send a key.
+              Everyone invited can read confidential items.
             </span>
           </li>
           <li>

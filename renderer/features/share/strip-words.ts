@@ -29,7 +29,7 @@ export function stripWords(strip: SyncStrip): StripWords {
       const from = authors.length > returned.length ? ` from ${people(authors.length)}` : '';
       return {
         lead: returned.length > 0 ? `${nameList(returned)} ${back}` : 'Back online.',
-        text: `${changes(list.length)}${from} merged, nothing was lost.`,
+        text: `${changes(list.length)}${from} merged.`,
       };
     }
     case 'dropped':

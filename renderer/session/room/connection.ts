@@ -43,6 +43,7 @@ export interface ConnectionOptions {
   readonly apart: MergeOptions['apart'];
   /** Somebody said something new of themselves. */
   readonly onPresence: () => void;
+  readonly beforeMerge: () => void;
   readonly onMerge: (merge: Merge) => void;
 }
 
@@ -103,6 +104,7 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
     newId,
     now: clock.shared.now,
     apart: options.apart,
+    beforeMerge: options.beforeMerge,
     onMerge: options.onMerge,
   });
   const offHeard = mesh.state.subscribe(({ peers }) => presence.setHeard(peers.length > 0));

@@ -40,6 +40,8 @@ export interface SyncOptions {
   readonly meeting: StoreApi<Meeting>;
   /** Nothing of a joined meeting has come yet. */
   readonly waiting: () => boolean;
+  /** Edits made apart are about to be applied. */
+  readonly beforeMerge: () => void;
 }
 
 const MAX_RELAYS = 8;
@@ -71,6 +73,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     newId,
     truth,
     waiting,
+    beforeMerge: options.beforeMerge,
     onMerge: (merge) => {
       merges.setState({ merges: [...merges.getState().merges, merge].slice(-MERGES_KEPT) });
       log.add(mergeWords(merge));

@@ -20,6 +20,7 @@ export interface MergeOptions {
   readonly now: () => Instant;
   /** `null`: all that is here came with joining, and what comes now belongs to it. */
   readonly apart: (user: string) => Apart | null;
+  readonly beforeMerge: () => void;
   readonly onMerge: (merge: Merge) => void;
 }
 
@@ -71,6 +72,7 @@ export function watchMerges(options: MergeOptions): Dispose {
         open = { ...open, returned, apart: Math.max(open.apart, apart) };
         return;
       }
+      options.beforeMerge();
       open = {
         before: readRecord(doc),
         clocks: Y.decodeStateVector(Y.encodeStateVector(doc)),

@@ -44,7 +44,7 @@ const MAX_DOC = 8 * 1024 * 1024;
 const HEARD = { direct: 3_500, through: 8_000 } as const;
 /** With the three seconds in which a link is missed, and a look, less than fifteen. */
 const UNREACHED_AFTER = 11_000;
-/** Who comes to somebody alone is live by then; who only looks at the meeting is known, or gone again. */
+/** Who comes to somebody alone is live by then. */
 const ARRIVING = 1_000;
 /** So long a start is a start; then no relay and no peer is called offline. */
 const STARTING = 4_000;
@@ -165,14 +165,14 @@ function relayUp(mesh: MeshState | null): boolean {
   return mesh?.relays.some(({ state }) => state === 'up') ?? false;
 }
 
-/** Not counting the windows of this computer, nor visitors. */
+/** Not counting the windows of this computer. */
 function othersInRoom(mesh: MeshState | null, device: string): number | null {
   if (!mesh) return null;
   const counts = mesh.relays.flatMap(({ state, members }) =>
     state === 'up' && members !== null ? [members] : [],
   );
   if (counts.length === 0) return null;
-  const own = 1 + mesh.peers.filter(({ hello }) => hello.device === device).length + mesh.visitors;
+  const own = 1 + mesh.peers.filter(({ hello }) => hello.device === device).length;
   return Math.max(0, Math.max(...counts) - own);
 }
 

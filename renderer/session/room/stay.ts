@@ -40,6 +40,7 @@ export interface StayOptions {
   readonly truth: Pick<Truth, 'connected' | 'paused' | 'changed' | 'unsent' | 'apart' | 'remember'>;
   /** Nothing of the meeting is here yet. */
   readonly waiting: () => boolean;
+  readonly beforeMerge: () => void;
   readonly onMerge: (merge: Merge) => void;
   /** Why no connection could be made. */
   readonly onFailure: (words: string) => void;
@@ -115,6 +116,7 @@ export function createStay(options: StayOptions): Stay {
       newId: options.newId,
       apart: truth.apart,
       onPresence: truth.changed,
+      beforeMerge: options.beforeMerge,
       onMerge: options.onMerge,
     });
     connection.presence.setCaret(caret);

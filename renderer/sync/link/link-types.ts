@@ -16,8 +16,6 @@ export interface Hello {
   /** The Yjs client id of the session. */
   readonly client: number;
   readonly name: string;
-  /** Fetches a copy to look at before it joins, and keeps nothing: neither company nor a safe place for changes. */
-  readonly visitor?: true;
 }
 
 /** `suspect`: nothing heard for a while. `restarting`: ICE restart or a replacement under way; the old path is kept. */

@@ -86,9 +86,9 @@ function tag(
 }
 
 function encodeHello(hello: Hello, nonce: Uint8Array): Uint8Array {
-  const { protocol, schema, user, device, session, client, visitor } = hello;
+  const { protocol, schema, user, device, session, client } = hello;
   const name = hello.name.slice(0, MAX_NAME);
-  const text = JSON.stringify({ protocol, schema, user, device, session, client, name, visitor });
+  const text = JSON.stringify({ protocol, schema, user, device, session, client, name });
   return concatBytes(nonce, utf8ToBytes(text));
 }
 
@@ -107,8 +107,9 @@ export function decodeHello(bytes: Uint8Array): Hello | null {
   if (!isCount(protocol) || !isCount(schema) || !isCount(client)) return null;
   if (!isText(user, 1, MAX_ID) || !isText(device, 1, MAX_ID) || !isText(session, 1, MAX_ID)) return null;
   if (!isText(name, 0, MAX_NAME)) return null;
-  const who = { protocol, schema, user, device, session, client, name };
-  return visitor === true ? { ...who, visitor } : who;
+  // Version 0.1.0 prefetched a meeting anonymously before Join. Such a peer gets nothing.
+  if (visitor === true) return null;
+  return { protocol, schema, user, device, session, client, name };
 }
 
 function isCount(value: unknown): value is number {

@@ -75,7 +75,7 @@ export function createBroadcast(options: BroadcastOptions): Broadcast {
       return wroteAt.size;
     },
     confirm: ({ open, ledger }) => {
-      if (!open || open.hello.visitor || open.hello.device === self.device) return;
+      if (!open || open.hello.device === self.device) return;
       confirmed = Math.max(confirmed, ledger.confirmed);
     },
     dispose: () => doc.off('update', onUpdate),

@@ -15,8 +15,7 @@ export interface Crowd {
 }
 
 export function createCrowd(self: Hello, wires: ReadonlySet<Wire>): Crowd {
-  /** Without visitors, who are gone in a moment and lead to nobody. */
-  const members = () => [...wires].filter(({ open }) => open && !open.hello.visitor);
+  const members = () => [...wires].filter(({ open }) => open);
 
   const devices = () => {
     const all = new Set(members().flatMap(({ open }) => (open ? [open.hello.device] : [])));

@@ -45,9 +45,7 @@ export function createFrames({ conduct, intake, sync, presence, beats, version }
       case 'step2':
       case 'update': {
         const asked = kind === 'step2' && wire.sync.askedAt !== null;
-        // Who only looks at the meeting has nothing to say in it.
-        if (hello.visitor) done();
-        else intake.take({ change, update: body, asked, done });
+        intake.take({ change, update: body, asked, done });
         if (!asked) return;
         sync.answered(wire);
         // Both ends know at once that they are equal, and what has arrived.

@@ -44,7 +44,6 @@ export function readState({ relays, wires, roster, conduct, broadcast, digest }:
   return {
     relays: [...relays.values()],
     peers: [...roster.guests.values()].filter(({ hello }) => !conduct.isDropped(hello.device)).map(describe),
-    visitors: [...wires].filter(({ open }) => open?.hello.visitor).length,
     dropped: conduct.dropped,
     unsent: broadcast.unsent,
     digest: toHex(digest.bytes()),

@@ -58,8 +58,6 @@ export interface CaughtUp {
 export interface MeshState {
   readonly relays: readonly RelayView[];
   readonly peers: readonly MeshPeer[];
-  /** Connections of those who only look at the meeting before they join. */
-  readonly visitors: number;
   readonly dropped: readonly DroppedPeer[];
   /** Own changes that no other device has confirmed, those of earlier sessions included. */
   readonly unsent: number;

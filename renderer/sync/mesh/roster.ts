@@ -24,7 +24,7 @@ const MAX_GUESTS = 128;
 export interface Roster {
   readonly guests: ReadonlyMap<number, Guest>;
   /**
-   * Proven over a link of ours, or named by a neighbour: `proven` wins where they disagree. A visitor is nobody's company.
+   * Proven over a link of ours, or named by a neighbour: `proven` wins where they disagree.
    */
   greet(hello: Hello, heard: number, proven: boolean): Guest | null;
   /** Goodbye, or nobody names them any more. */
@@ -40,7 +40,7 @@ export function createRoster(self: Hello, now: () => number): Roster {
   return {
     guests,
     greet: (hello, heard, proven) => {
-      if (hello.visitor || hello.client === self.client || hello.session === self.session) return null;
+      if (hello.client === self.client || hello.session === self.session) return null;
       const known = guests.get(hello.client);
       if (known?.hello.session === hello.session) {
         known.heard = Math.max(known.heard, heard);

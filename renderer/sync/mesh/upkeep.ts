@@ -38,9 +38,6 @@ const MISSING_MS = 2_000;
 /** So long after all was asked for, what a change builds on was never there. */
 const NEVER_MS = 20_000;
 
-/** So long somebody may look at the meeting without joining it: for the first copy, and nothing else. */
-const VISIT_MS = 120_000;
-
 export function createUpkeep(options: UpkeepOptions): Dispose {
   const { wires, roster, room, sync, intake, conduct, presence, beats, catchUps, now } = options;
   let announcedAt = now();
@@ -76,14 +73,6 @@ export function createUpkeep(options: UpkeepOptions): Dispose {
     }
   };
 
-  const visits = new WeakMap<Wire, number>();
-  const checkVisit = (wire: Wire) => {
-    if (!wire.open?.hello.visitor) return;
-    const since = visits.get(wire) ?? now();
-    visits.set(wire, since);
-    if (now() - since >= VISIT_MS) room.shut(wire, 'refused', true);
-  };
-
   const isWaiting = (wire: Wire) => sync.isAnswering(wire) || wire.sync.wants || wire.sync.arriving > 0;
 
   const timer = setInterval(() => {
@@ -96,10 +85,7 @@ export function createUpkeep(options: UpkeepOptions): Dispose {
       if (wire) room.shut(wire, 'given-up', false);
     }
     sync.tick();
-    for (const wire of [...wires]) {
-      checkGround(wire);
-      checkVisit(wire);
-    }
+    for (const wire of [...wires]) checkGround(wire);
     catchUps.tick((change) => [...wires].some((wire) => wire.open?.change === change && isWaiting(wire)));
     room.thin();
     announce();

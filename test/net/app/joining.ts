@@ -22,19 +22,16 @@ export async function openLarge(host: Peer, megabytes: number): Promise<Large> {
 
 /**
  * Milliseconds from the press of Join until all of it is there and the short item is on screen to be written in, where
- * the app itself goes on the day of a meeting. `when`: pressed at once, or once the invite was read, with the days of the
- * meeting under it.
+ * the app itself goes on the day of a meeting.
  */
 export async function joinLarge(
   host: Peer,
   guest: Peer,
   { invite }: Large,
   patience: number,
-  when: 'at once' | 'when read' = 'at once',
 ): Promise<number> {
   const amount = await host.page.evaluate(() => window.inPage.amount());
   await guest.readInvite(invite);
-  if (when === 'when read') await guest.page.getByText(/^\d.* \d{4}/).waitFor();
   const [at] = await Promise.all([
     guest.page.evaluate(
       async ([amount, patience]) => {

@@ -10,7 +10,7 @@ test('a merge says who came back, and "online" only to who was not', () => {
     const { lead, text } = stripWords({ kind: 'merged', merge: { ...merge, returned } });
     return `${lead} ${text}`;
   };
-  expect(words([])).toBe('Back online. 4 changes from 1 person merged, nothing was lost.');
-  expect(words(['Ben Osei'])).toBe('Ben Osei is back. 4 changes merged, nothing was lost.');
+  expect(words([])).toBe('Back online. 4 changes from 1 person merged.');
+  expect(words(['Ben Osei'])).toBe('Ben Osei is back. 4 changes merged.');
   expect(words(['Ben Osei', 'Cara Lind'])).toMatch(/^Ben Osei and Cara Lind are back\. /);
 });

@@ -243,6 +243,16 @@ describe('people', () => {
 });
 
 describe('a reconnect', () => {
+  test('saves a version with the local edits and none of the incoming ones', async () => {
+    const { open, mesh } = await (await start()).openShared();
+    editMeta(open.doc, { title: 'Written apart' });
+    mesh.catchUp.begin(here('ines'));
+    comeIn(open.doc, 'ines', (doc) => editMeta(doc, { title: 'Overwritten' }));
+    const saved = () => open.versions.list.getState().versions?.find(({ why }) => why === 'before-merge');
+    await open.versions.restore((await vi.waitUntil(saved, 5_000)).id);
+    expect(open.meeting.getState().meta.title).toBe('Written apart');
+  });
+
   test('tells what came in, from whom, all who came back together', async () => {
     const { openShared } = await start();
     const { open, mesh } = await openShared();
@@ -349,55 +359,6 @@ describe('a meeting that somebody spoilt', () => {
 });
 
 describe('the first copy of a joined meeting', () => {
-  test('that was fetched while the invite was read is there at once, is kept, and what comes after it is no merge', async () => {
-    const { library, host, now } = await start();
-    const doc = new Y.Doc();
-    createMeeting(doc, { title: 'Theirs', timeZone: null, createdAt: now() });
-    const copy = { doc, bytes: Y.encodeStateAsUpdate(doc) };
-    const meeting = 'theirs' as MeetingId;
-    const invite = { secret: new Uint8Array(32).fill(7), meeting, title: 'T', relays: [RELAY] };
-    const openIt = async () => {
-      const opened = await openMeeting({ library, host, now, newId, me: ME }, meeting);
-      if (!opened.ok) throw new Error(opened.error.message);
-      return opened.value;
-    };
-    await joinByInvite({ library, now }, invite, copy);
-    const open = await openIt();
-    expect(open.access.getState()).toEqual({ kind: 'edit' });
-    expect(open.meeting.getState().meta.title).toBe('Theirs');
-    expect(status(open).unsent).toBe(0);
-    const mesh = await nextMesh(0);
-    mesh.set({ peers: [here('ines', { equal: false })] });
-    mesh.catchUp.begin(here('ines'));
-    comeIn(open.doc, 'ines', (doc) => editMeta(doc, { title: 'Later' }));
-    mesh.catchUp.end(here('ines'));
-    expect(open.sync.merges.getState().merges).toEqual([]);
-    // From then on this computer has what another has: who comes back later brings something new.
-    mesh.set({ peers: [here('ines', { equal: true })] });
-    mesh.catchUp.begin(here('carl'));
-    comeIn(open.doc, 'carl', (doc) => void addPerson(doc, newId, { name: 'Zoe' }));
-    mesh.catchUp.end(here('carl'));
-    expect(open.sync.merges.getState().merges).toMatchObject([{ authors: ['CARL'] }]);
-    await open.dispose();
-
-    const listed: string[] = [];
-    onTestFinished(library.watch((list) => listed.push(...list.map(({ title }) => title))));
-    await until(() => listed.includes('Later'));
-    const again = await openIt();
-    onTestFinished(() => again.dispose());
-    expect(again.doc).not.toBe(doc);
-    expect(again.meeting.getState().meta.title).toBe('Later');
-  });
-
-  test('is not taken where something of the meeting is here', async () => {
-    const { library, now, open: openIt, id } = await start();
-    const doc = new Y.Doc();
-    createMeeting(doc, { title: 'Theirs', timeZone: null, createdAt: now() });
-    const invite = { secret: new Uint8Array(32).fill(7), meeting: id, title: 'T', relays: [RELAY] };
-    await joinByInvite({ library, now }, invite, { doc, bytes: Y.encodeStateAsUpdate(doc) });
-    expect((await openIt()).meeting.getState().meta.title).toBe('Planning');
-  });
-
   async function joinIt() {
     const { openShared, library, host, now } = await start();
     const source = await openShared();
@@ -413,7 +374,7 @@ describe('the first copy of a joined meeting', () => {
     return { open: opened.value, mesh: await nextMesh(1), theirs, library, id };
   }
 
-  test('is no merge either where guests waited for it together', async () => {
+  test('is no merge where guests waited for it together', async () => {
     const { open, mesh, theirs } = await joinIt();
     mesh.set({ peers: [here('omar', { equal: true })] });
     mesh.set({ peers: [] });

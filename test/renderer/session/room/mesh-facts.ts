@@ -16,7 +16,6 @@ export function meshState(parts: Partial<MeshState> = {}): MeshState {
   return {
     relays: [{ url: RELAY, state: 'up', members: 1 }],
     peers: [],
-    visitors: 0,
     dropped: [],
     unsent: 0,
     digest: '00',

@@ -53,15 +53,11 @@ describe('the status', () => {
     expect(story()(0, { room: null })).toMatchObject({ state: 'alone', since: null });
   });
 
-  test('leaves somebody alone in peace while others only look at the meeting', () => {
+  test('leaves somebody alone in peace when a connection comes and goes at once', () => {
     const look = story();
     const alone = look(0, { mesh: { relays: [UP] } });
     expect(alone.nobodyElse).toBe(true);
     const two = [{ ...UP, members: 2 }];
-    // Comes, is known, and is gone before the relay says so.
-    expect(look(100, { mesh: { relays: two } })).toBe(alone);
-    expect(look(300, { mesh: { relays: two, visitors: 1 } })).toBe(alone);
-    expect(look(30_000)).toBe(alone);
     expect(look(31_000, { mesh: { relays: two } })).toBe(alone);
     expect(look(31_200, { mesh: { relays: [UP] } })).toBe(alone);
     // Comes, and is not reached.

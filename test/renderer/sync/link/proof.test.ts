@@ -39,10 +39,11 @@ describe('a handshake', () => {
     expect(b.theirs).toEqual(HELLO);
   });
 
-  test('says who only visits', () => {
-    const [a, b] = [ann(), bob({ hello: { visitor: true } })];
-    a.takeHello(b.ownHello);
-    expect(a.theirs).toEqual({ ...HELLO, visitor: true });
+  test('refuses the anonymous prefetch of version 0.1.0', () => {
+    const hello = (more: object) =>
+      new TextEncoder().encode('n'.repeat(32) + JSON.stringify({ ...HELLO, ...more }));
+    expect(ann().takeHello(hello({}))).toBe('answer');
+    expect(ann().takeHello(hello({ visitor: true }))).toBe('refused');
   });
 
   test.each([

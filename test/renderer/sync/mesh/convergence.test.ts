@@ -164,7 +164,7 @@ describe('a large document', () => {
   });
 });
 
-it('of sixteen, each has links to twelve, everything reaches everybody, and visitors take no link away', async () => {
+it('of sixteen, each has links to twelve, and everything reaches everybody', async () => {
   const world = createWorld();
   for (let index = 0; index < 16; index += 1) {
     world.join(`p${index}`);
@@ -180,14 +180,5 @@ it('of sixteen, each has links to twelve, everything reaches everybody, and visi
     expect(peers.length).toBe(15);
     expect(peers.filter(({ link }) => link === 'open').length).toBeLessThanOrEqual(12);
   }
-
-  const members = [...world.peers];
-  const links = () =>
-    members.flatMap(({ mesh }) => mesh.state.getState().peers.filter(({ link }) => link === 'open')).length;
-  const before = links();
-  for (const name of ['v1', 'v2', 'v3']) world.join(name, { visitor: true });
-  await pass(6_000);
-  expectEqual(world.peers);
-  expect(links()).toBeGreaterThanOrEqual(before);
   await world.end();
 });

@@ -33,33 +33,6 @@ describe('a room', () => {
     await world.end();
   });
 
-  it('gives all to a visitor, who is nobody’s company and no safe place for what was written', async () => {
-    const world = createWorld();
-    const anna = world.join('anna');
-    anna.type('words');
-    const visitor = world.join('visitor', { visitor: true });
-    await pass(3_000);
-    expect(visitor.text.toString()).toBe('words');
-    expect(visitor.mesh.state.getState().peers).toMatchObject([{ hello: { name: 'anna' }, equal: true }]);
-    expect(anna.mesh.state.getState()).toMatchObject({ peers: [], visitors: 1, unsent: 1 });
-    const ben = world.join('ben');
-    await pass(3_000);
-    expect(anna.mesh.state.getState()).toMatchObject({ peers: [{ hello: { name: 'ben' } }], unsent: 0 });
-    expect(ben.mesh.state.getState().peers).toHaveLength(1);
-    visitor.type('! Not said.');
-    anna.type(', more');
-    await pass(3_000);
-    expect(ben.text.toString()).toBe('words, more');
-    // Whoever looks on for minutes is let go.
-    await pass(130_000);
-    expect(anna.mesh.state.getState().visitors).toBe(0);
-    anna.type(', secret');
-    await pass(3_000);
-    expect(visitor.text.toString()).not.toContain('secret');
-    expectEqual([anna, ben]);
-    await world.end();
-  });
-
   it('hears nothing of the room that somebody was in before', async () => {
     const old = createWorld();
     const anna = old.join('anna');

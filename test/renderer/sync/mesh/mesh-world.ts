@@ -30,7 +30,6 @@ export interface World {
       unsent?: number;
       session?: string;
       awareness?: Awareness;
-      visitor?: true;
     },
   ): TestPeer;
   leave(peer: TestPeer): Promise<void>;
@@ -54,11 +53,11 @@ export function createWorld(options: Partial<WiresOptions> = {}): World {
   return {
     net,
     peers,
-    join: (name, { device, doc = new Y.Doc(), unsent = 0, session, awareness: kept, visitor } = {}) => {
+    join: (name, { device, doc = new Y.Doc(), unsent = 0, session, awareness: kept } = {}) => {
       joined += 1;
       const topic = `${room}/${joined}`;
       const awareness = kept ?? new Awareness(doc);
-      awareness.setLocalState(visitor ? null : { name });
+      awareness.setLocalState({ name });
       const key = new Uint8Array(32);
       const mesh = joinMesh({
         doc,
@@ -73,7 +72,6 @@ export function createWorld(options: Partial<WiresOptions> = {}): World {
           session: session ?? name,
           client: doc.clientID,
           name,
-          ...(visitor && { visitor }),
         },
         unsent,
         now: () => performance.now(),
