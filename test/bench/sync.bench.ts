@@ -22,11 +22,7 @@ const STARTS = [
   { size: 2, rounds: 50 },
   { size: 5, rounds: 20 },
 ];
-const SIZES = [
-  { megabytes: 1, goal: 200 },
-  { megabytes: 5, goal: 1_200 },
-  { megabytes: 20, goal: 3_000 },
-];
+const SIZES_MB = [1, 5, 20];
 const CUTS: readonly (readonly [CutKind, number])[] = [
   ['off the net', 10],
   ['adapter down', 20],
@@ -127,7 +123,7 @@ async function benchDocuments(): Promise<readonly BenchResult[]> {
 
 async function benchJoining(): Promise<readonly BenchResult[]> {
   const results: BenchResult[] = [];
-  for (const { megabytes } of SIZES) {
+  for (const megabytes of SIZES_MB) {
     const atOnce: number[] = [];
     for (let round = 0; round < 3; round += 1) {
       const world = await openWorld('loopback', TEN.slice(0, 2));

@@ -1,8 +1,8 @@
 // Two people who write in one text apart, and meet through the door that every change from outside goes through.
 import { expect, vi } from 'vitest';
 import * as Y from 'yjs';
-import { createIntake } from '../../renderer/sync/mesh/intake.ts';
-import { PeerChange } from '../../renderer/sync/mesh/peer-change.ts';
+import { PeerChange } from '../../renderer/sync/validation/peer-change.ts';
+import { createUpdateValidator } from '../../renderer/sync/validation/update-validator.ts';
 import { readRichText } from '../../shared/doc/read-rich-text.ts';
 import { itemText, writeRichText } from '../../shared/doc/texts.ts';
 import type { RichBlock } from '../../shared/text/rich-text.ts';
@@ -28,8 +28,8 @@ export interface Person {
 /** What both wrote arrives at the other through the door, until neither has anything new. */
 export function meet(one: Person, other: Person): void {
   const doors = [one, other].map(({ doc }) => {
-    const conduct = { strike: vi.fn(), refuse: vi.fn() } as never;
-    return createIntake({ doc, conduct, now: () => 0, onChange: () => {} });
+    const banList = { strike: vi.fn(), refuse: vi.fn() } as never;
+    return createUpdateValidator({ doc, banList, now: () => 0, onChange: () => {} });
   });
   for (let round = 0; round < 3; round += 1) {
     const updates = [other, one].map(({ doc }) => Y.encodeStateAsUpdate(doc));

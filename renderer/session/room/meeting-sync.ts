@@ -10,12 +10,12 @@ import { type Invite, MAX_TITLE, SECRET_LENGTH } from '../../../shared/invite/in
 import { followFiles, type MeetingFiles } from '../files.ts';
 import type { Me, Services } from '../services.tsx';
 import type { MeetingSync, Merge, Room } from '../sync-types.ts';
+import { createConnectionLifecycle } from './connection-lifecycle.ts';
 import { keepMemory } from './memory-keeper.ts';
 import { createRoomClock } from './room-clock.ts';
 import { type RoomMemory, sameInvite, sameRelays } from './room-memory.ts';
-import { createStay } from './stay.ts';
+import { createStatusMonitor } from './status-monitor.ts';
 import { createSyncLog, mergeWords } from './sync-log.ts';
-import { followTruth } from './truth.ts';
 
 export type SyncServices = Pick<Services, 'library' | 'host' | 'now' | 'newId' | 'me'>;
 
@@ -57,12 +57,12 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   const keeper = keepMemory(library.settings, id);
   const clock = createRoomClock({ user: me.user, device: me.device, session }, now);
   const log = createSyncLog(clock.shared.now);
-  const truth = followTruth({ doc, me, session, memory, keeper, room, clock, log, waiting });
-  off.add(truth.dispose);
+  const monitor = createStatusMonitor({ doc, me, session, memory, keeper, room, clock, log, waiting });
+  off.add(monitor.dispose);
   const files = followFiles({ shelf: library.shelf(id), meeting, memory, keeper });
   off.add(files.dispose);
 
-  const stay = createStay({
+  const lifecycle = createConnectionLifecycle({
     doc,
     me,
     session,
@@ -71,7 +71,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     clock,
     files,
     newId,
-    truth,
+    monitor,
     waiting,
     beforeMerge: options.beforeMerge,
     onMerge: (merge) => {
@@ -85,10 +85,10 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     const { room: before } = room.getState();
     const moved = next !== null && before !== null && !sameInvite(next.invite, before.invite);
     // In a new room nobody is known to have what is here.
-    if (!next || !before || moved) truth.moved(next !== null);
+    if (!next || !before || moved) monitor.moved(next !== null);
     room.setState({ room: next });
-    truth.changed();
-    stay.settle();
+    monitor.changed();
+    lifecycle.settle();
   }
 
   /** Rooms on their way to the disk: what is read back meanwhile is older. */
@@ -124,8 +124,8 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
 
   const sync: MeetingSync = {
     room,
-    status: truth.status,
-    people: truth.people,
+    status: monitor.status,
+    people: monitor.people,
     merges,
     log: log.store,
     clock: clock.shared,
@@ -155,30 +155,30 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
       log.add(offline ? 'Working offline, as chosen' : 'Connecting again, as chosen');
     },
     tryNow: () => {
-      truth.startOver();
-      stay.kick('user');
+      monitor.startOver();
+      lifecycle.kick('user');
     },
-    setName: stay.setName,
-    setPlace: stay.setPlace,
-    setCaret: stay.setCaret,
-    noteTyping: stay.noteTyping,
-    details: truth.details,
-    allow: stay.allow,
+    setName: lifecycle.setName,
+    setPlace: lifecycle.setPlace,
+    setCaret: lifecycle.setCaret,
+    noteTyping: lifecycle.noteTyping,
+    details: monitor.details,
+    allow: lifecycle.allow,
   };
   if (!wholeCopy) {
-    stay.start();
+    lifecycle.start();
     off.add(keeper.watch(follow));
   }
   return {
     sync,
     files: files.files,
-    me: stay.me,
+    me: lifecycle.me,
     pause: (paused) => {
       if (paused) log.add('Somebody spoilt this meeting: not connected until it is repaired');
-      stay.pause(paused);
+      lifecycle.pause(paused);
     },
     close: async () => {
-      await stay.close();
+      await lifecycle.close();
       off.dispose();
       // Never in the way of the document's own closing, which keeps what the disk refuses.
       await keeper.flush().catch(console.error);

@@ -2,7 +2,7 @@
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { FileManifest } from '../../../shared/domain/files/file-pieces.ts';
-import type { FileWay } from '../mesh/file-way.ts';
+import type { FileChannel } from '../mesh/file-channel.ts';
 
 /** The files that came here with the meeting (renderer/storage). All of it may reject with the storage's error. */
 export interface FileShelf {
@@ -64,7 +64,7 @@ export interface Exchange {
 }
 
 export interface ExchangeOptions {
-  readonly way: FileWay;
+  readonly way: FileChannel;
   /** This computer: its other windows have the same storage. */
   readonly device: string;
   readonly shelf: FileShelf;

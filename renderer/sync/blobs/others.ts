@@ -1,7 +1,7 @@
 // The other computers of the room, as far as files go: what each has, what it was asked for, and what it asks.
 
 import type { Hello } from '../link/link-types.ts';
-import { createRate } from '../mesh/conduct.ts';
+import { createTokenBucket } from '../validation/token-bucket.ts';
 
 export interface Other {
   readonly hello: Hello;
@@ -34,7 +34,7 @@ export function createOther(hello: Hello, now: () => number): Other {
     has: null,
     asked: new Map(),
     answeredAt: 0,
-    maySpeak: createRate(SPEAKS_PER_SECOND, BURST, now),
+    maySpeak: createTokenBucket(SPEAKS_PER_SECOND, BURST, now),
     attend: (answer) => {
       if (waiting >= MAX_QUESTIONS) return false;
       waiting += 1;

@@ -2,7 +2,7 @@
 // document has something to send. The same pieces and receipts as for the document (outbox.ts).
 
 import { createAssembler } from './assembler.ts';
-import { YIELDING } from './flight.ts';
+import { YIELDING } from './congestion-window.ts';
 import { createOutbox } from './outbox.ts';
 import { MAX_FILE_MESSAGE } from './tuning.ts';
 import { readWire, writeGot } from './wire.ts';

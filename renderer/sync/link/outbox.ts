@@ -1,7 +1,7 @@
 // What waits to be sent on one connection: large messages in pieces, small ones ahead of them, and no more on its way than
-// the path carries (flight.ts), since what has left cannot be overtaken any more.
+// the path carries (congestion-window.ts), since what has left cannot be overtaken any more.
 
-import { createFlight, type Pace } from './flight.ts';
+import { createCongestionWindow, type Pace } from './congestion-window.ts';
 import type { MessageKind } from './link-types.ts';
 import { FIRST_HEADER, NEXT_HEADER, writeFirst, writeNext, writeWhole } from './wire.ts';
 
@@ -60,7 +60,7 @@ export function createOutbox(
   const buffer = new Uint8Array(largest);
   const small: Uint8Array<ArrayBuffer>[] = [];
   const bulk: Bulk[] = [];
-  const flight = createFlight(now, pace);
+  const congestion = createCongestionWindow(now, pace);
   let waiting = 0;
   let streams = 0;
   sink.bufferedAmountLowThreshold = LOW;
@@ -76,7 +76,7 @@ export function createOutbox(
   };
 
   const nextPiece = (head: Bulk): Uint8Array<ArrayBuffer> => {
-    const size = Math.floor(Math.min(largest, Math.max(chunk, flight.piece)));
+    const size = Math.floor(Math.min(largest, Math.max(chunk, congestion.piece)));
     const room = size - (head.offset === 0 ? FIRST_HEADER : NEXT_HEADER);
     const body = head.bytes.subarray(head.offset, head.offset + room);
     const { kind, stream, bytes } = head;
@@ -97,12 +97,12 @@ export function createOutbox(
       small.shift();
       waiting -= message.length;
     }
-    while (small.length === 0 && bulk.length > 0 && flight.hasRoom && mayGo()) {
+    while (small.length === 0 && bulk.length > 0 && congestion.hasRoom && mayGo()) {
       const head = bulk[0];
       if (!head) return;
       const piece = nextPiece(head);
       if (!send(piece)) return;
-      flight.sent(piece.length);
+      congestion.sent(piece.length);
       if (head.offset === head.bytes.length) bulk.shift();
     }
   };
@@ -122,11 +122,11 @@ export function createOutbox(
     },
     drained: pump,
     landed: () => {
-      flight.landed();
+      congestion.landed();
       pump();
     },
     get queuedBytes() {
-      return waiting + Math.max(flight.bytes, sink.bufferedAmount);
+      return waiting + Math.max(congestion.bytes, sink.bufferedAmount);
     },
     get isBusy() {
       return waiting > 0;

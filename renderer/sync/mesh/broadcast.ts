@@ -8,8 +8,8 @@ import type * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { LOADED } from '../../../shared/doc/origins.ts';
 import type { Hello } from '../link/link-types.ts';
+import { PeerChange } from '../validation/peer-change.ts';
 import type { Outbox } from './outbox.ts';
-import { PeerChange } from './peer-change.ts';
 import { onwards, type Wire } from './wire.ts';
 
 export interface Broadcast {
@@ -74,9 +74,9 @@ export function createBroadcast(options: BroadcastOptions): Broadcast {
       for (const [session, at] of wroteAt) if (now() - at > WRITING_MS) wroteAt.delete(session);
       return wroteAt.size;
     },
-    confirm: ({ open, ledger }) => {
+    confirm: ({ open, acks }) => {
       if (!open || open.hello.device === self.device) return;
-      confirmed = Math.max(confirmed, ledger.confirmed);
+      confirmed = Math.max(confirmed, acks.confirmed);
     },
     dispose: () => doc.off('update', onUpdate),
   };

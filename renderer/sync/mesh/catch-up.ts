@@ -2,8 +2,8 @@
 
 import * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { PeerChange } from '../validation/peer-change.ts';
 import type { Mesh } from './mesh-types.ts';
-import type { PeerChange } from './peer-change.ts';
 
 type Listener = Parameters<Mesh['onCatchUp']>[0];
 

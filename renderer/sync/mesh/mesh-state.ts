@@ -1,27 +1,19 @@
 // The room as screens see it, put together anew from what the mesh knows.
 
-import type { Broadcast } from './broadcast.ts';
-import type { Conduct } from './conduct.ts';
-import { type Digest, toHex } from './digest.ts';
+import { toHex } from './digest.ts';
+import type { MeshProtocol } from './mesh-protocol.ts';
 import type { MeshPeer, MeshState, RelayView } from './mesh-types.ts';
-import type { Guest, Roster } from './roster.ts';
-import type { Wire } from './wire.ts';
+import type { RosterEntry } from './roster.ts';
 
 /** Asked for so often in vain, the documents will not become equal. */
-const IN_VAIN = 4;
+const MAX_FAILED_RESYNCS = 4;
 
-export interface StateParts {
-  readonly relays: ReadonlyMap<string, RelayView>;
-  readonly wires: ReadonlySet<Wire>;
-  readonly roster: Roster;
-  readonly conduct: Conduct;
-  readonly broadcast: Broadcast;
-  readonly digest: Digest;
-}
-
-export function readState({ relays, wires, roster, conduct, broadcast, digest }: StateParts): MeshState {
+export function readState(
+  { wires, roster, banList, broadcast, digest }: MeshProtocol,
+  relays: readonly RelayView[],
+): MeshState {
   const wireOf = new Map([...wires].map((wire) => [wire.open?.hello.client, wire]));
-  const describe = (guest: Guest): MeshPeer => {
+  const describe = (guest: RosterEntry): MeshPeer => {
     const wire = wireOf.get(guest.hello.client);
     const link = wire?.link;
     const shared = { hello: guest.hello, lastHeard: Math.max(guest.heard, link?.lastHeard ?? 0) };
@@ -36,15 +28,15 @@ export function readState({ relays, wires, roster, conduct, broadcast, digest }:
       path: link.path,
       rttMs: link.rttMs,
       equal: wire.sync.equal,
-      differs: wire.sync.inVain >= IN_VAIN,
-      unconfirmed: broadcast.version - Math.min(broadcast.version, wire.ledger.confirmed),
+      differs: wire.sync.failedResyncs >= MAX_FAILED_RESYNCS,
+      unconfirmed: broadcast.version - Math.min(broadcast.version, wire.acks.confirmed),
       queuedBytes: link.queuedBytes,
     };
   };
   return {
-    relays: [...relays.values()],
-    peers: [...roster.guests.values()].filter(({ hello }) => !conduct.isDropped(hello.device)).map(describe),
-    dropped: conduct.dropped,
+    relays,
+    peers: [...roster.guests.values()].filter(({ hello }) => !banList.isDropped(hello.device)).map(describe),
+    dropped: banList.dropped,
     unsent: broadcast.unsent,
     digest: toHex(digest.bytes()),
   };

@@ -7,7 +7,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { RoomKeys } from '../../../shared/invite/room-keys.ts';
 import type { CreateLink, Hello, LinkPath, LinkState } from '../link/link-types.ts';
-import type { FileWay } from './file-way.ts';
+import type { FileChannel } from './file-channel.ts';
 
 /** `refused`: the relay answered, but does not let us in (limits, version). */
 export type SignallingState = 'up' | 'trying' | 'down' | 'refused';
@@ -99,7 +99,7 @@ export interface Mesh {
   /** A session's datagram channel, for the shared clock. False: no open link to it. */
   sendDatagram(session: string, bytes: Uint8Array): boolean;
   onDatagram(listener: (session: string, bytes: Uint8Array) => void): Dispose;
-  readonly files: FileWay;
+  readonly files: FileChannel;
   /** Just before the first change of a catch-up gets into the document, and once both ends are equal. */
   onCatchUp(listener: { begin?: (from: Hello) => void; end?: (caught: CaughtUp) => void }): Dispose;
   /** Looks at every socket and link now. */

@@ -3,8 +3,8 @@
 // for a change that takes it along. Each selection of changes is merged once, not once per link.
 
 import * as Y from 'yjs';
+import { MAX_UPDATE } from '../validation/update-validator.ts';
 import { writePart } from './frame.ts';
-import { MAX_UPDATE } from './intake.ts';
 
 /** One link, as the outbox sees it. */
 export interface Lane {

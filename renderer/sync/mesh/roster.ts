@@ -3,7 +3,7 @@
 
 import type { Hello } from '../link/link-types.ts';
 
-export interface Guest {
+export interface RosterEntry {
   readonly hello: Hello;
   /** `performance.now()`. */
   heard: number;
@@ -22,19 +22,19 @@ const GOODBYE_MS = 3_000;
 const MAX_GUESTS = 128;
 
 export interface Roster {
-  readonly guests: ReadonlyMap<number, Guest>;
+  readonly guests: ReadonlyMap<number, RosterEntry>;
   /**
    * Proven over a link of ours, or named by a neighbour: `proven` wins where they disagree.
    */
-  greet(hello: Hello, heard: number, proven: boolean): Guest | null;
+  greet(hello: Hello, heard: number, proven: boolean): RosterEntry | null;
   /** Goodbye, or nobody names them any more. */
-  leave(client: number): Guest | null;
+  leave(client: number): RosterEntry | null;
   /** Takes out who is gone. */
-  expire(): Guest[];
+  expire(): RosterEntry[];
 }
 
 export function createRoster(self: Hello, now: () => number): Roster {
-  const guests = new Map<number, Guest>();
+  const guests = new Map<number, RosterEntry>();
   const goodbyes = new Map<number, number>();
 
   return {
@@ -51,7 +51,7 @@ export function createRoster(self: Hello, now: () => number): Roster {
       else if (now() - (goodbyes.get(hello.client) ?? Number.NEGATIVE_INFINITY) < GOODBYE_MS) return null;
       if (known) guests.delete(hello.client);
       for (const other of guests.values()) if (other.hello.device === hello.device) other.doubted ??= now();
-      const guest: Guest = { hello, heard, equal: false, doubted: null };
+      const guest: RosterEntry = { hello, heard, equal: false, doubted: null };
       guests.set(hello.client, guest);
       return guest;
     },

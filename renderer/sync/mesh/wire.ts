@@ -1,13 +1,13 @@
 // One link and what the mesh knows of its other end.
 
 import type { Hello, Link } from '../link/link-types.ts';
+import type { PeerChange } from '../validation/peer-change.ts';
+import { createTokenBucket } from '../validation/token-bucket.ts';
 import type { Peer } from '../y-webrtc/peer.ts';
-import type { Acquaintance } from './beat.ts';
-import { createRate } from './conduct.ts';
+import { type AckTracker, createAckTracker } from './ack-tracker.ts';
 import { writeFrame } from './frame.ts';
-import { createLedger, type Ledger } from './ledger.ts';
+import type { ListedPeer } from './heartbeat-message.ts';
 import type { Lane } from './outbox.ts';
-import type { PeerChange } from './peer-change.ts';
 
 const PRESENCE_PER_SECOND = 20;
 const ASKS_PER_SECOND = 0.5;
@@ -21,9 +21,9 @@ export interface Wire extends Lane {
   open: { readonly hello: Hello; readonly change: PeerChange } | null;
   /** y-webrtc is sending what it sends on a new connection. */
   opening: boolean;
-  readonly ledger: Ledger;
+  readonly acks: AckTracker;
   /** Whom the other end knows, by client. */
-  listed: ReadonlyMap<number, Acquaintance>;
+  listed: ReadonlyMap<number, ListedPeer>;
   /** Introduced by the other end, and to it. */
   readonly names: Map<number, Hello>;
   readonly introduced: Set<number>;
@@ -46,11 +46,11 @@ export interface SyncState {
   /** Bytes that the other end says are on their way to us. */
   arriving: number;
   nextAskAt: number;
-  askWait: number;
+  backoffMs: number;
   /** How often all was asked for since they were equal, with nobody writing, and did not make them so. */
-  inVain: number;
+  failedResyncs: number;
   /** Asked already for what waiting changes build on. */
-  askedForGround: boolean;
+  askedForDependencies: boolean;
 }
 
 export function createWire(
@@ -64,20 +64,20 @@ export function createWire(
     link: null,
     open: null,
     opening: false,
-    ledger: createLedger(),
+    acks: createAckTracker(),
     listed: new Map(),
     names: new Map(),
     introduced: new Set(),
     sync: freshSync(),
-    mayAsk: createRate(ASKS_PER_SECOND, 5, now),
-    maySendPresence: createRate(PRESENCE_PER_SECOND, PRESENCE_PER_SECOND * BURST, now),
+    mayAsk: createTokenBucket(ASKS_PER_SECOND, 5, now),
+    maySendPresence: createTokenBucket(PRESENCE_PER_SECOND, PRESENCE_PER_SECOND * BURST, now),
     post: (parts, version, whole = false) => {
       if (!wire.link || !wire.open) return;
-      const bytes = writeFrame(wire.ledger.stamp(version, whole), parts);
+      const bytes = writeFrame(wire.acks.stamp(version, whole), parts);
       if (wire.link.send('frame', bytes)) onPost(bytes.byteLength);
     },
     send: (parts, changes) => wire.post(parts, changes ? version() : null),
-    skip: () => wire.ledger.skip(),
+    skip: () => wire.acks.skip(),
   };
   return wire;
 }
@@ -91,16 +91,16 @@ function freshSync(): SyncState {
     unequalSince: null,
     arriving: 0,
     nextAskAt: 0,
-    askWait: 0,
-    inVain: 0,
-    askedForGround: false,
+    backoffMs: 0,
+    failedResyncs: 0,
+    askedForDependencies: false,
   };
 }
 
 /** The link opened, for the first time or again: nothing that was agreed before holds. */
 export function reopenWire(wire: Wire, hello: Hello, change: PeerChange): void {
   wire.open = { hello, change };
-  wire.ledger.reopen();
+  wire.acks.reopen();
   wire.introduced.clear();
   wire.listed = new Map();
   Object.assign(wire.sync, freshSync());

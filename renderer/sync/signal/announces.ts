@@ -52,7 +52,7 @@ interface Stranger {
   /** When it was let in; `null` while it is ignored. */
   asked: number | null;
   ignoredUntil: number;
-  inVain: number;
+  failedResyncs: number;
 }
 
 /** Decides which announces y-webrtc hears. */
@@ -67,9 +67,10 @@ export function createAnnounceGate(): AnnounceGate {
   const living = new Map<string, true>();
 
   const giveUp = (stranger: Stranger, asked: number) => {
-    stranger.ignoredUntil = asked + ANSWER_MS + Math.min(IGNORE_MS * 2 ** stranger.inVain, MAX_IGNORE_MS);
+    stranger.ignoredUntil =
+      asked + ANSWER_MS + Math.min(IGNORE_MS * 2 ** stranger.failedResyncs, MAX_IGNORE_MS);
     stranger.asked = null;
-    stranger.inVain += 1;
+    stranger.failedResyncs += 1;
   };
 
   return {
@@ -81,7 +82,7 @@ export function createAnnounceGate(): AnnounceGate {
         if (now - stranger.asked >= ANSWER_MS) giveUp(stranger, stranger.asked);
         else waiting += 1;
       }
-      const stranger = strangers.get(id) ?? { asked: null, ignoredUntil: 0, inVain: 0 };
+      const stranger = strangers.get(id) ?? { asked: null, ignoredUntil: 0, failedResyncs: 0 };
       if (stranger.asked !== null) return true;
       if (now < stranger.ignoredUntil || waiting >= MAX_WAITING) return false;
       stranger.asked = now;

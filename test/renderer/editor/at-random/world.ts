@@ -12,7 +12,7 @@
 
 import * as Y from 'yjs';
 import { undoManagerOf } from '../../../../renderer/editor/undo.ts';
-import { readUpdate } from '../../../../renderer/sync/mesh/read-update.ts';
+import { readUpdate } from '../../../../renderer/sync/validation/read-update.ts';
 import { partLines } from '../../../../shared/doc/line-ids.ts';
 import { holdOwnLines } from '../../../../shared/doc/stranded-lines.ts';
 import { holdOwnWords } from '../../../../shared/doc/stranded-words.ts';

@@ -1,7 +1,7 @@
 // A mesh as the session sees it, in the hands of a test.
 
 import { createStore } from 'zustand/vanilla';
-import type { FileWay } from '../../../../renderer/sync/mesh/file-way.ts';
+import type { FileChannel } from '../../../../renderer/sync/mesh/file-channel.ts';
 import type {
   CaughtUp,
   Mesh,
@@ -52,7 +52,7 @@ export function peer(
   };
 }
 
-const NO_FILES: FileWay = { listen: () => () => {}, send: () => false, strike: () => {} };
+const NO_FILES: FileChannel = { listen: () => () => {}, send: () => false, strike: () => {} };
 
 export interface FakeMesh extends Mesh {
   readonly options: MeshOptions;
@@ -64,7 +64,7 @@ export interface FakeMesh extends Mesh {
 }
 
 /** `files`: by which way it reaches others' files; nobody's where there is none. */
-export function fakeMesh(options: MeshOptions, files: FileWay = NO_FILES): FakeMesh {
+export function fakeMesh(options: MeshOptions, files: FileChannel = NO_FILES): FakeMesh {
   const state = createStore<MeshState>(() => meshState({ unsent: options.unsent }));
   const listeners = new Set<Parameters<Mesh['onCatchUp']>[0]>();
   const datagrams = new Set<(session: string, bytes: Uint8Array) => void>();

@@ -7,13 +7,13 @@ import { createExchange } from '../../../../renderer/sync/blobs/exchange.ts';
 import type { Exchange } from '../../../../renderer/sync/blobs/exchange-types.ts';
 import { type FileMessage, readFileMessage } from '../../../../renderer/sync/blobs/file-message.ts';
 import type { Hello } from '../../../../renderer/sync/link/link-types.ts';
-import type { FileFault, FileListener, FileWay } from '../../../../renderer/sync/mesh/file-way.ts';
+import type { FileChannel, FileFault, FileListener } from '../../../../renderer/sync/mesh/file-channel.ts';
 import { MEETING, newPlace, testClock } from '../../storage/test-db.ts';
 
 let made = 0;
 
 /** One end of the lines over which files go. */
-export class FileEnd implements FileWay {
+export class FileEnd implements FileChannel {
   readonly hello: Hello;
   /** What others were struck for here. */
   readonly strikes: string[] = [];

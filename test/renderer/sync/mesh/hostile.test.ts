@@ -4,12 +4,12 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { removeAwarenessStates } from 'y-protocols/awareness';
 import * as Y from 'yjs';
 import { writePresence } from '../../../../renderer/sync/mesh/awareness-update.ts';
-import { readBeat } from '../../../../renderer/sync/mesh/beat.ts';
-import { createConduct } from '../../../../renderer/sync/mesh/conduct.ts';
 import { type PartKind, readFrame, writeFrame, writePart } from '../../../../renderer/sync/mesh/frame.ts';
-import { createIntake } from '../../../../renderer/sync/mesh/intake.ts';
-import { MAX_LEVELS } from '../../../../renderer/sync/mesh/nesting.ts';
-import { PeerChange } from '../../../../renderer/sync/mesh/peer-change.ts';
+import { readBeat } from '../../../../renderer/sync/mesh/heartbeat-message.ts';
+import { createBanList } from '../../../../renderer/sync/validation/ban-list.ts';
+import { MAX_LEVELS } from '../../../../renderer/sync/validation/nesting.ts';
+import { PeerChange } from '../../../../renderer/sync/validation/peer-change.ts';
+import { createUpdateValidator } from '../../../../renderer/sync/validation/update-validator.ts';
 import { createWorld, expectEqual, pass, seeded, type TestPeer, type World } from './mesh-world.ts';
 
 vi.mock('../../../../renderer/sync/y-webrtc/websocket.ts', () => import('../../../doubles/signal-hub.ts'));
@@ -25,11 +25,11 @@ describe('10,000 hostile updates', () => {
     const random = seeded(4);
     const pick = (max: number) => Math.floor(random() * max);
     const doc = new Y.Doc();
-    const conduct = createConduct(
+    const banList = createBanList(
       () => 0,
       () => {},
     );
-    const intake = createIntake({ doc, conduct, now: () => 0, onChange: () => {} });
+    const validator = createUpdateValidator({ doc, banList, now: () => 0, onChange: () => {} });
     const source = new Y.Doc();
     source.getText('text').insert(0, 'a good document');
     source.getXmlFragment('xml').insert(0, [new Y.XmlElement('item')]);
@@ -64,7 +64,7 @@ describe('10,000 hostile updates', () => {
     ];
     for (let turn = 0; turn < 10_000; turn += 1) {
       const update = attacks[turn % attacks.length]?.() ?? noise(1);
-      intake.take({ change: new PeerChange(HELLO), update, asked: false, done: () => {} });
+      validator.take({ change: new PeerChange(HELLO), update, asked: false, done: () => {} });
     }
     expect(doc.getText('text').toString()).toContain('mine');
     expect(doc.store.pendingStructs).toBeNull();
@@ -76,25 +76,25 @@ describe('10,000 hostile updates', () => {
     expect(copy.store.pendingStructs).toBeNull();
     expect(copy.store.pendingDs).toBeNull();
     expect(Y.encodeStateVector(copy)).toEqual(Y.encodeStateVector(doc));
-    const { refused } = conduct;
+    const { refused } = banList;
     expect(refused['bad update']).toBeGreaterThan(5_000);
   });
 
   it('of 2,000 changes whose beginning is missing, few are kept waiting', () => {
     const doc = new Y.Doc();
-    const conduct = createConduct(
+    const banList = createBanList(
       () => 0,
       () => {},
     );
-    const intake = createIntake({ doc, conduct, now: () => 0, onChange: () => {} });
+    const validator = createUpdateValidator({ doc, banList, now: () => 0, onChange: () => {} });
     const source = new Y.Doc();
     const updates: Uint8Array[] = [];
     source.on('update', (update: Uint8Array) => updates.push(update));
     for (let turn = 0; turn < 2_001; turn += 1) source.getText('text').insert(0, 'x'.repeat(1_000));
     for (const update of updates.slice(1))
-      intake.take({ change: new PeerChange(HELLO), update, asked: false, done: () => {} });
+      validator.take({ change: new PeerChange(HELLO), update, asked: false, done: () => {} });
     expect(doc.store.pendingStructs).toBeNull();
-    expect(conduct.refused['too many waiting']).toBeGreaterThan(500);
+    expect(banList.refused['too many waiting']).toBeGreaterThan(500);
   });
 });
 
@@ -136,14 +136,14 @@ function nestOneByOne(levels: number): Uint8Array[] {
 describe('elements in elements in elements', () => {
   const receive = (updates: readonly Uint8Array[], asked: boolean) => {
     const doc = new Y.Doc();
-    const conduct = createConduct(
+    const banList = createBanList(
       () => 0,
       () => {},
     );
-    const intake = createIntake({ doc, conduct, now: () => 0, onChange: () => {} });
+    const validator = createUpdateValidator({ doc, banList, now: () => 0, onChange: () => {} });
     for (const update of updates)
-      intake.take({ change: new PeerChange(HELLO), update, asked, done: () => {} });
-    return { doc, refused: conduct.refused };
+      validator.take({ change: new PeerChange(HELLO), update, asked, done: () => {} });
+    return { doc, refused: banList.refused };
   };
   const levelsOf = (doc: Y.Doc) => {
     let levels = 0;

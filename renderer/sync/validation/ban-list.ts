@@ -1,8 +1,8 @@
-// How others behave: what was refused, by name; who did it three times within a while is not listened to until the user
+// Peer ban list: what was refused, by name; who did it three times within a while is not listened to until the user
 // allows it again.
 
 import type { Hello } from '../link/link-types.ts';
-import type { DroppedPeer } from './mesh-types.ts';
+import type { DroppedPeer } from '../mesh/mesh-types.ts';
 
 const STRIKES = 3;
 /** A fault that long ago says nothing of a device that stays for days. */
@@ -34,7 +34,7 @@ export type Refusal =
   | 'presence too often'
   | 'too many links';
 
-export interface Conduct {
+export interface BanList {
   refuse(what: Refusal): void;
   strike(who: Hello, fault: Fault): void;
   drop(device: string, name: string, reason: string): void;
@@ -44,7 +44,7 @@ export interface Conduct {
   readonly refused: Readonly<Record<string, number>>;
 }
 
-export function createConduct(now: () => number, onDrop: (device: string) => void): Conduct {
+export function createBanList(now: () => number, onDrop: (device: string) => void): BanList {
   /** When each device was at fault lately. */
   const strikes = new Map<string, readonly number[]>();
   const dropped = new Map<string, DroppedPeer>();
@@ -77,19 +77,5 @@ export function createConduct(now: () => number, onDrop: (device: string) => voi
     get refused() {
       return Object.fromEntries(refused);
     },
-  };
-}
-
-/** True while there are fewer than `burst` in a moment and `perSecond` in the long run. */
-export function createRate(perSecond: number, burst: number, now: () => number): () => boolean {
-  let left = burst;
-  let last = now();
-  return () => {
-    const time = now();
-    left = Math.min(burst, left + ((time - last) * perSecond) / 1_000);
-    last = time;
-    if (left < 1) return false;
-    left -= 1;
-    return true;
   };
 }

@@ -1,26 +1,30 @@
 import { expect, test } from 'vitest';
-import { createFlight, type Pace, YIELDING } from '../../../../renderer/sync/link/flight.ts';
+import {
+  createCongestionWindow,
+  type Pace,
+  YIELDING,
+} from '../../../../renderer/sync/link/congestion-window.ts';
 
 const PIECE = 16_384;
 
 /** Sends for a while over a path that carries `rate` bytes a millisecond and is `delay` long there and back. */
 function sendOver({ rate, delay }: { readonly rate: number; readonly delay: number }, pace?: Pace) {
   let time = 0;
-  const flight = createFlight(() => time, pace);
+  const congestion = createCongestionWindow(() => time, pace);
   const receipts: number[] = [];
   let free = 0;
   let sent = 0;
   let most = 0;
   while (time < 3_000) {
-    while (flight.hasRoom) {
-      flight.sent(PIECE);
+    while (congestion.hasRoom) {
+      congestion.sent(PIECE);
       sent += PIECE;
       free = Math.max(free, time) + PIECE / rate;
       receipts.push(free + delay);
     }
-    most = Math.max(most, flight.bytes);
+    most = Math.max(most, congestion.bytes);
     time = receipts.shift() ?? time;
-    flight.landed();
+    congestion.landed();
   }
   return { used: sent / time / rate, most };
 }
@@ -47,8 +51,8 @@ test('on a slow line little lies before a small message', () => {
 });
 
 test('a receipt for nothing changes nothing', () => {
-  const flight = createFlight(() => 0);
-  flight.landed();
-  expect(flight.bytes).toBe(0);
-  expect(flight.hasRoom).toBe(true);
+  const congestion = createCongestionWindow(() => 0);
+  congestion.landed();
+  expect(congestion.bytes).toBe(0);
+  expect(congestion.hasRoom).toBe(true);
 });

@@ -8,10 +8,10 @@ import {
   removeAwarenessStates,
 } from 'y-protocols/awareness';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { BanList } from '../validation/ban-list.ts';
+import { PeerChange } from '../validation/peer-change.ts';
 import { type PresenceEntry, readPresence, writePresence } from './awareness-update.ts';
-import type { Conduct } from './conduct.ts';
 import type { Outbox } from './outbox.ts';
-import { PeerChange } from './peer-change.ts';
 import type { Roster } from './roster.ts';
 import { onwards, type Wire } from './wire.ts';
 
@@ -24,7 +24,7 @@ interface Change {
   readonly removed: number[];
 }
 
-export interface PresenceDesk {
+export interface PresenceGossip {
   take(wire: Wire, body: Uint8Array): void;
   /** Counts our own state up, so that ends that thought us gone take it for new. Told to nobody by itself. */
   renew(): void;
@@ -38,12 +38,12 @@ interface PresenceOptions {
   readonly awareness: Awareness;
   readonly wires: ReadonlySet<Wire>;
   readonly roster: Roster;
-  readonly conduct: Conduct;
+  readonly banList: BanList;
   readonly outbox: Outbox;
 }
 
-export function createPresenceDesk(options: PresenceOptions): PresenceDesk {
-  const { awareness, wires, roster, conduct, outbox } = options;
+export function createPresenceGossip(options: PresenceOptions): PresenceGossip {
+  const { awareness, wires, roster, banList, outbox } = options;
   let renewing = false;
 
   const countFrom = (client: number, clock: number) => {
@@ -74,16 +74,16 @@ export function createPresenceDesk(options: PresenceOptions): PresenceDesk {
     const known = awareness.meta.get(client);
     if (client === awareness.clientID) {
       // Our own words come back when a link opens again. Words that we never said may have come to the sender by others.
-      if (known && clock > known.clock) conduct.refuse('presence in our name');
+      if (known && clock > known.clock) banList.refuse('presence in our name');
       return false;
     }
     const guest = roster.guests.get(client);
-    if (!guest || conduct.isDropped(guest.hello.device)) {
-      conduct.refuse('presence of strangers');
+    if (!guest || banList.isDropped(guest.hello.device)) {
+      banList.refuse('presence of strangers');
       return false;
     }
     if (state === null && known?.clock === clock && awareness.states.has(client)) {
-      conduct.refuse('presence removed by others');
+      banList.refuse('presence removed by others');
       return false;
     }
     // Others may have said that they had counted further than they ever did.
@@ -95,9 +95,9 @@ export function createPresenceDesk(options: PresenceOptions): PresenceDesk {
   return {
     take: (wire, body) => {
       if (!wire.open) return;
-      if (!wire.maySendPresence()) return conduct.refuse('presence too often');
+      if (!wire.maySendPresence()) return banList.refuse('presence too often');
       const entries = readPresence(body);
-      if (!entries) return conduct.strike(wire.open.hello, 'bad presence');
+      if (!entries) return banList.strike(wire.open.hello, 'bad presence');
       const accepted = entries.filter((entry) => accepts(wire, entry));
       // A strike may have closed it.
       if (accepted.length > 0 && wire.open)

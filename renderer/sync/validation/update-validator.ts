@@ -1,11 +1,11 @@
-// The door of the document: every change from outside is checked here and only then given to Yjs. What builds on
+// Update validation: every change from outside is checked here and only then given to Yjs. What builds on
 // something that has not come yet waits here and not in Yjs, which would merge it anew with every further change (2,000
 // such changes cost 10 s), and would send it on with everything.
 
 import * as Y from 'yjs';
 import { holdOwnLines } from '../../../shared/doc/stranded-lines.ts';
 import { holdOwnWords } from '../../../shared/doc/stranded-words.ts';
-import type { Conduct } from './conduct.ts';
+import type { BanList } from './ban-list.ts';
 import { isTooDeep } from './nesting.ts';
 import type { PeerChange } from './peer-change.ts';
 import { bringsNews, isReady, readUpdate, type UpdateFacts } from './read-update.ts';
@@ -27,7 +27,7 @@ export interface Delivery {
   readonly done: () => void;
 }
 
-export interface Intake {
+export interface UpdateValidator {
   take(delivery: Delivery): void;
   /** Milliseconds for which something has waited for what it builds on; `null`: nothing waits. */
   waitingFor(change: PeerChange): number | null;
@@ -39,9 +39,9 @@ export interface Intake {
   readonly suppressed: number;
 }
 
-interface IntakeOptions {
+interface UpdateValidatorOptions {
   readonly doc: Y.Doc;
-  readonly conduct: Conduct;
+  readonly banList: Pick<BanList, 'refuse' | 'strike'>;
   readonly now: () => number;
   /** Yjs clients of sessions of this computer that are over, where they left what nobody else has. */
   readonly earlier?: ReadonlySet<number> | undefined;
@@ -54,8 +54,8 @@ interface Waiting extends Delivery {
   since: number;
 }
 
-export function createIntake(options: IntakeOptions): Intake {
-  const { doc, conduct, now, onChange, earlier = new Set() } = options;
+export function createUpdateValidator(options: UpdateValidatorOptions): UpdateValidator {
+  const { doc, banList, now, onChange, earlier = new Set() } = options;
   let waiting: Waiting[] = [];
   let suppressed = 0;
   let measured: number | null = null;
@@ -74,8 +74,8 @@ export function createIntake(options: IntakeOptions): Intake {
   };
 
   const apply = ({ change, update, asked, done }: Delivery, facts: UpdateFacts) => {
-    if (isTooDeep(doc, facts)) return conduct.strike(change.from, 'bad update');
-    if (!hasRoomFor(update.byteLength)) return conduct.refuse('document full');
+    if (isTooDeep(doc, facts)) return banList.strike(change.from, 'bad update');
+    if (!hasRoomFor(update.byteLength)) return banList.refuse('document full');
     onChange(change);
     const { store } = doc;
     const { pendingStructs, pendingDs } = store;
@@ -109,13 +109,14 @@ export function createIntake(options: IntakeOptions): Intake {
       store.pendingDs = pendingDs;
       failed = true;
     }
-    if (failed) conduct.strike(change.from, 'failing update');
+    if (failed) banList.strike(change.from, 'failing update');
     else done();
   };
 
   const applyWaiting = () => {
     for (;;) {
       const next = waiting.find(({ facts }) => isReady(doc, facts));
+      if (waiting.length === 0) doc.off('update', retryWaiting);
       if (!next) return;
       waiting = waiting.filter((other) => other !== next);
       if (bringsNews(doc, next.facts)) apply(next, next.facts);
@@ -126,12 +127,15 @@ export function createIntake(options: IntakeOptions): Intake {
     }
   };
 
+  // A missing dependency may arrive over another transport, or from another window.
+  const retryWaiting = (): void => queueMicrotask(applyWaiting);
+
   return {
     take: (delivery) => {
       const { change, update, asked, done } = delivery;
-      if (update.byteLength > (asked ? MAX_DOCUMENT : MAX_UPDATE)) return conduct.refuse('update too large');
+      if (update.byteLength > (asked ? MAX_DOCUMENT : MAX_UPDATE)) return banList.refuse('update too large');
       const facts = readUpdate(update);
-      if (!facts) return conduct.strike(change.from, 'bad update');
+      if (!facts) return banList.strike(change.from, 'bad update');
       // Changes in our own name are taken in too: whoever passes them on is not who forged them, and all others have them
       // by then. Yjs goes on under another number, and the documents stay one.
       if (!bringsNews(doc, facts)) {
@@ -140,8 +144,9 @@ export function createIntake(options: IntakeOptions): Intake {
       }
       if (!asked && !isReady(doc, facts)) {
         const bytes = waiting.reduce((sum, { update }) => sum + update.byteLength, update.byteLength);
-        if (bytes > MAX_WAITING) return conduct.refuse('too many waiting');
+        if (bytes > MAX_WAITING) return banList.refuse('too many waiting');
         waiting.push({ ...delivery, facts, since: now() });
+        doc.on('update', retryWaiting);
         return;
       }
       apply(delivery, facts);

@@ -1,5 +1,5 @@
-// Asking others for all that we lack: on a new link, and whenever two documents stay unequal although nothing is on its
-// way. That covers every silent loss, wherever it happened.
+// Anti-entropy resync: requests the missing state on a new link, and whenever two documents stay unequal although nothing
+// is in flight. That covers every silent loss, wherever it happened.
 
 import * as Y from 'yjs';
 import { type Digest, sameBytes } from './digest.ts';
@@ -10,12 +10,12 @@ const UNEQUAL_MS = 2_000;
 /** While people write, documents are unequal by what is on its way; then it takes this long to become suspicious. */
 const BUSY_UNEQUAL_MS = 10_000;
 const BUSY_MS = 1_000;
-const FIRST_WAIT = 2_000;
-const LAST_WAIT = 60_000;
+const MIN_BACKOFF_MS = 2_000;
+const MAX_BACKOFF_MS = 60_000;
 /** No answer for so long, and none on its way: it is not coming. */
 const ANSWER_MS = 10_000;
 
-export interface SyncDesk {
+export interface Resync {
   /** Asks now; or, with nothing here yet, after another that is being answered, so that not everybody sends everything. */
   ask(wire: Wire): void;
   /** The other's document as its heartbeat says. True when both are equal. */
@@ -30,12 +30,12 @@ export interface SyncDesk {
   readonly resyncs: number;
 }
 
-export function createSyncDesk(
+export function createResync(
   doc: Y.Doc,
   digest: Digest,
   wires: ReadonlySet<Wire>,
   now: () => number,
-): SyncDesk {
+): Resync {
   let lastChange = Number.NEGATIVE_INFINITY;
   let resyncs = 0;
 
@@ -72,7 +72,7 @@ export function createSyncDesk(
       sync.arriving = arriving;
       sync.digest = theirs;
       if (sameBytes(theirs, digest.bytes())) {
-        const calm = { unequalSince: null, wants: false, nextAskAt: 0, askWait: 0, inVain: 0 };
+        const calm = { unequalSince: null, wants: false, nextAskAt: 0, backoffMs: 0, failedResyncs: 0 };
         Object.assign(sync, { equal: true, ...calm });
         return true;
       }
@@ -89,10 +89,10 @@ export function createSyncDesk(
       for (const wire of wires) {
         if (!isSuspicious(wire)) continue;
         const { sync } = wire;
-        sync.askWait = Math.min(LAST_WAIT, Math.max(FIRST_WAIT, sync.askWait * 2));
-        sync.nextAskAt = now() + sync.askWait;
+        sync.backoffMs = Math.min(MAX_BACKOFF_MS, Math.max(MIN_BACKOFF_MS, sync.backoffMs * 2));
+        sync.nextAskAt = now() + sync.backoffMs;
         resyncs += 1;
-        if (!isBusy()) sync.inVain += 1;
+        if (!isBusy()) sync.failedResyncs += 1;
         digest.recount();
         ask(wire);
       }

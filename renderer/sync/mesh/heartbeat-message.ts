@@ -6,7 +6,7 @@ import * as encoding from 'lib0/encoding';
 import type { Hello } from '../link/link-types.ts';
 import type { Stamp } from './frame.ts';
 
-export interface Acquaintance {
+export interface ListedPeer {
   /** The Yjs client id of their session. */
   readonly client: number;
   /** Milliseconds since they were known to be alive, to the next 100. */
@@ -25,7 +25,7 @@ export interface Beat {
   /** Bytes still on their way to us. */
   readonly queued: number;
   readonly introduced: readonly Hello[];
-  readonly known: readonly Acquaintance[];
+  readonly known: readonly ListedPeer[];
 }
 
 const MAX_KNOWN = 128;

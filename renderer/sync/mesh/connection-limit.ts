@@ -5,7 +5,7 @@ import type { Wire } from './wire.ts';
 
 export const MAX_DEVICES = 12;
 
-export interface Crowd {
+export interface ConnectionLimit {
   /** The Yjs client id is that of somebody else who is here. */
   isTaken(wire: Wire, hello: Hello): boolean;
   /** There are enough links, and this one is reached without. */
@@ -14,7 +14,7 @@ export interface Crowd {
   spare(): Wire | null;
 }
 
-export function createCrowd(self: Hello, wires: ReadonlySet<Wire>): Crowd {
+export function createConnectionLimit(self: Hello, wires: ReadonlySet<Wire>): ConnectionLimit {
   const members = () => [...wires].filter(({ open }) => open);
 
   const devices = () => {

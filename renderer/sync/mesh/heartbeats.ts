@@ -1,20 +1,20 @@
 // Heartbeats of a room, out and in: what each end has, how far it got, whom it knows.
 
 import type { Hello } from '../link/link-types.ts';
-import { readBeat, writeBeat } from './beat.ts';
+import type { BanList } from '../validation/ban-list.ts';
 import type { Broadcast } from './broadcast.ts';
 import type { CatchUps } from './catch-up.ts';
-import type { Conduct } from './conduct.ts';
 import type { Digest } from './digest.ts';
-import type { PresenceDesk } from './presence-desk.ts';
-import { GONE_MS, type Guest, type Roster } from './roster.ts';
-import type { SyncDesk } from './sync-desk.ts';
+import { readBeat, writeBeat } from './heartbeat-message.ts';
+import type { PresenceGossip } from './presence-gossip.ts';
+import type { Resync } from './resync.ts';
+import { GONE_MS, type Roster, type RosterEntry } from './roster.ts';
 import type { Wire } from './wire.ts';
 
 /** Names that one end gives, of whom it lists 128 at most at a time. The oldest make room. */
 const MAX_NAMES = 512;
 
-export interface Beats {
+export interface Heartbeats {
   /** What goes with the next heartbeat of this link. */
   write(wire: Wire): Uint8Array;
   /** Out of turn. */
@@ -27,13 +27,13 @@ export interface Beats {
   readonly written: number;
 }
 
-interface BeatsOptions {
+interface HeartbeatsOptions {
   readonly wires: ReadonlySet<Wire>;
   readonly roster: Roster;
   readonly digest: Digest;
-  readonly sync: SyncDesk;
-  readonly presence: PresenceDesk;
-  readonly conduct: Conduct;
+  readonly sync: Resync;
+  readonly presence: PresenceGossip;
+  readonly banList: BanList;
   readonly catchUps: CatchUps;
   readonly now: () => number;
   readonly broadcast: Broadcast;
@@ -41,8 +41,8 @@ interface BeatsOptions {
   readonly onChange: () => void;
 }
 
-export function createBeats(options: BeatsOptions): Beats {
-  const { wires, roster, digest, sync, presence, conduct, catchUps, now, broadcast, onChange } = options;
+export function createHeartbeats(options: HeartbeatsOptions): Heartbeats {
+  const { wires, roster, digest, sync, presence, banList, catchUps, now, broadcast, onChange } = options;
   let written = 0;
 
   const wireOf = (client: number) => [...wires].find(({ open }) => open?.hello.client === client);
@@ -52,7 +52,7 @@ export function createBeats(options: BeatsOptions): Beats {
       if (open && link && now() - link.lastHeard < GONE_MS) roster.greet(open.hello, link.lastHeard, true);
   };
 
-  const describe = ({ hello: { client }, heard, equal }: Guest) => {
+  const describe = ({ hello: { client }, heard, equal }: RosterEntry) => {
     const wire = wireOf(client);
     const direct = wire?.link?.state === 'open';
     return { client, age: Math.max(0, now() - heard), direct, equal: wire ? wire.sync.equal : equal };
@@ -62,7 +62,7 @@ export function createBeats(options: BeatsOptions): Beats {
     refresh();
     written += 1;
     const guests = [...roster.guests.values()].filter(
-      ({ hello }) => hello.client !== wire.open?.hello.client && !conduct.isDropped(hello.device),
+      ({ hello }) => hello.client !== wire.open?.hello.client && !banList.isDropped(hello.device),
     );
     const strangers = guests.filter(({ hello }) => !wire.introduced.has(hello.client));
     for (const { hello } of strangers) wire.introduced.add(hello.client);
@@ -70,7 +70,7 @@ export function createBeats(options: BeatsOptions): Beats {
     for (const client of wire.introduced) if (!roster.guests.has(client)) wire.introduced.delete(client);
     return writeBeat({
       digest: digest.bytes(),
-      ack: wire.ledger.ack,
+      ack: wire.acks.ack,
       queued: wire.link?.queuedBytes ?? 0,
       introduced: strangers.map(({ hello }) => hello),
       known: guests.map(describe),
@@ -90,11 +90,11 @@ export function createBeats(options: BeatsOptions): Beats {
   const take = (wire: Wire, bytes: Uint8Array) => {
     if (!wire.open) return;
     const beat = readBeat(bytes);
-    if (!beat) return conduct.strike(wire.open.hello, 'bad beat');
+    if (!beat) return banList.strike(wire.open.hello, 'bad beat');
     const equal = sync.compare(wire, beat.digest, beat.queued);
-    wire.ledger.acknowledge(beat.ack);
+    wire.acks.acknowledge(beat.ack);
     if (equal) {
-      wire.ledger.settle(broadcast.version);
+      wire.acks.settle(broadcast.version);
       catchUps.settled(wire.open.change);
     }
     broadcast.confirm(wire);
@@ -103,7 +103,7 @@ export function createBeats(options: BeatsOptions): Beats {
     wire.listed = new Map(beat.known.map((known) => [known.client, known]));
     for (const { client, age, equal } of beat.known) {
       const hello = wire.names.get(client);
-      if (!hello || conduct.isDropped(hello.device)) continue;
+      if (!hello || banList.isDropped(hello.device)) continue;
       const guest = roster.greet(hello, now() - age, false);
       if (guest) guest.equal = equal && wire.sync.equal;
     }

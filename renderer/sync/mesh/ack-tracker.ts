@@ -6,7 +6,7 @@ import type { Stamp } from './frame.ts';
 /** Frames that came before their turn, because small ones overtake large ones; and sent ones that wait for their word. */
 const MAX_AHEAD = 4_096;
 
-export interface Ledger {
+export interface AckTracker {
   /** The link opened anew: what was under way may be lost. */
   reopen(): void;
   /**
@@ -28,7 +28,7 @@ export interface Ledger {
   readonly ack: Stamp;
 }
 
-export function createLedger(): Ledger {
+export function createAckTracker(): AckTracker {
   let epoch = 0;
   let seq = 0;
   /** From this frame on, what is acknowledged is complete. */

@@ -3,51 +3,27 @@
 
 import type { CloseReason, CreateLink, Hello, LinkState, MessageKind } from '../link/link-types.ts';
 import { kickSockets } from '../signal/signal-rooms.ts';
+import type { BanList } from '../validation/ban-list.ts';
 import type { Peer, PeerEnd, PeerHost } from '../y-webrtc/peer.ts';
-import type { Beats } from './beats.ts';
-import type { CatchUps } from './catch-up.ts';
-import type { Conduct } from './conduct.ts';
-import { createCrowd } from './crowd.ts';
-import type { FilePost } from './file-post.ts';
-import type { Frames } from './frames.ts';
-import type { Intake } from './intake.ts';
-import type { Outbox } from './outbox.ts';
-import { PeerChange } from './peer-change.ts';
-import type { PresenceDesk } from './presence-desk.ts';
-import type { Roster } from './roster.ts';
-import type { SyncDesk } from './sync-desk.ts';
-import { createWire, reopenWire, type Wire } from './wire.ts';
+import { createConnectionLimit } from './connection-limit.ts';
+import type { LinkHandler } from './link-handler.ts';
+import type { Wire } from './wire.ts';
 
 /** Links that have not proven yet whose they are. */
 const MAX_UNPROVEN = 16;
 /** y-webrtc is left in the belief of a connection, so that it does not make one anew at once. */
 const MUTE_MS = 30_000;
 
-export interface RoomParts {
+export interface LinkManagerOptions {
   readonly self: Hello;
   readonly proofKey: Uint8Array;
   readonly createLink: CreateLink;
   readonly iceServers: () => readonly RTCIceServer[];
-  readonly now: () => number;
-  readonly version: () => number;
   readonly wires: Set<Wire>;
-  readonly conduct: Conduct;
-  readonly roster: Roster;
-  readonly outbox: Outbox;
-  readonly intake: Intake;
-  readonly sync: SyncDesk;
-  readonly frames: Frames;
-  readonly files: FilePost;
-  readonly presence: PresenceDesk;
-  readonly beats: Beats;
-  readonly catchUps: CatchUps;
-  /** Who is there, or how they are connected, is not what it was. */
-  readonly onChange: () => void;
-  readonly onDatagram: (session: string, bytes: Uint8Array) => void;
-  readonly onTraffic: (direction: 'sent' | 'received', bytes: number) => void;
+  readonly banList: Pick<BanList, 'isDropped' | 'refuse'>;
 }
 
-export interface Room extends PeerHost {
+export interface LinkManager extends PeerHost {
   /** `mute`: y-webrtc learns of it only later. */
   shut(wire: Wire, reason: CloseReason, mute: boolean): void;
   /** Many who came at once made more links than are kept: lets go of one whose end is reached through others. */
@@ -58,10 +34,9 @@ export interface Room extends PeerHost {
   stop(): void;
 }
 
-export function createRoom(parts: RoomParts): Room {
-  const { self, wires, conduct, roster, outbox, intake, sync, frames, presence, beats, catchUps, now } =
-    parts;
-  const crowd = createCrowd(self, wires);
+export function createLinkManager(options: LinkManagerOptions, handler: LinkHandler): LinkManager {
+  const { self, wires, banList } = options;
+  const limit = createConnectionLimit(self, wires);
   let stopped = false;
   const muted = new Map<Peer, ReturnType<typeof setTimeout>>();
 
@@ -80,18 +55,9 @@ export function createRoom(parts: RoomParts): Room {
   const forget = (wire: Wire) => {
     if (!wires.delete(wire)) return;
     wire.link = null;
-    outbox.close(wire);
     const { open } = wire;
     wire.open = null;
-    if (stopped) return;
-    if (open) {
-      catchUps.settled(open.change);
-      intake.forget(open.change);
-      parts.files.closed(open.hello);
-      beats.tell();
-    }
-    sync.tick();
-    parts.onChange();
+    if (!stopped) handler.closed(wire, open);
   };
 
   const shut = (wire: Wire, reason: CloseReason, isMuted: boolean) => {
@@ -103,39 +69,20 @@ export function createRoom(parts: RoomParts): Room {
   };
 
   const opened = (wire: Wire, hello: Hello) => {
-    if (conduct.isDropped(hello.device)) return shut(wire, 'dropped', true);
-    if (hello.session === self.session || crowd.isTaken(wire, hello)) return shut(wire, 'refused', true);
-    if (!wire.open && crowd.isFull(hello)) {
-      conduct.refuse('too many links');
+    if (banList.isDropped(hello.device)) return shut(wire, 'dropped', true);
+    if (hello.session === self.session || limit.isTaken(wire, hello)) return shut(wire, 'refused', true);
+    if (!wire.open && limit.isFull(hello)) {
+      banList.refuse('too many links');
       return shut(wire, 'destroyed', true);
     }
     for (const other of [...wires])
       if (other !== wire && other.open?.hello.session === hello.session) shut(other, 'destroyed', false);
-    if (wire.open) {
-      catchUps.settled(wire.open.change);
-      intake.forget(wire.open.change);
-    }
-    const change = new PeerChange(hello);
-    reopenWire(wire, hello, change);
-    roster.greet(hello, now(), true);
-    catchUps.opened(change);
-    // First who else is here, so that what comes next is not that of strangers.
-    beats.send(wire);
-    presence.renew();
-    wire.opening = true;
-    wire.peer.emit('connect', undefined);
-    wire.opening = false;
-    beats.tell(wire);
-    parts.files.opened(wire);
-    parts.onChange();
+    handler.opened(wire, hello);
   };
 
   const onMessage = (wire: Wire, kind: MessageKind, bytes: Uint8Array) => {
     try {
-      if (kind === 'beat') return beats.take(wire, bytes);
-      if (kind === 'file') return parts.files.take(wire, bytes);
-      parts.onTraffic('received', bytes.byteLength);
-      frames.take(wire, bytes);
+      handler.message(wire, kind, bytes);
     } catch (error) {
       // A bug of ours must not be laid to the other's charge, as the link would.
       queueMicrotask(() => {
@@ -146,51 +93,42 @@ export function createRoom(parts: RoomParts): Room {
 
   const onState = (wire: Wire, state: LinkState, before: LinkState) => {
     if (state === 'suspect' || state === 'restarting') kickSockets('link-lost');
-    // To those who gave us up in the meantime we are new.
-    if (state === 'open' && before !== 'connecting' && wire.open) {
-      presence.renew();
-      outbox.presence([self.client], [wire]);
-    }
-    parts.onChange();
+    handler.stateChanged(wire, state === 'open' && before !== 'connecting');
   };
 
   const onClose = (wire: Wire, reason: CloseReason) => {
     if (!wires.has(wire)) return;
     const { open, peer } = wire;
     forget(wire);
-    if (open && reason === 'left') {
-      roster.leave(open.hello.client);
-      presence.remove(open.hello.client);
-      parts.onChange();
-    }
+    if (open && reason === 'left') handler.left(open.hello);
     if (reason === 'given-up') kickSockets('link-lost');
     if (reason === 'refused' || reason === 'dropped') mute(peer);
     else peer.emit('close', undefined);
   };
 
   const attach = (peer: Peer): PeerEnd => {
-    const wire = createWire(peer, now, parts.version, (bytes) => parts.onTraffic('sent', bytes));
+    const wire = handler.createWire(peer);
     if ([...wires].filter(({ open }) => !open).length >= MAX_UNPROVEN) {
-      conduct.refuse('too many links');
+      banList.refuse('too many links');
       mute(peer);
       return { signal: () => {}, send: () => {}, close: () => clearTimeout(muted.get(peer)) };
     }
     wires.add(wire);
     let state: LinkState = 'connecting';
-    wire.link = parts.createLink({
+    wire.link = options.createLink({
       hello: self,
-      proofKey: parts.proofKey,
+      proofKey: options.proofKey,
       // Read at each gathering: credentials for TURN run out.
       get iceServers() {
-        return parts.iceServers();
+        return options.iceServers();
       },
-      beat: () => beats.write(wire),
+      beat: () => handler.heartbeat(wire),
       events: {
         onSignal: (signal) => peer.emit('signal', signal),
         onOpen: (hello) => opened(wire, hello),
         onMessage: (kind, bytes) => onMessage(wire, kind, bytes),
         onDatagram: (bytes) => {
-          if (wire.open) parts.onDatagram(wire.open.hello.session, bytes);
+          if (wire.open) handler.datagram(wire.open.hello.session, bytes);
         },
         onState: (next) => {
           const before = state;
@@ -204,7 +142,7 @@ export function createRoom(parts: RoomParts): Room {
     });
     return {
       signal: (message) => wire.link?.signal(message),
-      send: (message) => frames.pass(wire, message),
+      send: (message) => handler.outgoing(wire, message),
       close: () => {
         clearTimeout(muted.get(peer));
         muted.delete(peer);
@@ -219,7 +157,7 @@ export function createRoom(parts: RoomParts): Room {
     attach,
     shut,
     thin: () => {
-      const spare = crowd.spare();
+      const spare = limit.spare();
       if (spare) shut(spare, 'destroyed', true);
     },
     unmute: () => {

@@ -13,7 +13,7 @@ export interface FileListener {
 /** What no honest app does. */
 export type FileFault = 'bad file message' | 'wrong file';
 
-export interface FileWay {
+export interface FileChannel {
   listen(listener: FileListener): Dispose;
   /** Up to MAX_FILE_MESSAGE. It waits until the document has nothing to send. False: no open link to this session, or too much waits. */
   send(session: string, bytes: Uint8Array): boolean;

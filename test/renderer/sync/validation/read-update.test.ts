@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import * as encoding from 'lib0/encoding';
 import { describe, expect, it } from 'vitest';
 import * as Y from 'yjs';
-import { bringsNews, isReady, readUpdate } from '../../../../renderer/sync/mesh/read-update.ts';
-import { seeded } from './mesh-world.ts';
+import { bringsNews, isReady, readUpdate } from '../../../../renderer/sync/validation/read-update.ts';
+import { seeded } from '../mesh/mesh-world.ts';
 
 /** Updates as Yjs makes them, one for each change, of a document with everything that a meeting holds. */
 function writeSome(random: () => number, doc: Y.Doc, changes: number): Uint8Array[] {

@@ -1,4 +1,4 @@
-// Keeps status and people of one open meeting true: looks at the connection, the computer's network and the time, now,
+// Connection status monitor of one open meeting: looks at the connection, the computer's network and the time, now,
 // when one of them changes, and twice a second while the meeting is in a room.
 
 import type * as Y from 'yjs';
@@ -17,7 +17,7 @@ import { isHeard, NOT_SHARED, nextStatus, type StatusMemory } from './status.ts'
 import { meshWords, peopleWords, type SyncLog, statusWords } from './sync-log.ts';
 import { countUnsent, type Unsent } from './unsent.ts';
 
-export interface Truth {
+export interface StatusMonitor {
   readonly status: StoreApi<SyncStatus>;
   readonly people: StoreApi<{ readonly people: readonly PersonHere[] }>;
   /** The connection that speaks from now on. */
@@ -39,7 +39,7 @@ export interface Truth {
   dispose: Dispose;
 }
 
-export interface TruthOptions {
+export interface StatusMonitorOptions {
   readonly doc: Y.Doc;
   readonly me: Me;
   readonly session: string;
@@ -55,7 +55,7 @@ export interface TruthOptions {
 const CONFIRMED_EVERY = 10_000;
 const LOOK_EVERY = 500;
 
-export function followTruth(options: TruthOptions): Truth {
+export function createStatusMonitor(options: StatusMonitorOptions): StatusMonitor {
   const { doc, me, session, memory, keeper, room, clock, log } = options;
   const { now } = clock.shared;
   let connection: Connection | null = null;
@@ -164,7 +164,7 @@ export function followTruth(options: TruthOptions): Truth {
     const after = people.store.getState().people;
     if (after === before) return;
     log.add(...peopleWords(before, after));
-    if (!sameFaces(before, after)) keepSeen();
+    if (!samePeople(before, after)) keepSeen();
   }
 
   function keepSeen(): void {
@@ -235,7 +235,7 @@ function detailsOf(connection: Connection | null): SyncDetails {
 }
 
 /** Whether the lists differ in nothing that is remembered: carets and round trips are not. */
-function sameFaces(before: readonly PersonHere[], after: readonly PersonHere[]): boolean {
+function samePeople(before: readonly PersonHere[], after: readonly PersonHere[]): boolean {
   return (
     before.length === after.length &&
     after.every(({ user, name, lastSeen }, at) => {

@@ -3,7 +3,7 @@
 // queues, where small messages cannot overtake it. Measured without it on loopback: from about 2 MB on SCTP went on slowly,
 // at times only after a second, though no socket had lost anything; most likely the browser's queue between its processes.
 
-export interface Flight {
+export interface CongestionWindow {
   /** Another piece may go. */
   readonly hasRoom: boolean;
   /** Bytes sent and not received yet. */
@@ -41,7 +41,10 @@ const EAGER: Pace = { gain: 2, memory: 0, pieceMs: 8 };
 export const YIELDING: Pace = { gain: 1.5, memory: 0.998, pieceMs: 0 };
 
 /** `now` in milliseconds. */
-export function createFlight(now: () => number, { gain, memory, pieceMs }: Pace = EAGER): Flight {
+export function createCongestionWindow(
+  now: () => number,
+  { gain, memory, pieceMs }: Pace = EAGER,
+): CongestionWindow {
   const pieces: { readonly bytes: number; readonly at: number; readonly landed: number }[] = [];
   let flying = 0;
   let landed = 0;

@@ -1,4 +1,4 @@
-// Being in the room of a meeting, or not: connects, leaves and connects anew as the room, the person and the page ask
+// Connection lifecycle: connects, leaves and connects anew as the room, the person and the page ask
 // for it, one after the other.
 
 import type * as Y from 'yjs';
@@ -14,9 +14,9 @@ import { fetchConnection } from './connection-code.ts';
 import type { Place } from './presence.ts';
 import type { RoomClock } from './room-clock.ts';
 import { sameInvite, sameRelays } from './room-memory.ts';
-import type { Truth } from './truth.ts';
+import type { StatusMonitor } from './status-monitor.ts';
 
-export interface Stay
+export interface ConnectionLifecycle
   extends Pick<MeetingSync, 'setName' | 'setPlace' | 'setCaret' | 'noteTyping' | 'allow'> {
   /** Begins to listen to the page, and connects once the meeting is on the screen; at once where it has yet to come. */
   start(): void;
@@ -28,7 +28,7 @@ export interface Stay
   close(): Promise<void>;
 }
 
-export interface StayOptions {
+export interface ConnectionLifecycleOptions {
   readonly doc: Y.Doc;
   readonly me: Me;
   readonly session: string;
@@ -37,7 +37,7 @@ export interface StayOptions {
   readonly clock: RoomClock;
   readonly files: Pick<FollowedFiles, 'connect'>;
   readonly newId: () => string;
-  readonly truth: Pick<Truth, 'connected' | 'paused' | 'changed' | 'unsent' | 'apart' | 'remember'>;
+  readonly monitor: Pick<StatusMonitor, 'connected' | 'paused' | 'changed' | 'unsent' | 'apart' | 'remember'>;
   /** Nothing of the meeting is here yet. */
   readonly waiting: () => boolean;
   readonly beforeMerge: () => void;
@@ -49,15 +49,15 @@ export interface StayOptions {
 /** After a connection could not even be begun: its code is fetched from the net where a browser is a guest. */
 const AGAIN_AFTER = 5_000;
 
-export function createStay(options: StayOptions): Stay {
-  const { doc, session, room, host, clock, truth } = options;
+export function createConnectionLifecycle(options: ConnectionLifecycleOptions): ConnectionLifecycle {
+  const { doc, session, room, host, clock, monitor } = options;
   const off = createDisposer();
   let me = options.me;
   let place: Place = { view: '', item: null };
   let caret: Caret | null = null;
   let connector: Connector | null = null;
   let connection: Connection | null = null;
-  let stayed: Room | null = null;
+  let connectedTo: Room | null = null;
   let started = false;
   let hidden = false;
   let paused = false;
@@ -75,7 +75,7 @@ export function createStay(options: StayOptions): Stay {
   function settle(): void {
     if (again !== null) clearTimeout(again);
     again = null;
-    working = working.then(bringAbout).then(() => {
+    working = working.then(reconcile).then(() => {
       failure = '';
     }, failed);
   }
@@ -87,9 +87,9 @@ export function createStay(options: StayOptions): Stay {
     if (!closed) again = setTimeout(settle, AGAIN_AFTER);
   }
 
-  async function bringAbout(): Promise<void> {
+  async function reconcile(): Promise<void> {
     const next = wanted();
-    if (connection && stayed && next && sameStay(stayed, next)) return;
+    if (connection && connectedTo && next && sameConnection(connectedTo, next)) return;
     if (connection) await leave();
     if (next) await enter(next);
   }
@@ -102,32 +102,32 @@ export function createStay(options: StayOptions): Stay {
       leaving,
     ]);
     // Much may have happened meanwhile.
-    if (!sameStay(next, wanted())) return settle();
+    if (!sameConnection(next, wanted())) return settle();
     connector ??= createConnector(doc);
-    stayed = next;
+    connectedTo = next;
     connection = connector.connect({
       invite,
       me,
       session,
       place,
-      unsent: truth.unsent(),
+      unsent: monitor.unsent(),
       clock,
       files: options.files,
       newId: options.newId,
-      apart: truth.apart,
-      onPresence: truth.changed,
+      apart: monitor.apart,
+      onPresence: monitor.changed,
       beforeMerge: options.beforeMerge,
       onMerge: options.onMerge,
     });
     connection.presence.setCaret(caret);
-    truth.connected(connection);
+    monitor.connected(connection);
   }
 
   function leave(): Promise<void> {
     if (connection) leaving = connection.leave();
     connection = null;
-    stayed = null;
-    truth.connected(null);
+    connectedTo = null;
+    monitor.connected(null);
     return leaving;
   }
 
@@ -135,14 +135,14 @@ export function createStay(options: StayOptions): Stay {
     if (reason === 'resume') clock.resume();
     connection?.mesh.kick(reason);
     if (!connection) settle();
-    truth.changed();
+    monitor.changed();
   }
 
   function onPageHide(): void {
     hidden = true;
     // Now, not in its turn: there is no later for a page that goes.
     void leave();
-    truth.remember().catch(console.error);
+    monitor.remember().catch(console.error);
   }
 
   function onPageShow(): void {
@@ -160,7 +160,7 @@ export function createStay(options: StayOptions): Stay {
   return {
     start: () => {
       listen(window, 'online', () => kick('online'));
-      listen(window, 'offline', truth.changed);
+      listen(window, 'offline', monitor.changed);
       listen(window, 'pagehide', onPageHide);
       listen(window, 'pageshow', onPageShow);
       off.add(host.onResumed(() => kick('resume')));
@@ -189,7 +189,7 @@ export function createStay(options: StayOptions): Stay {
     me: () => me,
     pause: (next) => {
       paused = next;
-      truth.paused(next);
+      monitor.paused(next);
       settle();
     },
     allow: (device) => connection?.mesh.allow(device),
@@ -204,6 +204,6 @@ export function createStay(options: StayOptions): Stay {
   };
 }
 
-function sameStay(a: Room, b: Room | null): boolean {
+function sameConnection(a: Room, b: Room | null): boolean {
   return b !== null && sameInvite(a.invite, b.invite) && sameRelays(a.invite, b.invite);
 }

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import * as Y from 'yjs';
-import { createIntake } from '../../../../renderer/sync/mesh/intake.ts';
-import { PeerChange } from '../../../../renderer/sync/mesh/peer-change.ts';
+import { PeerChange } from '../../../../renderer/sync/validation/peer-change.ts';
+import { createUpdateValidator } from '../../../../renderer/sync/validation/update-validator.ts';
 import { emptyLine } from '../../../../shared/doc/entity.ts';
 import { fork } from '../../../shared/doc/peers.ts';
 
@@ -17,10 +17,12 @@ test('takes in what somebody goes on writing in a line that was deleted here, al
 
   const strike = vi.fn();
   const change = new PeerChange({} as PeerChange['from']);
-  const conduct = { strike, refuse: strike } as unknown as Parameters<typeof createIntake>[0]['conduct'];
-  const intake = createIntake({ doc: mine, conduct, now: () => 0, onChange: () => {} });
+  const banList = { strike, refuse: strike } as unknown as Parameters<
+    typeof createUpdateValidator
+  >[0]['banList'];
+  const validator = createUpdateValidator({ doc: mine, banList, now: () => 0, onChange: () => {} });
   const take = (from: Y.Doc) =>
-    intake.take({ change, update: Y.encodeStateAsUpdate(from), asked: true, done: () => {} });
+    validator.take({ change, update: Y.encodeStateAsUpdate(from), asked: true, done: () => {} });
   runOf(theirs).insert(3, ' or');
   Y.applyUpdate(third, Y.encodeStateAsUpdate(theirs));
   take(third);

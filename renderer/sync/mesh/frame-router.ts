@@ -1,34 +1,41 @@
 // What comes over a link, part for part to whom it concerns; and what y-webrtc sends over it.
 
 import * as Y from 'yjs';
-import type { Beats } from './beats.ts';
-import type { Conduct } from './conduct.ts';
+import type { BanList } from '../validation/ban-list.ts';
+import type { UpdateValidator } from '../validation/update-validator.ts';
 import { type Part, readFrame, readPart, writePart } from './frame.ts';
-import type { Intake } from './intake.ts';
-import type { PresenceDesk } from './presence-desk.ts';
-import type { SyncDesk } from './sync-desk.ts';
+import type { Heartbeats } from './heartbeats.ts';
+import type { PresenceGossip } from './presence-gossip.ts';
+import type { Resync } from './resync.ts';
 import type { Wire } from './wire.ts';
 
-export interface Frames {
+export interface FrameRouter {
   /** A frame of the other end. */
   take(wire: Wire, bytes: Uint8Array): void;
   /**
    * A message of y-webrtc. Its broadcasts are not passed on, because it does not know where a change came from (90
-   * messages a key among ten, instead of 9): broadcast.ts and the presence desk do that.
+   * messages a key among ten, instead of 9): broadcast.ts and presence-gossip.ts do that.
    */
   pass(wire: Wire, message: Uint8Array): void;
 }
 
-interface FramesOptions {
-  readonly conduct: Conduct;
-  readonly intake: Intake;
-  readonly sync: SyncDesk;
-  readonly presence: PresenceDesk;
-  readonly beats: Beats;
+interface FrameRouterOptions {
+  readonly banList: BanList;
+  readonly validator: UpdateValidator;
+  readonly sync: Resync;
+  readonly presence: PresenceGossip;
+  readonly beats: Heartbeats;
   readonly version: () => number;
 }
 
-export function createFrames({ conduct, intake, sync, presence, beats, version }: FramesOptions): Frames {
+export function createFrameRouter({
+  banList,
+  validator,
+  sync,
+  presence,
+  beats,
+  version,
+}: FrameRouterOptions): FrameRouter {
   const takePart = (wire: Wire, { kind, body }: Part, done: () => void) => {
     // A strike for an earlier part may have closed it.
     if (!wire.open) return;
@@ -38,14 +45,14 @@ export function createFrames({ conduct, intake, sync, presence, beats, version }
         presence.take(wire, body);
         return done();
       case 'step1':
-        if (!wire.mayAsk()) return conduct.strike(hello, 'too many requests');
-        if (!isStateVector(body)) return conduct.strike(hello, 'bad frame');
+        if (!wire.mayAsk()) return banList.strike(hello, 'too many requests');
+        if (!isStateVector(body)) return banList.strike(hello, 'bad frame');
         wire.peer.emit('data', writePart({ kind, body }));
         return done();
       case 'step2':
       case 'update': {
         const asked = kind === 'step2' && wire.sync.askedAt !== null;
-        intake.take({ change, update: body, asked, done });
+        validator.take({ change, update: body, asked, done });
         if (!asked) return;
         sync.answered(wire);
         // Both ends know at once that they are equal, and what has arrived.
@@ -57,14 +64,14 @@ export function createFrames({ conduct, intake, sync, presence, beats, version }
   const take = (wire: Wire, bytes: Uint8Array) => {
     if (!wire.open) return;
     const frame = readFrame(bytes);
-    if (!frame) return conduct.strike(wire.open.hello, 'bad frame');
+    if (!frame) return banList.strike(wire.open.hello, 'bad frame');
     const { change } = wire.open;
     const whole = frame.parts.some(({ kind }) => kind === 'step2');
     let left = frame.parts.length;
     for (const part of frame.parts) {
       takePart(wire, part, () => {
         left -= 1;
-        if (left === 0 && wire.open?.change === change) wire.ledger.took(frame.stamp, whole);
+        if (left === 0 && wire.open?.change === change) wire.acks.took(frame.stamp, whole);
       });
     }
   };

@@ -1,31 +1,15 @@
 // What is to be looked at each second: who is gone, what never came, whether documents stay unequal, whom we do not reach.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import type { Beats } from './beats.ts';
-import type { CatchUps } from './catch-up.ts';
-import type { Conduct } from './conduct.ts';
-import { MAX_DEVICES } from './crowd.ts';
-import type { Intake } from './intake.ts';
-import type { RelayView } from './mesh-types.ts';
-import type { PresenceDesk } from './presence-desk.ts';
-import type { Room } from './room.ts';
-import type { Roster } from './roster.ts';
-import type { SyncDesk } from './sync-desk.ts';
+import { MAX_DEVICES } from './connection-limit.ts';
+import type { LinkManager } from './link-manager.ts';
+import type { MeshProtocol } from './mesh-protocol.ts';
+import type { Signaling } from './signaling.ts';
 import type { Wire } from './wire.ts';
 
-export interface UpkeepOptions {
-  readonly wires: ReadonlySet<Wire>;
-  readonly roster: Roster;
-  readonly room: Room;
-  readonly sync: SyncDesk;
-  readonly intake: Intake;
-  readonly conduct: Conduct;
-  readonly presence: PresenceDesk;
-  readonly beats: Beats;
-  readonly catchUps: CatchUps;
-  readonly now: () => number;
-  readonly relays: () => readonly RelayView[];
-  readonly announce: () => void;
+export interface MaintenanceOptions {
+  readonly links: LinkManager;
+  readonly signaling: Signaling;
   readonly onTick: () => void;
 }
 
@@ -38,13 +22,16 @@ const MISSING_MS = 2_000;
 /** So long after all was asked for, what a change builds on was never there. */
 const NEVER_MS = 20_000;
 
-export function createUpkeep(options: UpkeepOptions): Dispose {
-  const { wires, roster, room, sync, intake, conduct, presence, beats, catchUps, now } = options;
+export function createMaintenance(
+  protocol: MeshProtocol,
+  { links, signaling, onTick }: MaintenanceOptions,
+): Dispose {
+  const { wires, roster, sync, validator, banList, presence, beats, catchUps, now } = protocol;
   let announcedAt = now();
   let jitter = Math.random();
 
   const announce = () => {
-    const members = Math.max(0, ...options.relays().map((relay) => relay.members ?? 0)) - 1;
+    const members = Math.max(0, ...signaling.relays().map((relay) => relay.members ?? 0)) - 1;
     const direct = [...wires].filter(({ open }) => open).length;
     const known = roster.guests.size;
     if (members <= direct || (members <= known && direct >= MAX_DEVICES)) return;
@@ -52,23 +39,23 @@ export function createUpkeep(options: UpkeepOptions): Dispose {
     if (now() - announcedAt < wait) return;
     announcedAt = now();
     jitter = Math.random();
-    options.announce();
+    signaling.announce();
   };
 
-  const checkGround = (wire: Wire) => {
+  const checkDependencies = (wire: Wire) => {
     const { open, sync: state } = wire;
     if (!open) return;
-    const waiting = intake.waitingFor(open.change);
-    if (waiting === null) state.askedForGround = false;
+    const waiting = validator.waitingFor(open.change);
+    if (waiting === null) state.askedForDependencies = false;
     if (waiting === null || sync.isAnswering(wire) || state.arriving > 0) return;
-    if (waiting <= (state.askedForGround ? NEVER_MS : MISSING_MS)) return;
-    if (state.askedForGround) {
-      state.askedForGround = false;
-      intake.forget(open.change);
-      conduct.strike(open.hello, 'changes without ground');
+    if (waiting <= (state.askedForDependencies ? NEVER_MS : MISSING_MS)) return;
+    if (state.askedForDependencies) {
+      state.askedForDependencies = false;
+      validator.forget(open.change);
+      banList.strike(open.hello, 'changes without ground');
     } else {
-      state.askedForGround = true;
-      intake.giveTime(open.change);
+      state.askedForDependencies = true;
+      validator.giveTime(open.change);
       sync.ask(wire);
     }
   };
@@ -82,14 +69,14 @@ export function createUpkeep(options: UpkeepOptions): Dispose {
       if (doubted === null) continue;
       // The window was loaded again; what it left behind will not speak any more.
       const wire = [...wires].find(({ open }) => open?.hello.client === hello.client);
-      if (wire) room.shut(wire, 'given-up', false);
+      if (wire) links.shut(wire, 'given-up', false);
     }
     sync.tick();
-    for (const wire of [...wires]) checkGround(wire);
+    for (const wire of [...wires]) checkDependencies(wire);
     catchUps.tick((change) => [...wires].some((wire) => wire.open?.change === change && isWaiting(wire)));
-    room.thin();
+    links.thin();
     announce();
-    options.onTick();
+    onTick();
   }, TICK_MS);
 
   return () => clearInterval(timer);

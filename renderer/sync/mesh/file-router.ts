@@ -1,18 +1,18 @@
 // Between the links of a room and whoever exchanges files over them.
 
 import type { Hello } from '../link/link-types.ts';
-import type { Conduct } from './conduct.ts';
-import type { FileListener, FileWay } from './file-way.ts';
+import type { BanList } from '../validation/ban-list.ts';
+import type { FileChannel, FileListener } from './file-channel.ts';
 import type { Wire } from './wire.ts';
 
-export interface FilePost {
-  readonly way: FileWay;
+export interface FileRouter {
+  readonly way: FileChannel;
   opened(wire: Wire): void;
   take(wire: Wire, bytes: Uint8Array): void;
   closed(hello: Hello): void;
 }
 
-export function createFilePost(wires: ReadonlySet<Wire>, conduct: Conduct): FilePost {
+export function createFileRouter(wires: ReadonlySet<Wire>, banList: BanList): FileRouter {
   const listeners = new Set<FileListener>();
   return {
     way: {
@@ -23,7 +23,7 @@ export function createFilePost(wires: ReadonlySet<Wire>, conduct: Conduct): File
       },
       send: (session, bytes) =>
         [...wires].find(({ open }) => open?.hello.session === session)?.link?.send('file', bytes) ?? false,
-      strike: conduct.strike,
+      strike: banList.strike,
     },
     opened: ({ open }) => {
       if (open) for (const { onOpen } of listeners) onOpen(open.hello);
