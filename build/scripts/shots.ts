@@ -1,5 +1,6 @@
 // `npm run shots`: a picture of every screen, light and dark, in two window sizes, into dist/shots, so that somebody can
 // look at all of them. The meeting shown is imported as a user would: the real page where ../shared is, else our own.
+
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -7,6 +8,7 @@ import type { MeetingId } from '../../shared/domain/ids.ts';
 import { inviteLink } from '../../shared/invite/find-invite.ts';
 import { type App, startApp } from '../../test/e2e/support/app.ts';
 import { importPage } from '../../test/e2e/support/import-page.ts';
+import { shortcut } from '../../test/e2e/support/keys.ts';
 import { openSample } from '../../test/e2e/support/sample-meeting.ts';
 import { ensureBuild } from './build-app.ts';
 import { ROOT } from './project.ts';
@@ -98,7 +100,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   await page.clock.runFor(12_000);
   await shoot('run-live');
   const timer = page.waitForEvent('popup');
-  await page.keyboard.press('ControlOrMeta+Shift+T');
+  await page.keyboard.press(shortcut('timer'));
   const wall = await timer;
   await wall.getByRole('timer').waitFor();
   await shoot('timer', wall);
@@ -117,7 +119,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   await page.getByRole('button', { name: /^Decisions/ }).click();
   await page.getByRole('table').waitFor();
   await shoot('sample-decisions');
-  await page.keyboard.press('ControlOrMeta+Shift+H');
+  await page.keyboard.press(shortcut('history'));
   await page.getByRole('main', { name: 'Version' }).getByRole('listitem').first().waitFor();
   await shoot('history');
   await place('#/actions');
@@ -185,7 +187,7 @@ async function together(app: App, page: Page, shoot: (name: string) => Promise<v
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^Live with 1/ }).waitFor();
     await shoot('run-together');
-    await page.keyboard.press('ControlOrMeta+Shift+C');
+    await page.keyboard.press(shortcut('connection'));
     await page.getByRole('dialog', { name: 'Connection' }).waitFor();
     await shoot('connection');
     await page.keyboard.press('Escape');

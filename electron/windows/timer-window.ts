@@ -7,7 +7,6 @@ import type { Report } from '../ipc/handle.ts';
 import { APP_URL } from '../security/app-origin.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
 import { WALL_GROUND } from './ground.ts';
-import { showWindow } from './main-window.ts';
 import { PAGE_PREFERENCES } from './page-preferences.ts';
 import { MINI, placeTimer, rememberTimer } from './timer-place.ts';
 
@@ -27,6 +26,7 @@ const SMALL: BrowserWindowConstructorOptions = {
   maximizable: false,
   fullscreenable: false,
   skipTaskbar: true,
+  acceptFirstMouse: true,
   minWidth: MINI.width,
   minHeight: MINI.height,
 };
@@ -52,7 +52,8 @@ export function createOpenTimer({ screen, settings, preload, report }: TimerWind
       window.setAlwaysOnTop(true, 'screen-saver');
       window.setVisibleOnAllWorkspaces(true, { visibleOnFullScreen: true });
     }
-    window.once('ready-to-show', () => window.show());
+    // The keyboard stays with whoever is typing the minutes.
+    window.once('ready-to-show', () => window.showInactive());
     window.on('close', () => {
       const place = { ...window.getNormalBounds(), fullScreen: window.isFullScreen() };
       void settings.change(rememberTimer(kind, settings.current, screen.getAllDisplays(), place));
@@ -79,6 +80,7 @@ export function createOpenTimer({ screen, settings, preload, report }: TimerWind
       // Also when another one was asked for before this one was there.
       window.loadURL(address).catch((error: unknown) => report('timer:open', error));
     }
-    if (known) showWindow(known);
+    if (known?.isMinimized()) known.restore();
+    known?.showInactive();
   };
 }

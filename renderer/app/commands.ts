@@ -26,20 +26,6 @@ export interface Command {
   readonly run: () => void;
 }
 
-const NAMED: Readonly<Record<string, string>> = { Ctrl: '$mod', Up: 'ArrowUp', Down: 'ArrowDown' };
-
-/**
- * "Ctrl Shift L" in the syntax of tinykeys: "$mod+Shift+L". On many keyboards a sign like "/" or "?" needs Shift, so for
- * signs it does not matter.
- */
-export function toBinding(keys: string): string {
-  const parts = keys.split(' ');
-  const last = parts.at(-1) ?? '';
-  const sign = last.length === 1 && /[^\p{L}\p{N}]/u.test(last);
-  const shift = sign && !parts.includes('Shift') ? ['[Shift]'] : [];
-  return [...parts.slice(0, -1), ...shift, last].map((key) => NAMED[key] ?? key).join('+');
-}
-
 /** The commands whose label holds every word of `text`, best first: those that start with it. */
 export function findCommands<T extends { readonly label: string }>(
   list: readonly T[],

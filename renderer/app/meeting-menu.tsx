@@ -4,6 +4,7 @@ import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { useMeeting, useOpenMeeting, useReadOnly, useUndoState } from '../session/meeting-context.tsx';
 import { Ellipsis } from '../ui/dots-icons.tsx';
 import { MenuButton } from '../ui/menu.tsx';
+import { KEYS } from '../ui/shortcuts.ts';
 import { useToasts } from '../ui/toast.tsx';
 import { HOME, historyPath, type MeetingPlace } from './paths.ts';
 
@@ -40,7 +41,7 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
           id: 'history',
           label: 'History',
           icon: <History />,
-          shortcut: 'Ctrl Shift H',
+          shortcut: KEYS.history,
           onAction: () => go(historyPath(place.id)),
         },
         {

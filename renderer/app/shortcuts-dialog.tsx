@@ -1,5 +1,6 @@
 import { Dialog } from '../ui/dialog.tsx';
 import { Kbd } from '../ui/kbd.tsx';
+import { KEYS } from '../ui/shortcuts.ts';
 import type { Command } from './commands.ts';
 import styles from './shortcuts-dialog.module.css';
 
@@ -26,17 +27,17 @@ const OF_THE_VIEWS: readonly ShortcutGroup[] = [
   {
     name: 'While it runs',
     rows: [
-      { label: 'Next item', keys: ['Ctrl Enter'] },
-      { label: 'Back to the item before', keys: ['Ctrl Shift Enter'] },
-      { label: 'Skip the item on screen, or the next', keys: ['Ctrl Shift .'] },
-      { label: 'Start or pause', keys: ['Ctrl Shift Space'] },
-      { label: 'Add 5 min', keys: ['Ctrl Shift ='] },
-      { label: 'Take 5 min', keys: ['Ctrl Shift -'] },
-      { label: 'Previous or next item on screen', keys: ['Alt Up', 'Alt Down'] },
-      { label: 'Add or take 1 min', keys: ['Ctrl Shift Alt =', 'Ctrl Shift Alt -'] },
-      { label: 'Back to the live item', keys: ['Ctrl L'] },
-      { label: 'Take attendance', keys: ['Ctrl Shift P'] },
-      { label: 'Hide left or right column', keys: ['Ctrl \\', 'Ctrl Shift \\'] },
+      { label: 'Next item', keys: [KEYS.next] },
+      { label: 'Back to the item before', keys: [KEYS.back] },
+      { label: 'Skip the item on screen, or the next', keys: [KEYS.skip] },
+      { label: 'Start or pause', keys: [KEYS.pause] },
+      { label: 'Add 5 min', keys: [KEYS.addFive] },
+      { label: 'Take 5 min', keys: [KEYS.takeFive] },
+      { label: 'Previous or next item on screen', keys: [KEYS.itemAbove, KEYS.itemBelow] },
+      { label: 'Add or take 1 min', keys: [KEYS.addOne, KEYS.takeOne] },
+      { label: 'Back to the live item', keys: [KEYS.liveItem] },
+      { label: 'Take attendance', keys: [KEYS.attendance] },
+      { label: 'Hide left or right column', keys: [KEYS.leftColumn, KEYS.rightColumn] },
     ],
   },
   {
@@ -54,7 +55,7 @@ const OF_THE_VIEWS: readonly ShortcutGroup[] = [
       { label: 'Nest or lift a bullet', keys: ['Tab', 'Shift Tab'] },
       { label: 'Bold, italic, strike', keys: ['Ctrl B', 'Ctrl I', 'Ctrl Shift X'] },
       { label: 'Link', keys: ['Ctrl Shift K'] },
-      { label: 'Find, replace', keys: ['Ctrl F', 'Ctrl H'] },
+      { label: 'Find, replace', keys: [KEYS.find, KEYS.replace] },
       { label: 'Leave the text: one, then the other', keys: ['Esc', 'Tab'] },
     ],
   },

@@ -1,7 +1,7 @@
 import { ChevronLeft, Link2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { formatDateRange } from '../../shared/domain/calendar/zones.ts';
+import { formatDateRange } from '../../shared/domain/calendar/display.ts';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { PeopleBar } from '../features/presence/people-bar.tsx';
 import { StatusChip } from '../features/share/status-chip.tsx';

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import type { TimerKind } from '../../shared/ipc/timer-window.ts';
+import { KEYS } from '../ui/shortcuts.ts';
 import type { Command } from './commands.ts';
 import {
   HOME,
@@ -53,11 +54,11 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
   return useMemo(() => {
     const at = readMeetingPath(path);
     const everywhere: readonly Command[] = [
-      { id: 'new-meeting', label: 'New meeting', group: 'Do', keys: ['Ctrl N'], run: newMeeting },
-      { id: 'import', label: 'Import a page or file', group: 'Do', keys: ['Ctrl O'], run: importFile },
+      { id: 'new-meeting', label: 'New meeting', group: 'Do', keys: [KEYS.newMeeting], run: newMeeting },
+      { id: 'import', label: 'Import a page or file', group: 'Do', keys: [KEYS.import], run: importFile },
       { id: 'join', label: 'Join with an invite', group: 'Do', run: () => go(JOIN) },
       { id: 'sample', label: 'Look at a sample meeting', group: 'Do', run: openSample },
-      { id: 'home', label: 'Home', group: 'Go to', keys: ['Ctrl Shift L'], run: () => go(HOME) },
+      { id: 'home', label: 'Home', group: 'Go to', keys: [KEYS.home], run: () => go(HOME) },
       { id: 'meetings', label: 'All meetings', group: 'Go to', run: () => go(MEETINGS) },
       {
         id: 'report',
@@ -70,19 +71,19 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
         id: 'search',
         label: 'Search everything',
         group: 'Go to',
-        keys: ['Ctrl Shift F'],
+        keys: [KEYS.search],
         run: () => go(SEARCH),
       },
-      { id: 'settings', label: 'Settings', group: 'Go to', keys: ['Ctrl ,'], run: () => go(SETTINGS) },
+      { id: 'settings', label: 'Settings', group: 'Go to', keys: [KEYS.settings], run: () => go(SETTINGS) },
       {
         id: 'shortcuts',
         label: 'Keyboard shortcuts',
         group: 'Do',
-        keys: ['Ctrl /', 'F1'],
+        keys: [KEYS.help, 'F1'],
         bareKeys: ['?'],
         run: showShortcuts,
       },
-      { id: 'palette', label: 'Search', group: 'Do', keys: ['Ctrl K'], keysOnly: true, run: showPalette },
+      { id: 'palette', label: 'Search', group: 'Do', keys: [KEYS.palette], keysOnly: true, run: showPalette },
       {
         id: 'focus-next',
         label: 'Next region',
@@ -103,11 +104,11 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
     if (!at) return everywhere;
     return [
       ...MEETING_VIEWS.map(
-        (view, index): Command => ({
+        (view): Command => ({
           id: view,
           label: VIEW_NAMES[view],
           group: 'Go to',
-          keys: [`Ctrl ${index + 1}`],
+          keys: [KEYS[view]],
           run: () => go(meetingPath(at.id, view)),
         }),
       ),
@@ -115,23 +116,23 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
         id: 'history',
         label: 'History',
         group: 'Go to',
-        keys: ['Ctrl Shift H'],
+        keys: [KEYS.history],
         run: () => go(historyPath(at.id)),
       },
-      { id: 'save-pdf', label: 'Save as PDF', group: 'Do', keys: ['Ctrl P'], run: savePdf },
+      { id: 'save-pdf', label: 'Save as PDF', group: 'Do', keys: [KEYS.savePdf], run: savePdf },
       { id: 'share', label: 'Share this meeting', group: 'Do', run: share },
       {
         id: 'connection',
         label: 'Connection',
         group: 'Go to',
-        keys: ['Ctrl Shift C'],
+        keys: [KEYS.connection],
         run: showConnection,
       },
       {
         id: 'timer',
         label: 'Timer on a second screen',
         group: 'Do',
-        keys: ['Ctrl Shift T'],
+        keys: [KEYS.timer],
         run: () => openTimer('timer'),
       },
       ...(hasMiniTimer

@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { tinykeys } from 'tinykeys';
 import { useOpenMeeting } from '../session/meeting-context.tsx';
 import { announce } from '../ui/live-region.tsx';
+import { IS_MAC } from '../ui/shortcuts.ts';
 import { useToasts } from '../ui/toast.tsx';
 import { hasTextFocus, isInRichText } from './text-focus.ts';
 
@@ -30,7 +31,7 @@ export function useMeetingKeys(): void {
     const redo = step('redo', 'Redone.');
     return tinykeys(
       window,
-      { '$mod+z': step('undo', 'Undone.'), '$mod+Shift+z': redo, '$mod+y': redo },
+      { '$mod+z': step('undo', 'Undone.'), '$mod+Shift+z': redo, ...(!IS_MAC && { '$mod+y': redo }) },
       // Before the editor sees them; the library's own rule leaves out texts.
       { capture: true, ignore: (event) => event.isComposing || event.repeat },
     );

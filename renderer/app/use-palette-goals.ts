@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { formatDate, formatDateRange } from '../../shared/domain/calendar/zones.ts';
+import { formatDate, formatDateRange } from '../../shared/domain/calendar/display.ts';
 import type { MeetingSummary } from '../features/library/meeting-summary.ts';
 import { useCurrentMeeting } from './current-meeting.tsx';
 import { meetingPath } from './paths.ts';

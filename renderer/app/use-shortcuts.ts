@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { tinykeys } from 'tinykeys';
-import { type Command, toBinding } from './commands.ts';
+import { toBinding } from '../ui/shortcuts.ts';
+import type { Command } from './commands.ts';
 import { hasTextFocus } from './text-focus.ts';
 
 /** Binds the keys of the commands to the window. What a view already took (preventDefault) is left alone. */

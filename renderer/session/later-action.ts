@@ -1,6 +1,6 @@
 // Where action items of a meeting go on that a later one has taken over: for their lines in the minutes.
 
-import { formatDateRange } from '../../shared/domain/calendar/zones.ts';
+import { formatDateRange } from '../../shared/domain/calendar/display.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import { type ActionPlace, laterPlaces } from '../../shared/domain/registers/later-places.ts';
 import type { Library } from '../storage/library.ts';

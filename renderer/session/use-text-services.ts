@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { addPerson } from '../../shared/doc/commands/people.ts';
+import { formatClock } from '../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../shared/domain/calendar/zones.ts';
 import { findByName } from '../../shared/domain/people/person-search.ts';
-import { formatClock } from '../../shared/domain/plan/plan-times.ts';
 import { findLaterIn } from './later-action.ts';
 import { useOpenMeeting } from './meeting-context.tsx';
 import { isPresent } from './people/use-people.ts';

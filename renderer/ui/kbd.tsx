@@ -1,12 +1,12 @@
 import { cx } from './cx.ts';
 import styles from './kbd.module.css';
-
-const onMac = typeof navigator !== 'undefined' && /Mac|iPhone|iPad/.test(navigator.userAgent);
+import { IS_MAC } from './shortcuts.ts';
 
 /** The keys as this computer names them: "Ctrl Shift K" is "⌘ ⇧ K" on a Mac. */
 export function keyNames(keys: string): string {
-  if (!onMac) return keys;
+  if (!IS_MAC) return keys;
   return keys
+    .replace(/\bControl\b/g, '⌃')
     .replace(/\bCtrl\b/g, '⌘')
     .replace(/\bShift\b/g, '⇧')
     .replace(/\bAlt\b/g, '⌥');

@@ -3,7 +3,7 @@
 
 import { Circle, CircleCheck, CircleQuestionMark, Diamond, Info, SquareParking } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
-import { formatDate } from '../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../shared/domain/calendar/display.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { REMARK_WORDS, remarkState } from '../../shared/domain/registers/remark-words.ts';
 import type {

@@ -1,9 +1,11 @@
 // Action items and decisions after the meeting: in its own register, and in the report over all meetings while it is closed.
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -40,7 +42,7 @@ const stateOf = (words: string) =>
   page.getByRole('row').getByRole('button', { name: new RegExp(`State of: ${words}`) });
 
 test('the register of a meeting is edited in place, with notes, reasons and the way back', async () => {
-  await page.keyboard.press('ControlOrMeta+3');
+  await page.keyboard.press(shortcut('actions'));
   await find('load test');
   await page.getByRole('button', { name: /^A\d+ ?book a two-day load test/, expanded: false }).click();
   await details().getByRole('textbox', { name: 'Add a note' }).fill('Lyon offers 19 May');
@@ -108,12 +110,12 @@ test('a decision says which earlier one it replaces', async () => {
 });
 
 test('questions and parked topics are listed until they are settled', async () => {
-  await page.keyboard.press('ControlOrMeta+2');
+  await page.keyboard.press(shortcut('run'));
   await page.getByRole('textbox', { name: /^Minutes/ }).click();
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.press('Enter');
   await page.keyboard.type('q: Who tells Lyon?');
-  await page.keyboard.press('ControlOrMeta+3');
+  await page.keyboard.press(shortcut('actions'));
   await page.getByRole('button', { name: /^Questions, topics/ }).click();
   await page.getByRole('checkbox', { name: 'answered: Who tells Lyon?' }).press('Space');
   await row('Who tells Lyon?').getByText('answered').waitFor();

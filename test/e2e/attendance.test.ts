@@ -1,9 +1,11 @@
 // Attendance through the app's own window, by keyboard alone: the roll is taken, somebody comes late, somebody leaves, a
 // decision is made without them, and the minutes say so.
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 import { startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -32,7 +34,7 @@ test('who was in the room, from the roll to the published page', async () => {
     await press('ControlOrMeta+Enter');
     await page.clock.runFor(3 * 60_000);
 
-    await press('ControlOrMeta+Shift+P');
+    await press(shortcut('attendance'));
     await say('oskar');
     await attendance.getByRole('button', { name: 'The others are here' }).press('Enter');
     await present('17 present');

@@ -1,10 +1,12 @@
 // Finding and replacing words in the Run view, as a note-taker does it: from the text, by the keyboard, and back.
+
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
+import { shortcut } from './support/keys.ts';
 
 let app: App;
 let page: Page;
@@ -46,7 +48,7 @@ test('from the text through the whole meeting and back, replacing on the way', a
   await expect.poll(count).toBe('1 of 1');
   await bar().getByRole('button', { name: 'Whole words' }).click();
 
-  await press('ControlOrMeta+h');
+  await press(shortcut('replace'));
   await bar().getByRole('textbox', { name: 'Replace with' }).fill('horse');
   await bar()
     .getByRole('button', { name: /^Replace all 3/ })

@@ -1,5 +1,6 @@
 // What surrounds the views, through the app's own window: the first meeting, the library's acts and their undo, keys, the
 // look, and what axe has to say about every place in both themes.
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
@@ -59,7 +61,7 @@ describe('the library', () => {
     const page = await app.open();
     await page.getByRole('heading', { level: 1, name: 'Plan your first meeting' }).waitFor();
     await newMeeting(page, 'Board meeting');
-    await page.keyboard.press('ControlOrMeta+Shift+L');
+    await page.keyboard.press(shortcut('home'));
     await page.getByRole('link', { name: 'Board meeting' }).waitFor();
     expect(await page.title()).toBe('Home - Quorum');
   });
@@ -74,7 +76,7 @@ describe('the library', () => {
   test('deletes with an undo instead of a question', async () => {
     const page = await app.open();
     await newMeeting(page, 'Board meeting');
-    await page.keyboard.press('ControlOrMeta+Shift+L');
+    await page.keyboard.press(shortcut('home'));
     await page.getByRole('button', { name: 'More for Board meeting' }).click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
     await page.getByRole('heading', { level: 1, name: 'Plan your first meeting' }).waitFor();
@@ -117,7 +119,7 @@ describe('keys', () => {
     await page.getByRole('menuitem', { name: /^Kiosk displays/ }).waitFor();
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { level: 1, name: /^Kiosk displays/ }).waitFor();
-    await page.keyboard.press('ControlOrMeta+3');
+    await page.keyboard.press(shortcut('actions'));
     await page.getByRole('heading', { level: 1, name: 'Action items' }).waitFor();
   });
 
@@ -181,7 +183,7 @@ describe('keys', () => {
 test('an action ticked off in the table is done in the minutes, and the way back is at hand', async () => {
   const page = await app.open();
   await importPage(page);
-  await page.keyboard.press('ControlOrMeta+3');
+  await page.keyboard.press(shortcut('actions'));
   const box = page.getByRole('checkbox', { name: /^Done: list what the old import/ });
   await box.waitFor();
   // The box itself is hidden behind its drawing; a user presses the drawing.
@@ -212,10 +214,10 @@ test('the focus goes on with the work when what had it is gone', async () => {
   const focused = page.locator(':focus');
   await importPage(page);
   await page.getByRole('main', { name: 'Plan' }).and(focused).waitFor();
-  await page.keyboard.press('ControlOrMeta+Shift+L');
+  await page.keyboard.press(shortcut('home'));
   await page.getByRole('link', { name: /spring review/ }).press('Enter');
   await page.getByRole('main').filter({ hasText: 'Overdue' }).and(focused).waitFor();
-  await page.keyboard.press('ControlOrMeta+1');
+  await page.keyboard.press(shortcut('plan'));
   await page.getByRole('button', { name: /^Actions for Tuesday/ }).press('Enter');
   await page.getByRole('menuitem', { name: 'Start day 1' }).press('Enter');
   await page
@@ -240,16 +242,16 @@ describe.each(['light', 'dark'] as const)('in the %s theme', (theme) => {
     await importPage(page, () => check('import'));
     await check('plan');
     for (const [keys, place] of [
-      ['ControlOrMeta+3', 'actions'],
-      ['ControlOrMeta+4', 'publish'],
-      ['ControlOrMeta+Shift+H', 'history'],
+      [shortcut('actions'), 'actions'],
+      [shortcut('publish'), 'publish'],
+      [shortcut('history'), 'history'],
     ] as const) {
       await page.keyboard.press(keys);
       await page.waitForURL(new RegExp(`/${place}$`));
       await page.getByRole('heading', { level: 1 }).waitFor();
       await check(place);
     }
-    await page.keyboard.press('ControlOrMeta+Shift+L');
+    await page.keyboard.press(shortcut('home'));
     await page.getByRole('heading', { level: 2, name: 'Past' }).waitFor();
     await check('home');
     await page.keyboard.press('ControlOrMeta+k');

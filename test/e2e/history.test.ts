@@ -1,7 +1,9 @@
 // History as its user meets it: keep a version by name, write on, see what changed and by whom, go back, and undo that.
+
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 let app: App;
@@ -34,7 +36,7 @@ async function write(words: string): Promise<void> {
 test('a version is kept by name, compared, restored and the restore undone', async () => {
   await openSample(page);
   await write(`${'Read aloud\n'.repeat(9)}Agreed: the old index stays.`);
-  await page.keyboard.press('ControlOrMeta+Shift+H');
+  await page.keyboard.press(shortcut('history'));
   await page.getByRole('button', { name: 'Keep a version' }).click();
   await page.keyboard.type('Before the vote');
   await page.keyboard.press('Enter');
@@ -42,7 +44,7 @@ test('a version is kept by name, compared, restored and the restore undone', asy
 
   await write(' Nobody knows why.');
   await view('Plan');
-  await page.keyboard.press('ControlOrMeta+Shift+H');
+  await page.keyboard.press(shortcut('history'));
   const change = version().getByRole('listitem').filter({ hasText: 'Nobody knows why.' });
   await change.getByText('by Ines Maur').waitFor();
   expect(await change.locator('ins').textContent()).toBe(' Nobody knows why.');

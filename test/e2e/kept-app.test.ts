@@ -1,4 +1,5 @@
 // A browser keeps the app itself and not only the meetings: it opens while the server it came from is away.
+
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -8,6 +9,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { type App, startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 const build = mkdtempSync(join(tmpdir(), 'quorum-build-'));
@@ -39,11 +41,11 @@ const shows = (title: string | RegExp) => page.getByRole('heading', { level: 1, 
 test('without its server the app opens with its meetings, and every screen of it is there', async () => {
   await page.reload();
   await shows(/spring review/);
-  await page.keyboard.press('ControlOrMeta+2');
+  await page.keyboard.press(shortcut('run'));
   await shows('Welcome and code of conduct');
-  await page.keyboard.press('ControlOrMeta+3');
+  await page.keyboard.press(shortcut('actions'));
   await shows('Action items');
-  await page.keyboard.press('ControlOrMeta+4');
+  await page.keyboard.press(shortcut('publish'));
   await shows('Publish minutes');
   expect(app.problems).toEqual([]);
 });

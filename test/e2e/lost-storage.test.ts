@@ -1,4 +1,5 @@
 // What a browser does when it finds its database damaged: it deletes it, without a word, and begins a new one.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +7,7 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 /** Bytes of the safety copies. */
@@ -44,7 +46,7 @@ test('a meeting is there again after the browser has lost its database, and Home
   await notice.getByRole('button', { name: 'Close' }).click();
   await notice.waitFor({ state: 'detached' });
   await home.getByRole('link', { name: /spring review/ }).click();
-  await home.keyboard.press('ControlOrMeta+1');
+  await home.keyboard.press(shortcut('plan'));
   await home.getByRole('heading', { level: 1, name: /spring review/ }).waitFor();
   expect(after.problems).toEqual([]);
 });

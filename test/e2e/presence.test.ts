@@ -1,11 +1,13 @@
 // What the Run view shows of other people, with the people in the test's hand: avatars, rail, list, following, the clock
 // moved on by somebody else.
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Other } from '../renderer/features/run/page/other-people.ts';
 import { type BundledPage, bundlePage } from './support/bundled-page.ts';
+import { shortcut } from './support/keys.ts';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -75,11 +77,11 @@ describe('people who are here', () => {
 
   test('are offered as present in one press, with who is on no list, and recorded by nothing else', async () => {
     await put(TOMO, { user: 'u9', name: 'Petra Lund', item: 'search' });
-    await page.keyboard.press('ControlOrMeta+Shift+P');
+    await page.keyboard.press(shortcut('attendance'));
     await list('Attendance').getByText('0 of 9').waitFor();
     await list('Attendance').getByRole('button', { name: 'The 3 connected are here' }).click();
     await list('Attendance').getByText('3 of 10').waitFor();
-    await page.keyboard.press('ControlOrMeta+Shift+P');
+    await page.keyboard.press(shortcut('attendance'));
     await put(TOMO, LEILA);
     await list('In the room').getByText('Leila Sato is connected.').waitFor();
     await list('In the room').getByRole('button', { name: 'Is here' }).click();

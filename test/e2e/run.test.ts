@@ -1,10 +1,12 @@
 // The Run view in a real Chromium on a meeting in real storage, with the clock in the test's hand.
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { startApp } from './support/app.ts';
 import { type BundledPage, bundlePage } from './support/bundled-page.ts';
+import { shortcut } from './support/keys.ts';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** 11:29:24 in Phoenix; the item that is live began at 11:04 and has 30 minutes. */
@@ -155,7 +157,7 @@ describe('the clock', () => {
     await open();
     await button('+5 min').click();
     await page.getByText('of 35:00').waitFor();
-    await page.keyboard.press('ControlOrMeta+Shift+Alt+Equal');
+    await page.keyboard.press(shortcut('addOne'));
     await page.getByText('of 36:00').click();
     await page.getByLabel('Length in minutes').fill('twelve more');
     await page.keyboard.press('Enter');
@@ -191,9 +193,9 @@ describe('moving on', () => {
       .getByRole('textbox', { name: 'Minutes of Recovery rehearsals' })
       .and(page.locator(':focus'));
     await minutes().click();
-    await page.keyboard.press('Alt+ArrowDown');
+    await page.keyboard.press(shortcut('itemBelow'));
     await writing.waitFor();
-    await page.keyboard.press('ControlOrMeta+l');
+    await page.keyboard.press(shortcut('liveItem'));
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
     await button(/^Next:/).click();
     await page.getByText('Moved on to Recovery rehearsals', { exact: true }).waitFor();
@@ -365,9 +367,9 @@ describe('looking at another item', () => {
     expect((await log()).at(-1)).toBe('next');
     await button('Back to live').click();
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
-    await page.keyboard.press('Alt+ArrowDown');
+    await page.keyboard.press(shortcut('itemBelow'));
     await page.getByRole('heading', { level: 1, name: 'Recovery rehearsals' }).waitFor();
-    await page.keyboard.press('ControlOrMeta+l');
+    await page.keyboard.press(shortcut('liveItem'));
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
   });
 
@@ -422,7 +424,7 @@ describe('narrow windows', () => {
     await page.getByRole('link', { name: /Summer hours/ }).waitFor();
     await page.keyboard.press('Escape');
     expect(await page.getByRole('navigation', { name: 'Agenda' }).count()).toBe(0);
-    await page.keyboard.press('ControlOrMeta+Shift+Backslash');
+    await page.keyboard.press(shortcut('rightColumn'));
     await page.getByRole('complementary', { name: 'Clock and people' }).waitFor();
   });
 

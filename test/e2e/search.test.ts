@@ -1,9 +1,11 @@
 // Search through the app's own window: from a few letters to the line that was found, and back.
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -32,7 +34,7 @@ async function axeFinds(): Promise<readonly string[]> {
 test('a slip of the pen leads to the line, marked in its text, and Back to what was asked', async () => {
   await page.getByRole('heading', { level: 1 }).waitFor();
   await openSample(page);
-  await page.keyboard.press('ControlOrMeta+Shift+F');
+  await page.keyboard.press(shortcut('search'));
   await page.getByRole('searchbox', { name: 'Search everything' }).waitFor();
   await page.keyboard.type('nobody wtaches');
   const hit = page.getByRole('link', { name: /^Minutes.*nobody watches/ });

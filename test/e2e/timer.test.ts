@@ -1,9 +1,11 @@
 // The timer for a second screen, beside the window in which the meeting is run: both in one hand, with the clock.
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -45,10 +47,10 @@ test('everybody in the room sees the clock that the chair has', async () => {
   await chair.getByRole('link', { name: 'Home' }).click();
   await chair.getByRole('link', { name: /^hugo brandt/ }).waitFor();
   await openSample(chair);
-  await chair.keyboard.press('ControlOrMeta+2');
+  await chair.keyboard.press(shortcut('run'));
   await chair.getByRole('button', { name: /^Start/ }).waitFor();
   const popup = chair.waitForEvent('popup');
-  await chair.keyboard.press('ControlOrMeta+Shift+T');
+  await chair.keyboard.press(shortcut('timer'));
   const wall = await popup;
   await wall.setViewportSize({ width: 1280, height: 720 });
   await wall.getByText('Starts 09:00').waitFor();

@@ -1,7 +1,9 @@
 // The app as it is for those who enlarge it or bring colours of their own.
+
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 let app: App;
@@ -37,7 +39,7 @@ test('at 200 % the bar shows all that can be done with the meeting', async () =>
 });
 
 test('at 200 % the formats to publish in are in sight together with the button that saves', async () => {
-  await page.keyboard.press('ControlOrMeta+4');
+  await page.keyboard.press(shortcut('publish'));
   await button('Save PDF').waitFor();
   expect(await inSight(page.getByText('Web page', { exact: true }))).toBe(1);
   expect(await inSight(page.getByText('Quorum file', { exact: true }))).toBe(1);
@@ -47,7 +49,7 @@ test('at 200 % the formats to publish in are in sight together with the button t
 test('in forced colours a switch that is on is filled, and the chosen item of the agenda is marked', async () => {
   await page.emulateMedia({ forcedColors: 'active' });
   await page.setViewportSize({ width: 1440, height: 900 });
-  await page.keyboard.press('ControlOrMeta+2');
+  await page.keyboard.press(shortcut('run'));
   const item = (name: RegExp) => page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name });
   const outline = (part: Locator) => part.evaluate((element) => getComputedStyle(element).outlineStyle);
   await item(/Programme news/).click();

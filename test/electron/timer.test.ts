@@ -25,6 +25,18 @@ test('a timer is one window beside the app, shows the meeting last asked for, an
   const page = await app.page();
   const open = (kind: 'timer' | 'mini', meeting: string) =>
     page.evaluate((timer) => window.desktop?.openTimer(timer), { kind, meeting });
+  // Without a window manager no window has the focus, so count the calls that ask for it.
+  await app.evaluate(({ BrowserWindow }) => {
+    const activations: string[] = [];
+    Object.assign(globalThis, { activations });
+    for (const name of ['show', 'focus'] as const) {
+      const original = BrowserWindow.prototype[name];
+      BrowserWindow.prototype[name] = function (this: Electron.BrowserWindow) {
+        if (this.webContents.getURL().includes('#/m/')) activations.push(name);
+        original.call(this);
+      };
+    }
+  }, null);
   await open('timer', 'spring');
   await expect.poll(shown).toEqual(['app://quorum/', 'app://quorum/#/m/spring/timer']);
   await open('timer', 'autumn');
@@ -33,6 +45,10 @@ test('a timer is one window beside the app, shows the meeting last asked for, an
   await expect
     .poll(shown)
     .toEqual(['app://quorum/', 'app://quorum/#/m/autumn/mini on top', 'app://quorum/#/m/autumn/timer']);
+  expect(
+    await app.evaluate(() => Reflect.get(globalThis, 'activations'), null),
+    'takes the keyboard',
+  ).toEqual([]);
 
   await app
     .evaluate(({ BrowserWindow }) => {

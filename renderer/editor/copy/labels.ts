@@ -1,7 +1,7 @@
 // What our own lines are, in words: here their look says it, in a mail or a wiki nothing would.
 
 import type { Node, Slice } from '@tiptap/pm/model';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { REMARK_WORDS, remarkState } from '../../../shared/domain/registers/remark-words.ts';
 import type { ProgressNote } from '../../../shared/text/rich-text.ts';
 import { inSentence, readAction, stateWords } from '../nodes/action-words.ts';

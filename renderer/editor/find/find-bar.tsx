@@ -16,6 +16,7 @@ import { Button, IconButton } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { announce } from '../../ui/live-region.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
+import { KEYS } from '../../ui/shortcuts.ts';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './find-bar.module.css';
 import { createFinder, type Finder, type FindQuery } from './find-words.ts';
@@ -91,7 +92,7 @@ export function FindBar(props: FindBarProps) {
         <IconButton
           size="sm"
           label={replacing ? 'Find only' : 'Replace'}
-          shortcut="Ctrl H"
+          shortcut={KEYS.replace}
           icon={replacing ? <ChevronDown size={16} /> : <ChevronRight size={16} />}
           aria-expanded={replacing}
           onPress={() => props.onReplacing(!replacing)}

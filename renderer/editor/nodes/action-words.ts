@@ -1,7 +1,7 @@
 // An action item in words: for its view, and for those who hear it. Pure.
 
 import type { Node } from '@tiptap/pm/model';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { ActionItemNode, ActionStatus } from '../../../shared/text/rich-text.ts';

@@ -2,7 +2,7 @@
 // mark in the margin. Plain DOM, so that typing never waits for React.
 
 import type { EditorView } from '@tiptap/pm/view';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import { keyNames } from '../../ui/kbd.tsx';
 import { announce } from '../../ui/live-region.tsx';
 import { lineAt } from '../line-nodes.ts';
@@ -18,14 +18,14 @@ export interface Chip {
 /** Between the last word and the chip, pixels. */
 const GAP = 12;
 
-function wordsOf({ kind, due }: Offer): { readonly name: string; readonly act: string } {
+function wordsOf({ kind, due, today }: Offer): { readonly name: string; readonly act: string } {
   switch (kind) {
     case 'decision':
       return { name: 'Decision', act: 'Make this line a decision' };
     case 'actionItem':
       return { name: 'Action item', act: 'Make this line an action item' };
     case 'due': {
-      const date = due ? formatDate(due, 'short') : '';
+      const date = due ? formatNearDate(due, today) : '';
       return { name: `Due ${date}`, act: `Make this action item due ${date}` };
     }
   }

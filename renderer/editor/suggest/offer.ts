@@ -12,6 +12,7 @@ export interface Offer extends Recognised {
   /** Where the text of the line starts. */
   readonly start: number;
   readonly line: string;
+  readonly today: SentenceContext['today'];
 }
 
 /** What a line may stand in to become one of its own. */
@@ -34,7 +35,7 @@ export function findOffer(
     if (!read) continue;
     const line = wordsOf($pos.parent);
     const found = isOpen(line, place) ? read(line, context) : null;
-    if (found) return { ...found, start: $pos.start(), line };
+    if (found) return { ...found, start: $pos.start(), line, today: context.today };
   }
   return null;
 }

@@ -2,7 +2,8 @@
 
 import type { Editor } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
-import { addDays, formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
+import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { type Line, lineAt } from '../line-nodes.ts';
@@ -35,7 +36,7 @@ export function lineChoices({ now }: LineHost, editor: Editor, typed: string): r
   }
   const due = typed === '' ? [addDays(date, 1), addDays(date, 7)] : [readDateWords(typed, date)];
   return [
-    ...due.flatMap((day) => (day === null ? [] : { ...dueOn(day), isWhole: typed !== '' })),
+    ...due.flatMap((day) => (day === null ? [] : { ...dueOn(day, date), isWhole: typed !== '' })),
     ...STATES.filter(({ label }) => begins(label, typed)).map((state) => ({
       ...state,
       isWhole: state.label.toLowerCase() === typed.toLowerCase(),
@@ -47,8 +48,8 @@ function begins(label: string, typed: string): boolean {
   return label.toLowerCase().startsWith(typed.toLowerCase());
 }
 
-function dueOn(due: CalendarDate): Choice {
-  return { id: `due-${due}`, label: `Due ${formatDate(due, 'short')}`, hint: '', take: setAction({ due }) };
+function dueOn(due: CalendarDate, today: CalendarDate): Choice {
+  return { id: `due-${due}`, label: `Due ${formatNearDate(due, today)}`, hint: '', take: setAction({ due }) };
 }
 
 const STATES = (['in-progress', 'done', 'open', 'cancelled'] satisfies ActionStatus[]).map(

@@ -1,7 +1,7 @@
 // One action item beside the table: who, when and state, the tickets it speaks of, and how it went so far.
 
 import { ArrowRight, X } from 'lucide-react';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
 import { IconButton } from '../../ui/button.tsx';

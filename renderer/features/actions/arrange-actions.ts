@@ -1,6 +1,7 @@
 // Sorts and groups the rows of a register. Pure: today is passed in.
 
-import { addDays, formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate, startOfWeek } from '../../../shared/domain/calendar/display.ts';
+import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
@@ -115,19 +116,13 @@ function duePlace(due: CalendarDate | null, by: 'due' | 'week', { today, inAWeek
       ? { id: 'soon', order: '1', title: () => 'Next 7 days' }
       : { id: 'later', order: '2', title: () => 'Later' };
   }
-  const monday = mondayOf(due);
-  return { id: monday, order: monday, title: () => weekWords(monday, today, inAWeek) };
+  const week = startOfWeek(due);
+  return { id: week, order: week, title: () => weekWords(week, today, inAWeek) };
 }
 
-function weekWords(monday: CalendarDate, today: CalendarDate, inAWeek: CalendarDate): string {
-  if (monday === mondayOf(today)) return 'This week';
-  return monday === mondayOf(inAWeek) ? 'Next week' : `Week of ${formatDate(monday, 'long')}`;
-}
-
-function mondayOf(date: CalendarDate): CalendarDate {
-  const at = new Date(date);
-  at.setUTCDate(at.getUTCDate() - ((at.getUTCDay() + 6) % 7));
-  return at.toISOString().slice(0, 10) as CalendarDate;
+function weekWords(week: CalendarDate, today: CalendarDate, inAWeek: CalendarDate): string {
+  if (week === startOfWeek(today)) return 'This week';
+  return week === startOfWeek(inAWeek) ? 'Next week' : `Week of ${formatDate(week, 'long')}`;
 }
 
 function meetingWords(of: MeetingRegister): string {

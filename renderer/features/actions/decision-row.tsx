@@ -1,4 +1,4 @@
-import { formatDate, formatDateRange } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { DecisionId } from '../../../shared/domain/ids.ts';
 import { Button } from '../../ui/button.tsx';
 import { ComboBox } from '../../ui/combo-box.tsx';

@@ -1,4 +1,4 @@
-import { formatDate, formatDateRange } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { cx } from '../../ui/cx.ts';
 import { InPlace } from '../../ui/in-place.tsx';

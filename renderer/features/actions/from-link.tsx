@@ -1,4 +1,4 @@
-import { formatDateRange } from '../../../shared/domain/calendar/zones.ts';
+import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import { type ActionEntry, itemWords, meetingTitle } from './action-entry.ts';
 import { useRegister } from './register-context.ts';
 import styles from './register-table.module.css';

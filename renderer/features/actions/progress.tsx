@@ -1,7 +1,7 @@
 // How an action item went: dated notes, in the minutes below it. A note is kept when one leaves its field.
 
 import { useId, useState } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './action-details.module.css';

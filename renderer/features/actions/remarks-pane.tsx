@@ -3,7 +3,7 @@
 import { MessageCircleQuestionMark } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { settleRemark } from '../../../shared/doc/commands/actions.ts';
-import { formatDateRange } from '../../../shared/domain/calendar/zones.ts';
+import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingRegister, RemarkLine } from '../../../shared/domain/registers/register-lines.ts';
 import { REMARK_WORDS, remarkState } from '../../../shared/domain/registers/remark-words.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';

@@ -1,7 +1,7 @@
 // An action item that was carried over is the same one in several meetings: the way to where it stands in the others.
 
 import { useId } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
 import { useRegisters } from '../../session/use-registers.ts';
 import styles from './action-details.module.css';

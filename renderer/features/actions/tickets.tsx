@@ -3,7 +3,7 @@
 
 import { ExternalLink } from 'lucide-react';
 import { useId, useState } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { type Ticket, ticketNote, ticketsOf } from '../../../shared/domain/registers/tickets.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';

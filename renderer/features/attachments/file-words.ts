@@ -1,6 +1,6 @@
 // What is said of a file: what it is, and where its bytes are. Pure.
 
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { formatSize } from '../../../shared/domain/files/file-kinds.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import type { FileState } from '../../session/files.ts';

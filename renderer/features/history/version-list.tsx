@@ -4,7 +4,7 @@ import { Header } from 'react-aria-components/Header';
 import { ListBox, ListBoxItem, ListBoxSection } from 'react-aria-components/ListBox';
 import type { Writer } from '../../../shared/doc/writers.ts';
 import type { Clocks } from '../../../shared/doc/written-since.ts';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { clockAt } from '../../session/people/people-words.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Version } from '../../session/versions.ts';

@@ -1,7 +1,7 @@
 // A version as it read: the agenda in its order with all texts, read-only. The formats of Publish say more about a meeting;
 // this is for finding a passage and copying it.
 
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { itemName } from '../../../shared/domain/compare/record-cards.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { plainText } from '../../../shared/domain/registers/registers.ts';

@@ -1,7 +1,7 @@
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
-import { type DayPlan, formatClock, planDay } from '../../../shared/domain/plan/plan-times.ts';
+import { type DayPlan, planDay } from '../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { Chip } from '../../ui/chip.tsx';

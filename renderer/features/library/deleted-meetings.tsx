@@ -1,5 +1,6 @@
 import { Trash } from 'lucide-react';
-import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { useServices } from '../../session/services.tsx';
 import { keptUntil } from '../../session/use-meetings.ts';

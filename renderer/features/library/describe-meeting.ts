@@ -1,14 +1,7 @@
 // The words of one line of Home: when, what, and in which state. Pure.
 
-import {
-  addDays,
-  formatDate,
-  formatDateRange,
-  instantOf,
-  wallTime,
-  zoneCity,
-} from '../../../shared/domain/calendar/zones.ts';
-import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
+import { formatClock, formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import { addDays, instantOf, wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import type { Tone } from '../../ui/chip.tsx';
 import type { MeetingSummary } from './meeting-summary.ts';
@@ -56,7 +49,7 @@ function dateOf(meeting: MeetingSummary, startsAt: Instant) {
 }
 
 function weekday(date: Parameters<typeof formatDate>[0]): string {
-  return formatDate(date, 'short').split(' ')[0] ?? '';
+  return formatDate(date, 'day');
 }
 
 function clockRange(start: number, end: number): string {

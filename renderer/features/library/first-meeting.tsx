@@ -4,6 +4,7 @@ import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { Kbd } from '../../ui/kbd.tsx';
+import { KEYS } from '../../ui/shortcuts.ts';
 import styles from './first-meeting.module.css';
 import type { LibraryActs } from './use-library-acts.ts';
 
@@ -22,7 +23,7 @@ export function FirstMeeting(props: { readonly acts: LibraryActs; readonly aside
         <Way
           name="New meeting"
           text="Dates, a few topics, and you are ready"
-          keys="Ctrl N"
+          keys={KEYS.newMeeting}
           icon={<Plus size={20} />}
           first
           onPress={acts.newMeeting}
@@ -36,7 +37,7 @@ export function FirstMeeting(props: { readonly acts: LibraryActs; readonly aside
         <Way
           name="Import a page"
           text="An agenda or minutes you have: choose, drop or paste a wiki page, Markdown, or a Quorum file"
-          keys="Ctrl O"
+          keys={KEYS.import}
           icon={<ArrowDownToLine size={20} />}
           onPress={acts.importFile}
         />

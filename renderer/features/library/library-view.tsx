@@ -2,7 +2,8 @@
 // outside (`acts`), and so do the addresses: it does not know the routes.
 
 import { ArrowDownToLine, Calendar, CalendarPlus, Link2 } from 'lucide-react';
-import { formatDate, wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';

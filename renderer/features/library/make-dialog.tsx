@@ -1,7 +1,8 @@
 // Asks what has to be known before a meeting is made of another: what it is called, when it is, and what it takes along.
 
 import { useEffect, useState } from 'react';
-import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { shiftDays } from '../../../shared/domain/plan/shift-dates.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';

@@ -5,7 +5,7 @@ import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
 import { momentOf } from '../../../shared/domain/calendar/day-clock.ts';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { DayId, EventId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../shared/domain/meeting.ts';
 import { isOtherDate } from '../../../shared/domain/run/off-plan.ts';

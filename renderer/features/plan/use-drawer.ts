@@ -1,7 +1,9 @@
-// Whether the right column is shown. In a wide window it is; in a narrow one it is a drawer that Escape closes. Ctrl
-// Shift \ takes it away and brings it back in both.
+// Whether the right column is shown. In a wide window it is; in a narrow one it is a drawer that Escape closes. A
+// shortcut takes it away and brings it back in both.
 
 import { useCallback, useEffect, useState } from 'react';
+import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
+import { KEYS, toBinding } from '../../ui/shortcuts.ts';
 
 const NARROW = '(max-width: 1000px)';
 
@@ -22,7 +24,7 @@ export function useDrawer(): Drawer {
     const onWidth = () => setOpen(!narrow.matches);
     const onKey = (event: KeyboardEvent) => {
       if (event.defaultPrevented) return;
-      if ((event.ctrlKey || event.metaKey) && event.shiftKey && event.code === 'Backslash') {
+      if (parseKeybinding(toBinding(KEYS.rightColumn)).every((press) => matchKeybindingPress(event, press))) {
         event.preventDefault();
         toggle();
       } else if (event.key === 'Escape' && narrow.matches) close();

@@ -1,7 +1,7 @@
 // Presses that were made late, put right afterwards: when an item really began, when the day really ended.
 
 import { useState } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { itemTitle } from '../../../shared/domain/plan/find-item.ts';

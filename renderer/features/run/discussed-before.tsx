@@ -1,5 +1,5 @@
 import { History } from 'lucide-react';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { earlierPath, useEarlierTalk } from '../../session/earlier-talk.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -6,6 +6,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { FindQuery } from '../../editor/find/find-words.ts';
 import { whenIdle } from '../../session/when-idle.ts';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import { KEYS, toBinding } from '../../ui/shortcuts.ts';
 import { useRun } from './run-context.tsx';
 import { useCountWords } from './use-count-words.ts';
 
@@ -50,7 +51,7 @@ export function FindInRun(props: {
       if (!BAR.loaded && document.activeElement instanceof HTMLElement) document.activeElement.blur();
       setFinding((now) => ({ replacing, asked: (now?.asked ?? 0) + 1 }));
     };
-    const keys = { '$mod+f': open(false), '$mod+h': open(true) };
+    const keys = { [toBinding(KEYS.find)]: open(false), [toBinding(KEYS.replace)]: open(true) };
     return tinykeys(window, keys, { ignore: (event) => event.isComposing });
   }, []);
 

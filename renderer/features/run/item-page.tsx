@@ -4,7 +4,7 @@ import { CircleSlash, Clock, Lock, Play, Ticket } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { type FoundItem, titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { heldOn } from '../../../shared/domain/run/project-day.ts';

@@ -1,8 +1,8 @@
 // When something was, in the past: a time of day as typed, and the date that follows from what came before it.
 
 import { type ReactNode, useState } from 'react';
-import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
-import { parseClock } from '../../../shared/domain/plan/plan-times.ts';
+import { formatDate, parseTypedClock } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { momentAfter } from '../../../shared/domain/run/off-plan.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { clockOf } from '../../session/run/pace-words.ts';
@@ -27,7 +27,7 @@ export function MomentForm(props: {
   const { from, until, zone } = props;
   const [text, setText] = useState(() => clockOf(props.at, zone));
   const [isWrong, setWrong] = useState(false);
-  const time = parseClock(text);
+  const time = parseTypedClock(text);
   const typed = time === null ? null : momentAfter(from, time, zone);
   const moment = typed !== null && typed <= until ? typed : null;
   return (

@@ -1,7 +1,8 @@
 // Two presses that are asked about: they may be one press too many, or hours late, and would spoil what is known of a day.
 
 import { useState } from 'react';
-import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { findItem, titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { dueEnd } from '../../../shared/domain/run/off-plan.ts';

@@ -1,10 +1,11 @@
 // What one line of the agenda rail says, as plain text. Pure.
 
 import { momentOf } from '../../../shared/domain/calendar/day-clock.ts';
+import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import { titleOf } from '../../../shared/domain/plan/find-item.ts';
-import { formatClock, itemEstimate, type PlannedSlot } from '../../../shared/domain/plan/plan-times.ts';
+import { itemEstimate, type PlannedSlot } from '../../../shared/domain/plan/plan-times.ts';
 import type { ProjectedItem } from '../../../shared/domain/run/project-day.ts';
 import { lengthInRun } from '../../../shared/domain/run/run-length.ts';
 import { deltaWord } from '../../../shared/domain/run/run-report.ts';

@@ -4,7 +4,7 @@
 import { Check, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDayOfMonth } from '../../../shared/domain/calendar/display.ts';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { agendaItems, agendaLines } from '../../../shared/domain/plan/find-item.ts';
@@ -43,7 +43,7 @@ function DayTabs(props: { readonly day: Day; readonly onDay: (day: DayId) => voi
   };
   const options = days.map((day) => ({
     id: day.id,
-    label: formatDate(day.date, 'short').split(' ').slice(0, 2).join(' '),
+    label: formatDayOfMonth(day.date),
     icon: isDone(day) ? <Check size={14} aria-label="Done" /> : undefined,
   }));
   return (

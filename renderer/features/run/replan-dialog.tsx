@@ -4,7 +4,7 @@
 import { useMemo, useState } from 'react';
 import { cancelItem } from '../../../shared/doc/commands/items.ts';
 import { postponeItem, returnToProposals } from '../../../shared/doc/commands/postpone.ts';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { paceWord } from '../../../shared/domain/run/pace-word.ts';
 import { replanDay } from '../../../shared/domain/run/replan.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';

@@ -1,7 +1,7 @@
 // Which item leaves the day, and where it goes: the one that suffers most is suggested.
 
 import { useState } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import type { Replan } from '../../../shared/domain/run/replan.ts';

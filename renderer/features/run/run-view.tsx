@@ -11,6 +11,7 @@ import button from '../../ui/button.module.css';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { Empty } from '../../ui/empty.tsx';
+import { KEYS } from '../../ui/shortcuts.ts';
 import { useOffered } from '../../ui/view-commands.tsx';
 import clock from './clock.module.css';
 import { ClockColumn } from './clock-column.tsx';
@@ -111,7 +112,7 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
       <MainPress short />
       <IconButton
         label="People and pace"
-        shortcut="Ctrl Shift \"
+        shortcut={KEYS.rightColumn}
         icon={<PanelRight size={16} />}
         aria-expanded={columns.side}
         onPress={() => columns.toggle('side')}

@@ -2,6 +2,7 @@ import { MonitorUp } from 'lucide-react';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { IconButton } from '../../ui/button.tsx';
+import { KEYS } from '../../ui/shortcuts.ts';
 import { useToasts } from '../../ui/toast.tsx';
 import styles from './clock.module.css';
 
@@ -14,7 +15,7 @@ export function TimerButton() {
     <IconButton
       size="sm"
       label="Timer on a second screen"
-      shortcut="Ctrl Shift T"
+      shortcut={KEYS.timer}
       icon={<MonitorUp size={16} />}
       className={styles.toTimer}
       onPress={() =>

@@ -3,7 +3,7 @@
 import { ChevronLeft, Copy, Download } from 'lucide-react';
 import { Fragment, useMemo } from 'react';
 import { Link } from 'wouter';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { writeCells, writeCsv } from '../../../shared/domain/files/csv.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { endWord } from '../../../shared/domain/run/pace-word.ts';

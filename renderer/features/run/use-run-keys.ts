@@ -10,6 +10,7 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { timerName } from '../../session/run/clock-words.ts';
 import { announce } from '../../ui/live-region.tsx';
+import { KEYS, toBinding } from '../../ui/shortcuts.ts';
 import { canSkip } from './rail-menu.tsx';
 import { useRun } from './run-context.tsx';
 import type { Columns } from './use-columns.ts';
@@ -55,19 +56,19 @@ export function useRunKeys(columns: Columns): void {
     return tinykeys(
       window,
       {
-        '$mod+Enter': key(presses.next),
-        '$mod+Shift+Enter': key(presses.back),
-        '$mod+Shift+Period': key(skip),
-        '$mod+Shift+Space': key(pause),
-        '$mod+Shift+Equal': key(() => presses.extend(5)),
-        '$mod+Shift+Minus': key(() => presses.extend(-5)),
-        '$mod+Shift+Alt+Equal': key(() => presses.extend(1)),
-        '$mod+Shift+Alt+Minus': key(() => presses.extend(-1)),
-        '$mod+l': key(() => state.item && show(state.item)),
-        'Alt+ArrowUp': key(() => step(-1)),
-        'Alt+ArrowDown': key(() => step(1)),
-        '$mod+Backslash': key(() => columns.toggle('rail')),
-        '$mod+Shift+Backslash': key(() => columns.toggle('side')),
+        [toBinding(KEYS.next)]: key(presses.next),
+        [toBinding(KEYS.back)]: key(presses.back),
+        [toBinding(KEYS.skip)]: key(skip),
+        [toBinding(KEYS.pause)]: key(pause),
+        [toBinding(KEYS.addFive)]: key(() => presses.extend(5)),
+        [toBinding(KEYS.takeFive)]: key(() => presses.extend(-5)),
+        [toBinding(KEYS.addOne)]: key(() => presses.extend(1)),
+        [toBinding(KEYS.takeOne)]: key(() => presses.extend(-1)),
+        [toBinding(KEYS.liveItem)]: key(() => state.item && show(state.item)),
+        [toBinding(KEYS.itemAbove)]: key(() => step(-1)),
+        [toBinding(KEYS.itemBelow)]: key(() => step(1)),
+        [toBinding(KEYS.leftColumn)]: key(() => columns.toggle('rail')),
+        [toBinding(KEYS.rightColumn)]: key(() => columns.toggle('side')),
       },
       // The library's own rule leaves out texts, which is where the note-taker's hands are.
       { capture: true, ignore: (event) => event.isComposing },

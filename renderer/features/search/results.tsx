@@ -1,7 +1,7 @@
 // What was found, by meeting. Every hit is a link; the arrow keys walk them.
 
 import { memo } from 'react';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingHits, SearchHit } from '../../session/use-search.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { KINDS } from './kinds.tsx';

@@ -3,6 +3,12 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import {
+  currentRegion,
+  REGION_OPTIONS,
+  type RegionChoices,
+  setRegion,
+} from '../../../shared/domain/calendar/region.ts';
 import { isTimeZone } from '../../../shared/domain/calendar/zones.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
@@ -10,7 +16,7 @@ import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
 export type Theme = 'system' | 'light' | 'dark';
 export type Density = 'compact' | 'normal' | 'roomy';
 
-export interface Preferences {
+export interface Preferences extends RegionChoices {
   /** '' until the person gave one. */
   readonly name: string;
   readonly theme: Theme;
@@ -45,6 +51,10 @@ const DEFAULTS: Preferences = {
   sound: false,
   notices: false,
   suggestions: true,
+  clock: null,
+  dateOrder: null,
+  firstWeekday: null,
+  paper: null,
 };
 const KEY = 'preferences';
 
@@ -61,6 +71,10 @@ export function readPreferences(kept: unknown): Preferences {
     sound: sound === true,
     notices: notices === true,
     suggestions: suggestions !== false,
+    clock: REGION_OPTIONS.clock.find((option) => option === from.clock) ?? null,
+    dateOrder: REGION_OPTIONS.dateOrder.find((option) => option === from.dateOrder) ?? null,
+    firstWeekday: REGION_OPTIONS.firstWeekday.find((option) => option === from.firstWeekday) ?? null,
+    paper: REGION_OPTIONS.paper.find((option) => option === from.paper) ?? null,
   };
 }
 
@@ -96,8 +110,11 @@ function same(a: Preferences, b: Preferences): boolean {
   return (Object.keys(DEFAULTS) as (keyof Preferences)[]).every((key) => a[key] === b[key]);
 }
 
-/** Puts the look on the root element, where tokens.css reads it. */
-export function applyLook(root: HTMLElement, { theme, density }: Preferences): void {
+/** Sets the regional formats, and puts the look on the root element, where tokens.css reads it. */
+export function applyLook(root: HTMLElement, preferences: Preferences): void {
+  const { theme, density } = preferences;
+  setRegion(navigator.language, preferences);
+  root.dataset.clock = currentRegion().clock;
   if (theme === 'system') delete root.dataset.theme;
   else root.dataset.theme = theme;
   if (density === 'normal') delete root.dataset.density;

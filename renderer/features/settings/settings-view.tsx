@@ -1,6 +1,6 @@
 // What the person chooses for this computer. Every change applies at once and is kept; there is no Save button.
 
-import { Bell, ChevronLeft, FileText, Monitor, PenLine, Radio, UsersRound } from 'lucide-react';
+import { Bell, ChevronLeft, FileText, Globe, Monitor, PenLine, Radio, UsersRound } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useServices } from '../../session/services.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
@@ -11,6 +11,7 @@ import { computerZone } from './computer-zone.ts';
 import { ConnectionGroup } from './connection-group.tsx';
 import { NoticesGroup } from './notices-group.tsx';
 import type { Density, PreferencesStore, Theme } from './preferences.ts';
+import { RegionGroup } from './region-group.tsx';
 import { Group, GroupLink, Row } from './settings-rows.tsx';
 import styles from './settings-view.module.css';
 
@@ -42,7 +43,8 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
       </header>
       <nav className={styles.groups} aria-label="Groups of settings">
         <GroupLink to="you" icon={<UsersRound />} name="You" />
-        <GroupLink to="look" icon={<Monitor />} name="Look" />
+        <GroupLink to="look" icon={<Monitor />} name="Appearance" />
+        <GroupLink to="region" icon={<Globe />} name="Region" />
         <GroupLink to="writing" icon={<PenLine />} name="Writing" />
         <GroupLink to="notices" icon={<Bell />} name="Timer and notifications" />
         <GroupLink to="connection" icon={<Radio />} name="Connection" />
@@ -77,7 +79,7 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
               />
             </Row>
           </Group>
-          <Group id="look" name="Look">
+          <Group id="look" name="Appearance">
             <Row label="Theme">
               <Segmented
                 label="Theme"
@@ -95,6 +97,7 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
               />
             </Row>
           </Group>
+          <RegionGroup preferences={preferences} />
           <Group id="writing" name="Writing">
             <Row
               label="Suggestions"

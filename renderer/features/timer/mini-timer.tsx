@@ -63,6 +63,8 @@ function Running(props: { readonly followed: FollowedMeeting; readonly facts: Ru
         <IconButton
           label={`${verb}: ${itemTitle(days, next.item.id)}`}
           hideTooltip
+          // Otherwise the next space that is typed would press it again.
+          preventFocusOnPress
           isDisabled={isAlone}
           icon={<StepForward size={16} />}
           onPress={() => followed.line.next(state.item)}

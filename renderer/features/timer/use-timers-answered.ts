@@ -2,7 +2,8 @@
 // and presses *Next* for the small one, which cannot write.
 
 import { useEffect } from 'react';
-import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { nextItem } from '../../../shared/domain/run/next-item.ts';

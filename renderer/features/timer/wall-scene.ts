@@ -1,7 +1,8 @@
 // All that the timer on a wall says at one moment, as plain text. Whoever reads it stands in one place, so every time of
 // day is by the clocks of this computer. Pure.
 
-import { formatDate, wallTime, zoneDifference, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime, zoneDifference, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import type { DayProjection } from '../../../shared/domain/run/project-day.ts';

@@ -1,8 +1,8 @@
 // What other people do, in words: "writing here", "reading Archive formats", "last seen 8 s ago, trying again". Pure.
 
+import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import type { PersonHere } from '../sync-types.ts';
 

@@ -1,9 +1,9 @@
 // Moments of the run in words: when it starts, until when a break lasts, when the day ends. Pure.
 
 import { momentOf } from '../../../shared/domain/calendar/day-clock.ts';
-import { formatDate, instantOf, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
+import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
+import { instantOf, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import { heldTimes } from '../../../shared/domain/run/held-times.ts';
 import { endWord, isOnTime } from '../../../shared/domain/run/pace-word.ts';
 import { type Expected, heldOn } from '../../../shared/domain/run/project-day.ts';

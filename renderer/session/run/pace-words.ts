@@ -1,7 +1,7 @@
 // Times of day as the run says them, also for people in two zones. Pure.
 
+import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import { daysBetween, instantOf, wallTime, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
-import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import { isOnTime } from '../../../shared/domain/run/pace-word.ts';
 import type { Expected } from '../../../shared/domain/run/project-day.ts';
 import {

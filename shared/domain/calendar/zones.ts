@@ -97,6 +97,7 @@ export const DEFAULT_LOCALE = 'en-GB';
 const DATE_STYLES = {
   day: { weekday: 'short' },
   short: { weekday: 'short', day: 'numeric', month: 'short' },
+  shortWithYear: { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' },
   long: { day: 'numeric', month: 'long', year: 'numeric' },
   weekday: { weekday: 'long', day: 'numeric', month: 'long' },
 } as const satisfies Record<string, Intl.DateTimeFormatOptions>;

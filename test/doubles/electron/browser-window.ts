@@ -10,6 +10,7 @@ type Implemented = Pick<
   | 'id'
   | 'loadURL'
   | 'show'
+  | 'showInactive'
   | 'hide'
   | 'focus'
   | 'isVisible'
@@ -74,6 +75,10 @@ export class BrowserWindow extends EventEmitter implements Implemented {
   }
 
   show(): void {
+    this.#visible = true;
+  }
+
+  showInactive(): void {
     this.#visible = true;
   }
 

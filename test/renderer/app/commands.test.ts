@@ -1,6 +1,7 @@
 import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
 import { describe, expect, test } from 'vitest';
-import { findCommands, toBinding } from '../../../renderer/app/commands.ts';
+import { findCommands } from '../../../renderer/app/commands.ts';
+import { toBinding } from '../../../renderer/ui/shortcuts.ts';
 
 const list = ['All meetings', 'New meeting', 'Meeting of March'].map((label) => ({ label }));
 const labels = (text: string) => findCommands(list, text).map(({ label }) => label);

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';

@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react';
 import type { DragEvent } from 'react';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { IconButton } from '../../../ui/button.tsx';
@@ -31,7 +31,7 @@ export function DayBar(props: {
   const zone = useMeeting((meeting) => meeting.meta.timeZone);
   const options = ids.map((id, index) => {
     const date = dates[index];
-    const name = titles[index] || (date ? formatDate(date, 'short').replace(/\s\D+$/, '') : '');
+    const name = titles[index] || (date ? formatDayOfMonth(date) : '');
     return { id, label: `Day ${index + 1} · ${name}` };
   });
   const { addFrom, next } = useAddDays();

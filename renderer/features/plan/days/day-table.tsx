@@ -3,7 +3,8 @@
 
 import { memo, useCallback, useMemo, useRef, useState } from 'react';
 import { clockElsewhere, dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
-import { formatDate, zoneCity } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { DAY_MINUTES, type TimeZone } from '../../../../shared/domain/time.ts';

@@ -3,7 +3,8 @@
 
 import { CalendarDays, ClipboardPaste } from 'lucide-react';
 import { useState } from 'react';
-import { addDays, formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Empty } from '../../../ui/empty.tsx';

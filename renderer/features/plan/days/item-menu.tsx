@@ -22,7 +22,7 @@ import { memo, useContext } from 'react';
 import { useLocation } from 'wouter';
 import { addSlot, editItem } from '../../../../shared/doc/commands/items.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { timeOfDay } from '../../../../shared/domain/time.ts';
 import { earlierPath, useEarlierTalk } from '../../../session/earlier-talk.tsx';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { BlockPlace } from '../../../../shared/doc/commands/item-places.ts';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';

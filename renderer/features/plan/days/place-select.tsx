@@ -1,9 +1,9 @@
 import type { BlockPlace } from '../../../../shared/doc/commands/item-places.ts';
+import { formatClock } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
-import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Select } from '../../../ui/select.tsx';
 import { previewMove } from '../logic/drag-preview.ts';

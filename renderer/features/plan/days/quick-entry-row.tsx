@@ -7,7 +7,7 @@ import { addItem } from '../../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
@@ -130,7 +130,7 @@ function EntryChips(props: {
   const from = entry.start === null ? to : pinnedFrom(entry.start, to, clock);
   const estimate = parseEstimate(entry.duration);
   const length = estimate ? Math.round(estimate.low / MINUTE) : null;
-  const weekday = formatDate(date, 'short').split(' ')[0];
+  const weekday = formatDate(date, 'day');
   const range =
     from === null ? null : `${weekday} ${formatSlot(clock.shown(from), clock.shown(from + (length ?? 0)))}`;
   return (

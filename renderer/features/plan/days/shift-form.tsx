@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
+import { formatClock } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
-import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { TextField } from '../../../ui/text-field.tsx';

@@ -1,8 +1,8 @@
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { typedElsewhere } from '../../../../shared/domain/calendar/day-clock.ts';
+import { formatClock, parseTypedClock } from '../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
-import { formatClock, parseClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { timeOfDay } from '../../../../shared/domain/time.ts';
 import { announce } from '../../../ui/live-region.tsx';
 import { EditCell } from '../edit-cell.tsx';
@@ -31,7 +31,7 @@ export function TimeCell(props: {
       unpin();
       return null;
     }
-    const typed = parseClock(text);
+    const typed = parseTypedClock(text);
     if (typed === null) return `“${text}” is not a time. Type it as 9:10.`;
     const { days, meta } = read();
     const date = findItem(days, item.id)?.day.date;

@@ -1,7 +1,7 @@
 // What is known of the meetings before and after this one: those it announces, and those of its series on this computer.
 // Pure; a meeting that is planned stands with its announcement, by series and date.
 
-import { formatDateRange } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { addNextMeeting, editNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';

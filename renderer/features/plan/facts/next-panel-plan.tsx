@@ -3,7 +3,8 @@
 
 import { useMemo, useState } from 'react';
 import { readRecord } from '../../../../shared/doc/record.ts';
-import { addDays, daysBetween, formatDate, wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { addDays, daysBetween, wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { isWorkingDay, spreadDays } from '../../../../shared/domain/plan/shift-dates.ts';
 import { findLeftOver } from '../../../../shared/domain/series/carry-over.ts';

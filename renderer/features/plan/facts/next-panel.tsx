@@ -5,7 +5,7 @@ import { CalendarPlus, Pencil, Plus, Repeat, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { removeNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
-import { formatDateRange } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { useMeetings } from '../../../session/use-meetings.ts';

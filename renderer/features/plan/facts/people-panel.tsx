@@ -1,7 +1,7 @@
 import { Pencil, Users } from 'lucide-react';
 import { useState } from 'react';
 import type { SatDay } from '../../../../shared/domain/attendance/attendance-days.ts';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { shortName } from '../../../../shared/domain/people/person-search.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';

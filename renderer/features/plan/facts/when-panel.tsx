@@ -3,10 +3,11 @@ import { useState } from 'react';
 import { editDay } from '../../../../shared/doc/commands/days.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { formatDate, formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
+import { currentRegion } from '../../../../shared/domain/calendar/region.ts';
 import {
   addDays,
   daysBetween,
-  formatDate,
   type formatDateRange,
   instantOf,
   zoneCity,
@@ -96,9 +97,8 @@ export function WhenPanel() {
 
 /** "Tue 10 – Thu 12 March". */
 function spell(first: Parameters<typeof formatDateRange>[0], last: typeof first): string {
-  const from = formatDate(first, 'short');
-  const month = (date: typeof first) => formatDate(date, 'short').split(' ').slice(2).join(' ');
-  const start = month(first) === month(last) ? from.split(' ').slice(0, 2).join(' ') : from;
+  const omitsMonth = currentRegion().dateOrder === 'day-first' && first.slice(0, 7) === last.slice(0, 7);
+  const start = omitsMonth ? formatDayOfMonth(first) : formatDate(first, 'short');
   return `${start} – ${formatDate(last, 'short')}`;
 }
 

@@ -8,10 +8,9 @@ import {
   dayClock,
   momentOf,
 } from '../../../../shared/domain/calendar/day-clock.ts';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { formatDuration } from '../../../../shared/domain/plan/estimate.ts';
-import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { type CalendarDate, DAY_MINUTES, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
 import { dayPlan } from './day-plan.ts';
 import { differenceWords } from './slot-words.ts';

@@ -1,10 +1,10 @@
 // One typed line becomes an agenda item: "10:30 45m Recovery rehearsals @ruya @ben #DOC-118", "break 15", "12:00 lunch
 // 1h", "9:00-9:30 Welcome". Reads, creates nothing: who is not yet in the meeting is returned by name.
 
+import { parseTypedClock } from '../../../../shared/domain/calendar/display.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { ItemKind, Person } from '../../../../shared/domain/meeting.ts';
 import { isLength } from '../../../../shared/domain/plan/estimate.ts';
-import { parseClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { type TimeOfDay, timeOfDay } from '../../../../shared/domain/time.ts';
 import { type Mentions, readMentions } from './mentions.ts';
 
@@ -81,12 +81,12 @@ function capitalised(title: string): string {
 
 function takeTime(text: string): { start: TimeOfDay | null; length: string; rest: string } {
   const span = SPAN.exec(text);
-  const [from, to] = [parseClock(span?.[1] ?? ''), parseClock(span?.[2] ?? '')];
+  const [from, to] = [parseTypedClock(span?.[1] ?? ''), parseTypedClock(span?.[2] ?? '')];
   if (span && from !== null && to !== null) {
     return { start: from, length: String(timeOfDay(to - from)), rest: text.slice(span[0].length).trim() };
   }
   const alone = START.exec(text);
-  const start = parseClock(alone?.[1] ?? '');
+  const start = parseTypedClock(alone?.[1] ?? '');
   return { start, length: '', rest: alone && start !== null ? text.slice(alone[0].length).trim() : text };
 }
 

@@ -1,17 +1,15 @@
 // The words for a planned slot, in the meeting's zone and in the reader's: what the eye sees and what is read aloud.
 
+import { formatClock, formatClockRange } from '../../../../shared/domain/calendar/display.ts';
 import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import { formatDuration, parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
-import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
-import { DAY_MINUTES, MINUTE, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
+import { MINUTE, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
 
 /** "09:00–09:10"; one time alone for what has no length; '' for what has no start. */
 export function formatSlot(start: number | null, end: number | null): string {
   if (start === null) return '';
   if (end === null || end === start) return formatClock(start);
-  const sameDay = Math.floor(start / DAY_MINUTES) === Math.floor(end / DAY_MINUTES);
-  // One "+1" says enough for both ends.
-  return `${sameDay ? formatClock(start).slice(0, 5) : formatClock(start)}–${formatClock(end)}`;
+  return formatClockRange(start, end);
 }
 
 /** In a column headed Min: "1 hour?" is 60?, "30 mins+" is 30+, "45-60 min" is 45–60. The field keeps what was written. */

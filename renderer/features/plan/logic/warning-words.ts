@@ -1,7 +1,7 @@
 // What a warning says, in one or two short sentences.
 
+import { formatClock } from '../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
-import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { formatSlot } from './slot-words.ts';
 import type { DayWarning } from './warning.ts';
 

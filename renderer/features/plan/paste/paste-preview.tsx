@@ -1,9 +1,9 @@
 import { CircleCheck } from 'lucide-react';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem, Block, Day, Person } from '../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
-import { formatClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { Button } from '../../../ui/button.tsx';

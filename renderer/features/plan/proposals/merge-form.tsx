@@ -3,7 +3,7 @@
 
 import { useMemo, useState } from 'react';
 import { mergeIntoProposal, mergeProposal } from '../../../../shared/doc/commands/proposals.ts';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';

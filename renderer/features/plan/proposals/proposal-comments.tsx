@@ -4,11 +4,11 @@
 import { Pencil, X } from 'lucide-react';
 import { type KeyboardEvent, useState } from 'react';
 import { addComment, editComment, removeComment } from '../../../../shared/doc/commands/comments.ts';
-import { formatDate, wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Comment } from '../../../../shared/domain/meeting.ts';
 import { shownName } from '../../../../shared/domain/people/peer-colour.ts';
-import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Avatar } from '../../../ui/avatar.tsx';

@@ -3,11 +3,10 @@
 
 import { ArrowRight, Merge, Split } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { formatDate } from '../../../../shared/domain/calendar/zones.ts';
+import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Meeting, Proposal } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
-import { formatClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { mergedInto } from '../../../../shared/domain/plan/proposal-lineage.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';

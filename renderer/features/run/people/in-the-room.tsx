@@ -6,6 +6,7 @@ import { nameList } from '../../../session/people/people-words.ts';
 import { clockOf } from '../../../session/run/pace-words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Kbd } from '../../../ui/kbd.tsx';
+import { KEYS } from '../../../ui/shortcuts.ts';
 import clock from '../clock.module.css';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
@@ -50,7 +51,7 @@ export function TakeButton({ label }: { readonly label: string }) {
   return (
     <div className={styles.acts}>
       <Button ref={button} size="sm" onPress={() => take(null)}>
-        {label} <Kbd keys="Ctrl Shift P" />
+        {label} <Kbd keys={KEYS.attendance} />
       </Button>
     </div>
   );

@@ -14,6 +14,7 @@ import { tinykeys } from 'tinykeys';
 import { type Attendance, readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { useMeeting, useSync } from '../../../session/meeting-context.tsx';
+import { KEYS, toBinding } from '../../../ui/shortcuts.ts';
 import { useOffered } from '../../../ui/view-commands.tsx';
 import { useRun } from '../run-context.tsx';
 import type { Columns } from '../use-columns.ts';
@@ -88,7 +89,7 @@ export function RoomProvider(props: { readonly columns: Columns; readonly childr
       () =>
         readOnly
           ? []
-          : [{ id: 'attendance', label: 'Take attendance', keys: 'Ctrl Shift P', run: () => take(null) }],
+          : [{ id: 'attendance', label: 'Take attendance', keys: KEYS.attendance, run: () => take(null) }],
       [readOnly, take],
     ),
   );
@@ -97,7 +98,7 @@ export function RoomProvider(props: { readonly columns: Columns; readonly childr
       tinykeys(
         window,
         {
-          '$mod+Shift+P': (event) => {
+          [toBinding(KEYS.attendance)]: (event) => {
             if (event.target instanceof Element && event.target.closest('[role$="dialog"]')) return;
             event.preventDefault();
             if (room.taking && side) room.done();

@@ -2,7 +2,8 @@
 // the same keys lead back to the words.
 
 import { useId, useState } from 'react';
-import { formatDate, wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test } from 'vitest';
 import { readDateWords } from '../../../../renderer/editor/typed/date-words.ts';
+import { setRegion } from '../../../../shared/domain/calendar/region.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { isCalendarDate } from '../../../../shared/text/rich-text-attrs.ts';
 
@@ -83,5 +84,36 @@ describe('dates in words', () => {
       ),
       { numRuns: 2_000 },
     );
+  });
+});
+
+describe('deadlines', () => {
+  afterEach(() => setRegion('en-GB'));
+
+  test.each([
+    ['en-US', '3/4', '2027-03-04'],
+    ['en-US', '3/4/2028', '2028-03-04'],
+    ['en-US', '3.4.', '2027-04-03'],
+    ['en-US', '16 mar', '2027-03-16'],
+    ['en-US', 'March 16, 2028', '2028-03-16'],
+    ['en-US', '2027-03-04', '2027-03-04'],
+    ['en-GB', '3/4', '2027-04-03'],
+    ['de-DE', '3/4', '2027-04-03'],
+    ['ja-JP', '3/4', '2027-03-04'],
+    ['en-US', 'by Friday', '2026-12-18'],
+    ['en-US', 'EOW', '2026-12-18'],
+    ['en-US', 'eom', '2026-12-31'],
+    ['en-US', 'end of next week', '2026-12-25'],
+    ['en-US', 'by the end of February', '2027-02-28'],
+    ['en-US', 'end of December', '2026-12-31'],
+    ['en-US', 'bis Freitag', '2026-12-18'],
+    ['de-DE', 'Ende März', '2027-03-31'],
+    ['en-US', 'bis Ende März', '2027-03-31'],
+    ['fr-FR', 'fin mars', '2027-03-31'],
+    ['es-ES', 'fin de mes', '2026-12-31'],
+    ['en-US', 'end of story', null],
+  ])('in %s, "%s" is %s', (locale, typed, date) => {
+    setRegion(locale);
+    expect(readDateWords(typed, TODAY, locale)).toBe(date);
   });
 });

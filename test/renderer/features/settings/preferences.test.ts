@@ -15,6 +15,10 @@ const DEFAULTS = {
   sound: false,
   notices: false,
   suggestions: true,
+  clock: null,
+  dateOrder: null,
+  firstWeekday: null,
+  paper: null,
 };
 
 /** A table of settings in memory that can tell of a change made in another window. */
@@ -84,8 +88,8 @@ describe('preferences', () => {
 test('the look is put on the page only where it differs from the system’s', () => {
   const dataset: Record<string, string> = {};
   const page = { dataset } as unknown as HTMLElement;
-  applyLook(page, { ...readPreferences({ theme: 'dark', density: 'compact' }) });
-  expect(dataset).toEqual({ theme: 'dark', density: 'compact' });
-  applyLook(page, readPreferences({}));
-  expect(dataset).toEqual({});
+  applyLook(page, { ...readPreferences({ theme: 'dark', density: 'compact', clock: '12' }) });
+  expect(dataset).toEqual({ theme: 'dark', density: 'compact', clock: '12' });
+  applyLook(page, readPreferences({ clock: '24' }));
+  expect(dataset).toEqual({ clock: '24' });
 });
