@@ -33,7 +33,7 @@ export const MAX_FIELD = 200_000;
 /** Letters of a text: a thousand pages. */
 export const MAX_TEXT = 2_000_000;
 
-export const META_FIELDS = ['title', 'series', 'timeZone', 'template', 'createdAt'] as const;
+export const META_FIELDS = ['title', 'series', 'timeZone', 'template', 'createdAt', 'language'] as const;
 
 /** The fields of an entity that hold one value; sets and texts are in schema.ts. */
 export const VALUE_FIELDS: Readonly<Record<EntityRoot, readonly string[]>> = {
@@ -47,7 +47,7 @@ export const VALUE_FIELDS: Readonly<Record<EntityRoot, readonly string[]>> = {
   ],
   proposals: [
     ...['order', 'title', 'requestNote', 'estimate', 'state', 'reason', 'item'],
-    ...['mergedInto', 'splitFrom'],
+    ...['mergedInto', 'splitFrom', 'confidential'],
   ],
   comments: ['proposal', 'by', 'at', 'text'],
   attendance: ['person', 'from', 'to', 'note'],

@@ -2,6 +2,7 @@
 // arrange.ts makes a Meeting of the rows. Texts are not looked at.
 
 import type * as Y from 'yjs';
+import { isLanguage } from '../domain/language.ts';
 import type {
   AgendaItem,
   Attachment,
@@ -113,6 +114,7 @@ const READERS: { readonly [R in EntityRoot]: Reader<R> } = {
     item: read.textOrNull(get('item')) as Proposal['item'],
     mergedInto: read.textOrNull(get('mergedInto')) as Proposal['mergedInto'],
     splitFrom: read.textOrNull(get('splitFrom')) as Proposal['splitFrom'],
+    ...(get('confidential') === true && { confidential: true }),
   }),
   comments: (get) => ({
     proposal: read.text(get('proposal')) as Comment['proposal'],
@@ -180,12 +182,14 @@ export function readKind(get: (field: string) => unknown): AgendaItem['kind'] {
 
 export function readMeta(doc: Y.Doc): MeetingMeta {
   const meta = metaOf(doc);
+  const language = meta.get('language');
   return {
     title: read.text(meta.get('title')),
     series: read.text(meta.get('series')),
     timeZone: read.timeZone(meta.get('timeZone')),
     template: meta.get('template') === true,
     createdAt: read.instant(meta.get('createdAt')) ?? (0 as Instant),
+    ...(isLanguage(language) && { language }),
   };
 }
 

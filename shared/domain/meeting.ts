@@ -16,6 +16,7 @@ import type {
   ProposalId,
   PublicationId,
 } from './ids.ts';
+import type { Language } from './language.ts';
 import type { RunEvent } from './run/run-event.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from './time.ts';
 
@@ -47,6 +48,8 @@ export interface MeetingMeta {
   /** A pattern to make meetings from; it is never run. */
   readonly template: boolean;
   readonly createdAt: Instant;
+  /** Of labels and dates in exports. Where it is missing, it is detected from the texts. */
+  readonly language?: Language;
 }
 
 export type JoinWayKind = 'link' | 'room' | 'phone' | 'place' | 'slides' | 'other';
@@ -142,6 +145,8 @@ export interface Proposal {
   readonly mergedInto: ProposalId | null;
   /** The proposal it was a part of. */
   readonly splitFrom: ProposalId | null;
+  /** It was carried over from a confidential item. */
+  readonly confidential?: boolean;
 }
 
 export interface RecordProposal extends Proposal {

@@ -79,6 +79,7 @@ const META: FieldOrder<MeetingMeta> = {
   timeZone: 1,
   template: 1,
   createdAt: 1,
+  language: 1,
 };
 const JOIN_WAY: FieldOrder<JoinWay> = { id: 1, kind: 1, label: 1, value: 1, details: 1 };
 const PERSON: FieldOrder<Person> = {
@@ -119,6 +120,7 @@ const PROPOSAL: FieldOrder<Omit<RecordProposal, 'notes'>> = {
   item: 1,
   mergedInto: 1,
   splitFrom: 1,
+  confidential: 1,
 };
 const COMMENT: FieldOrder<Comment> = { id: 1, proposal: 1, by: 1, at: 1, text: 1 };
 const ATTENDANCE: FieldOrder<AttendanceSpan> = { id: 1, person: 1, from: 1, to: 1, note: 1 };

@@ -34,7 +34,8 @@ export function ActionsPane(props: {
       <FilterBar look={look} onChange={onLook} places={props.places} groups={props.groups}>
         <ExportMenu
           name={props.name}
-          cells={() => actionCells(state.groups.flatMap(({ actions }) => actions))}
+          rows={() => state.groups.flatMap(({ actions }) => actions)}
+          cells={actionCells}
         />
       </FilterBar>
       <div ref={setScroller} className={styles.scroller}>

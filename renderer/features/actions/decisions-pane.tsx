@@ -62,7 +62,7 @@ export function DecisionsPane(props: {
           className={bar.choice}
         />
         <span className={bar.ways}>
-          <ExportMenu name={props.name} cells={() => decisionCells(shown, decisions)} />
+          <ExportMenu name={props.name} rows={() => shown} cells={(rows) => decisionCells(rows, decisions)} />
         </span>
       </div>
       <RegisterTable

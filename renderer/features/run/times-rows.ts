@@ -3,6 +3,7 @@
 import type { Cell } from '../../../shared/domain/files/csv.ts';
 import { minutesOf, type ReportDay } from '../../../shared/domain/run/run-report.ts';
 import type { Duration, Instant, TimeZone } from '../../../shared/domain/time.ts';
+import { redactReport } from '../../../shared/publish/redact-rows.ts';
 import { clockOf } from '../../session/run/pace-words.ts';
 
 const HEAD = ['Date', 'Block', 'Item', 'Planned start', 'Started', 'Planned min', 'Actual min', 'Over min'];
@@ -10,7 +11,7 @@ const HEAD = ['Date', 'Block', 'Item', 'Planned start', 'Started', 'Planned min'
 export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonly (readonly Cell[])[] {
   const clock = (at: Instant | null) => (at === null ? null : clockOf(at, zone));
   const minutes = (length: Duration | null) => (length === null ? null : minutesOf(length));
-  const rows = report.flatMap(({ date, blocks, sums }) => [
+  const rows = redactReport(report).flatMap(({ date, blocks, sums }) => [
     ...blocks.flatMap(({ block, lines }) =>
       lines.map((line): readonly Cell[] => [
         ...[date, block.title, line.title, clock(line.plannedStart), clock(line.start)],

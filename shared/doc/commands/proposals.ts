@@ -55,6 +55,7 @@ export function scheduleProposal(
     const fields = {
       ...{ title, duration: estimate, presenterNote: requestNote },
       presenters: presentersOf(proposal),
+      confidential: proposal.confidential === true,
     };
     const item = addItem(doc, newId, block, fields, index);
     if (item === null) return null;
@@ -93,7 +94,7 @@ export function splitProposal(
   if (!whole) return null;
   return command(doc, () => {
     const part = addProposal(doc, newId, { ...fields, requestedBy: whole.requestedBy });
-    editEntity(doc, 'proposals', part, { splitFrom: id });
+    editEntity(doc, 'proposals', part, { splitFrom: id, confidential: whole.confidential });
     moveProposal(doc, part, index + 1);
     return part;
   });

@@ -5,6 +5,7 @@ import type { PersonId } from '../ids.ts';
 import type { Person } from '../meeting.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 import type { Attendance, Stretch } from './attendance.ts';
+import { type AttendancePhrases, ENGLISH_PHRASES } from './attendance-phrases.ts';
 import { type ClockOf, timesWords } from './attendance-words.ts';
 import { type Attended, attendedIn } from './attended.ts';
 
@@ -42,14 +43,25 @@ export interface DaysOfPerson {
 }
 
 /** `clock` is `null` where no zone is known: nobody can say then at what time somebody came. */
-export function daysOf(person: Person, days: readonly SatDay[], clock: ClockOf | null): DaysOfPerson {
+export function daysOf(
+  person: Person,
+  days: readonly SatDay[],
+  clock: ClockOf | null,
+  phrases: AttendancePhrases = ENGLISH_PHRASES,
+): DaysOfPerson {
   const isExpected = person.kind === 'attendee' || person.kind === 'guest';
   const each = days.map(({ date, within, attended }) => {
     const one = attended?.get(person.id);
     const part = one?.part ?? (isExpected ? 'whole' : 'none');
     const isPart = part === 'part';
-    const times = !one ? '' : clock ? timesWords(one, within, clock) : isPart ? 'for a part' : one.note;
-    return { day: dayName(date, days), part, times };
+    const times = !one
+      ? ''
+      : clock
+        ? timesWords(one, within, clock, phrases)
+        : isPart
+          ? phrases.partly
+          : one.note;
+    return { day: dayName(date, days, phrases.locale), part, times };
   });
   const there = each.filter(({ part }) => part !== 'none');
   const away = each.filter(({ part }) => part === 'none');
@@ -58,9 +70,11 @@ export function daysOf(person: Person, days: readonly SatDay[], clock: ClockOf |
     each.length === 1 || there.length === 0
       ? (each[0]?.times ?? '')
       : away.length > there.length
-        ? `only ${there.map(named).join(', ')}`
+        ? phrases.only(there.map(named).join(', '))
         : each
-            .flatMap((one) => (one.part === 'none' ? `not ${one.day}` : one.times === '' ? [] : named(one)))
+            .flatMap((one) =>
+              one.part === 'none' ? phrases.not(one.day) : one.times === '' ? [] : named(one),
+            )
             .join(', ');
   return { came: there.length > 0, missed: each.some(({ part }) => part !== 'whole'), words };
 }
@@ -73,7 +87,7 @@ export function attendedWords(person: Person, days: readonly SatDay[], clock: Cl
 }
 
 /** "Wed", or where that could be several "Wed 11 Mar". */
-function dayName(date: CalendarDate, days: readonly SatDay[]): string {
+function dayName(date: CalendarDate, days: readonly SatDay[], locale: string): string {
   const [first, last] = [days[0]?.date ?? date, days.at(-1)?.date ?? date];
-  return formatDate(date, daysBetween(first, last) < 7 ? 'day' : 'short');
+  return formatDate(date, daysBetween(first, last) < 7 ? 'day' : 'short', locale);
 }

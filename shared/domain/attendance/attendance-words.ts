@@ -2,6 +2,7 @@
 
 import type { Instant } from '../time.ts';
 import type { Stretch } from './attendance.ts';
+import { type AttendancePhrases, ENGLISH_PHRASES } from './attendance-phrases.ts';
 import { type Attended, isEarly, isLate } from './attended.ts';
 
 export type ClockOf = (at: Instant) => string;
@@ -11,20 +12,26 @@ export function timesWords(
   { part, times, note }: Attended,
   within: readonly Stretch[],
   clock: ClockOf,
+  phrases: AttendancePhrases = ENGLISH_PHRASES,
 ): string {
-  const words = part === 'part' ? partWords(times, within, clock) : '';
+  const words = part === 'part' ? partWords(times, within, clock, phrases) : '';
   return words === '' || note === '' || words === note ? words || note : `${words}, ${note}`;
 }
 
-function partWords(times: readonly Stretch[], within: readonly Stretch[], clock: ClockOf): string {
+function partWords(
+  times: readonly Stretch[],
+  within: readonly Stretch[],
+  clock: ClockOf,
+  phrases: AttendancePhrases,
+): string {
   const window: Stretch = { from: within[0]?.from ?? (0 as Instant), to: within.at(-1)?.to ?? null };
   // Each coming and going is worth its time once; more of them are a habit.
-  if (times.length > 2) return 'off and on';
-  return times.map((time) => stretchWords(time, window, clock)).join(' and ');
+  if (times.length > 2) return phrases.offAndOn;
+  return times.map((time) => stretchWords(time, window, clock, phrases)).join(` ${phrases.and} `);
 }
 
-function stretchWords(time: Stretch, window: Stretch, clock: ClockOf): string {
+function stretchWords(time: Stretch, window: Stretch, clock: ClockOf, phrases: AttendancePhrases): string {
   const from = clock(time.from);
-  if (time.to === null || !isEarly(time, window)) return `from ${from}`;
-  return isLate(time, window) ? `${from}–${clock(time.to)}` : `until ${clock(time.to)}`;
+  if (time.to === null || !isEarly(time, window)) return phrases.from(from);
+  return isLate(time, window) ? `${from}–${clock(time.to)}` : phrases.until(clock(time.to));
 }

@@ -2,6 +2,7 @@
 
 import type { AgendaItem, Person } from '../meeting.ts';
 import type { Attendance, Stretch } from './attendance.ts';
+import { type AttendancePhrases, ENGLISH_PHRASES } from './attendance-phrases.ts';
 import { type ClockOf, timesWords } from './attendance-words.ts';
 import { type Attended, attendedIn } from './attended.ts';
 
@@ -37,6 +38,7 @@ export function decisionWords(
   people: readonly Person[],
   item: AgendaItem,
   clock: ClockOf,
+  phrases: AttendancePhrases = ENGLISH_PHRASES,
 ): string {
   const within = timesOfItem(attendance, item);
   const attended = attendedIn(attendance, people, within);
@@ -50,13 +52,24 @@ export function decisionWords(
     ({ person }) => person.kind !== 'guest' && !there.some((one) => one.person === person),
   );
   const partly = there.filter(({ part }) => part === 'part');
-  const without = away.length === 0 ? '' : `, without ${few(away.map(({ person }) => person.name))}`;
-  const parts = few(partly.map((one) => `${one.person.name} ${timesWords(one, within, clock)}`));
-  return `${there.length} in the room${without}${parts === '' ? '' : `; ${parts}`}`;
+  const without =
+    away.length === 0
+      ? ''
+      : `, ${phrases.without(
+          few(
+            away.map(({ person }) => person.name),
+            phrases,
+          ),
+        )}`;
+  const parts = few(
+    partly.map((one) => `${one.person.name} ${timesWords(one, within, clock, phrases)}`),
+    phrases,
+  );
+  return `${phrases.inRoom(there.length)}${without}${parts === '' ? '' : `; ${parts}`}`;
 }
 
 /** More than four are a count: the head of the minutes has all of them with their times. */
-function few(names: readonly string[]): string {
+function few(names: readonly string[], phrases: AttendancePhrases): string {
   if (names.length <= 4) return names.join(', ');
-  return `${names.slice(0, 3).join(', ')} and ${names.length - 3} others`;
+  return `${names.slice(0, 3).join(', ')} ${phrases.and} ${phrases.others(names.length - 3)}`;
 }

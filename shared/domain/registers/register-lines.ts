@@ -7,6 +7,7 @@ import { decisionWords } from '../attendance/room-words.ts';
 import { wallTime } from '../calendar/zones.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
 import type { MeetingRecord, Person } from '../meeting.ts';
+import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { formatClock } from '../plan/plan-times.ts';
 import { deriveRun } from '../run/run-state.ts';
@@ -23,6 +24,8 @@ interface ItemOfLine {
   readonly itemTitle: string;
   /** The day of the item. */
   readonly day: CalendarDate;
+  /** Exports leave the line out. */
+  readonly confidential?: boolean;
 }
 
 export interface ProgressLine {
@@ -111,11 +114,12 @@ export function registerLines(record: MeetingRecord): RegisterLines {
 
 function placesOf(record: MeetingRecord): ReadonlyMap<ItemId, ItemOfLine> {
   const numbers = itemNumbers(record);
+  const hidden = confidentialItems(record.days);
   return new Map(
     record.days.flatMap((day) =>
       agendaItems([day]).map(({ id, title }) => {
         const place = { item: id, itemNumber: numbers.get(id) ?? '', itemTitle: title, day: day.date };
-        return [id, place] as const;
+        return [id, hidden.has(id) ? { ...place, confidential: true } : place] as const;
       }),
     ),
   );

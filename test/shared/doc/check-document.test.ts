@@ -47,10 +47,12 @@ describe('checking a document', () => {
 
   test('D95: knows every field that is read', () => {
     const { doc, day, block, item: add } = createScene();
+    // Optional fields are read only where they are set.
+    doc.getMap('meta').set('language', 'de');
     const ids: Record<string, string> = { days: day, blocks: block, items: add() };
     for (const root of ENTITY_ROOTS) {
       const id = ids[root] ?? 'x';
-      if (!ids[root]) doc.getMap(root).set(id, new Y.Map());
+      if (!ids[root]) doc.getMap(root).set(id, new Y.Map([['confidential', true]]));
       const row = present(readRow(doc, root, id));
       const { value, order: _, removed: __, id: ___, ...place } = row;
       const inner = ['id', 'items', 'slots', ...SET_FIELDS[root]];

@@ -1,8 +1,9 @@
-// The shape of a meeting in its JSON form (shared/publish/meeting-json.md), field by field as the types of shared/domain have it.
+// The shape of a meeting in its JSON form (docs/formats.md), field by field as the types of shared/domain have it.
 // Unknown fields are passed over, texts go through checkRichDoc.
 
 import * as v from 'valibot';
 import { isTimeZone } from '../../../domain/calendar/zones.ts';
+import { LANGUAGES } from '../../../domain/language.ts';
 import { isLineName } from '../../../domain/registers/line-numbers.ts';
 import { isCalendarDate } from '../../../text/rich-text-attrs.ts';
 import { checkRichDoc } from '../../../text/rich-text-check.ts';
@@ -51,6 +52,7 @@ const meta = v.object({
   timeZone: zone,
   template: v.optional(v.boolean(), false),
   createdAt: whole,
+  language: v.exactOptional(v.picklist(LANGUAGES)),
 });
 
 const joinWay = v.object({
@@ -124,6 +126,7 @@ const proposal = v.object({
   item: v.nullable(id),
   mergedInto: v.optional(v.nullable(id), null),
   splitFrom: v.optional(v.nullable(id), null),
+  confidential: v.exactOptional(v.boolean()),
   notes: richDoc,
 });
 

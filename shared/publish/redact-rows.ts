@@ -1,0 +1,22 @@
+// Redaction for the tables that screens export as CSV or copy to the clipboard. Their rows may come from many meetings.
+
+import { confidentialItems, isClosedSession } from '../domain/plan/confidential.ts';
+import type { ReportDay } from '../domain/run/run-report.ts';
+
+/** Actions, decisions or remarks without those of confidential items. */
+export function redactLines<T extends { readonly confidential?: boolean }>(
+  lines: readonly T[],
+): readonly T[] {
+  return lines.filter(({ confidential }) => !confidential);
+}
+
+/** Planned vs. actual times without confidential items. The totals stay those of the whole day. */
+export function redactReport(report: readonly ReportDay[]): readonly ReportDay[] {
+  const hidden = confidentialItems(report.map(({ day }) => day));
+  return report.map((day) => ({
+    ...day,
+    blocks: day.blocks
+      .filter(({ block }) => !isClosedSession(block))
+      .map((block) => ({ ...block, lines: block.lines.filter(({ item }) => !hidden.has(item)) })),
+  }));
+}
