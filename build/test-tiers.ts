@@ -16,6 +16,7 @@ export const CORE_TESTS: readonly string[] = [
   'test/e2e/actions.test.ts',
   'test/e2e/journey.test.ts',
   'test/e2e/publish.test.ts',
+  'test/e2e/released-data.test.ts',
   'test/e2e/timer.test.ts',
   'test/e2e/together.test.ts',
   'test/electron/built-page.test.ts',
