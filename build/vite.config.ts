@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import optimizeLocales from '@react-aria/optimize-locales-plugin';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
+import { BROWSER_TARGETS, browserCheck } from './browser-check.ts';
 import { compiledAhead } from './compiled-ahead.ts';
 import { pdfData } from './pdf-data.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
@@ -23,13 +24,14 @@ export default defineConfig({
     react(),
     pdfData(`${root}node_modules/pdfjs-dist`),
     compiledAhead(),
+    browserCheck(),
   ],
   // Bundled ahead of time it would not pass through the plugin above.
   optimizeDeps: { exclude: ['y-webrtc'] },
   build: {
     outDir: `${root}dist/renderer`,
     emptyOutDir: true,
-    target: 'chrome140',
+    target: BROWSER_TARGETS,
     sourcemap: true,
     // Fonts and images stay files: the strict CSP has no data: for scripts, and a file is cached on its own.
     assetsInlineLimit: 0,

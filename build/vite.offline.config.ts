@@ -4,6 +4,7 @@ import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import { findAppFile } from '../electron/security/app-files.ts';
+import { BROWSER_TARGETS } from './browser-check.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const page = join(root, 'dist', 'renderer');
@@ -35,7 +36,7 @@ export default defineConfig({
   build: {
     outDir: page,
     emptyOutDir: false,
-    target: 'chrome140',
+    target: BROWSER_TARGETS,
     sourcemap: true,
     rolldownOptions: {
       input: 'renderer/platform/service-worker.ts',

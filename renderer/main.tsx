@@ -1,5 +1,6 @@
 // The only composition root of the page: makes the services once and hands them to the app.
 
+import './platform/polyfills.ts';
 import '@fontsource-variable/inter/wght.css';
 import './ui/tokens.css';
 import './ui/base.css';
@@ -19,6 +20,8 @@ import { openLibrary } from './storage/library.ts';
 import { saveProblem } from './storage/save-problem.ts';
 
 async function start(root: HTMLElement): Promise<void> {
+  // browser-check.js has put its message on the page.
+  if (document.documentElement.hasAttribute('data-unsupported')) return;
   const host = createHost();
   const library = await openLibrary({ newId, now });
   const [preferences, identity] = await Promise.all([

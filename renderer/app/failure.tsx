@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { copyText } from '../platform/copy-text.ts';
 import { Button } from '../ui/button.tsx';
 import styles from './failure.module.css';
 
@@ -39,7 +40,7 @@ export function Failure(props: {
           <details className={styles.details}>
             <summary>Details</summary>
             <pre>{detail}</pre>
-            <Button size="sm" onPress={() => void navigator.clipboard.writeText(detail)}>
+            <Button size="sm" onPress={() => void copyText(detail)}>
               Copy report
             </Button>
           </details>

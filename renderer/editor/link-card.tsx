@@ -4,6 +4,7 @@ import type { Editor } from '@tiptap/core';
 import { Copy, ExternalLink, Heading, Pencil, Unlink } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { safeHref } from '../../shared/text/safe-href.ts';
+import { copyText } from '../platform/copy-text.ts';
 import { IconButton } from '../ui/button.tsx';
 import { announce } from '../ui/live-region.tsx';
 import styles from './link-card.module.css';
@@ -45,9 +46,8 @@ export function LinkCard(props: {
   /** With the caret in the link, which is what the editor's commands go by. */
   const atLink = () => editor.chain().setTextSelection(editor.view.posAtDOM(link.element, 0) + 1);
   const copy = () => {
-    navigator.clipboard.writeText(link.href).then(
-      () => announce('Address copied.'),
-      () => announce('This browser did not let the address be copied.'),
+    void copyText(link.href).then((copied) =>
+      announce(copied ? 'Address copied.' : 'This browser did not let the address be copied.'),
     );
     setLink(null);
   };

@@ -8,6 +8,8 @@ const NOTES = [
 ];
 
 export async function playTone(): Promise<void> {
+  // A page served over plain HTTP has no Web Locks.
+  if (!navigator.locks) return sound();
   await navigator.locks.request('quorum:tone', { ifAvailable: true }, async (lock) => {
     if (lock) await sound();
   });

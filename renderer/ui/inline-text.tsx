@@ -85,7 +85,14 @@ function Field(props: InlineTextProps & { readonly onDone: (byKey: boolean) => v
     },
   };
   if (props.multiline) {
-    return <textarea rows={1} {...shared} onChange={(event) => setText(event.target.value)} />;
+    // `rows` matters only in browsers without `field-sizing`.
+    return (
+      <textarea
+        rows={Math.max(3, text.split('\n').length)}
+        {...shared}
+        onChange={(event) => setText(event.target.value)}
+      />
+    );
   }
   return <input type="text" {...shared} onChange={(event) => setText(event.target.value)} />;
 }

@@ -1,6 +1,6 @@
 // Reads what every source file imports: static, dynamic, re-exported and type-only imports all count.
 import { globSync, readFileSync } from 'node:fs';
-import { dirname, extname, join, normalize } from 'node:path';
+import { extname, join, posix, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseAst } from 'vite';
 
@@ -17,7 +17,10 @@ export interface Source {
 }
 
 export function readSources(): readonly Source[] {
-  return globSync('{shared,renderer,electron}/**/*.{ts,tsx}', { cwd: ROOT }).sort().map(readSource);
+  return globSync('{shared,renderer,electron}/**/*.{ts,tsx}', { cwd: ROOT })
+    .map((file) => file.replaceAll(sep, '/'))
+    .sort()
+    .map(readSource);
 }
 
 function readSource(file: string): Source {
@@ -27,7 +30,7 @@ function readSource(file: string): Source {
   const imports: string[] = [];
   const packages: string[] = [];
   for (const name of names) {
-    if (name.startsWith('.')) imports.push(normalize(join(dirname(file), name)).replace(/\?.*$/, ''));
+    if (name.startsWith('.')) imports.push(posix.join(posix.dirname(file), name).replace(/\?.*$/, ''));
     else packages.push(packageName(name));
   }
   return { file, lines: text.split('\n').length, imports, packages };

@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { extractFile, listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { installedElectron } from '../../build/scripts/electron-binary.ts';
 import { type Packed, packApp } from '../../build/scripts/pack-app.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 
@@ -15,7 +16,16 @@ const BUILT = ['renderer/index.html', 'electron/main.js', 'electron/preload.cjs'
 if (!BUILT)
   console.log('SKIPPED, the app is not built: the package is not made and read back (`npm run build` first)');
 
-describe.skipIf(!BUILT)('the package', () => {
+/** Where electron-builder puts the program and its resources on each system. */
+const LAYOUTS: Partial<Record<NodeJS.Platform, readonly [string, string]>> = {
+  darwin: ['Quorum.app/Contents/MacOS/Quorum', 'Quorum.app/Contents/Resources'],
+  win32: ['Quorum.exe', 'resources'],
+};
+const [PROGRAM, RESOURCES] = LAYOUTS[process.platform] ?? ['quorum', 'resources'];
+// Only Linux can be packed with a placeholder for Electron's binary.
+const CAN_PACK = process.platform === 'linux' || 'path' in installedElectron();
+
+describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
   let output: string;
   let packed: Packed;
   let archive: string;
@@ -24,7 +34,7 @@ describe.skipIf(!BUILT)('the package', () => {
   beforeAll(async () => {
     output = await mkdtemp(join(tmpdir(), 'quorum-package-'));
     packed = await packApp({ output });
-    archive = join(packed.folder, 'resources', 'app.asar');
+    archive = join(packed.folder, RESOURCES, 'app.asar');
     files = listPackage(archive, { isPack: false }).map((name) => name.replaceAll('\\', '/'));
   });
   afterAll(() => rm(output, { recursive: true }));
@@ -64,11 +74,11 @@ describe.skipIf(!BUILT)('the package', () => {
   });
 
   test('needs no module but Electron and Node', () => {
-    const main = extractFile(archive, 'dist/electron/main.js').toString();
+    const main = extractFile(archive, join('dist', 'electron', 'main.js')).toString();
     const imported = [...main.matchAll(/^import\b[^'"]*['"]([^'"]+)['"]/gm)].map((match) => match[1]);
     expect(imported.length).toBeGreaterThan(3);
     expect(imported.filter((name = '') => name !== 'electron' && !isBuiltin(name))).toEqual([]);
-    const preload = extractFile(archive, 'dist/electron/preload.cjs').toString();
+    const preload = extractFile(archive, join('dist', 'electron', 'preload.cjs')).toString();
     expect([...preload.matchAll(/require\("([^"]+)"\)/g)].map((match) => match[1])).toEqual(['electron']);
   });
 
@@ -82,12 +92,12 @@ describe.skipIf(!BUILT)('the package', () => {
     [FuseV1Options.LoadBrowserProcessSpecificV8Snapshot, 'off'],
     [FuseV1Options.GrantFileProtocolExtraPrivileges, 'off'],
   ])('has fuse %i %s', async (fuse, state) => {
-    const wire = await getCurrentFuseWire(join(packed.folder, 'quorum'));
+    const wire = await getCurrentFuseWire(join(packed.folder, PROGRAM));
     expect(String.fromCharCode(Number(wire[fuse]))).toBe(state === 'on' ? '1' : '0');
   });
 
   test('has a program of the right name, and says whether it is a real one', () => {
-    expect(statSync(join(packed.folder, 'quorum')).mode & 0o111).toBe(0o111);
+    expect(() => accessSync(join(packed.folder, PROGRAM), constants.X_OK)).not.toThrow();
     console.log(
       `packed with: ${packed.runs ? "Electron's binary" : "a made-up directory, Electron's binary is not here"}`,
     );

@@ -4,6 +4,7 @@ import { addJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-
 import type { JoinWayId } from '../../../../shared/domain/ids.ts';
 import type { JoinWay } from '../../../../shared/domain/meeting.ts';
 import { safeHref } from '../../../../shared/text/safe-href.ts';
+import { copyText } from '../../../platform/copy-text.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
@@ -91,11 +92,9 @@ function WayLine(props: {
     .filter((part) => part !== '')
     .join(', ');
   const copy = async () => {
-    try {
-      await navigator.clipboard.writeText([way.value, way.details].filter((part) => part !== '').join('\n'));
+    if (await copyText([way.value, way.details].filter((part) => part !== '').join('\n'))) {
       announce('Copied.');
-    } catch (error) {
-      if (!(error instanceof DOMException)) throw error;
+    } else {
       toasts.show({ text: 'This browser does not let pages copy. Select the text instead.', tone: 'warn' });
     }
   };
