@@ -129,7 +129,7 @@ async function boot(): Promise<void> {
     handed,
   };
   const lan = createLanHost({
-    start: (port) => startRelayProcess(utilityProcess, HERE, port),
+    start: (port) => startRelayProcess(utilityProcess, HERE, port, join(userData, 'relay.sqlite')),
     interfaces: networkInterfaces,
     settings,
   });

@@ -2,6 +2,7 @@
 
 import { parseArgs } from 'node:util';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { MIB, type Quotas } from './store/store.ts';
 
 export interface ServeCommand {
   readonly kind: 'serve';
@@ -19,9 +20,18 @@ export interface ServeCommand {
   readonly turnTtl: number;
   readonly maxPerAddress: number | null;
   readonly report: boolean;
+  /** A file, `:memory:` or a PostgreSQL address; `null` for the default. */
+  readonly database: string | null;
+  readonly quotas: Partial<Quotas>;
 }
 
-export type RelayCommand = ServeCommand | { readonly kind: 'help' };
+export interface BackupCommand {
+  readonly kind: 'backup';
+  readonly database: string | null;
+  readonly target: string;
+}
+
+export type RelayCommand = ServeCommand | BackupCommand | { readonly kind: 'help' };
 
 const OPTIONS = {
   host: { type: 'string' },
@@ -37,9 +47,22 @@ const OPTIONS = {
   'turn-secret-file': { type: 'string' },
   'turn-ttl': { type: 'string' },
   'max-per-address': { type: 'string' },
+  database: { type: 'string' },
+  backup: { type: 'string' },
+  'max-storage': { type: 'string' },
+  'max-meeting-size': { type: 'string' },
+  'retention-days': { type: 'string' },
+  'history-days': { type: 'string' },
   report: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
 } as const;
+
+const QUOTA_OPTIONS = [
+  { option: 'max-storage', quota: 'totalBytes', unit: MIB, min: 1, max: 100_000_000 },
+  { option: 'max-meeting-size', quota: 'roomBytes', unit: MIB, min: 1, max: 1_000_000 },
+  { option: 'retention-days', quota: 'retentionDays', unit: 1, min: 0, max: 36_500 },
+  { option: 'history-days', quota: 'historyDays', unit: 1, min: 0, max: 36_500 },
+] as const;
 
 export const USUAL_PORT = 4718;
 const USUAL_TTL = 4 * 60 * 60;
@@ -60,7 +83,10 @@ export function readArguments(args: readonly string[]): Result<RelayCommand, str
     if (error instanceof TypeError) return fail(error.message.split('. ')[0] ?? error.message);
     throw error;
   }
-  return values.help ? ok({ kind: 'help' }) : readServe(values);
+  if (values.help) return ok({ kind: 'help' });
+  const { backup, database = null } = values;
+  if (database === '' || backup === '') return fail('--database and --backup cannot be empty.');
+  return backup === undefined ? readServe(values) : ok({ kind: 'backup', database, target: backup });
 }
 
 function parse(args: readonly string[]) {
@@ -93,6 +119,14 @@ function readServe(values: ReturnType<typeof parse>): Result<RelayCommand, strin
     return fail('--turn and --turn-secret-file belong together: coturn needs both or neither.');
   }
   if (app !== undefined && noApp) return fail('--app and --no-app cannot both be meant.');
+  const quotas: Partial<Record<keyof Quotas, number>> = {};
+  for (const { option, quota, unit, ...range } of QUOTA_OPTIONS) {
+    const text = values[option];
+    if (text === undefined) continue;
+    const amount = readNumber(`--${option}`, text, range.min, range.max);
+    if (!amount.ok) return amount;
+    quotas[quota] = amount.value * unit;
+  }
   return ok({
     kind: 'serve',
     host: values.host ?? '127.0.0.1',
@@ -108,11 +142,13 @@ function readServe(values: ReturnType<typeof parse>): Result<RelayCommand, strin
     turnTtl: ttl.value,
     maxPerAddress: max.value,
     report: values.report ?? false,
+    database: values.database ?? null,
+    quotas,
   });
 }
 
 function readNumber(name: string, text: string, low: number, high: number): Result<number, string> {
-  const value = /^\d{1,6}$/.test(text) ? Number(text) : Number.NaN;
+  const value = /^\d{1,9}$/.test(text) ? Number(text) : Number.NaN;
   if (value >= low && value <= high) return ok(value);
   return fail(`${name}: '${text}' is not a whole number from ${low} to ${high}.`);
 }

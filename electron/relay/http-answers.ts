@@ -15,8 +15,12 @@ export interface Answerer {
   answer(request: IncomingMessage, response: ServerResponse): Promise<void>;
 }
 
-/** `app`: folder of the built page, or `null`. `health`: counts, and nothing that names anybody. */
-export function createAnswerer(app: string | null, health: () => Readonly<Record<string, number>>): Answerer {
+/** `app`: folder of the built page, or `null`. `health`: counts, and nothing that names anybody. `readiness`: of the store. */
+export function createAnswerer(
+  app: string | null,
+  health: () => Readonly<Record<string, number>>,
+  readiness: () => { readonly ready: boolean },
+): Answerer {
   /**
    * Hashed files stay in memory once asked for: a thousand guests who take one slowly share the same bytes. They are as
    * many as the build has.
@@ -42,9 +46,13 @@ export function createAnswerer(app: string | null, health: () => Readonly<Record
   return {
     answer: async (request, response) => {
       const pathname = (request.url ?? '').split(/[?#]/, 1)[0] ?? '';
-      if (pathname === '/health') {
-        response.writeHead(200, { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' });
-        response.end(`${JSON.stringify(health())}\n`);
+      if (pathname === '/health' || pathname === '/ready') {
+        const report = pathname === '/ready' ? readiness() : health();
+        response.writeHead(report.ready === false ? 503 : 200, {
+          'Content-Type': 'application/json',
+          'Cache-Control': 'no-store',
+        });
+        response.end(`${JSON.stringify(report)}\n`);
         return;
       }
       const nonce = newNonce();

@@ -1,11 +1,10 @@
 // The connected clients and what passes between them. Knows WebSockets but not how they came in; remembers no message,
 // writes down no topic and no address.
 
-import { randomBytes } from 'node:crypto';
 import type { RawData, WebSocket } from 'ws';
 import { type Allowance, createAllowance } from './allowance.ts';
 import { type ClientMessage, readClientMessage } from './client-message.ts';
-import { type IceOptions, iceServers } from './ice-servers.ts';
+import { type IceOptions, iceServers, turnUserOf } from './ice-servers.ts';
 import type { Limits } from './limits.ts';
 import { createRooms } from './rooms.ts';
 
@@ -23,7 +22,7 @@ const LATER = 1013;
 type Why = 'busy' | 'token' | 'rate';
 
 export interface Hub {
-  add(socket: WebSocket): void;
+  add(socket: WebSocket, address: string): void;
   /** Says why and closes. */
   refuse(socket: WebSocket, why: Why): void;
   counts(): { readonly connections: number; readonly rooms: number };
@@ -33,6 +32,7 @@ export interface Hub {
 
 interface Client {
   readonly socket: WebSocket;
+  readonly turnUser: string;
   readonly messages: Allowance;
   readonly bytes: Allowance;
   readonly strikes: Allowance;
@@ -54,7 +54,7 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
   };
 
   const sendIce = (client: Client) => {
-    const servers = iceServers(ice, randomBytes(6).toString('hex'), Date.now());
+    const servers = iceServers(ice, client.turnUser, Date.now());
     if (servers.length > 0) send(client, JSON.stringify({ type: 'ice', servers, ttl: ice.turnTtl }));
   };
 
@@ -148,10 +148,11 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
   );
 
   return {
-    add: (socket) => {
+    add: (socket, address) => {
       const now = performance.now();
       const client: Client = {
         socket,
+        turnUser: turnUserOf(ice, address),
         messages: createAllowance(limits.messageBurst, limits.messagesPerSecond, now),
         bytes: createAllowance(limits.byteBurst, limits.bytesPerSecond, now),
         strikes: createAllowance(limits.strikes, limits.strikes / FORGIVEN_S, now),

@@ -18,7 +18,14 @@ interface IceServer {
   readonly credential?: string;
 }
 
-/** Of one client: `name` tells its entries in coturn's log from others', and says nothing about it. `now`: Unix ms. */
+/** One name per client address, so that reconnecting does not escape coturn's `user-quota`. Keyed, to hide the address. */
+export function turnUserOf({ turnSecret }: IceOptions, address: string): string {
+  return turnSecret === null
+    ? ''
+    : createHmac('sha256', turnSecret).update(address).digest('hex').slice(0, 12);
+}
+
+/** `name` comes from `turnUserOf`. `now`: Unix ms. */
 export function iceServers(options: IceOptions, name: string, now: number): IceServer[] {
   const servers: IceServer[] = [];
   if (options.stun.length > 0) servers.push({ urls: options.stun });

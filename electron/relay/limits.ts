@@ -22,6 +22,15 @@ export interface Limits {
   /** Half-open and slow HTTP: until the headers are there, and of silence. */
   readonly headersMs: number;
   readonly idleMs: number;
+  /** The `/sync` route. Subscriptions in all, on one connection, and to one room. */
+  readonly subscriptions: number;
+  readonly subscriptionsPerConnection: number;
+  readonly subscriptionsPerRoom: number;
+  /** Frames (up to 32 KiB) read from one connection: the burst, and the sustained rate. */
+  readonly syncFrameBurst: number;
+  readonly syncFramesPerSecond: number;
+  /** Partly received and unsent messages of all connections together. */
+  readonly syncBufferBytes: number;
 }
 
 export const LIMITS: Limits = {
@@ -41,4 +50,10 @@ export const LIMITS: Limits = {
   pingMs: 10_000,
   headersMs: 8_000,
   idleMs: 30_000,
+  subscriptions: 200_000,
+  subscriptionsPerConnection: 2_000,
+  subscriptionsPerRoom: 1_000,
+  syncFrameBurst: 4_000,
+  syncFramesPerSecond: 400,
+  syncBufferBytes: 192 * 1024 * 1024,
 };

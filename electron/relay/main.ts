@@ -8,10 +8,15 @@ import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { readArguments, type ServeCommand } from './arguments.ts';
 import { lanHosts } from './lan-addresses.ts';
 import { type Pem, type Relay, type RelayOptions, startRelay } from './server.ts';
+import { defaultDatabaseFile, isPostgresUrl, openStore } from './store/open.ts';
+import { backUpSqlite } from './store/sqlite.ts';
 import { USAGE } from './usage.ts';
 
 const BAD_INPUT = 2;
 const PORT_TAKEN = 3;
+const DATABASE_FAILED = 4;
+/** A database that has stopped answering must not hold up the exit. */
+const EXIT_MS = 2_800;
 
 /** From dist/electron/relay.js, and from here in the sources. */
 const BUILT_APP = ['../renderer', '../../dist/renderer'].map((path) => join(import.meta.dirname, path));
@@ -23,17 +28,41 @@ async function run(): Promise<void> {
     process.stdout.write(USAGE);
     return;
   }
+  const location = command.value.database ?? (process.env.QUORUM_RELAY_DATABASE || null);
+  if (command.value.kind === 'backup') return backUp(location ?? defaultDatabaseFile(), command.value.target);
   const options = readOptions(command.value);
   if (!options.ok) return stop(BAD_INPUT, options.error);
-  const relay = await start(options.value);
+  const store = await openStore(location).then(ok, fail);
+  if (!store.ok) return stop(DATABASE_FAILED, `Cannot open the database: ${reasonOf(store.error)}`);
+  const relay = await start({ ...options.value, store: store.value.database });
   if (relay === null) return;
   const scheme = options.value.tls ? 'https' : 'http';
   const pages = hostsOf(options.value.host).map((host) => `${scheme}://${host}:${relay.port}/`);
   console.error(
     `Quorum's relay listens on ${pages.join(', ')}${options.value.app ? '' : ' and serves no app'}`,
   );
+  console.error(store.value.notice);
   if (command.value.report) process.stdout.write(`${JSON.stringify({ listening: relay.port })}\n`);
   obeySignals(relay, command.value);
+}
+
+function backUp(location: string, target: string): void {
+  if (isPostgresUrl(location)) {
+    stop(BAD_INPUT, '--backup copies SQLite databases. For PostgreSQL, use pg_dump.');
+    return;
+  }
+  try {
+    backUpSqlite(location, target);
+    console.error(`Backed up ${location} to ${target}.`);
+  } catch (error) {
+    stop(DATABASE_FAILED, `Cannot back up ${location}: ${reasonOf(error)}`);
+  }
+}
+
+function reasonOf(error: unknown): string {
+  // A host name with several addresses fails with one error for each, and no message of its own.
+  if (error instanceof AggregateError) return reasonOf(error.errors[0]);
+  return error instanceof Error ? error.message : String(error);
 }
 
 /** As others have to write it: nobody can open "all addresses of this machine". */
@@ -71,6 +100,7 @@ function readOptions(command: ServeCommand): Result<RelayOptions, string> {
     port: command.port,
     app: app && resolve(app),
     behindProxy: command.behindProxy,
+    quotas: command.quotas,
     ice: { stun: command.stun, turn: command.turn, turnSecret: secret.value, turnTtl: command.turnTtl },
     ...(tls.value ? { tls: tls.value } : {}),
     ...(token.value === null ? {} : { token: token.value }),
@@ -92,8 +122,7 @@ function readPem({ cert, key }: { readonly cert: string; readonly key: string })
     createSecureContext(pem);
     return ok(pem);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    return fail(`${cert} and ${key} are no certificate and its key: ${reason}`);
+    return fail(`${cert} and ${key} are no certificate and its key: ${reasonOf(error)}`);
   }
 }
 
@@ -124,6 +153,7 @@ function obeySignals(relay: Relay, command: ServeCommand): void {
     process.on(signal, () => {
       if (ending) return;
       ending = true;
+      setTimeout(() => process.exit(0), EXIT_MS);
       void relay.close().then(() => process.exit(0));
     });
   }

@@ -1,18 +1,22 @@
-// The relay: HTTP for the app and its health, WebSockets on /signal for the clients. Meetings pass through it sealed; it
-// keeps nothing of them. Runs alone (main.ts), inside the desktop app's own process for it, and under `npm start`.
+// The relay: HTTP for the app and its health, WebRTC signalling on /signal, and encrypted store-and-forward on /sync.
+// Runs alone (main.ts), inside the desktop app's own process for it, and under `npm start`.
 
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { createServer as createHttp, type IncomingMessage, type Server } from 'node:http';
 import { createServer as createHttps, type Server as SecureServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type WebSocket, WebSocketServer } from 'ws';
+import { WebSocketServer } from 'ws';
 import { createAddressBook } from './address-book.ts';
 import { clientAddress } from './client-address.ts';
 import { createAnswerer } from './http-answers.ts';
 import { createHub } from './hub.ts';
 import type { IceOptions } from './ice-servers.ts';
 import { LIMITS, type Limits } from './limits.ts';
+import type { Database } from './store/database.ts';
+import { IN_MEMORY, openSqliteStore } from './store/sqlite.ts';
+import type { Quotas } from './store/store.ts';
+import { createSyncHub } from './sync/hub.ts';
 
 export interface RelayOptions {
   /** `::` is every interface, IPv4 too. */
@@ -28,6 +32,11 @@ export interface RelayOptions {
   readonly token?: string;
   readonly ice?: IceOptions;
   readonly limits?: Partial<Limits>;
+  /** Closed with the relay. Without one, records are kept in memory. */
+  readonly store?: Database;
+  readonly quotas?: Partial<Quotas>;
+  /** The clock for retention, in Unix milliseconds. */
+  readonly now?: () => number;
 }
 
 /** Contents of the two files. */
@@ -40,6 +49,8 @@ export interface Relay {
   readonly port: number;
   /** For connections from now on. Only for a relay that was started with TLS. */
   replaceTls(pem: Pem): void;
+  /** Applies retention, as happens every hour. */
+  maintain(): Promise<void>;
   /** Tells all clients, and resolves when all are gone: within three seconds. */
   close(): Promise<void>;
 }
@@ -56,16 +67,33 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
   const limits = { ...LIMITS, ...options.limits };
   const started = performance.now();
   const hub = createHub(limits, options.ice ?? NO_ICE);
-  const book = createAddressBook(limits);
+  const database = options.store ?? openSqliteStore(IN_MEMORY);
+  const sync = createSyncHub(
+    { database, quotas: options.quotas ?? {}, now: options.now ?? Date.now },
+    limits,
+  );
+  // A client uses both routes, so each has the connection limits to itself.
+  const routes = new Map([
+    ['/signal', { hub, book: createAddressBook(limits), count: () => hub.counts().connections }],
+    ['/sync', { hub: sync, book: createAddressBook(limits), count: () => sync.connections }],
+  ]);
   const visits = createAddressBook({
-    connectionsPerAddress: limits.connectionsPerAddress + VISITS_PER_ADDRESS,
+    connectionsPerAddress: 2 * limits.connectionsPerAddress + VISITS_PER_ADDRESS,
     openBurst: 2 * VISITS_PER_ADDRESS,
     opensPerSecond: VISITS_PER_ADDRESS,
   });
-  const answers = createAnswerer(options.app, () => ({
-    ...hub.counts(),
-    uptime: Math.round((performance.now() - started) / 1_000),
-  }));
+  const answers = createAnswerer(
+    options.app,
+    () => ({
+      ...hub.counts(),
+      uptime: Math.round((performance.now() - started) / 1_000),
+    }),
+    () => ({
+      ready: database.bus?.connected ?? true,
+      durable: database.durable,
+      connections: sync.connections,
+    }),
+  );
 
   const settings = {
     handshakeTimeout: limits.headersMs,
@@ -76,7 +104,7 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
     maxHeaderSize: 16 * 1024,
   };
   const server = options.tls ? createHttps({ ...settings, ...options.tls }) : createHttp(settings);
-  server.maxConnections = limits.connections + HTTP_CONNECTIONS;
+  server.maxConnections = 2 * limits.connections + HTTP_CONNECTIONS;
   server.setTimeout(limits.idleMs);
 
   // A variable, because @types/ws 8.18 does not know all that ws 8.23 takes.
@@ -121,24 +149,22 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
   server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
     socket.on('error', noteNothing);
     const url = request.url ?? '';
-    if (url.split(/[?#]/, 1)[0] !== '/signal') return turnAway(socket, '404 Not Found');
-    const entry = book.enter(addressOf(request), performance.now());
+    const route = routes.get(url.split(/[?#]/, 1)[0] ?? '');
+    if (!route) return turnAway(socket, '404 Not Found');
+    const address = addressOf(request);
+    const entry = route.book.enter(address, performance.now());
     if (entry === null) return turnAway(socket, '429 Too Many Requests');
     socket.once('close', entry.leave);
     sockets.handleUpgrade(request, socket, head, (client) => {
       client.on('error', noteNothing);
-      admit(client, url);
+      if (!isToken(options.token, url)) route.hub.refuse(client, 'token');
+      else if (route.count() >= limits.connections) route.hub.refuse(client, 'busy');
+      else route.hub.add(client, address);
     });
   });
 
-  const admit = (client: WebSocket, url: string) => {
-    if (!isToken(options.token, url)) hub.refuse(client, 'token');
-    else if (hub.counts().connections >= limits.connections) hub.refuse(client, 'busy');
-    else hub.add(client);
-  };
-
   const sweeping = setInterval(() => {
-    book.sweep(performance.now());
+    for (const { book } of routes.values()) book.sweep(performance.now());
     visits.sweep(performance.now());
   }, limits.pingMs);
   try {
@@ -146,16 +172,20 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
   } catch (error) {
     clearInterval(sweeping);
     hub.close();
+    sync.close();
+    await database.close();
     throw error;
   }
   return {
     port: (server.address() as AddressInfo).port,
     replaceTls: (pem) => (server as SecureServer).setSecureContext(pem),
+    maintain: sync.maintain,
     close: () =>
       new Promise((resolve) => {
         clearInterval(sweeping);
-        server.close(() => resolve());
+        server.close(() => resolve(database.close()));
         hub.close();
+        sync.close();
         server.closeIdleConnections();
         setTimeout(() => {
           for (const client of sockets.clients) client.terminate();

@@ -1,12 +1,19 @@
-export const USAGE = `Quorum's relay: brings the computers of a meeting together, and serves the app to guests.
+export const USAGE = `Quorum's relay: the sync server. Stores and forwards encrypted changes, and serves the app to guests.
 
+  quorum relay [options]
   npm run -s relay -- [options]
 
-It passes sealed messages between computers that were invited to the same meeting, so that they find each other. What
-is written in a meeting does not go through it, and it can read none of what does. It writes down no address.
+Meetings are end-to-end encrypted: the relay is never sent their keys. It logs no client addresses.
 
   --host ADDRESS           where to listen; usual is 127.0.0.1, every interface is ::
   --port NUMBER            usual is 4718; 0 takes a free one
+  --database LOCATION      a SQLite file, postgres://user@host/name (may be shared by several relays) or :memory:.
+                             Default: $QUORUM_RELAY_DATABASE, else a file in your data folder, else memory
+  --max-storage MB         for all meetings together; default 10240
+  --max-meeting-size MB    for one meeting with its attachments; default 1024
+  --retention-days DAYS    erase a meeting that nobody has synced for this long; default 365, 0 for never
+  --history-days DAYS      keep changes this long after a snapshot has replaced them; default 30
+  --backup FILE            copy the SQLite database to a new file and exit; safe while the relay runs
   --tls-cert FILE          certificate chain and key as PEM; read anew at SIGHUP. Without them the relay speaks
   --tls-key FILE             plain http, for a network you trust or a reverse proxy that does TLS
   --behind-proxy           count clients by the last address of X-Forwarded-For, which the proxy sets
@@ -21,6 +28,8 @@ is written in a meeting does not go through it, and it can read none of what doe
   --report                 print one line of JSON on standard output when it listens
   --help
 
-GET /health answers with counts. SIGTERM and SIGINT end it within three seconds.
-Exit code: 0 ended as told; 2 the options make no sense; 3 the port is taken. How to run it for a team: build/relay.
+GET /health answers with counts; GET /ready with 503 while PostgreSQL is unreachable.
+SIGTERM and SIGINT end it within three seconds.
+Exit code: 0 ended as told; 2 the options make no sense; 3 the port is taken; 4 the database cannot be used.
+How to run it for a team: docs/self-hosting.md.
 `;

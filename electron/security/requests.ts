@@ -13,6 +13,9 @@ const MAX_ALLOWED = 256;
 /** Made inside the page itself, so that nothing leaves it. */
 const INSIDE = new Set(['blob:', 'data:', 'devtools:']);
 
+/** Allowed along with the `/signal` route beside it. */
+const SYNC_ROUTE = /^([^?]*)\/sync(?=\?|$)/;
+
 export interface RelayGate {
   /** All or none. */
   allow(relays: readonly string[]): Result<null, IpcError>;
@@ -34,7 +37,7 @@ export function createRelayGate(): RelayGate {
       for (const oldest of [...allowed].slice(0, -MAX_ALLOWED)) allowed.delete(oldest);
       return ok(null);
     },
-    isAllowed: (url) => allowed.has(relayOf(url) ?? ''),
+    isAllowed: (url) => allowed.has(relayOf(url.replace(SYNC_ROUTE, '$1/signal')) ?? ''),
   };
 }
 

@@ -15,9 +15,14 @@ type Process = Pick<UtilityProcess, 'stdout' | 'stderr' | 'kill'> & {
 };
 
 /** `folder` is that of the built main process. */
-export function startRelayProcess({ fork }: Fork, folder: string, port: number): RelayProcess {
+export function startRelayProcess(
+  { fork }: Fork,
+  folder: string,
+  port: number,
+  database: string,
+): RelayProcess {
   const args = ['--host', '::', '--port', String(port), '--app', join(folder, '..', 'renderer'), '--report'];
-  const process = fork(join(folder, 'relay.js'), args, { stdio: 'pipe' });
+  const process = fork(join(folder, 'relay.js'), [...args, '--database', database], { stdio: 'pipe' });
   let said = '';
   process.stderr?.on('data', (chunk) => {
     said = `${said}${String(chunk)}`.slice(-500);

@@ -90,7 +90,7 @@ describe('the relay under junk', () => {
       await closed;
     }
     expect(await passWord('fine')).toBeLessThan(PATIENCE);
-    expect(relay.said().split('\n')).toHaveLength(2);
+    expect(relay.said().split('\n')).toHaveLength(3);
   });
 
   test('answers HTTP that makes no sense, and goes on', async () => {

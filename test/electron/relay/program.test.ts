@@ -118,7 +118,7 @@ describe('the relay as a program', () => {
     client.socket.terminate();
     await relay.stop();
     expect(relay.said()).toMatch(
-      /^Quorum's relay listens on http:\/\/127\.0\.0\.1:\d+\/ and serves no app\n$/,
+      /^Quorum's relay listens on http:\/\/127\.0\.0\.1:\d+\/ and serves no app\nEncrypted changes are kept [a-z; ]+\.\n$/,
     );
   });
 });

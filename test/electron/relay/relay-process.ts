@@ -20,10 +20,11 @@ export interface StartedRelay {
 export async function spawnRelay(
   args: readonly string[] = [],
   file = join(ROOT, 'electron/relay/main.ts'),
+  env: NodeJS.ProcessEnv = {},
 ): Promise<StartedRelay> {
   const child = spawn(process.execPath, [file, '--port', '0', '--report', ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, NODE_NO_WARNINGS: '1' },
+    env: { ...process.env, NODE_NO_WARNINGS: '1', QUORUM_RELAY_DATABASE: ':memory:', ...env },
   });
   let out = '';
   let said = '';

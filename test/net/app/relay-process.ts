@@ -5,6 +5,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { ROOT } from '../../../build/scripts/project.ts';
+import { temporaryDatabase } from '../../relay/support/temporary.ts';
 import type { Computer } from '../lab/lab.ts';
 import { until } from './until.ts';
 
@@ -29,6 +30,7 @@ export async function startRelay(computer: Computer | null): Promise<Relay> {
   const port = computer ? LAB_PORT : await findFreePort();
   const url = `http://${host}:${port}/`;
   const args = [PROGRAM, '--host', host, '--port', String(port), '--app', APP, '--report'];
+  args.push('--database', temporaryDatabase());
   let child: ChildProcessByStdio<null, Readable, Readable> | null = null;
   const start = async (): Promise<void> => {
     const started = computer
