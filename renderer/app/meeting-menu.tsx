@@ -1,6 +1,7 @@
 import { Copy, History, LayoutTemplate, Link2, Redo2, Trash, Undo2 } from 'lucide-react';
 import { useLocation } from 'wouter';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
+import { copyText } from '../platform/copy-text.ts';
 import { useMeeting, useOpenMeeting, useReadOnly, useUndoState } from '../session/meeting-context.tsx';
 import { Ellipsis } from '../ui/dots-icons.tsx';
 import { MenuButton } from '../ui/menu.tsx';
@@ -50,10 +51,12 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
           icon: <Link2 />,
           separated: true,
           onAction: () => {
-            navigator.clipboard.writeText(location.href).then(
-              () => show({ text: 'Link copied' }),
-              () =>
-                show({ text: 'This browser does not let pages copy. Copy the address above.', tone: 'warn' }),
+            void copyText(location.href).then((copied) =>
+              show(
+                copied
+                  ? { text: 'Link copied' }
+                  : { text: 'This browser does not let pages copy. Copy the address above.', tone: 'warn' },
+              ),
             );
           },
         },
