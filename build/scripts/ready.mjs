@@ -16,6 +16,13 @@ if (Number(process.versions.node.split('.')[0]) < 20) {
 }
 if (!script) stop('Usage: node build/scripts/ready.mjs SCRIPT [ARGUMENT ...]');
 
+// npm prepares a git dependency with a nested install, which inherits --global and overwrites the outer one's files.
+if (process.env._PACOTE_NO_PREPARE_ && process.env.npm_config_global === 'true') {
+  stop(
+    'npm cannot build a git URL during a global install. Use: npm install --global "$(npm pack --silent GIT_URL)"',
+  );
+}
+
 const wanted = createHash('sha256')
   .update(readFileSync(join(root, 'package-lock.json')))
   .update(`${process.platform}-${process.arch}`)
