@@ -5,7 +5,7 @@ const TABLE = new Int32Array(256).map((_, byte) => {
 });
 
 /**
- * CRC-32 of bytes. Two of three flipped bits in a Yjs update are applied without an error (design/sync.md, section 3),
+ * CRC-32 of bytes. Two of three flipped bits in a Yjs update are applied without an error,
  * so every stored update and snapshot carries its sum.
  */
 export function crc32(bytes: Uint8Array): number {

@@ -170,7 +170,7 @@ export class LibraryDb extends Dexie {
 
   constructor({ name = DATABASE_NAME, ...place }: DatabasePlace = {}) {
     // Strict: a transaction is complete when the system says that the bytes are on the disk, not when they are on
-    // their way there. Measured (design/editor-storage.md): nobody can feel the difference.
+    // their way there. That costs a few milliseconds a write, which typing never waits for.
     super(name, { ...place, chromeTransactionDurability: 'strict', cache: 'disabled' });
     this.version(1).stores({
       meetings: 'id',

@@ -1,4 +1,4 @@
-// The house's dependency rules (README, "The house"): who may import whom, which package lives where, no cycles.
+// The dependency rules (docs/architecture.md): who may import whom, which package lives where, no cycles.
 import { describe, expect, test } from 'vitest';
 import { findCycles, readSources, type Source } from './imports.ts';
 

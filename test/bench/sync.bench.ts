@@ -1,4 +1,4 @@
-// Working together as users feel it, through the app's own window: the table of "How it is judged" in one run. What needs
+// Working together as users feel it, through the app's own window. What needs
 // a network that can be cut runs in the laboratory (test/net/lab), and is left out, with the reason, where there is none.
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { type CutKind, cutAndHeal } from '../net/app/cuts.ts';

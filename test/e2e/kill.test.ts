@@ -67,7 +67,7 @@ async function debuggerAddress(child: ChildProcess): Promise<string> {
 }
 
 const SAVED = 'Saved on this computer';
-/** The words about saving follow what happens after at most this time (ux.md): a save shorter than it has no words. */
+/** The words about saving follow what happens after at most this time: a save shorter than it has no words. */
 const WORDS_FOLLOW = 400;
 
 function minutesOf(page: Page): Locator {

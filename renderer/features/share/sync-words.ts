@@ -1,4 +1,4 @@
-// The state of working together in words and a shape; the words are those of ux.md. Pure.
+// The state of working together in words and a shape. Pure.
 
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { clockAt, doubtWords } from '../../session/people/people-words.ts';

@@ -2,7 +2,7 @@
 // reference: of the members whose time counts (the settled ones) the one whose name sorts first. Everybody else measures
 // their offset from it, directly or along a chain of neighbours, and follows. Whoever takes over, carries the time on.
 //
-// Rules (design/sync.md section 7; the tests name them):
+// Rules (the tests name them):
 // C1  A newcomer is not settled: it measures against somebody who is, takes over room time, and only then counts.
 // C2  Where nobody is settled, the first by name settles at once with its own clock; so does who is alone in the room.
 // C3  Once taken over, room time is moved by at most 5 ms a second and never goes back; only over 250 ms it jumps. In its

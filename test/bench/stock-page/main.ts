@@ -22,7 +22,7 @@ const peer: DocumentPeer = {
     text.insert(text.length, mark);
     provider?.awareness.setLocalStateField('caret', text.length);
   },
-  // What it calls synced is not (design/sync.md, F5).
+  // y-webrtc's `synced` is not re-evaluated when a peer joins, so count the links.
   meets: () => [...(provider?.room?.webrtcConns.values() ?? [])].filter(({ connected }) => connected).length,
 };
 window.documentPeer = peer;

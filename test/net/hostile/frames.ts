@@ -1,4 +1,4 @@
-// Messages that no honest member sends: the attacks of `sync.md`, section 3, each drawn at random from a seed.
+// Messages that no honest member sends, each drawn at random from a seed.
 import * as encoding from 'lib0/encoding';
 import * as Y from 'yjs';
 import type { MessageKind } from '../../../renderer/sync/link/link-types.ts';

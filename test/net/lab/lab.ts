@@ -1,5 +1,5 @@
 // A laboratory: computers with a network of their own between them (namespaces N0, N1, ...; a TUN device in each; a router
-// of ours in the middle), whose cuts are real. It knows nothing of the app. Recipe and its limits: `sync.md`, section 9.
+// of ours in the middle), whose cuts are real. It knows nothing of the app. See docs/contributing.md.
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
