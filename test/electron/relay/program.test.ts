@@ -25,7 +25,9 @@ afterEach(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function run(...args: string[]) {
-  const { status, stderr, stdout } = spawnSync(process.execPath, [MAIN, ...args], { encoding: 'utf8' });
+  const { status, stderr, stdout } = spawnSync(process.execPath, [MAIN, '--database', ':memory:', ...args], {
+    encoding: 'utf8',
+  });
   return { status, lines: stderr.trim().split('\n'), stdout };
 }
 
