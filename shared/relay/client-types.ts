@@ -1,3 +1,4 @@
+import type { Dispose } from '../base/disposer.ts';
 import type { Result } from '../base/result.ts';
 import type { DisconnectReason } from './connection.ts';
 import type { Cursor, Policy, Refusal, RelayInfo, Role, RoomId, SignedRecord } from './protocol.ts';
@@ -13,6 +14,8 @@ export interface RelayClient {
   readonly status: RelayStatus;
   /** Lasts across reconnections, until it is closed or refused. */
   subscribe(options: SubscribeOptions): Subscription;
+  /** While held, a dead line is noticed within four seconds and retried every second. For an open meeting. */
+  keepAlert(): Dispose;
   /** Skips the backoff: for when the network has come back. */
   retryNow(): void;
   close(): void;

@@ -20,6 +20,7 @@ export function createRelayClient(options: RelayClientOptions): RelayClient {
   /** Channels that have yet to subscribe on this connection, and those that wait for the relay's first answer. */
   const queued = new Set<number>();
   const unanswered = new Set<number>();
+  const alertHolds = new Set<symbol>();
   let status: RelayStatus = { state: 'connecting' };
   let challenge: Uint8Array | null = null;
   let lastId = 0;
@@ -89,6 +90,15 @@ export function createRelayClient(options: RelayClientOptions): RelayClient {
       queued.add(id);
       subscribeQueued();
       return channel.subscription;
+    },
+    keepAlert() {
+      const hold = Symbol('alert');
+      alertHolds.add(hold);
+      connection.setAlert(true);
+      return () => {
+        alertHolds.delete(hold);
+        connection.setAlert(alertHolds.size > 0);
+      };
     },
     retryNow: connection.retryNow,
     close() {

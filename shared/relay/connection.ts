@@ -3,7 +3,7 @@
 import { decode, encode } from './codec.ts';
 import { createReassembler, toFrames } from './frames.ts';
 import { CLIENT_MESSAGE, type ClientMessage, SERVER_MESSAGE, type ServerMessage } from './messages.ts';
-import { PROTOCOL_VERSION, type Refusal, syncAddressOf } from './protocol.ts';
+import { ALERT_HEARTBEAT_MS, PROTOCOL_VERSION, type Refusal, syncAddressOf } from './protocol.ts';
 
 /** The part of the standard WebSocket that is used. Browsers, Node and `ws` all provide it. */
 export interface SocketLike {
@@ -35,6 +35,7 @@ interface ConnectionEvents {
 export interface Connection {
   /** Dropped while there is no connection. */
   send(message: ClientMessage): void;
+  setAlert(alert: boolean): void;
   retryNow(): void;
   close(): void;
 }
@@ -42,6 +43,10 @@ export interface Connection {
 const CONNECT_TIMEOUT_MS = 10_000;
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS = 15_000;
+const ALERT_RETRY_MS = 1_000;
+const EAGER_ATTEMPTS = 60;
+const MISSED_HEARTBEATS = 4;
+const TICK_MS = 1_000;
 
 export function connect(
   address: string,
@@ -50,7 +55,11 @@ export function connect(
 ): Connection {
   let socket: SocketLike | null = null;
   let greeted = false;
-  let heard = false;
+  let alert = false;
+  let silentMs = 0;
+  let heartbeatMs = 0;
+  /** Follows how long the last handshake took, so that a slow line still gets through. */
+  let eagerConnectMs = CONNECT_TIMEOUT_MS;
   let closed = false;
   let failures = 0;
   let cancelTimer = (): void => {};
@@ -67,16 +76,31 @@ export function connect(
     previous?.close();
   };
 
+  /** A refusal is not retried eagerly, nor is a relay that has been away for long: browsers throttle failing sockets. */
+  const isEager = (): boolean => alert && failures < EAGER_ATTEMPTS;
+
   const drop = (reason: DisconnectReason): void => {
     release();
-    schedule(open, Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** failures) * (0.5 + environment.random() / 2));
+    const max = isEager() && reason === 'unreachable' ? ALERT_RETRY_MS : MAX_RETRY_MS;
+    schedule(open, Math.min(max, FIRST_RETRY_MS * 2 ** failures) * (0.5 + environment.random() / 2));
     failures += 1;
     events.onClose(reason);
   };
 
-  const watch = (ms: number): void => {
-    heard = false;
-    schedule(() => (heard ? watch(ms) : drop('unreachable')), ms);
+  const timeoutMs = (): number => {
+    if (greeted) return MISSED_HEARTBEATS * (alert ? ALERT_HEARTBEAT_MS : heartbeatMs);
+    return isEager() ? eagerConnectMs : CONNECT_TIMEOUT_MS;
+  };
+
+  /** Counts ticks and not time, so that a page which was frozen does not blame the line. */
+  const tick = (): void => {
+    silentMs += TICK_MS;
+    if (silentMs >= timeoutMs()) drop('unreachable');
+    else schedule(tick, TICK_MS);
+  };
+
+  const send = (message: ClientMessage): void => {
+    if (greeted) for (const frame of toFrames(encode(CLIENT_MESSAGE, message))) socket?.send(frame);
   };
 
   const receive = (message: ServerMessage | null): void => {
@@ -88,7 +112,8 @@ export function connect(
     else if (message.version !== PROTOCOL_VERSION) drop('version');
     else {
       greeted = true;
-      watch(2 * Math.min(Math.max(message.heartbeatMs, 1_000), 60_000));
+      heartbeatMs = Math.min(Math.max(message.heartbeatMs, TICK_MS), 60_000);
+      if (alert) send({ type: 'setAlert', alert });
       events.onOpen(message);
     }
   };
@@ -106,28 +131,40 @@ export function connect(
     const lost = (): void => {
       if (socket === current) drop('unreachable');
     };
-    schedule(lost, CONNECT_TIMEOUT_MS);
+    silentMs = 0;
+    schedule(tick, TICK_MS);
     current.binaryType = 'arraybuffer';
     current.addEventListener('close', lost);
     current.addEventListener('error', lost);
     current.addEventListener('message', ({ data }) => {
       if (socket !== current) return;
-      heard = true;
+      if (!greeted) eagerConnectMs = silentMs + 3 * TICK_MS;
+      silentMs = 0;
       const whole = typeof data === 'string' ? null : reassemble(new Uint8Array(data as ArrayBuffer));
       if (whole !== 'incomplete')
         receive(whole === null || whole === 'too-large' ? null : decode(SERVER_MESSAGE, whole));
     });
   };
 
+  const retryNow = (): void => {
+    failures = 0;
+    const hasJustBegun = socket !== null && silentMs === 0;
+    if (closed || greeted || hasJustBegun) return;
+    release();
+    open();
+  };
+
   open();
   return {
-    send(message) {
-      if (greeted) for (const frame of toFrames(encode(CLIENT_MESSAGE, message))) socket?.send(frame);
+    send,
+    setAlert(next) {
+      if (alert === next) return;
+      alert = next;
+      silentMs = 0;
+      send({ type: 'setAlert', alert });
+      if (alert) retryNow();
     },
-    retryNow() {
-      failures = 0;
-      if (socket === null && !closed) open();
-    },
+    retryNow,
     close() {
       closed = true;
       cancelTimer();

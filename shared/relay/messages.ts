@@ -90,6 +90,7 @@ export const CLIENT_MESSAGE = union({
   getBlob: { channel: uint, request: uint, name: blobName },
   listBlobs: { channel: uint, request: uint, prefix: blobPrefix },
   deleteBlobs: { channel: uint, request: uint, prefix: blobPrefix, signature },
+  setAlert: { alert: bool },
 });
 export type ClientMessage = Decoded<typeof CLIENT_MESSAGE>;
 export type RequestMessage = Extract<ClientMessage, { readonly request: number }>;

@@ -1,6 +1,8 @@
 // The vocabulary and size limits of the relay's store-and-forward protocol (the `/sync` route).
 
 export const PROTOCOL_VERSION = 1;
+/** Between heartbeats to a client that has sent `setAlert`. */
+export const ALERT_HEARTBEAT_MS = 1_000;
 
 const KIB = 1024;
 const MIB = 1024 * KIB;

@@ -7,7 +7,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { toBase64Url } from '../invite/base64url.ts';
 import { encode } from './codec.ts';
-import { STATEMENT, type Statement } from './messages.ts';
+import { POLICY, STATEMENT, type Statement } from './messages.ts';
 import type { Cursor, Policy, RecordKind, Role, RoomId, SignedRecord } from './protocol.ts';
 
 export interface Signer {
@@ -57,8 +57,23 @@ export function signPolicy(owner: Signer, draft: PolicyDraft): Policy {
   return { ...fields, signature: owner.sign(digestOf({ ...fields, type: 'policy' })) };
 }
 
+/**
+ * Version 0, which needs no signature, so that a member can create a room for an owner who is offline. Its salt is a
+ * digest of its content: the room's id commits to the key lists.
+ */
+export function initialPolicy({
+  owner,
+  writers,
+  readers,
+}: Pick<Policy, 'owner' | 'writers' | 'readers'>): Policy {
+  const fields = { owner, writers, readers, version: 0, data: new Uint8Array(), deleted: false };
+  const salt = digestOf({ ...fields, type: 'policy', salt: new Uint8Array(16) }).slice(0, 16);
+  return { ...fields, salt, signature: new Uint8Array(64) };
+}
+
 export function verifyPolicy(room: RoomId, policy: Policy, primitives: Primitives = PORTABLE): boolean {
   if (roomIdOf(policy) !== room) return false;
+  if (policy.version === 0) return equalBytes(encode(POLICY, policy), encode(POLICY, initialPolicy(policy)));
   return primitives.verify(
     policy.signature,
     digestOf({ ...policy, type: 'policy' }, primitives),

@@ -87,6 +87,17 @@ test('gives up on a silent relay, fails what was pending, and resumes with its c
   });
 });
 
+test('while alert, it gives up on a silent line after four seconds and on a hanging attempt after three', () => {
+  const release = client.keepAlert();
+  say(FROM_SERVER.hello);
+  expect(sent[0]).toEqual({ type: 'setAlert', alert: true });
+  vi.advanceTimersByTime(16_000);
+  expect(opened).toEqual([0, 4_250, 7_750, 11_750, 15_750]);
+  say(FROM_SERVER.hello);
+  release();
+  expect(sent.at(-1)).toEqual({ type: 'setAlert', alert: false });
+});
+
 test('reports a protocol version that it does not speak', () => {
   say({ ...FROM_SERVER.hello, version: 2 });
   expect(client.status).toEqual({ state: 'offline', reason: 'version' });

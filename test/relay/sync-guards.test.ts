@@ -62,6 +62,13 @@ test('fuzzed messages that decode cause no error, and store nothing that was not
   expect(stored).toEqual([requests.append.record]);
 });
 
+test('an alert client gets heartbeats between the pings', async () => {
+  await start({ limits: { pingMs: 600_000 } });
+  const { socket, heard } = await openRaw();
+  socket.send(encode(CLIENT_MESSAGE, FROM_CLIENT.setAlert));
+  await expect.poll(() => heard.at(-1)).toEqual({ type: 'heartbeat' });
+});
+
 test('the token guards this route too', async () => {
   const port = await start({ token: 'open-sesame' });
   const without = connectTo(port);

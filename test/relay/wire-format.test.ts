@@ -5,7 +5,7 @@ import { type Codec, decode, encode } from '../../shared/relay/codec.ts';
 import { createReassembler, FRAME_BYTES, toFrames } from '../../shared/relay/frames.ts';
 import { CLIENT_MESSAGE, SERVER_MESSAGE } from '../../shared/relay/messages.ts';
 import { syncAddressOf } from '../../shared/relay/protocol.ts';
-import { verifyRecord } from '../../shared/relay/signing.ts';
+import { initialPolicy, roomIdOf, verifyPolicy, verifyRecord } from '../../shared/relay/signing.ts';
 import { FROM_CLIENT, FROM_SERVER, mutationsOf } from './support/messages.ts';
 
 describe.each<[string, Codec<unknown>, unknown[]]>([
@@ -36,8 +36,22 @@ test('the encoding is frozen, because databases and installed apps depend on it'
     ...Object.values(FROM_SERVER).map((message) => encode(SERVER_MESSAGE, message)),
   ];
   expect(hash('sha256', Buffer.concat(all))).toMatchInlineSnapshot(
-    `"cb39b90469a7a30ed2930eac70539913b84174c725911b12d0d3e96e7b78e856"`,
+    `"c67ae399f12036b71c30e0cb5e35c5a20dc1b0336c173e354c6ceccd216490be"`,
   );
+});
+
+test("an unsigned initial policy is bound to its room's id", () => {
+  const policy = initialPolicy(FROM_SERVER.policy.policy);
+  const room = roomIdOf(policy);
+  expect(verifyPolicy(room, policy)).toBe(true);
+  const changes = [
+    { writers: policy.readers },
+    { readers: [] },
+    { deleted: true },
+    { version: 1 },
+    { data: policy.salt },
+  ];
+  for (const change of changes) expect(verifyPolicy(room, { ...policy, ...change })).toBe(false);
 });
 
 test('a signature covers every field of a record, and its room', () => {

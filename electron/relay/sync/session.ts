@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import type { ClientMessage, RequestMessage } from '../../../shared/relay/messages.ts';
-import { PROTOCOL_VERSION, type Refusal } from '../../../shared/relay/protocol.ts';
+import { ALERT_HEARTBEAT_MS, PROTOCOL_VERSION, type Refusal } from '../../../shared/relay/protocol.ts';
 import { roleOf, verifyPolicy } from '../../../shared/relay/signing.ts';
 import type { Limits } from '../limits.ts';
 import type { RoomEvent } from '../store/events.ts';
@@ -37,6 +37,7 @@ export function startSession(socket: WebSocket, host: SessionHost): Transport {
   const feeds = new Map<number, Feed>();
   /** Channels that have sent an ephemeral message. Only their departure is announced. */
   const visible = new Set<number>();
+  let alertTimer: NodeJS.Timeout | undefined;
   let lastRead: Promise<unknown> = Promise.resolve();
 
   const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
@@ -117,7 +118,13 @@ export function startSession(socket: WebSocket, host: SessionHost): Transport {
     else transport.send(reply);
   };
 
+  const setAlert = (alert: boolean): void => {
+    clearInterval(alertTimer);
+    if (alert) alertTimer = setInterval(() => transport.send({ type: 'heartbeat' }), ALERT_HEARTBEAT_MS);
+  };
+
   const onMessage = async (message: ClientMessage): Promise<void> => {
+    if (message.type === 'setAlert') return setAlert(message.alert && transport.open);
     if (message.type === 'subscribe') return subscribe(message);
     if (message.type === 'unsubscribe') return unsubscribe(message.channel);
     if (message.type !== 'ephemeral') return answer(message);
@@ -136,6 +143,7 @@ export function startSession(socket: WebSocket, host: SessionHost): Transport {
 
   const transport = createTransport(socket, limits, { onMessage, onHeld: host.onHeld });
   socket.on('close', () => {
+    setAlert(false);
     for (const channel of feeds.keys()) unsubscribe(channel);
   });
   transport.send({

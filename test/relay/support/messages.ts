@@ -45,6 +45,7 @@ export const FROM_CLIENT: OneOfEach<ClientMessage> = {
   getBlob: { type: 'getBlob', channel, request, name: 'a.0' },
   listBlobs: { type: 'listBlobs', channel, request, prefix: 'a' },
   deleteBlobs: { type: 'deleteBlobs', channel, request, prefix: 'a', signature },
+  setAlert: { type: 'setAlert', alert: true },
 };
 
 export const FROM_SERVER: OneOfEach<ServerMessage> = {
