@@ -1,3 +1,4 @@
+import { LINE_KINDS, REMARK_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { Kbd } from '../ui/kbd.tsx';
 import { KEYS } from '../ui/shortcuts.ts';
@@ -45,7 +46,10 @@ const OF_THE_VIEWS: readonly ShortcutGroup[] = [
     rows: [
       { label: 'Action item, by keys or as typed', keys: ['Ctrl Shift A', 'a:'] },
       { label: 'Decision, by keys or as typed', keys: ['Ctrl Shift D', 'd:'] },
-      { label: 'Information, question, parked topic, as typed', keys: ['i:', 'q:', 't:'] },
+      ...REMARK_KINDS.map((kind) => ({
+        label: `${LINE_KINDS[kind].name}, as typed`,
+        keys: [typedPrefix(kind)],
+      })),
       { label: 'Bullet list, as typed', keys: ['-'] },
       { label: 'A name; in an action item, who does it', keys: ['@'] },
       { label: 'Insert; in an action item, when and state', keys: ['/'] },

@@ -1,12 +1,14 @@
 // What the toolbar has no button for: the other kinds of line, a table, and in a table what can be done to it.
 
 import type { Editor } from '@tiptap/core';
-import { CircleQuestionMark, Image as ImageIcon, Info, SquareParking, Table } from 'lucide-react';
+import { Image as ImageIcon, Table } from 'lucide-react';
 import type { ReactNode, RefObject } from 'react';
 import { Menu, MenuItem } from 'react-aria-components/Menu';
 import { Popover } from 'react-aria-components/Popover';
 import { Separator } from 'react-aria-components/Separator';
 import { Text } from 'react-aria-components/Text';
+import { LINE_KINDS, REMARK_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
+import { REMARK_ICONS } from '../ui/line-icons.ts';
 import list from '../ui/list-box.module.css';
 import styles from './editor.module.css';
 import { cellAt } from './table/place.ts';
@@ -24,27 +26,16 @@ interface Entry {
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 const ENTRIES: readonly Entry[] = [
-  {
-    id: 'information',
-    label: 'Information',
-    typed: 'i:',
-    icon: <Info {...ICON} />,
-    run: (e) => e.chain().focus().makeLine('information').run(),
-  },
-  {
-    id: 'question',
-    label: 'Question',
-    typed: 'q:',
-    icon: <CircleQuestionMark {...ICON} />,
-    run: (e) => e.chain().focus().makeLine('question').run(),
-  },
-  {
-    id: 'topic',
-    label: 'Parked topic',
-    typed: 't:',
-    icon: <SquareParking {...ICON} />,
-    run: (e) => e.chain().focus().makeLine('topic').run(),
-  },
+  ...REMARK_KINDS.map((kind): Entry => {
+    const { Icon } = REMARK_ICONS[kind];
+    return {
+      id: kind,
+      label: LINE_KINDS[kind].name,
+      typed: typedPrefix(kind),
+      icon: <Icon {...ICON} />,
+      run: (e) => e.chain().focus().makeLine(kind).run(),
+    };
+  }),
   {
     id: 'image',
     label: 'Image...',

@@ -1,10 +1,10 @@
 // What a line of the text is (plain, decision, action item, remark) and how one becomes another. Positions and nodes only.
 
 import type { Fragment, Node, ResolvedPos, Schema } from '@tiptap/pm/model';
-import type { RemarkKind } from '../../shared/text/rich-text.ts';
+import { LINE_KINDS, type LineKind } from '../../shared/text/line-kinds.ts';
 import { readRemark } from './nodes/remark-view.ts';
 
-export type LineKind = 'actionItem' | 'decision' | RemarkKind;
+export type { LineKind };
 
 export interface Line {
   readonly kind: LineKind;
@@ -59,14 +59,13 @@ function lineOf(
   remark: string,
 ): Node {
   const { schema } = paragraph.type;
-  switch (kind) {
-    case 'paragraph':
-      return paragraph;
+  if (kind === 'paragraph') return paragraph;
+  switch (LINE_KINDS[kind].node) {
     case 'actionItem':
       return schema.node('actionItem', fresh, [paragraph]);
     case 'decision':
       return schema.node('decision', { id: fresh.id }, paragraph.content);
-    default:
+    case 'remark':
       return schema.node('remark', { id: remark, kind }, paragraph.content);
   }
 }

@@ -1,11 +1,11 @@
 // Preparation notes and minutes as plain elements, read-only: no editor is loaded for it. Links leave through
 // safeHref, so a text from a peer cannot carry a script. It does not know where the text is kept.
 
-import { Circle, CircleCheck, CircleQuestionMark, Diamond, Info, SquareParking } from 'lucide-react';
+import { Circle, CircleCheck, Diamond } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
 import { formatDate } from '../../shared/domain/calendar/display.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
-import { REMARK_WORDS, remarkState } from '../../shared/domain/registers/remark-words.ts';
+import { LINE_KINDS, remarkState } from '../../shared/text/line-kinds.ts';
 import type {
   ActionItemNode,
   RemarkNode,
@@ -19,6 +19,7 @@ import type {
 import { safeHref } from '../../shared/text/safe-href.ts';
 import { Chip, type Tone } from './chip.tsx';
 import { cx } from './cx.ts';
+import { REMARK_ICONS } from './line-icons.ts';
 import styles from './rich-text-view.module.css';
 import { TextImageView } from './text-images.tsx';
 
@@ -115,12 +116,10 @@ function TableView({ table, people }: { readonly table: Table; readonly people: 
   );
 }
 
-const REMARK_ICONS = { information: Info, question: CircleQuestionMark, topic: SquareParking } as const;
-
 function RemarkLine({ remark }: { readonly remark: RemarkNode }) {
   const state = remarkState(remark.attrs);
-  const { name } = REMARK_WORDS[remark.attrs.kind];
-  const Icon = state === '' ? REMARK_ICONS[remark.attrs.kind] : CircleCheck;
+  const { name } = LINE_KINDS[remark.attrs.kind];
+  const Icon = state === '' ? REMARK_ICONS[remark.attrs.kind].Icon : CircleCheck;
   return (
     <div className={cx(styles.line, styles.remark)} dir="auto">
       <Icon size={16} />

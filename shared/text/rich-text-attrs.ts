@@ -1,5 +1,6 @@
 // The kinds of attribute that nodes of a rich text have: how to check one and what stands in for it.
 
+import { isRemarkKind } from './line-kinds.ts';
 import { safeHref } from './safe-href.ts';
 
 export interface RichAttr {
@@ -9,7 +10,6 @@ export interface RichAttr {
 }
 
 const STATUSES: readonly unknown[] = ['open', 'in-progress', 'done', 'deferred', 'cancelled'];
-const REMARK_KINDS: readonly unknown[] = ['information', 'question', 'topic'];
 const MAX_REFERENCES = 500;
 
 const isId = (value: unknown): boolean => typeof value === 'string' && /^[A-Za-z0-9_-]{1,128}$/.test(value);
@@ -52,7 +52,7 @@ export const LIST_START: RichAttr = {
 export const STATUS: RichAttr = { fallback: 'open', check: (value) => STATUSES.includes(value) };
 export const REMARK_KIND: RichAttr = {
   fallback: 'information',
-  check: (value) => REMARK_KINDS.includes(value),
+  check: isRemarkKind,
 };
 export const FLAG: RichAttr = { fallback: false, check: (value) => typeof value === 'boolean' };
 export const HREF: RichAttr = {

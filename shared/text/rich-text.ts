@@ -4,6 +4,7 @@
 
 import type { ActionId, AttachmentId, DecisionId, PersonId, RemarkId } from '../domain/ids.ts';
 import type { CalendarDate } from '../domain/time.ts';
+import type { RemarkKind } from './line-kinds.ts';
 
 export interface RichDoc {
   readonly type: 'doc';
@@ -117,8 +118,7 @@ export interface DecisionNode {
   readonly content?: readonly RichInline[];
 }
 
-/** What is to be kept in sight of what was said: something to know, something to answer, a topic for another time. */
-export type RemarkKind = 'information' | 'question' | 'topic';
+export type { RemarkKind };
 
 export interface RemarkNode {
   readonly type: 'remark';

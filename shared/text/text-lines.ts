@@ -2,7 +2,7 @@
 // (headings, bold) is left out; what an action item, decision or remark is, whom it concerns and where a link goes are words.
 
 import type { PersonId } from '../domain/ids.ts';
-import { REMARK_WORDS, remarkState } from '../domain/registers/remark-words.ts';
+import { LINE_KINDS, remarkState } from './line-kinds.ts';
 import type { ActionItemNode, RichBlock, RichDoc, RichInline, TableRow } from './rich-text.ts';
 
 export interface TextLine {
@@ -47,7 +47,7 @@ export function textLines(doc: RichDoc, nameOf: NameOf): readonly TextLine[] {
       case 'remark': {
         const state = remarkState(block.attrs);
         const tail = state === '' ? '' : ` (${state})`;
-        const { name } = REMARK_WORDS[block.attrs.kind];
+        const { name } = LINE_KINDS[block.attrs.kind];
         const words = `${name}: ${inlineWords(block.content)}${tail}`;
         add(words, block.content, { id: `remark ${block.attrs.id}` });
         break;

@@ -2,7 +2,7 @@
 
 import type { Node, Slice } from '@tiptap/pm/model';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { REMARK_WORDS, remarkState } from '../../../shared/domain/registers/remark-words.ts';
+import { LINE_KINDS, remarkState } from '../../../shared/text/line-kinds.ts';
 import type { ProgressNote } from '../../../shared/text/rich-text.ts';
 import { inSentence, readAction, stateWords } from '../nodes/action-words.ts';
 import { readRemark } from '../nodes/remark-view.ts';
@@ -17,7 +17,7 @@ export function labelOf(node: Node): string {
       return 'Decision: ';
     case 'remark': {
       const remark = readRemark(node);
-      return `${[REMARK_WORDS[remark.kind].name, remarkState(remark)].filter(Boolean).join(', ')}: `;
+      return `${[LINE_KINDS[remark.kind].name, remarkState(remark)].filter(Boolean).join(', ')}: `;
     }
     case 'progressNote': {
       const { date, by } = node.attrs as ProgressNote['attrs'];

@@ -3,12 +3,11 @@
 import type { Editor } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import type { NodeView } from '@tiptap/pm/view';
-import { REMARK_WORDS, remarkState } from '../../../shared/domain/registers/remark-words.ts';
+import { LINE_KINDS, remarkState, settledWord } from '../../../shared/text/line-kinds.ts';
 import type { RemarkKind, RemarkNode } from '../../../shared/text/rich-text.ts';
+import { REMARK_ICONS } from '../../ui/line-icons.ts';
 import styles from '../editor.module.css';
 import { button, element, isOutside, leaveByEscape } from './parts.ts';
-
-const MARKS: Readonly<Record<RemarkKind, string>> = { information: 'i', question: '?', topic: 'P' };
 
 /** The editor is only mounted on texts whose attributes were checked. */
 export function readRemark(node: Node): RemarkNode['attrs'] {
@@ -17,7 +16,7 @@ export function readRemark(node: Node): RemarkNode['attrs'] {
 
 /** What its tick says: "Answered", "Taken up"; '' for information. */
 export function settleWord(kind: RemarkKind): string {
-  const { settled } = REMARK_WORDS[kind];
+  const settled = settledWord(kind);
   return `${settled.charAt(0).toUpperCase()}${settled.slice(1)}`;
 }
 
@@ -29,9 +28,9 @@ interface ViewProps {
 
 export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
   const { kind } = readRemark(node);
-  const words = REMARK_WORDS[kind];
+  const words = LINE_KINDS[kind];
   const dom = element('div', styles.remark);
-  const mark = words.settled === '' ? element('span', styles.mark) : button(styles.mark);
+  const mark = words.followUp === null ? element('span', styles.mark) : button(styles.mark);
   const body = element('div', undefined);
   const head = element('span', styles.kind);
   const name = element('bdi', undefined);
@@ -39,7 +38,7 @@ export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
   dom.setAttribute('role', 'group');
   dom.dir = 'auto';
   dom.dataset.kind = kind;
-  mark.dataset.mark = MARKS[kind];
+  mark.dataset.mark = REMARK_ICONS[kind].glyph;
   for (const part of [mark, head]) part.contentEditable = 'false';
   head.append(name);
   body.append(head, text);

@@ -1,6 +1,5 @@
 import { Node } from '@tiptap/core';
-import { REMARK_WORDS } from '../../../shared/domain/registers/remark-words.ts';
-import type { RemarkKind } from '../../../shared/text/rich-text.ts';
+import { isRemarkKind, type RemarkKind } from '../../../shared/text/line-kinds.ts';
 import { textAttribute } from './attributes.ts';
 import { remarkView } from './remark-view.ts';
 
@@ -16,7 +15,7 @@ export const Remark = Node.create({
       default: 'information' satisfies RemarkKind,
       parseHTML: (element) => {
         const kind = element.getAttribute('data-remark') ?? '';
-        return Object.hasOwn(REMARK_WORDS, kind) ? kind : 'information';
+        return isRemarkKind(kind) ? kind : 'information';
       },
       renderHTML: ({ kind }) => ({ 'data-remark': String(kind) }),
     },

@@ -1,6 +1,7 @@
 // What a line can be made into: by `/`, by the menu beside it, or by typing `hint` at its start.
 
 import type { ChainedCommands } from '@tiptap/core';
+import { ALL_LINE_KINDS, LINE_KINDS, typedPrefix } from '../../../shared/text/line-kinds.ts';
 
 export interface LineForm {
   readonly id: string;
@@ -11,11 +12,14 @@ export interface LineForm {
 }
 
 export const LINE_FORMS: readonly LineForm[] = [
-  { id: 'decision', label: 'Decision', hint: 'd:', make: (chain) => chain.convertLine('decision') },
-  { id: 'action-item', label: 'Action item', hint: 'a:', make: (chain) => chain.convertLine('actionItem') },
-  { id: 'information', label: 'Information', hint: 'i:', make: (chain) => chain.convertLine('information') },
-  { id: 'question', label: 'Question', hint: 'q:', make: (chain) => chain.convertLine('question') },
-  { id: 'topic', label: 'Parked topic', hint: 't:', make: (chain) => chain.convertLine('topic') },
+  ...ALL_LINE_KINDS.map(
+    (kind): LineForm => ({
+      id: kind,
+      label: LINE_KINDS[kind].name,
+      hint: typedPrefix(kind),
+      make: (chain) => chain.convertLine(kind),
+    }),
+  ),
   { id: 'bullets', label: 'Bullets', hint: '-', make: (chain) => chain.toggleBulletList() },
   { id: 'numbers', label: 'Numbers', hint: '1.', make: (chain) => chain.toggleOrderedList() },
   { id: 'heading', label: 'Heading', hint: '#', make: (chain) => chain.toggleHeading({ level: 1 }) },

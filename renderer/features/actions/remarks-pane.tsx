@@ -5,7 +5,7 @@ import { useMemo, useState } from 'react';
 import { settleRemark } from '../../../shared/doc/commands/actions.ts';
 import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingRegister, RemarkLine } from '../../../shared/domain/registers/register-lines.ts';
-import { REMARK_WORDS, remarkState } from '../../../shared/domain/registers/remark-words.ts';
+import { LINE_KINDS, needsFollowUp, remarkState, settledWord } from '../../../shared/text/line-kinds.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { Empty } from '../../ui/empty.tsx';
 import { Tick } from '../../ui/tick.tsx';
@@ -28,7 +28,7 @@ interface RemarkEntry extends RemarkLine {
 export function remarkEntries(registers: readonly MeetingRegister[]): readonly RemarkEntry[] {
   return registers
     .flatMap((of) => of.remarks.map((line) => ({ ...line, key: `${of.meeting}/${line.id}`, of })))
-    .filter(({ kind }) => kind !== 'information')
+    .filter(({ kind }) => needsFollowUp(kind))
     .sort((a, b) => Number(a.settled) - Number(b.settled));
 }
 
@@ -50,10 +50,10 @@ export function RemarksPane(props: {
   }, [entries, text]);
   const settle = (entry: RemarkEntry, settled: boolean): void => {
     const { item, id, kind } = entry;
-    const state = settled ? REMARK_WORDS[kind].settled : 'open again';
+    const state = settled ? settledWord(kind) : 'open again';
     void edit(
       entry,
-      `${REMARK_WORDS[kind].name} ${state}: ${entry.text}`,
+      `${LINE_KINDS[kind].name} ${state}: ${entry.text}`,
       (doc) => settleRemark(doc, item, id, settled),
       (doc) => settleRemark(doc, item, id, !settled),
     );
@@ -91,7 +91,8 @@ function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (set
   const { entry } = props;
   const { readOnly } = useRegister();
   const { kind, settled, text } = entry;
-  const { name, letter, settled: done } = REMARK_WORDS[kind];
+  const { name, letter } = LINE_KINDS[kind];
+  const done = settledWord(kind);
   return (
     <>
       <td>

@@ -1,6 +1,7 @@
 // The registers of a meeting: every action item, decision and remark, in agenda order, found where they live: inside the texts.
 // Derived each time, never stored. Knows nothing of screens or formats.
 
+import { LINE_KINDS } from '../../text/line-kinds.ts';
 import type {
   ActionItemNode,
   DecisionNode,
@@ -17,7 +18,6 @@ import type { ItemId } from '../ids.ts';
 import type { MeetingRecord, RecordItem } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { createNumbering, isLineName, lineName } from './line-numbers.ts';
-import { REMARK_WORDS } from './remark-words.ts';
 
 export interface RegisteredAction {
   readonly action: ActionItemNode;
@@ -82,8 +82,8 @@ export function collectRegisters(record: MeetingRecord): Registers {
 }
 
 function nameOf(node: ActionItemNode | DecisionNode | RemarkNode): string {
-  if (node.type === 'remark') return lineName(REMARK_WORDS[node.attrs.kind].letter, node.attrs.id);
-  return lineName(node.type === 'decision' ? 'D' : 'A', node.attrs.id);
+  const kind = node.type === 'remark' ? node.attrs.kind : node.type;
+  return lineName(LINE_KINDS[kind].letter, node.attrs.id);
 }
 
 /** The names of all lines that there are, in agenda order. */

@@ -1,6 +1,7 @@
 // What a meeting leaves open, and how the next one takes it up: action items in an item that reviews them, topics that were
 // not reached or were parked, and open questions, as proposals. Pure; planning the next meeting itself is plan-again.ts.
 
+import { needsFollowUp } from '../../text/line-kinds.ts';
 import { type ActionItemNode, EMPTY_RICH_DOC, type RichDoc } from '../../text/rich-text.ts';
 import type { ItemId, NewId, PersonId, ProposalId, RemarkId } from '../ids.ts';
 import type { Block, Day, MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
@@ -64,7 +65,7 @@ export function findLeftOver(record: MeetingRecord, taken: ReadonlySet<string> =
         !isSaid(item),
     ),
     remarks: remarks.filter(
-      ({ remark: { attrs } }) => !taken.has(attrs.id) && attrs.kind !== 'information' && !attrs.settled,
+      ({ remark: { attrs } }) => !taken.has(attrs.id) && needsFollowUp(attrs.kind) && !attrs.settled,
     ),
   };
 }

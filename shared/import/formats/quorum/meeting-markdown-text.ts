@@ -2,15 +2,14 @@
 // that begin with "**Decision D3:**", remarks such that begin with "**Question Q2:**".
 
 import type { ActionId, DecisionId, PersonId, RemarkId } from '../../../domain/ids.ts';
-import { REMARK_WORDS } from '../../../domain/registers/remark-words.ts';
 import type { CalendarDate } from '../../../domain/time.ts';
+import { LINE_KINDS, needsFollowUp, REMARK_KINDS, settledWord } from '../../../text/line-kinds.ts';
 import {
   type ActionItemNode,
   type ActionStatus,
   EMPTY_RICH_DOC,
   type ListItem,
   type ProgressNote,
-  type RemarkKind,
   type RichBlock,
   type RichDoc,
   type RichInline,
@@ -136,9 +135,9 @@ function decisionOf(line: Line, context: MarkdownTextContext): RichBlock | null 
   };
 }
 
-const REMARKS = (Object.keys(REMARK_WORDS) as RemarkKind[]).map((kind) => {
-  const { name, letter, settled } = REMARK_WORDS[kind];
-  return { kind, head: new RegExp(`^${name} ${letter}\\d{1,6}:$`), tail: ` (${settled})` };
+const REMARKS = REMARK_KINDS.map((kind) => {
+  const { name, letter } = LINE_KINDS[kind];
+  return { kind, head: new RegExp(`^${name} ${letter}\\d{1,6}:$`), tail: ` (${settledWord(kind)})` };
 });
 
 function remarkOf(line: Line, context: MarkdownTextContext): RichBlock | null {
@@ -146,7 +145,7 @@ function remarkOf(line: Line, context: MarkdownTextContext): RichBlock | null {
   const form = REMARKS.find((each) => each.head.test(head));
   if (!form) return null;
   const text = inlineText(line.nodes);
-  const settled = text.endsWith(form.tail);
+  const settled = needsFollowUp(form.kind) && text.endsWith(form.tail);
   const start = head.length + (/^\s*/.exec(text.slice(head.length))?.[0].length ?? 0);
   const end = settled ? text.length - form.tail.length : undefined;
   return {
