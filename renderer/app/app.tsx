@@ -5,12 +5,13 @@ import { useCallback, useMemo, useState } from 'react';
 import { Router } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
 import { useStore } from 'zustand';
-import type { MeetingId } from '../../shared/domain/ids.ts';
+import type { ItemId, MeetingId } from '../../shared/domain/ids.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import { readTimerAddress } from '../../shared/ipc/timer-window.ts';
 import type { LibraryQuestion } from '../features/library/library-question.ts';
 import { useLibraryActs } from '../features/library/use-library-acts.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
+import { toWrite } from '../session/run/to-write.ts';
 import { type Services, ServicesProvider, useServices } from '../session/services.tsx';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import { LiveRegion } from '../ui/live-region.tsx';
@@ -106,11 +107,16 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
     [go],
   );
   const toDay = useCallback((id: MeetingId) => go(dayPath(id)), [go]);
+  const toMinutes = useCallback(
+    (id: MeetingId, item: ItemId) => go(meetingPath(id, 'run', item), { state: toWrite(item) }),
+    [go],
+  );
   const toJoin = useCallback(() => go(JOIN), [go]);
   const toTemplates = useCallback(() => go(TEMPLATES), [go]);
   const [question, setQuestion] = useState<LibraryQuestion | null>(null);
   const acts = useLibraryActs({
     onMade: toPlan,
+    onStarted: toMinutes,
     onAsk: setQuestion,
     onTemplates: toTemplates,
     onImport: toImport,
@@ -133,10 +139,11 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const showPalette = useCallback(() => setOver('palette'), []);
   const showShortcuts = useCallback(() => setOver('shortcuts'), []);
   const close = useCallback(() => setOver(null), []);
-  const { newMeeting, importFile, openSample } = acts;
+  const { startNow, newMeeting, importFile, openSample } = acts;
   const commands = useCommands({
     path,
     go,
+    startNow,
     newMeeting,
     importFile,
     openSample,

@@ -9,6 +9,7 @@ export interface Command {
     | MenuCommand
     | 'palette'
     | 'search'
+    | 'start-now'
     | 'sample'
     | 'meetings'
     | 'report'

@@ -22,6 +22,7 @@ import { focusRegion } from './regions.ts';
 export interface CommandDeps {
   readonly path: string;
   readonly go: (path: string) => void;
+  readonly startNow: () => void;
   readonly newMeeting: () => void;
   readonly importFile: () => void;
   readonly openSample: () => void;
@@ -40,6 +41,7 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
   const {
     path,
     go,
+    startNow,
     newMeeting,
     importFile,
     openSample,
@@ -56,6 +58,7 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
     const everywhere: readonly Command[] = [
       { id: 'new-meeting', label: 'New meeting', group: 'Do', keys: [KEYS.newMeeting], run: newMeeting },
       { id: 'import', label: 'Import a page or file', group: 'Do', keys: [KEYS.import], run: importFile },
+      { id: 'start-now', label: 'Start a meeting now', group: 'Do', run: startNow },
       { id: 'join', label: 'Join with an invite', group: 'Do', run: () => go(JOIN) },
       { id: 'sample', label: 'Look at a sample meeting', group: 'Do', run: openSample },
       { id: 'home', label: 'Home', group: 'Go to', keys: [KEYS.home], run: () => go(HOME) },
@@ -150,6 +153,7 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
   }, [
     path,
     go,
+    startNow,
     newMeeting,
     importFile,
     openSample,

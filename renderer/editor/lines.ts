@@ -1,7 +1,7 @@
 // Decisions, action items and remarks as lines of the text: made by shortcut, toolbar or typing at the start of a line, turned
 // into each other and back without losing a word, left by Enter as a bullet.
 
-import { Extension, InputRule } from '@tiptap/core';
+import { Extension } from '@tiptap/core';
 import { Fragment, type Node, type ResolvedPos } from '@tiptap/pm/model';
 import { type EditorState, TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { NewId } from '../../shared/domain/ids.ts';
@@ -77,26 +77,6 @@ export const Lines = Extension.create<{ readonly newId: NewId }>({
       Enter: () => this.editor.commands.leaveLine(),
       Backspace: () => this.editor.commands.unmakeLine(),
     };
-  },
-
-  addInputRules() {
-    const rule = (find: RegExp, kind: LineKind) =>
-      new InputRule({
-        find,
-        handler: ({ state, range, match, chain }) => {
-          if (state.doc.resolve(range.from).parent.type.name !== 'paragraph') return null;
-          const status = match[1] === 'x' ? 'done' : 'open';
-          chain().deleteRange(range).convertLine(kind, status).run();
-          return undefined;
-        },
-      });
-    return [
-      rule(/^(?:\[([ x])?\]|[aA]:)\s$/, 'actionItem'),
-      rule(/^[dD]:\s$/, 'decision'),
-      rule(/^[iI]:\s$/, 'information'),
-      rule(/^[qQ]:\s$/, 'question'),
-      rule(/^[tT]:\s$/, 'topic'),
-    ];
   },
 });
 

@@ -10,6 +10,8 @@ export interface InlineTextProps {
   readonly label: string;
   readonly value: string;
   readonly onCommit: (text: string) => void;
+  /** Called when Enter or Escape ends the edit. */
+  readonly onKeyExit?: (() => void) | undefined;
   readonly placeholder?: string | undefined;
   readonly as?: 'h1' | 'h2' | 'h3' | 'span' | undefined;
   readonly multiline?: boolean | undefined;
@@ -34,6 +36,7 @@ export function InlineText(props: InlineTextProps) {
           onDone={(byKey) => {
             setReturnFocus(byKey);
             setEditing(false);
+            if (byKey) props.onKeyExit?.();
           }}
         />
       </Tag>

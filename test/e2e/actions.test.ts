@@ -62,7 +62,7 @@ test('the register of a meeting is edited in place, with notes, reasons and the 
   expect(await axeFinds()).toEqual([]);
   await details().getByRole('button', { name: 'Close details' }).click();
 
-  await page.getByRole('button', { name: 'No filter' }).first().click();
+  await page.getByRole('button', { name: 'Clear filters' }).first().click();
   await page.getByRole('checkbox', { name: 'Select all that are shown' }).press('Space');
   const bar = page.getByRole('toolbar', { name: 'Selected action items' });
   await bar.getByRole('button', { name: 'Done' }).click();

@@ -163,21 +163,6 @@ describe('suggestions', () => {
     ]);
   });
 
-  test('an action item that says by when gets its due date by one key', async () => {
-    await type('a: book the test by 16 March');
-    await page
-      .locator('main')
-      .getByRole('button', { name: /^Make this action item due Tue 16 Mar/ })
-      .waitFor();
-    await press('Alt+Enter');
-    await type(' twice');
-    expect(await outline()).toContainEqual(expect.stringContaining('book the test twice'));
-    await page
-      .locator('main')
-      .getByRole('group', { name: /due Tue 16 Mar, open$/ })
-      .waitFor();
-  });
-
   test('goes by itself when one writes on, and does not come back once it was sent away', async () => {
     await type('We decided to wait');
     await press('Enter');
@@ -186,7 +171,7 @@ describe('suggestions', () => {
     await press('Enter');
     await offer('a decision').waitFor({ state: 'hidden' });
     await press('ControlOrMeta+a', 'Delete');
-    await type('Decision: none');
+    await type('Resolved: none');
     await offer('a decision').waitFor();
     await press('Escape');
     await press('Enter');

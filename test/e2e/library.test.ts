@@ -78,7 +78,7 @@ test('a meeting becomes a template, which is edited like a plan, listed apart an
   await page.getByRole('textbox', { name: 'Title of the meeting' }).fill('House days');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'New meeting…' }).click();
-  await dialog('New from template').getByRole('button', { name: 'Make the meeting' }).click();
+  await dialog('New from template').getByRole('button', { name: 'Create meeting' }).click();
   await page.getByRole('link', { name: 'Run' }).waitFor();
   await page.getByRole('link', { name: 'Home' }).click();
   await newFrom('House days');

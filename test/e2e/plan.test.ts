@@ -69,8 +69,6 @@ async function newMeeting(): Promise<void> {
   await plan().waitFor();
   await page.getByRole('textbox', { name: 'Title of the meeting' }).fill('House meeting');
   await page.keyboard.press('Enter');
-  const firstDay = page.getByRole('button', { name: 'Add a day' });
-  if (!(await page.getByRole('table').isVisible())) await firstDay.first().click();
   await add('9:00 10m Welcome');
   await add('News 20 min');
   await add('Kiosk displays 60 min? @"Ben Osei"');
@@ -83,22 +81,17 @@ async function newMeeting(): Promise<void> {
   );
 }
 
-test('a new meeting asks when it is, and then takes the first item', async () => {
+test('a new meeting takes its first item at once, and mentions days only when it has several', async () => {
   await page
     .getByRole('button', { name: /^New meeting/ })
     .first()
     .click();
   await plan().waitFor();
-  await page.getByLabel('First day').fill('2026-05-04');
-  await page.getByRole('button', { name: /Length/ }).click();
-  await page.getByRole('option', { name: '3 days' }).click();
-  await page.getByText('Monday 4 May to Wednesday 6 May').waitFor();
-  await page.getByRole('button', { name: 'Add 3 days' }).click();
-  await page.getByRole('textbox', { name: 'Add an item' }).and(page.locator(':focus')).waitFor();
-  await page.keyboard.type('9:00 10m Welcome');
-  await page.keyboard.press('Enter');
+  await add('9:00 10m Welcome');
   await shows('09:00–09:10 10 Welcome');
-  expect(await page.getByRole('radio', { name: /^Day 3/ }).count()).toBe(1);
+  expect(await plan().ariaSnapshot()).not.toMatch(/\b(days?|blocks?)\b/i);
+  await page.getByRole('button', { name: 'Add another date' }).click();
+  await page.getByRole('radio', { name: /^Day 2/ }).waitFor();
 });
 
 describe('an agenda', () => {
@@ -157,13 +150,13 @@ describe('an agenda', () => {
 
   test('whoever adds an item goes on typing while others move rows past that line', async () => {
     await page.getByRole('button', { name: /^Actions for (Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day/ }).click();
-    await page.getByRole('menuitem', { name: 'Add block' }).click();
+    await page.getByRole('menuitem', { name: 'Add section' }).click();
     // The harder case, as in browsers that cannot move a row as it is (move-in-place.ts).
     await page.addInitScript(() => Reflect.deleteProperty(Element.prototype, 'moveBefore'));
     await page.reload();
     const other = await app.open(new URL(page.url()).hash);
     await other.getByRole('button', { name: 'Lunch', exact: true }).focus();
-    const moved = page.locator('tr:has([aria-label="Actions for Block 2"]) + [data-item]');
+    const moved = page.locator('tr:has([aria-label="Actions for Section 2"]) + [data-item]');
 
     const line = page.getByRole('textbox', { name: 'Add an item' }).first();
     await line.click();
@@ -180,7 +173,7 @@ describe('an agenda', () => {
 
   test('a row that goes to another block keeps the focus, and what is being typed in it', async () => {
     await page.getByRole('button', { name: /^Actions for (Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day/ }).click();
-    await page.getByRole('menuitem', { name: 'Add block' }).click();
+    await page.getByRole('menuitem', { name: 'Add section' }).click();
     const other = await app.open(new URL(page.url()).hash);
     const lunch = other.getByRole('button', { name: 'Lunch', exact: true });
     await lunch.focus();
@@ -188,7 +181,7 @@ describe('an agenda', () => {
     await cell('title', 3).click();
     await page.keyboard.type('Late lun');
     await other.keyboard.press('Alt+Shift+ArrowDown');
-    await page.locator('tr:has([aria-label="Actions for Block 2"]) + [data-item]').waitFor();
+    await page.locator('tr:has([aria-label="Actions for Section 2"]) + [data-item]').waitFor();
     await page.keyboard.type('ch');
     await page.keyboard.press('Enter');
     expect((await rows())[3]).toBe('10:30–11:00 30 Late lunch');
@@ -285,7 +278,7 @@ describe('an agenda', () => {
       await expect.poll(focused).toBe('Actions for News');
     }
     await page.getByRole('button', { name: /^Actions for \w+day/ }).click();
-    await page.getByRole('menuitem', { name: 'Add block' }).click();
+    await page.getByRole('menuitem', { name: 'Add section' }).click();
     await add('5m Rota');
     await page.getByRole('button', { name: 'Actions for Lunch' }).focus();
     await page.keyboard.press('Enter');
@@ -293,8 +286,8 @@ describe('an agenda', () => {
     await page.keyboard.press('Enter');
     await expect.poll(focused).toBe('Actions for Lunch');
 
-    await page.getByRole('button', { name: 'Add a day' }).click();
-    await page.getByText('Nothing planned on this day yet').waitFor();
+    await page.getByRole('button', { name: 'Add another date' }).click();
+    await page.getByText('No agenda items yet').waitFor();
     await page.getByRole('radio', { name: /^Day 1/ }).click();
     await open('Move to…');
     await page.getByRole('button', { name: /Day$/ }).click();
@@ -389,8 +382,8 @@ describe('an agenda', () => {
   );
 
   test('an item is dragged over another day, which opens, and dropped there or given up', async () => {
-    await page.getByRole('button', { name: 'Add a day' }).click();
-    await page.getByText('Nothing planned on this day yet').waitFor();
+    await page.getByRole('button', { name: 'Add another date' }).click();
+    await page.getByText('No agenda items yet').waitFor();
     await add('11:00 10m Review');
     const day = (number: number) => page.getByRole('radio', { name: new RegExp(`^Day ${number}`) });
     const dragTo = async (number: number) => {
@@ -453,9 +446,9 @@ describe('an agenda', () => {
     await expect.poll(async () => (await rows())[2]).toBe('09:10–10:10 60? Kiosk displays');
 
     // So does the first block.
-    await choose(/^Actions for \w+day/, 'Add block');
+    await choose(/^Actions for \w+day/, 'Add section');
     await add('5m Rota');
-    await choose('Actions for Block 1', 'Move block down');
+    await choose('Actions for Section 1', 'Move section down');
     await expect.poll(async () => (await rows())[0]).toBe('09:00–09:05 5 Rota');
     await page.keyboard.press('ControlOrMeta+z');
     await expect.poll(async () => (await rows())[0]).toBe('09:00–09:10 10 Welcome');
@@ -463,9 +456,9 @@ describe('an agenda', () => {
 
   test('the menu of a block says what goes with it, as it is when the menu opens', async () => {
     await page.getByRole('button', { name: /^Actions for \w+day/ }).click();
-    await page.getByRole('menuitem', { name: 'Add block' }).click();
-    for (const words of ['Delete block', 'Delete block and its item', 'Delete block and its 2 items']) {
-      await page.getByRole('button', { name: 'Actions for Block 2' }).press('Enter');
+    await page.getByRole('menuitem', { name: 'Add section' }).click();
+    for (const words of ['Delete section', 'Delete section and its item', 'Delete section and its 2 items']) {
+      await page.getByRole('button', { name: 'Actions for Section 2' }).press('Enter');
       await page.getByRole('menuitem', { name: words, exact: true }).waitFor();
       await page.keyboard.press('Escape');
       await add(`5m Rota after “${words}”`);

@@ -185,9 +185,20 @@ describe('the way to somebody', () => {
 });
 
 describe('somebody else moves the clock on', () => {
-  test('the view stays, and there is a way along', async () => {
+  test('an idle reader moves on too, unless they are reading another item', async () => {
+    await page.evaluate(() => window.others.next('Rüya Aydın', 'search', 'rehearsals'));
+    await title('Recovery rehearsals').waitFor();
+    await page.getByRole('link', { name: /Summer hours/ }).click();
+    await page.evaluate(() => window.others.next('Rüya Aydın', 'rehearsals', 'loans'));
+    await page.getByRole('button', { name: /^Next: Break/ }).waitFor();
+    expect(await title('Summer hours').count()).toBe(1);
+  });
+
+  test('someone who is typing stays, and can catch up', async () => {
     await put({ ...RUYA, name: 'Rüya Aydın' });
     await minutes().getByText('A full trial').click();
+    await page.keyboard.press('End');
+    await page.keyboard.type('.');
     const place = () => minutes().getByText('A full trial').boundingBox();
     const before = await place();
     await page.evaluate(() => window.others.next('Rüya Aydın', 'search', 'rehearsals'));
@@ -254,6 +265,7 @@ test.each(['light', 'dark'] as const)('axe finds nothing with people everywhere:
     item: 'search',
     behind: 'nothing at all',
   });
+  await minutes().pressSequentially('x');
   await page.evaluate(() => window.others.next('Tomo Kimura', 'search', 'rehearsals'));
   await page.getByText('Tomo moved on to Recovery rehearsals').waitFor();
   await page.evaluate(AXE);

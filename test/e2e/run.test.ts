@@ -187,7 +187,7 @@ describe('moving on', () => {
     expect((await log()).slice(-2)).toEqual(['next', 'undo']);
   });
 
-  test('takes the caret of whoever writes along, and nobody else’s focus', async () => {
+  test('takes the caret of whoever writes along', async () => {
     await open();
     const writing = page
       .getByRole('textbox', { name: 'Minutes of Recovery rehearsals' })
@@ -199,7 +199,62 @@ describe('moving on', () => {
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
     await button(/^Next:/).click();
     await page.getByText('Moved on to Recovery rehearsals', { exact: true }).waitFor();
-    expect(await writing.count()).toBe(0);
+    await writing.waitFor();
+  });
+
+  test.each([1440, 700])(
+    'after a click on any control, typing goes into the minutes (%i px)',
+    async (width) => {
+      await open({ width });
+      const pick = async (opener: string | RegExp, role: 'menuitem' | 'option', name: RegExp) => {
+        await button(opener).click();
+        await page.getByRole(role, { name }).click();
+      };
+      const controls: [events: number, use: () => Promise<void>][] = [
+        /^Next:/,
+        'Pause',
+        'Resume',
+        '+5 min',
+        'Undo',
+      ].map((name) => [1, () => button(name).last().click()]);
+      if (width > 1000)
+        controls.push(
+          [0, () => page.getByTitle('Show elapsed time').click()],
+          [1, () => pick('More controls', 'menuitem', /^Skip/)],
+          [1, () => pick(/Chair/, 'option', /Sten Krol/)],
+          [0, () => page.getByRole('link', { name: /Summer hours/ }).click()],
+          [1, () => button('Move on to this item').click()],
+          [1, () => pick('More controls', 'menuitem', /^End day/)],
+        );
+      for (const [index, [events, use]] of controls.entries()) {
+        const before = (await log()).length;
+        await use();
+        await page.keyboard.type(`we said ${index}.`);
+        expect(await minutes().textContent()).toContain(`we said ${index}.`);
+        expect(await log()).toHaveLength(before + events);
+      }
+    },
+  );
+
+  test('a control reached by keyboard keeps the focus, and the zoom keys are left to the browser', async () => {
+    await open();
+    await button('Pause').press('Space');
+    await seconds(1);
+    await page.keyboard.press('Space');
+    for (const key of ['Equal', 'Shift+Equal', 'Minus', 'Shift+Minus'])
+      await page.keyboard.press(`ControlOrMeta+${key}`);
+    expect((await log()).slice(-2)).toEqual(['pause', 'resume']);
+  });
+
+  test('after a night, Next asks when the item ended and books the night to no item', async () => {
+    await open();
+    await page.clock.setFixedTime('2026-03-12T17:34:00Z');
+    await button(/^Next:/).click();
+    expect(await page.getByLabel('Ended at').inputValue()).toBe('11:34');
+    await button('Save and continue').click();
+    await button(/^Next: Early loans/).waitFor();
+    await page.getByText('0:00 elapsed', { exact: true }).waitFor();
+    await page.getByRole('link', { name: /Search index trial.*as planned/ }).waitFor();
   });
 
   test('to an item out of turn, from its page', async () => {
@@ -220,7 +275,7 @@ describe('moving on', () => {
     await button('More for Recovery rehearsals').click();
     await page.getByRole('menuitem', { name: /^Bring back/ }).click();
     await button(/^Next: Recovery rehearsals/).waitFor();
-    await button('More presses').click();
+    await button('More controls').click();
     await page.getByRole('menuitem', { name: /^Back to Break/ }).click();
     await rail.getByRole('link', { name: /Search index trial.*\d+ min so far/ }).waitFor();
     await button(/^Next: Search index trial/).waitFor();
@@ -263,7 +318,7 @@ describe('moving on', () => {
   test('a day that was left running ended when somebody says it did, and that can be corrected', async () => {
     await open();
     await page.clock.setFixedTime('2026-03-12T15:00:00Z');
-    await button('More presses').click();
+    await button('More controls').click();
     await page.getByRole('menuitem', { name: 'End day' }).click();
     const question = page.getByRole('dialog', { name: 'When did the day end?' });
     await question.getByText('Search index trial has been live since Wed 11 Mar 11:04.').waitFor();
@@ -274,11 +329,11 @@ describe('moving on', () => {
     await question.getByLabel('Ended at').fill('12:30');
     await question.getByText('Wed 11 Mar 12:30').waitFor();
     await page.keyboard.press('Enter');
-    await page.getByRole('link', { name: 'Planned against actual' }).click();
+    await page.getByRole('link', { name: 'Planned vs. actual' }).click();
     await page.getByRole('row', { name: 'Search index trial 30 86 +56' }).waitFor();
 
     await button('Correct a time of Wed 11 Mar').click();
-    await page.getByRole('dialog').getByText('The day ended, Wed 11 Mar 12:30').first().waitFor();
+    await page.getByRole('dialog').getByText('Ended, Wed 11 Mar 12:30').first().waitFor();
     expect(await violations()).toEqual([]);
     await page.getByLabel('It really was at').fill('11:40');
     await page.keyboard.press('Enter');
@@ -329,7 +384,7 @@ describe('late', () => {
     await open({ now: LATE });
     await button('Re-plan...').click();
     await page.getByRole('radio', { name: '+5' }).click();
-    await page.getByText('Take an item out of the day').click();
+    await page.getByText('Postpone an item').click();
     await page.getByRole('row', { name: /Early loans data to Thu 12 Mar/ }).waitFor();
     await button('Apply').click();
     await page.getByText('of 35:00').waitFor();
@@ -397,7 +452,7 @@ describe('the agenda', () => {
 
   test('leads to what was planned against what it took', async () => {
     await open();
-    await page.getByRole('link', { name: 'Planned against actual' }).click();
+    await page.getByRole('link', { name: 'Planned vs. actual' }).click();
     await page.getByRole('row', { name: '09:26 Archive formats 60 72 +12' }).waitFor();
     await page.getByRole('row', { name: /Search index trial 30 live now/ }).waitFor();
     expect(await violations()).toEqual([]);
@@ -488,7 +543,7 @@ describe('accessibility', () => {
     await page.clock.setFixedTime('2026-03-11T18:40:00Z');
     // What was jumped over is still to come: the day ends before it.
     await button(/^Next: Recovery rehearsals/).waitFor();
-    await button('More presses').click();
+    await button('More controls').click();
     await page.getByRole('menuitem', { name: 'End day' }).click();
     await look(/^Starts Thu 12 Mar/);
     expect(states.size).toBe(8);

@@ -69,7 +69,6 @@ test('an item says where the same was discussed before, also one that is named l
     .getByRole('button', { name: /^New meeting/ })
     .first()
     .click();
-  await page.getByRole('button', { name: 'Add a day' }).first().click();
   // After the sample, which begins on the next working day.
   await page.getByRole('button', { name: /^Actions for \w+day/ }).click();
   await page.getByRole('menuitem', { name: 'Change date…' }).click();

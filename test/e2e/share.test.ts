@@ -1,5 +1,6 @@
 // Sharing, joining and the state of the connection as their user meets them: the screens with others played by a test
 // page, and the way in through the app itself.
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
@@ -10,6 +11,7 @@ import { encodeInvite } from '../../shared/invite/invite-code.ts';
 import type { Fake } from '../renderer/features/share/page/page.tsx';
 import { type App, startApp } from './support/app.ts';
 import { type BundledPage, bundlePage } from './support/bundled-page.ts';
+import { shortcut } from './support/keys.ts';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** Half an hour into the live item of the page's meeting. */
@@ -518,9 +520,9 @@ describe('joining', () => {
     await page.getByRole('button', { name: /^New meeting/ }).click();
     await page.getByRole('textbox', { name: 'Title of the meeting' }).fill('Board meeting');
     await page.keyboard.press('Enter');
-    await page.keyboard.press('ControlOrMeta+Shift+C');
+    await page.keyboard.press(shortcut('connection'));
     await dialog('Connection').getByText('This meeting is only on this computer.').waitFor();
-    await page.keyboard.press('ControlOrMeta+Shift+C');
+    await page.keyboard.press(shortcut('connection'));
     await dialog('Connection').waitFor({ state: 'detached' });
     await page.keyboard.press('ControlOrMeta+k');
     await page.keyboard.type('share this');

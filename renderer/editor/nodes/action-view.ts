@@ -65,7 +65,12 @@ export function actionView(host: ActionHost, { editor, node, getPos }: ViewProps
     details.dataset.tone = words.tone;
     details.toggleAttribute('data-empty', words.chip === null);
     details.title = later ? `Carried over to ${later.title}` : `Who, when and state: ${words.details}`;
-    details.setAttribute('aria-label', details.title);
+    // Voice control finds a button by the text that it shows.
+    const label = details.textContent;
+    details.setAttribute(
+      'aria-label',
+      details.title.startsWith(label) ? details.title : `${details.title} (${label})`,
+    );
     details.setAttribute('aria-haspopup', later ? 'false' : 'dialog');
     details.disabled = !editor.isEditable;
   };

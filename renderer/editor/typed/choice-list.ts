@@ -28,8 +28,10 @@ let count = 0;
 export function createChoiceList(
   field: HTMLElement,
   label: string,
-  take: (choice: Choice, goesOn: boolean) => void,
+  take: (choice: Choice, goesOn: boolean, after?: () => void) => void,
   endsLine: () => boolean,
+  /** Ends the line within the same undo step; false leaves that to the editor's Enter. */
+  leaveLine: () => boolean,
 ): ChoiceList {
   count += 1;
   const id = `choices-${count}`;
@@ -91,8 +93,11 @@ export function createChoiceList(
         return false;
       }
       const ends = event.key === 'Enter' && !isPicked && chosen.isWhole === true && endsLine();
-      take(chosen, !ends);
-      return !ends;
+      let isHandled = !ends;
+      take(chosen, !ends, () => {
+        isHandled ||= leaveLine();
+      });
+      return isHandled;
     },
     close: letGo,
   };

@@ -102,3 +102,16 @@ function assign(tr: Transaction, { from, to }: Range, action: ActionLine, id: Pe
   tr.delete(start, start === $from.start() && isParted ? to + 1 : to);
   return tr.setNodeAttribute(action.pos, 'assignees', [...readAction(action.node).assignees, id]);
 }
+
+/** Assigns "@sam fix the chart" to Sam when nobody of that name is in the meeting yet. */
+export function assignNewPerson(tr: Transaction, host: PeopleHost): void {
+  const { $from } = tr.selection;
+  const action = actionAt($from);
+  const typed = /^@(\p{L}[\p{L}\p{M}'’-]+(?: \p{Lu}[\p{L}\p{M}'’-]+(?=:))?)[:,]?(?= \S)/u.exec(
+    $from.parent.firstChild?.text ?? '',
+  );
+  const name = typed?.[1];
+  if (!action || !name || searchPeople(host.people(), name).length > 0) return;
+  const id = host.addPerson(name.charAt(0).toUpperCase() + name.slice(1));
+  assign(tr, { from: $from.start(), to: $from.start() + typed[0].length }, action, id);
+}

@@ -5,12 +5,12 @@ import { PluginKey, type Transaction } from '@tiptap/pm/state';
 import { Suggestion, type SuggestionProps } from '@tiptap/suggestion';
 import { ySyncPluginKey } from '@tiptap/y-tiptap';
 import { readAction } from '../nodes/action-words.ts';
-import { asOneStep } from '../undo.ts';
 import { actionAt } from './action-at.ts';
+import { AutoConvert, undoableByBackspace } from './auto-convert.ts';
 import type { Choice } from './choice.ts';
 import { type ChoiceList, createChoiceList } from './choice-list.ts';
 import { type LineHost, lineChoices } from './line-choices.ts';
-import { type PeopleHost, peopleChoices } from './people-choices.ts';
+import { assignNewPerson, type PeopleHost, peopleChoices } from './people-choices.ts';
 
 export type TypedHost = PeopleHost & LineHost;
 
@@ -32,12 +32,15 @@ export const TypedChoices = Extension.create<{ readonly host: TypedHost | null }
       },
     }),
   ],
+  addExtensions() {
+    return [AutoConvert.configure(this.options)];
+  },
   addProseMirrorPlugins() {
     const { host } = this.options;
     if (!host) return [];
     return [
-      choices(this.editor, '@', 'People', (typed) => peopleChoices(host, this.editor, typed)),
-      choices(this.editor, '/', 'Insert', (typed) => lineChoices(host, this.editor, typed)),
+      choices(this.editor, host, '@', 'People', (typed) => peopleChoices(host, this.editor, typed)),
+      choices(this.editor, host, '/', 'Insert', (typed) => lineChoices(host, this.editor, typed)),
     ];
   },
 });
@@ -45,9 +48,16 @@ export const TypedChoices = Extension.create<{ readonly host: TypedHost | null }
 interface Taken {
   readonly choice: Choice;
   readonly goesOn: boolean;
+  readonly after: (() => void) | undefined;
 }
 
-function choices(editor: Editor, char: string, label: string, find: (typed: string) => readonly Choice[]) {
+function choices(
+  editor: Editor,
+  host: PeopleHost,
+  char: string,
+  label: string,
+  find: (typed: string) => readonly Choice[],
+) {
   const pluginKey = new PluginKey<{ readonly active: boolean }>(`typed ${char}`);
   /** A caret that is moved there opens nothing, nor does what others write; what is open stays so. */
   const isOwn = (transaction: Transaction) =>
@@ -63,9 +73,10 @@ function choices(editor: Editor, char: string, label: string, find: (typed: stri
       pluginKey.getState(editor.state)?.active === true || isOwn(transaction),
     items: ({ query }) => [...find(query)],
     command: ({ editor, range, props }) =>
-      asOneStep(editor.state, () => {
+      undoableByBackspace(editor, () => {
         props.choice.take(editor, range);
         if (props.goesOn) partWords(editor);
+        props.after?.();
       }),
     render: () => {
       let list: ChoiceList | null = null;
@@ -81,8 +92,15 @@ function choices(editor: Editor, char: string, label: string, find: (typed: stri
           list = createChoiceList(
             dom,
             label,
-            (choice, goesOn) => current.command({ choice, goesOn }),
+            (choice, goesOn, after) => current.command({ choice, goesOn, after }),
             () => isLastOfLine(editor, current.range),
+            () => {
+              editor.commands.command(({ tr }) => {
+                assignNewPerson(tr, host);
+                return true;
+              });
+              return editor.commands.leaveLine();
+            },
           );
           list.show([]);
           // Beside the text: a dialog around it hides everything outside from those who hear it.

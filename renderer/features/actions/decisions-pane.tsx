@@ -3,7 +3,7 @@
 import { Diamond } from 'lucide-react';
 import { useMemo } from 'react';
 import { replaceDecision } from '../../../shared/doc/commands/actions.ts';
-import { formatDate } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { DecisionId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { Empty } from '../../ui/empty.tsx';

@@ -90,7 +90,7 @@ export function FilterBar(props: {
       />
       {isFiltered && (
         <Button variant="quiet" onPress={() => onChange(NO_FILTER)}>
-          No filter
+          Clear filters
         </Button>
       )}
       <span className={styles.ways}>

@@ -47,7 +47,7 @@ export function NothingShown(props: {
       icon={icon}
       title={show === 'open' || show === 'overdue' ? `Nothing ${show} here` : 'Nothing found'}
       text={`There are other ${others}: the filters leave them out.`}
-      action={<Button onPress={() => props.onLook(NO_FILTER)}>No filter</Button>}
+      action={<Button onPress={() => props.onLook(NO_FILTER)}>Clear filters</Button>}
     />
   );
 }

@@ -3,7 +3,8 @@
 import { namesOf } from '../../../shared/doc/changes-between.ts';
 import type { Writer } from '../../../shared/doc/writers.ts';
 import { type Clocks, clientsBetween, readClocks } from '../../../shared/doc/written-since.ts';
-import { formatDate, wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import { clockAt, nameList } from '../../session/people/people-words.ts';
 import type { Version } from '../../session/versions.ts';

@@ -1,4 +1,4 @@
-import { ArrowDownToLine, LayoutTemplate, Link2, Plus } from 'lucide-react';
+import { ArrowDownToLine, LayoutTemplate, Link2, Play, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -21,11 +21,17 @@ export function FirstMeeting(props: { readonly acts: LibraryActs; readonly aside
           without a network too.
         </p>
         <Way
+          name="Start now"
+          text="Start the timer and take notes"
+          icon={<Play size={20} />}
+          first
+          onPress={acts.startNow}
+        />
+        <Way
           name="New meeting"
-          text="Dates, a few topics, and you are ready"
+          text="Write an agenda first"
           keys={KEYS.newMeeting}
           icon={<Plus size={20} />}
-          first
           onPress={acts.newMeeting}
         />
         <Way

@@ -1,7 +1,7 @@
 // Home (live, upcoming, past), all meetings, and the meetings of one series. What is done with a meeting comes from
 // outside (`acts`), and so do the addresses: it does not know the routes.
 
-import { ArrowDownToLine, Calendar, CalendarPlus, Link2 } from 'lucide-react';
+import { ArrowDownToLine, Calendar, CalendarPlus, Link2, Play } from 'lucide-react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
@@ -82,6 +82,11 @@ export function LibraryView(props: LibraryViewProps) {
                 Import
               </Button>
             </>
+          )}
+          {place.kind === 'home' && (
+            <Button icon={<Play />} onPress={acts.startNow}>
+              Start now
+            </Button>
           )}
           <NewMeetingButton templates={templatesOf(meetings)} acts={acts} />
         </div>

@@ -136,7 +136,7 @@ function MakeForm(
       {problem !== '' && <Problem text={problem} />}
       <div className={styles.foot}>
         <Button type="submit" variant="primary" isDisabled={busy || (!isWhole && hasDays && !date)}>
-          {isCopy ? 'Duplicate' : 'Make the meeting'}
+          {isCopy ? 'Duplicate' : 'Create meeting'}
         </Button>
       </div>
     </form>

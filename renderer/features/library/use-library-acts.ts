@@ -3,7 +3,10 @@
 
 import { useMemo } from 'react';
 import { createMeeting } from '../../../shared/doc/commands/meeting.ts';
-import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { addEmptyDay, startWithoutAgenda } from '../../../shared/doc/commands/quick-start.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
+import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { deleteMeeting } from '../../session/delete-meeting.ts';
 import { useServices } from '../../session/services.tsx';
@@ -11,6 +14,8 @@ import { useToasts } from '../../ui/toast.tsx';
 import type { LibraryQuestion, TemplateSource } from './library-question.ts';
 
 export interface LibraryActs {
+  /** Creates a meeting and starts it. */
+  readonly startNow: () => void;
   readonly newMeeting: () => void;
   /** Asks when it is to be. */
   readonly newFrom: (source: TemplateSource) => void;
@@ -31,6 +36,7 @@ export interface LibraryActs {
 export interface LibraryActsDeps {
   /** Opens the plan of a meeting that has just been made. */
   readonly onMade: (id: MeetingId) => void;
+  readonly onStarted: (id: MeetingId, item: ItemId) => void;
   readonly onAsk: (question: LibraryQuestion) => void;
   readonly onTemplates: () => void;
   readonly onImport: (source: OpenedFile) => void;
@@ -38,11 +44,11 @@ export interface LibraryActsDeps {
 }
 
 export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
-  const { onMade, onAsk, onTemplates, onImport, onJoin } = deps;
+  const { onMade, onStarted, onAsk, onTemplates, onImport, onJoin } = deps;
   const services = useServices();
   const { show } = useToasts();
   return useMemo(() => {
-    const { library, host, now, ownZone } = services;
+    const { library, host, now, ownZone, newId, me } = services;
     const told = (act: () => Promise<void>, failed: string) => () => {
       act().catch((error: unknown) => {
         console.error(error);
@@ -58,9 +64,27 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         show({ text: problem ? `${words}. What it had taken over stays deferred: ${problem}` : words, undo });
       }, 'The meeting could not be deleted.')();
     return {
+      startNow: told(async () => {
+        const at = now();
+        let item: ItemId | null = null;
+        const id = await library.create((doc) => {
+          createMeeting(doc, {
+            title: `Meeting on ${formatDate(wallTime(at, ownZone).date, 'long')}`,
+            timeZone: ownZone,
+            createdAt: at,
+          });
+          item = startWithoutAgenda(doc, newId, { at, by: me.name, zone: ownZone });
+        });
+        if (item) onStarted(id, item);
+      }, 'The meeting could not be started.'),
       newMeeting: told(async () => {
         const fields = { title: '', timeZone: ownZone, createdAt: now() };
-        onMade(await library.create((doc) => createMeeting(doc, fields)));
+        onMade(
+          await library.create((doc) => {
+            createMeeting(doc, fields);
+            addEmptyDay(doc, newId, wallTime(fields.createdAt, ownZone).date);
+          }),
+        );
       }, 'The meeting could not be made.'),
       newFrom: (source) => onAsk({ kind: 'new-from', source }),
       showTemplates: onTemplates,
@@ -94,5 +118,5 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
           show({ text: `Restored ${title}`, tone: 'ok' });
         }, 'The meeting could not be brought back.')(),
     };
-  }, [services, show, onMade, onAsk, onTemplates, onImport, onJoin]);
+  }, [services, show, onMade, onStarted, onAsk, onTemplates, onImport, onJoin]);
 }

@@ -13,12 +13,12 @@ import { pressTime } from '../../../shared/domain/run/run-log.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
+import { dayPlan } from '../../session/agenda/day-plan.ts';
 import { useMeeting, useSync } from '../../session/meeting-context.tsx';
 import { toWrite } from '../../session/run/to-write.ts';
 import { useServices } from '../../session/services.tsx';
 import { InBar } from '../../ui/bar-slot.tsx';
 import { Button } from '../../ui/button.tsx';
-import { dayPlan } from './logic/day-plan.ts';
 import { usePlan } from './plan-context.tsx';
 
 const BEFORE = 60 * MINUTE;
@@ -58,7 +58,7 @@ function firstPress(
   const { id } = first.item;
   const isOther = isOtherDate(first.day, id, state, meta.timeZone ?? ownZone, now);
   const elsewhen = isOther ? ` today, not on ${formatDate(first.day.date, 'short')}` : '';
-  return { item: id, label: `Start day ${index + 1}${elsewhen}` };
+  return { item: id, label: `Start ${days.length > 1 ? `day ${index + 1}` : 'meeting'}${elsewhen}` };
 }
 
 /** In the top bar while a day is about to begin or should have begun. */

@@ -10,11 +10,11 @@ import { formatClock, formatDate } from '../../../shared/domain/calendar/display
 import type { DayId, ItemId, ProposalId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
+import { dayPlan } from '../../session/agenda/day-plan.ts';
+import { withInsert } from '../../session/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../session/agenda/pins-after-move.ts';
 import { announce } from '../../ui/live-region.tsx';
-import { dayPlan } from './logic/day-plan.ts';
 import { firstStart } from './logic/first-start.ts';
-import { withInsert } from './logic/moved-days.ts';
-import { pinsAfterMove } from './logic/pins-after-move.ts';
 import { usualPlace } from './logic/usual-place.ts';
 import { usePlan } from './plan-context.tsx';
 

@@ -1,9 +1,9 @@
 import { Pause, Play, Square, StepForward } from 'lucide-react';
-import { useRef } from 'react';
 import { Link } from 'wouter';
 import { titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
+import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import button from '../../ui/button.module.css';
 import { Button } from '../../ui/button.tsx';
@@ -13,20 +13,20 @@ import { Kbd } from '../../ui/kbd.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import styles from './clock.module.css';
 import { useRun } from './run-context.tsx';
+import { useLeadsMeeting } from './use-leads-meeting.ts';
 import { useRunActs } from './use-run-acts.ts';
 
 const ICON = { size: 16, strokeWidth: 1.75 } as const;
 
 /** The presses: the largest names what it will do, the rarer ones are in the menu. */
 export function ClockControls() {
-  const place = useRef<HTMLDivElement>(null);
   const { id } = useOpenMeeting();
   const { state, days, live, readOnly, presses } = useRun();
   const acts = useRunActs();
   const paused = state.phase === 'paused';
   const isTimed = live !== null && itemEstimate(live.item) !== null;
   return (
-    <div ref={place} className={styles.controls}>
+    <div className={styles.controls}>
       <MainPress />
       {isMeetingOver(days, state) && (
         <Link href={`/m/${id}/publish`} className={cx(button.button, styles.publish)}>
@@ -49,7 +49,7 @@ export function ClockControls() {
             +5 min
           </Button>
           <MenuButton
-            label="More presses"
+            label="More controls"
             icon={<Ellipsis {...ICON} />}
             variant="secondary"
             isDisabled={readOnly}
@@ -57,14 +57,7 @@ export function ClockControls() {
               id,
               label,
               shortcut: keys,
-              onAction: () => {
-                run();
-                // The day's end takes this menu with it; the focus stays among the presses.
-                setTimeout(() => {
-                  if (document.activeElement === document.body)
-                    place.current?.querySelector('button')?.focus();
-                });
-              },
+              onAction: () => run(),
             }))}
           />
         </>
@@ -75,19 +68,20 @@ export function ClockControls() {
 
 /** Start, Next or End day: whatever moves the meeting on from here. */
 export function MainPress(props: { readonly short?: boolean }) {
-  const { state, next, readOnly, presses } = useRun();
+  const { state, days, next, readOnly, presses } = useRun();
+  const leads = useLeadsMeeting();
   const isLive = state.item !== null;
   if (!isLive && !next) return null;
   const [icon, verb] = !isLive
     ? ([<Play key="start" {...ICON} />, 'Start'] as const)
     : next
       ? ([<StepForward key="next" {...ICON} />, 'Next'] as const)
-      : ([<Square key="end" {...ICON} />, 'End day'] as const);
+      : ([<Square key="end" {...ICON} />, `End ${runUnit(days)}`] as const);
   const named = next ? `${verb}: ${titleOf(next.item)}` : verb;
   return (
     <Button
-      variant="primary"
-      size={props.short ? 'md' : 'lg'}
+      variant={leads ? 'primary' : 'quiet'}
+      size={props.short || !leads ? 'md' : 'lg'}
       isDisabled={readOnly}
       icon={icon}
       {...(props.short && { 'aria-label': named })}
@@ -95,7 +89,7 @@ export function MainPress(props: { readonly short?: boolean }) {
       onPress={presses.next}
     >
       <span className={styles.mainName}>{props.short ? verb : named}</span>
-      {!props.short && <Kbd keys="Ctrl ↵" inherit />}
+      {!props.short && leads && <Kbd keys="Ctrl ↵" inherit />}
     </Button>
   );
 }

@@ -54,7 +54,7 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
   const [chosen, choose] = useState<EventId | null>(null);
   const turn = turns.find(({ press }) => press === chosen) ?? turns.at(-1);
   if (!turn) return null;
-  const wordsOf = ({ item, isEnd }: Turn) => (isEnd ? 'The day ended' : `${itemTitle([day], item)} began`);
+  const wordsOf = ({ item, isEnd }: Turn) => (isEnd ? 'Ended' : `${itemTitle([day], item)} began`);
   return (
     <Dialog title="Correct a time" isOpen onOpenChange={(isOpen) => !isOpen && onClose()} size="sm">
       <div className={form.form}>

@@ -22,6 +22,7 @@ import { useOffered, type ViewCommand } from '../../ui/view-commands.tsx';
 import { DiscussedBefore } from './discussed-before.tsx';
 import { FromProposals } from './from-proposals.tsx';
 import styles from './item-page.module.css';
+import { ItemTitle } from './item-title.tsx';
 import { RoomFact } from './people/room-fact.tsx';
 import { Preparation } from './preparation.tsx';
 import { useRun } from './run-context.tsx';
@@ -33,7 +34,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const { item } = found;
   const { doc } = useOpenMeeting();
   const services = useTextServices();
-  const { readOnly } = useRun();
+  const { readOnly, focusMinutes } = useRun();
   const people = usePeople();
   const prep = itemText(doc, item.id, 'prep');
   const minutes = itemText(doc, item.id, 'minutes');
@@ -44,11 +45,11 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   useOffered(useItemCommands(found));
   return (
     <article className={styles.sheet} data-files-of={item.id}>
-      <h1 data-findable>{item.cancelled === null ? title : <s>{title}</s>}</h1>
+      <ItemTitle key={item.id} item={item} onRenamed={() => focusMinutes(true)} />
       <Facts found={found} people={people} />
       {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
       {minutes && (
-        <section ref={caret.place} className={styles.minutes} aria-label="Minutes">
+        <section ref={caret.place} className={styles.minutes} aria-label="Minutes" data-current-minutes>
           <TextEditor
             key={item.id}
             autoFocus={isToWrite(item.id)}
@@ -145,17 +146,8 @@ function StartThis({ found }: { readonly found: FoundItem }) {
   const again = state.done.has(item.id);
   return (
     <li>
-      <Button
-        size="sm"
-        icon={<Play {...ICON} size={14} />}
-        onPress={(event) => {
-          const sheet = event.target.closest('article');
-          presses.start(item.id);
-          // The button goes with the press; what is done next is to write.
-          requestAnimationFrame(() => sheet?.querySelector<HTMLElement>('[contenteditable="true"]')?.focus());
-        }}
-      >
-        {again ? 'Take up again' : state.item === null ? 'Start this item' : 'Move on to this item'}
+      <Button size="sm" icon={<Play {...ICON} size={14} />} onPress={() => presses.start(item.id)}>
+        {again ? 'Resume this item' : state.item === null ? 'Start this item' : 'Move on to this item'}
       </Button>
     </li>
   );

@@ -1,4 +1,4 @@
-// Two presses that are asked about: they may be one press too many, or hours late, and would spoil what is known of a day.
+// Presses that are asked about: they may be one press too many, or hours late, and would spoil what is known of a day.
 
 import { useState } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
@@ -6,14 +6,20 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { findItem, titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { dueEnd } from '../../../shared/domain/run/off-plan.ts';
+import { lengthInRun } from '../../../shared/domain/run/run-length.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
+import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { MINUTE } from '../../../shared/domain/time.ts';
 import { useSync } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import form from './length-dialog.module.css';
 import { MomentForm, momentWord } from './moment-form.tsx';
 import { useRun } from './run-context.tsx';
+
+/** Suggested for an item without a planned length. */
+const USUAL_LENGTH = 30 * MINUTE;
 
 export function StartQuestion({ item, onClose }: { readonly item: ItemId; readonly onClose: () => void }) {
   const { days, zone, presses } = useRun();
@@ -50,7 +56,7 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
 }
 
 export function EndQuestion({ live, onClose }: { readonly live: RunItem; readonly onClose: () => void }) {
-  const { state, plans, zone, presses } = useRun();
+  const { state, days, plans, zone, presses } = useRun();
   const { clock } = useSync();
   // Once, at the opening: the offers do not change under anybody's hands.
   const [now] = useState(clock.now);
@@ -62,16 +68,64 @@ export function EndQuestion({ live, onClose }: { readonly live: RunItem; readonl
     presses.endDay(at);
   };
   return (
-    <Dialog title="When did the day end?" isOpen onOpenChange={(isOpen) => !isOpen && onClose()} size="sm">
+    <Dialog
+      title={`When did the ${runUnit(days)} end?`}
+      isOpen
+      onOpenChange={(isOpen) => !isOpen && onClose()}
+      size="sm"
+    >
       <div className={form.form}>
         <p>
           {titleOf(live.item)} has been live since {momentWord(start, zone)}.
         </p>
         <MomentForm
-          {...{ label: 'Ended at', act: 'End day', zone, from: start, until: now, onAct: end }}
-          at={due !== null && due < now ? due : now}
+          {...{ label: 'Ended at', act: `End ${runUnit(days)}`, zone, from: start, until: now, onAct: end }}
+          at={Math.min(due ?? start + USUAL_LENGTH, now) as Instant}
         >
           <Button onPress={() => end(now)}>Just now</Button>
+        </MomentForm>
+      </div>
+    </Dialog>
+  );
+}
+
+/** Asked before moving on from an item whose timer was left running. */
+export function ItemEndQuestion(props: {
+  readonly live: RunItem;
+  readonly next: ItemId;
+  readonly onClose: () => void;
+}) {
+  const { live, next, onClose } = props;
+  const { state, zone, presses } = useRun();
+  const [now] = useState(useSync().clock.now);
+  const start = state.startedAt ?? now;
+  const planned = start + state.pausedFor + (lengthInRun(live.item, state).low || USUAL_LENGTH);
+  return (
+    <Dialog title="When did this item end?" isOpen onOpenChange={(isOpen) => !isOpen && onClose()} size="sm">
+      <div className={form.form}>
+        <p>
+          The timer for {titleOf(live.item)} has been running since {momentWord(start, zone)}.
+        </p>
+        <MomentForm
+          label="Ended at"
+          act="Save and continue"
+          zone={zone}
+          from={start}
+          until={now}
+          at={planned as Instant}
+          onAct={(at) => {
+            onClose();
+            presses.continueAfter(at, next);
+          }}
+        >
+          <Button
+            onPress={() => {
+              onClose();
+              presses.start(next, true);
+            }}
+          >
+            Just now
+          </Button>
         </MomentForm>
       </div>
     </Dialog>

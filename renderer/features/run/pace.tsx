@@ -25,7 +25,7 @@ const LATE = 3;
 
 function PaceOf({ live }: { readonly live: RunItem }) {
   const projection = useProjection(useRun(), live.day);
-  const { readOnly, ask } = useRun();
+  const { days, readOnly, ask } = useRun();
   const { behind, stop, blockOver, dayOver, notReached } = projection;
   const isLate = Math.max(stop?.short ?? 0, (dayOver ?? 0) / MINUTE) >= LATE;
   return (
@@ -35,9 +35,14 @@ function PaceOf({ live }: { readonly live: RunItem }) {
         {stop && live.item.kind !== 'break' ? (
           <StopFor stop={stop} />
         ) : (
-          blockOver !== null && <Row name="Block ends" word={endWord(blockOver)} />
+          blockOver !== null &&
+          live.day.blocks.length > 1 && (
+            <Row name={days.length > 1 ? 'Block ends' : 'Section ends'} word={endWord(blockOver)} />
+          )
         )}
-        {dayOver !== null && <Row name="Day ends" word={endWord(dayOver)} />}
+        {dayOver !== null && (
+          <Row name={days.length > 1 ? 'Day ends' : 'Meeting ends'} word={endWord(dayOver)} />
+        )}
         <Row name="At this pace" word={reachedWord(projection)} />
       </dl>
       {!readOnly && (isLate || notReached > 0) && (

@@ -17,6 +17,8 @@ export function Preparation(props: {
   readonly item: AgendaItem;
   readonly text: TextEditorProps['text'];
   readonly people: readonly Person[];
+  /** One of many on a page: no landmark, and hidden when empty. */
+  readonly isCompact?: boolean;
 }) {
   const { item, text, people } = props;
   const services = useTextServices();
@@ -29,7 +31,7 @@ export function Preparation(props: {
   const id = useId();
 
   if (empty && !writing) {
-    if (readOnly) return null;
+    if (readOnly || props.isCompact) return null;
     return (
       <div className={styles.noPrep}>
         <Button variant="quiet" size="sm" icon={<Pencil size={14} />} onPress={() => setWriting(true)}>
@@ -39,7 +41,7 @@ export function Preparation(props: {
     );
   }
   return (
-    <section className={styles.prep} aria-labelledby={id}>
+    <section className={styles.prep} aria-labelledby={props.isCompact ? undefined : id}>
       <div className={styles.prepHead}>
         <h2 className={styles.heading} id={id}>
           <button type="button" data-folds-text aria-expanded={!folded} onClick={() => setFolded(!folded)}>

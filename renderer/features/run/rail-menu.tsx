@@ -1,5 +1,4 @@
-// What can be done with the agenda item that one looks at, apart from writing: at its row in the rail. The live item has
-// its menu at the clock.
+// What can be done with the agenda item that one looks at, apart from writing: at its row in the rail.
 
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
@@ -7,11 +6,18 @@ import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import styles from './rail.module.css';
 import { type Run, useRun } from './run-context.tsx';
+import { useAgendaEdits } from './use-agenda-edits.ts';
 
 export function RailMenu({ item, title }: { readonly item: ItemId; readonly title: string }) {
   const run = useRun();
   const { state, readOnly, presses } = run;
-  if (readOnly || !canStart(run, item)) return null;
+  const { canMove, move } = useAgendaEdits();
+  if (readOnly) return null;
+  const start = {
+    id: 'start',
+    label: state.item === null ? 'Start this item' : 'Move on to this item',
+    onAction: () => presses.start(item),
+  };
   const skip = {
     id: 'skip',
     label: state.skipped.has(item) ? 'Bring back' : 'Skip, leave it open',
@@ -24,13 +30,15 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
       icon={<Ellipsis size={14} />}
       size="sm"
       className={styles.menu}
-      items={[
+      items={() => [
         ...(canSkip(run, item) ? [skip] : []),
-        {
-          id: 'start',
-          label: state.item === null ? 'Start this item' : 'Move on to this item',
-          onAction: () => presses.start(item),
-        },
+        ...(canStart(run, item) ? [start] : []),
+        ...(['up', 'down'] as const).map((step) => ({
+          id: step,
+          label: `Move ${step}`,
+          disabled: !canMove(item, step),
+          onAction: () => move(item, step),
+        })),
       ]}
     />
   );

@@ -13,6 +13,7 @@ import { endOfDay } from '../../session/run/moment-words.ts';
 import { useProjection } from '../../session/run/use-projection.ts';
 import { Button } from '../../ui/button.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
+import { AddItemField } from './add-item-field.tsx';
 import styles from './rail.module.css';
 import { RailRow } from './rail-row.tsx';
 import { useRun } from './run-context.tsx';
@@ -59,12 +60,15 @@ function DayTabs(props: { readonly day: Day; readonly onDay: (day: DayId) => voi
 
 function DayLines({ day }: { readonly day: Day }) {
   const names = useNames();
+  const { days, readOnly } = useRun();
   const projection = useProjection(useRun(), day);
   return (
     <div className={styles.lines}>
       {day.blocks.map((block, index) => {
         const moderators = names(block.moderators);
-        const title = block.title || (day.blocks.length > 1 ? `Block ${index + 1}` : 'Agenda');
+        const title =
+          block.title ||
+          (day.blocks.length > 1 ? `${days.length > 1 ? 'Block' : 'Section'} ${index + 1}` : 'Agenda');
         return (
           <section key={block.id} aria-label={title}>
             <div className={styles.block}>
@@ -85,6 +89,7 @@ function DayLines({ day }: { readonly day: Day }) {
           </section>
         );
       })}
+      {!readOnly && <AddItemField day={day.id} />}
     </div>
   );
 }
@@ -104,7 +109,7 @@ function RailFoot({ day }: { readonly day: Day }) {
       )}
       {agendaItems([day]).some(({ id }) => state.done.has(id)) && (
         <Link href={`/m/${open.id}/run/${TIMES}`} className={styles.times}>
-          Planned against actual
+          Planned vs. actual
         </Link>
       )}
       {ends && (

@@ -68,7 +68,7 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
   const pace = paceWord(behind);
   return (
     <Dialog
-      title={pace.tone === 'over' ? `You are ${pace.text}` : 'Re-plan the rest of the day'}
+      title={pace.tone === 'over' ? `You are ${pace.text}` : 'Re-plan the remaining items'}
       isOpen
       onOpenChange={(open) => !open && onClose()}
       size="md"
@@ -100,7 +100,7 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
           />
         </div>
         <RadioGroup
-          label="The rest of the day"
+          label="Remaining items"
           value={remedy}
           onChange={setRemedy}
           options={[
@@ -115,7 +115,7 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
             { id: 'nothing', label: 'Leave the rest as it is' },
             {
               id: 'leave-out',
-              label: 'Take an item out of the day',
+              label: 'Postpone an item',
               disabled: leaving.choices.length === 0,
             },
           ]}

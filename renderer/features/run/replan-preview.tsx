@@ -63,7 +63,7 @@ export function ReplanPreview(props: {
       <p role="status" className={cx(styles.sum, (replan.short > 0 || missing > 0) && styles.over)}>
         {replan.short > 0
           ? `Still ${replan.short} min short before what is kept`
-          : `The day ends about ${clockOf(nearestMinute(replan.end), zone)}${late}`}
+          : `Ends about ${clockOf(nearestMinute(replan.end), zone)}${late}`}
       </p>
       <Told replan={replan} leaving={leaving && out ? { item: leaving, words: out.words } : null} />
     </div>

@@ -13,7 +13,9 @@ import { type RunFacts, useRunFacts } from '../../session/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/run/use-run-ticker.ts';
 import { TickerContext } from '../../session/run/use-tick.ts';
 import { useServices } from '../../session/services.tsx';
+import { useFollowLive } from './use-follow-live.ts';
 import { type Presses, type RunQuestion, usePresses } from './use-presses.ts';
+import { type FocusMinutes, useTypingFocus } from './use-typing-focus.ts';
 
 export interface Run extends RunFacts {
   /** Open items that come only when somebody picks them. */
@@ -29,6 +31,7 @@ export interface Run extends RunFacts {
   /** Preparation notes that this person folded or unfolded while the view is open. */
   readonly folds: Map<ItemId, boolean>;
   readonly show: (item: ItemId) => void;
+  readonly focusMinutes: FocusMinutes;
   /** The dialog that is open over the view. */
   readonly question: RunQuestion | null;
   readonly ask: (question: RunQuestion | null) => void;
@@ -70,15 +73,30 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   // Still the same when the address has come to hold it: nothing is rendered again.
   const shown = useMemo(() => findItem(days, shownId), [days, shownId]);
   const show = useMemo(() => (item: ItemId) => navigate(`/m/${id}/run/${item}`), [id, navigate]);
-  // The address holds the item: when somebody else moves the clock on, nobody's view jumps.
+  // The address holds the item: when somebody else moves the clock on, only an idle reader's view follows.
   useEffect(() => {
     if (shown && shown.item.id !== props.item) navigate(`/m/${id}/run/${shown.item.id}`, { replace: true });
   }, [id, shown, props.item, navigate]);
-  const presses = usePresses({ facts, previous, show, ask });
+  useFollowLive(state.item, shownId, show);
+  const focusMinutes = useTypingFocus();
+  const presses = usePresses({ facts, previous, show, ask, focusMinutes });
 
   const run = useMemo<Run>(
-    () => ({ ...facts, passed, previous, shown, gone, readOnly, presses, folds, show, question, ask }),
-    [facts, passed, previous, shown, gone, readOnly, presses, folds, show, question],
+    () => ({
+      ...facts,
+      passed,
+      previous,
+      shown,
+      gone,
+      readOnly,
+      presses,
+      folds,
+      show,
+      question,
+      ask,
+      focusMinutes,
+    }),
+    [facts, passed, previous, shown, gone, readOnly, presses, folds, show, question, focusMinutes],
   );
   return (
     <TickerContext value={ticker}>

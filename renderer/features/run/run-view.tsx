@@ -2,15 +2,11 @@
 // editor is never rendered by it.
 
 import { ListTree, PanelRight } from 'lucide-react';
-import { useRef } from 'react';
-import { Link } from 'wouter';
+import { useEffect, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { preloadEditor } from '../../editor/text-editor.tsx';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
-import button from '../../ui/button.module.css';
 import { Button, IconButton } from '../../ui/button.tsx';
-import { cx } from '../../ui/cx.ts';
-import { Empty } from '../../ui/empty.tsx';
 import { KEYS } from '../../ui/shortcuts.ts';
 import { useOffered } from '../../ui/view-commands.tsx';
 import clock from './clock.module.css';
@@ -19,7 +15,8 @@ import { MainPress } from './clock-controls.tsx';
 import { ClockLine } from './clock-face.tsx';
 import { FindInRun } from './find-in-run.tsx';
 import { GoneItem } from './gone-item.tsx';
-import { ItemPage } from './item-page.tsx';
+import { NoAgenda } from './no-agenda.tsx';
+import { MinutesPage } from './notes/minutes-page.tsx';
 import { RoomProvider } from './people/room-context.tsx';
 import { Rail } from './rail.tsx';
 import { RunProvider, useRun } from './run-context.tsx';
@@ -27,6 +24,7 @@ import { RunDialogs } from './run-dialogs.tsx';
 import styles from './run-view.module.css';
 import { TIMES, TimesView } from './times-view.tsx';
 import { type Columns, useColumns } from './use-columns.ts';
+import { useLeadsMeeting } from './use-leads-meeting.ts';
 import { useRunActs } from './use-run-acts.ts';
 import { useRunKeys } from './use-run-keys.ts';
 
@@ -43,37 +41,33 @@ export function RunView({ item }: { readonly item?: ItemId }) {
 const LAYOUT = <RunLayout />;
 
 function RunLayout() {
-  const { id } = useOpenMeeting();
   const { shown, gone } = useRun();
   const page = useRef<HTMLElement>(null);
   const columns = useColumns();
+  const { closeDrawers, width } = columns;
+  const shownId = shown?.item.id;
+  // The agenda drawer would cover the item that was picked in it.
+  useEffect(() => {
+    if (width === 'small' && shownId) closeDrawers();
+  }, [width, shownId, closeDrawers]);
   useRunKeys(columns);
   useOffered(useRunActs());
-  if (!shown && !gone) {
-    return (
-      <main className={styles.nothing} aria-label="Minutes">
-        <Empty
-          title="Nothing to run yet"
-          text="An agenda item is run against the clock, and its minutes are written here. Plan the first one."
-          action={
-            <Link href={`/m/${id}/plan`} className={cx(button.button, button.primary, button.md)}>
-              Plan the agenda
-            </Link>
-          }
-        />
-      </main>
-    );
-  }
-  const { width } = columns;
+  if (!shown && !gone) return <NoAgenda />;
   return (
     <RoomProvider columns={columns}>
-      <div className={styles.run} data-width={width} data-rail={columns.rail} data-side={columns.side}>
+      <div
+        className={styles.run}
+        data-run
+        data-width={width}
+        data-rail={columns.rail}
+        data-side={columns.side}
+      >
         {width !== 'wide' && <ClockRow columns={columns} />}
         {columns.rail && <Rail />}
         <main ref={page} className={styles.page} aria-label="Minutes">
           {shown && (
             <FindInRun scroller={page} item={shown.item.id}>
-              <ItemPage found={shown} />
+              <MinutesPage found={shown} scroller={page} />
             </FindInRun>
           )}
           {gone && <GoneItem key={gone.item} fate={gone} />}
@@ -87,7 +81,8 @@ function RunLayout() {
 
 /** The clock as one line, for windows too narrow for its column. */
 function ClockRow({ columns }: { readonly columns: Columns }) {
-  const { state, live, readOnly, presses } = useRun();
+  const { state, live, shown, show, readOnly, presses } = useRun();
+  const leads = useLeadsMeeting();
   return (
     <section aria-label="Clock" className={clock.line}>
       {columns.width === 'small' && (
@@ -99,17 +94,21 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
         />
       )}
       <ClockLine />
-      {state.item !== null && (
+      {leads && state.item !== null && (
         <>
           <Button isDisabled={readOnly} onPress={presses.pauseOrResume}>
             {state.phase === 'paused' ? 'Resume' : 'Pause'}
           </Button>
-          <Button isDisabled={readOnly || !live} aria-label="+5 min" onPress={() => presses.extend(5)}>
+          <Button
+            isDisabled={readOnly || !live || !itemEstimate(live.item)}
+            aria-label="+5 min"
+            onPress={() => presses.extend(5)}
+          >
             +5
           </Button>
         </>
       )}
-      <MainPress short />
+      {leads && <MainPress short />}
       <IconButton
         label="People and pace"
         shortcut={KEYS.rightColumn}
@@ -117,6 +116,15 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
         aria-expanded={columns.side}
         onPress={() => columns.toggle('side')}
       />
+      {!columns.rail && live && live.item.id !== shown?.item.id && (
+        <Button
+          variant={leads ? 'secondary' : 'primary'}
+          className={styles.catchUp}
+          onPress={() => show(live.item.id)}
+        >
+          Go to current item
+        </Button>
+      )}
     </section>
   );
 }

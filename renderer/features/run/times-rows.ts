@@ -1,15 +1,16 @@
 // The report as a plain table, for spreadsheets. Pure.
 
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { Cell } from '../../../shared/domain/files/csv.ts';
+import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import { minutesOf, type ReportDay } from '../../../shared/domain/run/run-report.ts';
 import type { Duration, Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { redactReport } from '../../../shared/publish/redact-rows.ts';
-import { clockOf } from '../../session/run/pace-words.ts';
 
 const HEAD = ['Date', 'Block', 'Item', 'Planned start', 'Started', 'Planned min', 'Actual min', 'Over min'];
 
 export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonly (readonly Cell[])[] {
-  const clock = (at: Instant | null) => (at === null ? null : clockOf(at, zone));
+  const clock = (at: Instant | null) => (at === null ? null : formatClock(wallTime(at, zone).minutes));
   const minutes = (length: Duration | null) => (length === null ? null : minutesOf(length));
   const rows = redactReport(report).flatMap(({ date, blocks, sums }) => [
     ...blocks.flatMap(({ block, lines }) =>

@@ -43,13 +43,13 @@ export function TimesView() {
   const run = useMemo(() => deriveRun(events), [events]);
   const report = useMemo(() => heldDays(reportRun(days, run, zone)), [days, run, zone]);
   return (
-    <main className={styles.page} aria-label="Planned against actual">
+    <main className={styles.page} aria-label="Planned vs. actual">
       <div className={styles.sheet}>
         <Link href={`/m/${id}/run`} className={styles.back}>
           <ChevronLeft size={16} /> Back to the run
         </Link>
         <div className={styles.head}>
-          <h1>Planned against actual</h1>
+          <h1>Planned vs. actual</h1>
           {report.length > 0 && <Ways report={report} zone={zone} />}
         </div>
         {report.length === 0 && (

@@ -6,20 +6,24 @@ import { useMemo } from 'react';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import type { EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
 import { findItem, itemTitle } from '../../../shared/domain/plan/find-item.ts';
-import { isForgotten, isOtherDate } from '../../../shared/domain/run/off-plan.ts';
+import { isForgotten, isLeftRunning, isOtherDate } from '../../../shared/domain/run/off-plan.ts';
 import type { LengthChange, RunRole } from '../../../shared/domain/run/run-event.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
+import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { appendPress, hasJustMoved, type Press } from '../../session/run/press.ts';
 import type { RunFacts } from '../../session/run/use-run-facts.ts';
 import { useServices } from '../../session/services.tsx';
 import { useTell } from './use-tell.ts';
+import type { FocusMinutes } from './use-typing-focus.ts';
 
 export interface Presses {
   /** Starts `item`, or asks first where its day is another; with something live, moves on to it. */
   readonly start: (item: ItemId, isAsked?: boolean) => void;
   readonly next: () => void;
+  /** Ends the live item at an earlier time and starts `item` now; the gap counts for neither. */
+  readonly continueAfter: (endedAt: Instant, item: ItemId) => void;
   /** Returns to the item that was left last. */
   readonly back: () => void;
   /** Passes over an item that had no time, or brings back one that was passed over. */
@@ -34,24 +38,33 @@ export interface Presses {
   readonly endDay: (at?: Instant) => void;
 }
 
-/** `end`: when the day ended; `start`: whether an item of another date is meant. */
-export type RunQuestion = 'length' | 'replan' | 'end' | { readonly start: ItemId };
+/** `end`: when the day ended; `start`: whether an item of another date is meant; `moveTo`: when the live item ended. */
+export type RunQuestion =
+  | 'length'
+  | 'replan'
+  | 'end'
+  | { readonly start: ItemId }
+  | { readonly moveTo: ItemId };
 
 export function usePresses(deps: {
   readonly facts: RunFacts;
   readonly previous: RunItem | null;
   readonly show: (item: ItemId) => void;
   readonly ask: (question: RunQuestion) => void;
+  readonly focusMinutes: FocusMinutes;
 }): Presses {
   const open = useOpenMeeting();
   const services = useServices();
   const tell = useTell();
-  const { facts, previous, show, ask } = deps;
+  const { facts, previous, show, ask, focusMinutes } = deps;
 
   return useMemo(() => {
     const { state, live, next, days, plans, zone } = facts;
     const { doc, meeting, access, sync, undo } = open;
-    const append = (press: Press): EventId => appendPress(open, services, press);
+    const append = (press: Press): EventId => {
+      focusMinutes(['start', 'next', 'back', 'end'].includes(press.type));
+      return appendPress(open, services, press);
+    };
     const blocked = () => access.getState().kind !== 'edit';
     const justMoved = () => hasJustMoved(state, sync.clock.now());
     const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item);
@@ -69,6 +82,9 @@ export function usePresses(deps: {
         }
         append({ type: 'start', item });
         tell(`Started ${titleOf(item)}`);
+      } else if (!isAsked && live && isLeftRunning(live, state, sync.clock.now())) {
+        ask({ moveTo: item });
+        return;
       } else {
         append({ type: 'next', from: state.item, to: item });
         tell(`Moved on to ${titleOf(item)}`, toLive);
@@ -86,11 +102,21 @@ export function usePresses(deps: {
         const event = append({ type: 'end', from: state.item });
         if (at) append({ type: 'backdate', event, to: at });
       }, LOCAL);
-      tell('Ended the day', toLive);
+      tell(`Ended the ${runUnit(days)}`, toLive);
     };
     return {
       start,
       endDay,
+      continueAfter: (endedAt, item) => {
+        if (blocked() || state.item === null) return;
+        doc.transact(() => {
+          const event = append({ type: 'end', from: state.item });
+          append({ type: 'backdate', event, to: endedAt });
+          append({ type: 'start', item });
+        }, LOCAL);
+        tell(`Moved on to ${titleOf(item)}`, toLive);
+        show(item);
+      },
       next: () => {
         if (justMoved()) return;
         if (next) start(next.item.id);
@@ -105,6 +131,10 @@ export function usePresses(deps: {
       back: () => {
         if (blocked() || justMoved() || state.item === null || !previous) return;
         const to = previous.item.id;
+        if (live && isLeftRunning(live, state, sync.clock.now())) {
+          ask({ moveTo: to });
+          return;
+        }
         append({ type: 'back', from: state.item, to });
         tell(`Back to ${titleOf(to)}`, toLive);
         show(to);
@@ -128,7 +158,7 @@ export function usePresses(deps: {
           act?.();
           if (changes.length > 0) append({ type: 'replan', after: state.lastReplan, changes });
         }, LOCAL);
-        if (undo.last() !== before) tell('Re-planned the day');
+        if (undo.last() !== before) tell(`Re-planned the ${runUnit(days)}`);
       },
       handOver: (role, person, name) => {
         if (blocked()) return;
@@ -136,7 +166,7 @@ export function usePresses(deps: {
         tell(handOverWords(role, name), null, role);
       },
     };
-  }, [open, services, tell, facts, previous, show, ask]);
+  }, [open, services, tell, facts, previous, show, ask, focusMinutes]);
 }
 
 export function handOverWords(role: RunRole, name: string): string {

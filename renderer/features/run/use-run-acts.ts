@@ -3,14 +3,15 @@
 import { useMemo } from 'react';
 import { titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
+import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { ViewCommand } from '../../ui/view-commands.tsx';
 import { useRun } from './run-context.tsx';
 import { TIMES } from './times-view.tsx';
 
 export function useRunActs(): readonly ViewCommand[] {
-  const { state, live, next, previous, readOnly, presses, ask, show } = useRun();
+  const { state, days, live, next, previous, readOnly, presses, ask, show } = useRun();
   return useMemo(() => {
-    const times = { id: 'run-times', label: 'Planned against actual', run: () => show(TIMES) };
+    const times = { id: 'run-times', label: 'Planned vs. actual', run: () => show(TIMES) };
     if (readOnly || state.item === null) return [times];
     return [
       previous && {
@@ -31,9 +32,9 @@ export function useRunActs(): readonly ViewCommand[] {
           label: 'Change the length...',
           run: () => ask('length'),
         },
-      live && { id: 'run-replan', label: 'Re-plan the day...', run: () => ask('replan') },
-      next && { id: 'run-end', label: 'End day', run: presses.endDay },
+      live && { id: 'run-replan', label: `Re-plan the ${runUnit(days)}...`, run: () => ask('replan') },
+      next && { id: 'run-end', label: `End ${runUnit(days)}`, run: presses.endDay },
       times,
     ].filter((act) => act !== null);
-  }, [state.item, live, next, previous, readOnly, presses, ask, show]);
+  }, [state.item, days, live, next, previous, readOnly, presses, ask, show]);
 }

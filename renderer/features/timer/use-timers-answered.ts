@@ -7,8 +7,8 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { nextItem } from '../../../shared/domain/run/next-item.ts';
-import { isOtherDate } from '../../../shared/domain/run/off-plan.ts';
-import { runOrder } from '../../../shared/domain/run/run-order.ts';
+import { isLeftRunning, isOtherDate } from '../../../shared/domain/run/off-plan.ts';
+import { placeOf, runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { appendPress, hasJustMoved } from '../../session/run/press.ts';
@@ -36,6 +36,14 @@ export function useTimersAnswered(): void {
         const date = formatDate(turn.day.date, 'short');
         toasts.show({
           text: `${titleOf(turn.item)} is planned for ${date}. Start it here.`,
+          subject: 'meeting',
+        });
+        return;
+      }
+      const live = from && placeOf(runOrder(days), from);
+      if (live && isLeftRunning(live, state, now)) {
+        toasts.show({
+          text: 'The timer was left running. Press Next in Run to say when the item ended.',
           subject: 'meeting',
         });
         return;

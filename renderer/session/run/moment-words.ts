@@ -58,7 +58,7 @@ export function endOfDay(
   const ended = heldTimes(day, state, zone)?.end ?? null;
   const at = ended === null ? expected : { low: ended, likely: ended, high: ended };
   const time = at && expectedWord(at, to === null ? null : momentOf(date, to, zone), zone, date);
-  const verb = ended !== null ? 'Day ended' : time === null ? 'Day ends' : 'Day ends about';
+  const verb = ended !== null ? 'Ended' : time === null ? 'Ends' : 'Ends about';
   if (time !== null) return { verb, time, planned };
   return planned === null ? null : { verb, time: planned, planned: null };
 }

@@ -1,5 +1,7 @@
 import type * as Y from 'yjs';
 import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
+import { readRun } from '../../../shared/doc/read-run.ts';
+import { runOf } from '../../../shared/doc/schema.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import type { RunEvent } from '../../../shared/domain/run/run-event.ts';
@@ -51,7 +53,8 @@ export function takeBackPresses(open: Pressed, services: Presser, presses: reado
   return true;
 }
 
-function stamp({ meeting, sync }: Pressed, { newId, me }: Presser, press: Press): RunEvent {
-  const at = pressTime(meeting.getState().run, sync.clock.now());
+function stamp({ doc, sync }: Pressed, { newId, me }: Presser, press: Press): RunEvent {
+  // From the document: the mirror does not have the earlier presses of the same transaction yet.
+  const at = pressTime(readRun(runOf(doc)), sync.clock.now());
   return { ...press, id: newId() as EventId, at, by: me.name } as RunEvent;
 }

@@ -1,8 +1,8 @@
 // The times of somebody's attendance as one line that can be typed: "10:40–12:00, 12:30–, by phone". What is no time is a
 // remark, and stays as written.
 
+import { parseTypedClock } from '../calendar/display.ts';
 import { instantOf, wallTime } from '../calendar/zones.ts';
-import { parseClock } from '../plan/plan-times.ts';
 import { DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../time.ts';
 import type { Stretch } from './attendance.ts';
 import type { ClockOf } from './attendance-words.ts';
@@ -28,7 +28,7 @@ export function readTimes(text: string, sitting: Stretch, zone: TimeZone): Typed
   const notes: string[] = [];
   for (const part of text.split(/[,;]|\sand\s(?=\d|from\s|since\s|until\s)/iu).map((each) => each.trim())) {
     const [, first = '', last = ''] = RANGE.exec(part) ?? [];
-    const [from, to] = [first, last].map((clock) => parseClock(clock));
+    const [from, to] = [first, last].map((clock) => parseTypedClock(clock));
     if ((from ?? to ?? null) === null || (first !== '' && from === null) || (last !== '' && to === null)) {
       if (part !== '') notes.push(part);
       continue;

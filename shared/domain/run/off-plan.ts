@@ -31,6 +31,14 @@ export function dueEnd({ day, item }: RunItem, plan: DayPlan, run: RunState, zon
   return end > start ? (end as Instant) : null;
 }
 
+/** No item overruns by this much: its timer was forgotten. */
+const LEFT_RUNNING = 4 * 60 * MINUTE;
+
+export function isLeftRunning({ item }: RunItem, run: RunState, now: Instant): boolean {
+  if (run.phase !== 'running' || run.startedAt === null) return false;
+  return now - run.startedAt - run.pausedFor > lengthInRun(item, run).low + LEFT_RUNNING;
+}
+
 /** Whether the day ended some time ago, and nobody said so. */
 export function isForgotten(
   live: RunItem,
@@ -40,7 +48,11 @@ export function isForgotten(
   now: Instant,
 ): boolean {
   const end = dueEnd(live, plan, run, zone);
-  return (end !== null && now > end + OVERTIME) || isOtherDate(live.day, live.item.id, run, zone, now);
+  return (
+    (end !== null && now > end + OVERTIME) ||
+    isLeftRunning(live, run, now) ||
+    isOtherDate(live.day, live.item.id, run, zone, now)
+  );
 }
 
 /** A press that began or ended a turn, and the moments between which it can be dated back (R13). */

@@ -7,6 +7,7 @@ import { formatClock } from '../../../../shared/domain/calendar/display.ts';
 import type { BlockId, DayId } from '../../../../shared/domain/ids.ts';
 import type { Block } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
+import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
@@ -39,6 +40,7 @@ export const BlockRow = memo(function BlockRow(props: {
 }) {
   const { block, title, start, available } = props;
   const { doc, readOnly } = usePlan();
+  const noun = useBlockNoun();
   const [naming, setNaming] = useState(false);
   return (
     <tr data-block={block} className={cx(styles.row, styles.block)}>
@@ -48,15 +50,15 @@ export const BlockRow = memo(function BlockRow(props: {
           <EditCell
             key={String(naming)}
             cell="block"
-            label="Name of the block"
-            spoken={`Block ${title}`}
+            label={`${noun} name`}
+            spoken={`${noun} ${title}`}
             value={title}
             onCommit={(title) => {
               editBlock(doc, block, { title });
               return null;
             }}
             onClosed={() => setNaming(false)}
-            placeholder="Name of the block"
+            placeholder={`${noun} name`}
             readOnly={readOnly}
             startEditing={naming}
             className={styles.blockTitle}
@@ -76,7 +78,7 @@ export const BlockRow = memo(function BlockRow(props: {
           <BlockMenu
             day={props.day}
             block={block}
-            name={title || `Block ${props.index + 1}`}
+            name={title || `${noun} ${props.index + 1}`}
             index={props.index}
             isLast={props.isLast}
             onNaming={setNaming}
@@ -125,7 +127,7 @@ function Budget({ used, usedAtMost, available }: BlockBudget) {
   return (
     <>
       <Meter
-        label="Minutes of the block"
+        label="Planned minutes"
         value={Math.min(used, available)}
         max={available}
         valueText={`${usedText} of ${available} minutes`}
@@ -149,11 +151,12 @@ const BlockMenu = memo(function BlockMenu(props: {
 }) {
   const { day, block, name, index } = props;
   const { doc, newId, read } = usePlan();
+  const noun = useBlockNoun().toLowerCase();
   const deleteLabel = () => {
     const blocks = read().days.flatMap((day) => day.blocks);
     const count = blocks.find(({ id }) => id === block)?.items.length ?? 0;
-    if (count === 0) return 'Delete block';
-    return count === 1 ? 'Delete block and its item' : `Delete block and its ${count} items`;
+    if (count === 0) return `Delete ${noun}`;
+    return count === 1 ? `Delete ${noun} and its item` : `Delete ${noun} and its ${count} items`;
   };
   const acts = useBlockActs();
   const { startTitle } = useContext(DayActsContext);
@@ -175,10 +178,10 @@ const BlockMenu = memo(function BlockMenu(props: {
           icon: <Coffee />,
           onAction: () => addItem(doc, newId, block, { kind: 'break', duration: BREAK_MINUTES }),
         },
-        { id: 'name', label: 'Name the block', icon: <Tag />, onAction: () => props.onNaming(true) },
+        { id: 'name', label: `Name the ${noun}`, icon: <Tag />, onAction: () => props.onNaming(true) },
         {
           id: 'up',
-          label: 'Move block up',
+          label: `Move ${noun} up`,
           icon: <ArrowUp />,
           separated: true,
           disabled: index === 0,
@@ -186,7 +189,7 @@ const BlockMenu = memo(function BlockMenu(props: {
         },
         {
           id: 'down',
-          label: 'Move block down',
+          label: `Move ${noun} down`,
           icon: <ArrowDown />,
           disabled: props.isLast,
           onAction: () => acts.move(day, block, index + 1),
@@ -203,3 +206,8 @@ const BlockMenu = memo(function BlockMenu(props: {
     />
   );
 });
+
+/** Blocks are the parts of a day; a one-day meeting just has sections. */
+function useBlockNoun(): string {
+  return useMeeting(({ days }) => (days.length > 1 ? 'Block' : 'Section'));
+}

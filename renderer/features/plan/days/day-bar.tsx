@@ -3,7 +3,7 @@ import type { DragEvent } from 'react';
 import { formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
-import { IconButton } from '../../../ui/button.tsx';
+import { Button, IconButton } from '../../../ui/button.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from '../plan-view.module.css';
@@ -44,10 +44,22 @@ export function DayBar(props: {
   };
   return (
     <div className={styles.dayBar}>
-      <span {...dragOver}>
-        <Segmented label="Day" size="sm" options={options} value={props.day} onChange={props.onDay} />
-      </span>
-      {!readOnly && (
+      {ids.length > 1 && (
+        <span {...dragOver}>
+          <Segmented label="Day" size="sm" options={options} value={props.day} onChange={props.onDay} />
+        </span>
+      )}
+      {!readOnly && ids.length === 1 && (
+        <Button
+          size="sm"
+          variant="quiet"
+          icon={<Plus size={14} />}
+          onPress={() => props.onDay(addFrom(next, 1))}
+        >
+          Add another date
+        </Button>
+      )}
+      {!readOnly && ids.length > 1 && (
         <IconButton
           size="sm"
           label="Add a day"

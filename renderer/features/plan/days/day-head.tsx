@@ -22,13 +22,13 @@ import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
+import { beforeClose } from '../../../session/agenda/before-close.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx';
 import { EditCell } from '../edit-cell.tsx';
-import { beforeClose } from '../logic/before-close.ts';
 import { clockNotes } from '../logic/clock-notes.ts';
 import { firstStart } from '../logic/first-start.ts';
 import { formatSlot } from '../logic/slot-words.ts';
@@ -149,13 +149,14 @@ const DayMenu = memo(function DayMenu(props: {
   readonly onNaming: (naming: boolean) => void;
 }) {
   const { day, date, count, onNaming } = props;
-  const { doc, newId, undoable } = usePlan();
+  const { doc, newId, undoable, read } = usePlan();
   const paste = usePasteAgenda();
   const startOf = useStartDay();
   const [dating, setDating] = useState(false);
   const items = (): readonly MenuEntry[] => {
     const start = startOf(day);
-    return [
+    const isOneDay = read().days.length === 1;
+    const entries: readonly MenuEntry[] = [
       ...(start
         ? [{ id: 'start', label: start.label, icon: <Play />, onAction: () => startOf(day)?.act() }]
         : []),
@@ -165,7 +166,12 @@ const DayMenu = memo(function DayMenu(props: {
         icon: <ClipboardPaste />,
         onAction: () => paste(day, ''),
       },
-      { id: 'block', label: 'Add block', icon: <Layers />, onAction: () => addBlock(doc, newId, day) },
+      {
+        id: 'block',
+        label: isOneDay ? 'Add section' : 'Add block',
+        icon: <Layers />,
+        onAction: () => addBlock(doc, newId, day),
+      },
       {
         id: 'date',
         label: 'Change date…',
@@ -183,6 +189,7 @@ const DayMenu = memo(function DayMenu(props: {
         onAction: () => undoable(`${formatDate(date, 'weekday')} removed`, () => removeDay(doc, day)),
       },
     ];
+    return entries.filter(({ id }) => !isOneDay || (id !== 'name' && id !== 'remove'));
   };
   return (
     <>

@@ -8,9 +8,9 @@ import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { DAY_MINUTES, type TimeZone } from '../../../../shared/domain/time.ts';
+import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Empty } from '../../../ui/empty.tsx';
-import { dayPlan } from '../logic/day-plan.ts';
 import { dayWarnings } from '../logic/day-warnings.ts';
 import { minutesTooLong } from '../logic/warning.ts';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
@@ -122,7 +122,7 @@ export function DayTable(props: {
         </table>
         {isEmpty && drag.preview === null && (
           <Empty
-            title="Nothing planned on this day yet"
+            title="No agenda items yet"
             text={
               readOnly
                 ? undefined

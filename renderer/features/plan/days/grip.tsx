@@ -5,11 +5,11 @@
 import { Check, Pin } from 'lucide-react';
 import { type KeyboardEvent, memo, useContext } from 'react';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import type { Step } from '../../../session/agenda/move-target.ts';
 import { useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { GripDots } from '../../../ui/dots-icons.tsx';
 import { announce } from '../../../ui/live-region.tsx';
-import type { Step } from '../logic/move-target.ts';
 import { usePlan } from '../plan-context.tsx';
 import { DayActsContext, type Picked, PickedContext } from './day-acts.tsx';
 import styles from './day-table.module.css';

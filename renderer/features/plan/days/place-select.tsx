@@ -4,11 +4,11 @@ import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { type PlaceChoice, placesIn } from '../../../session/agenda/move-target.ts';
+import { newItem } from '../../../session/agenda/moved-days.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Select } from '../../../ui/select.tsx';
 import { previewMove } from '../logic/drag-preview.ts';
-import { type PlaceChoice, placesIn } from '../logic/move-target.ts';
-import { newItem } from '../logic/moved-days.ts';
 import { usualPlace } from '../logic/usual-place.ts';
 import { usePlanPeople } from '../plan-context.tsx';
 

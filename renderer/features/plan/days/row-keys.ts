@@ -3,7 +3,7 @@
 
 import type { KeyboardEvent, MouseEvent } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import type { Step } from '../logic/move-target.ts';
+import type { Step } from '../../../session/agenda/move-target.ts';
 import type { Select } from './use-selection.ts';
 
 const STEPS: Readonly<Record<string, Step>> = {

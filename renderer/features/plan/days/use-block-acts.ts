@@ -5,8 +5,8 @@ import { moveBlock, removeBlock } from '../../../../shared/doc/commands/blocks.t
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { BlockId, DayId } from '../../../../shared/domain/ids.ts';
-import { withBlockAt } from '../logic/moved-days.ts';
-import { pinsAfterMove } from '../logic/pins-after-move.ts';
+import { withBlockAt } from '../../../session/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../../session/agenda/pins-after-move.ts';
 import { usePlan } from '../plan-context.tsx';
 
 export interface BlockActs {

@@ -9,11 +9,11 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
+import { dayPlan } from '../../../session/agenda/day-plan.ts';
+import { findPlace, itemsAt, type Step, stepTarget } from '../../../session/agenda/move-target.ts';
+import { withMove } from '../../../session/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../../session/agenda/pins-after-move.ts';
 import { announce } from '../../../ui/live-region.tsx';
-import { dayPlan } from '../logic/day-plan.ts';
-import { findPlace, itemsAt, type Step, stepTarget } from '../logic/move-target.ts';
-import { withMove } from '../logic/moved-days.ts';
-import { pinsAfterMove } from '../logic/pins-after-move.ts';
 import { usePlan } from '../plan-context.tsx';
 
 export interface ItemMoves {

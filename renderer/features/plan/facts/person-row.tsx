@@ -19,7 +19,7 @@ const KINDS: readonly { readonly id: PersonKind; readonly label: string }[] = [
   { id: 'attendee', label: 'Attendee' },
   { id: 'guest', label: 'Guest' },
   { id: 'absent', label: 'Absent' },
-  { id: 'named', label: 'Only named' },
+  { id: 'named', label: 'Mentioned' },
 ];
 
 /** One person: name and kind in sight, the rest unfolded. */

@@ -123,7 +123,7 @@ function DatesForm({ onDone }: { readonly onDone: () => void }) {
       }}
     >
       <TextField
-        label="First day"
+        label={days.length > 1 ? 'First day' : 'Date'}
         type="date"
         value={text}
         onChange={setText}

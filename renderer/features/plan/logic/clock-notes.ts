@@ -12,7 +12,7 @@ import { formatClock, formatDate } from '../../../../shared/domain/calendar/disp
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { formatDuration } from '../../../../shared/domain/plan/estimate.ts';
 import { type CalendarDate, DAY_MINUTES, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
-import { dayPlan } from './day-plan.ts';
+import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { differenceWords } from './slot-words.ts';
 
 /** Minutes by which the reader's clocks are ahead when the day begins; at noon where nothing says when. */

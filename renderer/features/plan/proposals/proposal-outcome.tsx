@@ -8,9 +8,9 @@ import type { DayId, ItemId, ProposalId } from '../../../../shared/domain/ids.ts
 import type { Meeting, Proposal } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { mergedInto } from '../../../../shared/domain/plan/proposal-lineage.ts';
+import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { dayPlan } from '../logic/day-plan.ts';
 import { useShowProposal } from '../show-proposal.ts';
 import styles from './proposals.module.css';
 

@@ -7,8 +7,8 @@ import {
   sumEstimates,
 } from '../../../../shared/domain/plan/estimate.ts';
 import { minutes } from '../../../../shared/domain/time.ts';
+import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
-import { dayPlan } from '../logic/day-plan.ts';
 import styles from './proposals.module.css';
 import type { Shown } from './shown-proposals.ts';
 

@@ -48,13 +48,13 @@ describe('the end of a day', () => {
   };
 
   test('is the planned one until the day is heading for another', () => {
-    expect(end([], null)).toEqual({ verb: 'Day ends', time: '11:45', planned: null });
+    expect(end([], null)).toEqual({ verb: 'Ends', time: '11:45', planned: null });
     const running = ENDED.slice(0, 1);
-    expect(end(running, '11:46')).toEqual({ verb: 'Day ends', time: '11:45', planned: null });
-    expect(end(running, '11:52')).toEqual({ verb: 'Day ends about', time: '11:52', planned: '11:45' });
+    expect(end(running, '11:46')).toEqual({ verb: 'Ends', time: '11:45', planned: null });
+    expect(end(running, '11:52')).toEqual({ verb: 'Ends about', time: '11:52', planned: '11:45' });
   });
 
   test('is the real one once it has ended', () => {
-    expect(end(ENDED, null)).toEqual({ verb: 'Day ended', time: '11:40', planned: '11:45' });
+    expect(end(ENDED, null)).toEqual({ verb: 'Ended', time: '11:40', planned: '11:45' });
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { beforeClose } from '../../../../../renderer/features/plan/logic/before-close.ts';
-import { item } from '../builders.ts';
+import { beforeClose } from '../../../../renderer/session/agenda/before-close.ts';
+import { item } from '../../features/plan/builders.ts';
 
 const topic = item('topic');
 const close = item('close', { kind: 'close' });

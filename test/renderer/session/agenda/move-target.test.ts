@@ -6,11 +6,11 @@ import {
   placesIn,
   type Step,
   stepTarget,
-} from '../../../../../renderer/features/plan/logic/move-target.ts';
-import { withMove } from '../../../../../renderer/features/plan/logic/moved-days.ts';
-import type { Place } from '../../../../../shared/doc/commands/item-places.ts';
-import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
-import { day, item } from '../builders.ts';
+} from '../../../../renderer/session/agenda/move-target.ts';
+import { withMove } from '../../../../renderer/session/agenda/moved-days.ts';
+import type { Place } from '../../../../shared/doc/commands/item-places.ts';
+import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
+import { day, item } from '../../features/plan/builders.ts';
 
 const id = (text: string) => text as ItemId;
 const at = (block: string, index: number): Place => ({ block: block as BlockId, index });

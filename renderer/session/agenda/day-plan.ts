@@ -1,7 +1,7 @@
-import type { ItemId } from '../../../../shared/domain/ids.ts';
-import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
-import { type DayPlan, planDay } from '../../../../shared/domain/plan/plan-times.ts';
-import type { TimeZone } from '../../../../shared/domain/time.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
+import type { Day, Meeting } from '../../../shared/domain/meeting.ts';
+import { type DayPlan, planDay } from '../../../shared/domain/plan/plan-times.ts';
+import type { TimeZone } from '../../../shared/domain/time.ts';
 
 const plans = new WeakMap<Day, Map<TimeZone | null, DayPlan>>();
 

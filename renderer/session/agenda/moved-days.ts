@@ -1,10 +1,10 @@
 // The days as they would be after a move, a cancellation or with a new item, to know the times before it is made. A day
 // that stays as it is keeps its identity.
 
-import type { BlockPlace, Place } from '../../../../shared/doc/commands/item-places.ts';
-import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
-import type { AgendaItem, Block, Day } from '../../../../shared/domain/meeting.ts';
-import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import type { BlockPlace, Place } from '../../../shared/doc/commands/item-places.ts';
+import type { BlockId, ItemId } from '../../../shared/domain/ids.ts';
+import type { AgendaItem, Block, Day } from '../../../shared/domain/meeting.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import type { PinChange } from './pins-after-move.ts';
 
 export function withMove(days: readonly Day[], moving: readonly ItemId[], to: Place): readonly Day[] {

@@ -1,9 +1,9 @@
 // What a move (a removal, a cancellation) does to pinned starts. A day keeps beginning when it began, whichever item is now first; and
 // an item that is put where its own pinned start cannot be any more flows from there.
 
-import type { ItemId } from '../../../../shared/domain/ids.ts';
-import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
-import type { TimeOfDay } from '../../../../shared/domain/time.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
+import type { AgendaItem, Day } from '../../../shared/domain/meeting.ts';
+import type { TimeOfDay } from '../../../shared/domain/time.ts';
 import { dayPlan } from './day-plan.ts';
 
 export interface PinChange {

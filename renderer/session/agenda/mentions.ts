@@ -1,9 +1,9 @@
 // Names in a typed line: "@ruya", "@ben_osei", "@"Ben Osei"", "@Ben Osei", "by @ruya and @ben". Finds out who is meant and
 // gives the line back without them.
 
-import type { PersonId } from '../../../../shared/domain/ids.ts';
-import type { Person } from '../../../../shared/domain/meeting.ts';
-import { findByName, searchPeople } from '../../../../shared/domain/people/person-search.ts';
+import type { PersonId } from '../../../shared/domain/ids.ts';
+import type { Person } from '../../../shared/domain/meeting.ts';
+import { findByName, searchPeople } from '../../../shared/domain/people/person-search.ts';
 
 export interface Mentions {
   readonly people: readonly PersonId[];

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
-import { parseQuickEntry } from '../../../../../renderer/features/plan/logic/quick-entry.ts';
-import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
-import { anyText } from '../../../../fixtures/any-text.ts';
-import { person } from '../builders.ts';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { parseQuickEntry } from '../../../../renderer/session/agenda/quick-entry.ts';
+import { setRegion } from '../../../../shared/domain/calendar/region.ts';
+import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
+import { anyText } from '../../../fixtures/any-text.ts';
+import { person } from '../../features/plan/builders.ts';
 
 const ruya = person('Rüya Aydın');
 const ben = person('Ben Osei');
@@ -153,4 +154,15 @@ describe('a quick entry', () => {
       }),
     );
   });
+});
+
+test.each([
+  ['2-3pm', 840],
+  ['7-8pm', 1140],
+  ['6:30-7:30', 1110],
+  ['9-10:00', 540],
+])('on a 12-hour clock, %s is one hour', (span, start) => {
+  setRegion('en-US');
+  onTestFinished(() => setRegion('en-GB'));
+  expect(parseQuickEntry(`${span} Budget`, [])).toMatchObject({ start, duration: '60' });
 });

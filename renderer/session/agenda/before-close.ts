@@ -1,4 +1,4 @@
-import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 
 /** Where something new goes in a block: last, but before its close; `undefined` is the end. */
 export function beforeClose(items: readonly AgendaItem[]): number | undefined {

@@ -1,10 +1,10 @@
 // Where items go when they are moved by one step, into or out of a round, by one day, or to a place chosen from a list.
 // Several that are moved together come to stand side by side. Reads the days only.
 
-import type { BlockPlace, Place } from '../../../../shared/doc/commands/item-places.ts';
-import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
-import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
-import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import type { BlockPlace, Place } from '../../../shared/doc/commands/item-places.ts';
+import type { DayId, ItemId } from '../../../shared/domain/ids.ts';
+import type { AgendaItem, Day } from '../../../shared/domain/meeting.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
 
 export type Step = 'up' | 'down' | 'into-round' | 'out-of-round' | 'day-before' | 'day-after';
 

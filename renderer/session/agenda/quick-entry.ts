@@ -1,11 +1,12 @@
 // One typed line becomes an agenda item: "10:30 45m Recovery rehearsals @ruya @ben #DOC-118", "break 15", "12:00 lunch
 // 1h", "9:00-9:30 Welcome". Reads, creates nothing: who is not yet in the meeting is returned by name.
 
-import { parseTypedClock } from '../../../../shared/domain/calendar/display.ts';
-import type { PersonId } from '../../../../shared/domain/ids.ts';
-import type { ItemKind, Person } from '../../../../shared/domain/meeting.ts';
-import { isLength } from '../../../../shared/domain/plan/estimate.ts';
-import { type TimeOfDay, timeOfDay } from '../../../../shared/domain/time.ts';
+import { parseTypedClock } from '../../../shared/domain/calendar/display.ts';
+import { currentRegion } from '../../../shared/domain/calendar/region.ts';
+import type { PersonId } from '../../../shared/domain/ids.ts';
+import type { ItemKind, Person } from '../../../shared/domain/meeting.ts';
+import { isLength } from '../../../shared/domain/plan/estimate.ts';
+import { type TimeOfDay, timeOfDay } from '../../../shared/domain/time.ts';
 import { type Mentions, readMentions } from './mentions.ts';
 
 export interface QuickEntry extends Pick<Mentions, 'newPeople' | 'unclear'> {
@@ -30,6 +31,7 @@ const BREAK =
   /^(?:(?:coffee|tea|lunch|dinner|comfort|short|long)\s+)?(?:break|lunch|coffee|tea|dinner|pause)$/i;
 const CLOSE = /^(?:close|closing|adjourn|end of (?:the )?(?:day|meeting))$/i;
 const ROUND = /^round\s*:\s*(?=\S)/i;
+const HALF_DAY = 12 * 60;
 const MOST_LENGTH_WORDS = 4;
 /** A longer line is prose, and a title as it stands. */
 const LONGEST_LINE = 500;
@@ -83,7 +85,14 @@ function takeTime(text: string): { start: TimeOfDay | null; length: string; rest
   const span = SPAN.exec(text);
   const [from, to] = [parseTypedClock(span?.[1] ?? ''), parseTypedClock(span?.[2] ?? '')];
   if (span && from !== null && to !== null) {
-    return { start: from, length: String(timeOfDay(to - from)), rest: text.slice(span[0].length).trim() };
+    // "6:30-7:30" and "7-8pm" are one hour on a 12-hour clock, not thirteen.
+    const isHalfDayOff = currentRegion().clock === '12' && timeOfDay(to - from) > HALF_DAY;
+    const shift = isHalfDayOff && !/m$/i.test(span[1] ?? '') ? HALF_DAY : 0;
+    return {
+      start: timeOfDay(from < HALF_DAY ? from + shift : from),
+      length: String(timeOfDay(to - from - shift)),
+      rest: text.slice(span[0].length).trim(),
+    };
   }
   const alone = START.exec(text);
   const start = parseTypedClock(alone?.[1] ?? '');

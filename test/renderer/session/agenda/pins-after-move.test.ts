@@ -4,11 +4,11 @@ import {
   withCancelled,
   withMove,
   withoutItems,
-} from '../../../../../renderer/features/plan/logic/moved-days.ts';
-import { pinsAfterMove } from '../../../../../renderer/features/plan/logic/pins-after-move.ts';
-import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
-import type { AgendaItem, Day } from '../../../../../shared/domain/meeting.ts';
-import { day, item } from '../builders.ts';
+} from '../../../../renderer/session/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../../../renderer/session/agenda/pins-after-move.ts';
+import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
+import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
+import { day, item } from '../../features/plan/builders.ts';
 
 function pins(days: readonly Day[], moved: string, block: string, index: number) {
   const to = { block: block as BlockId, index };

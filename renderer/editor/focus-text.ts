@@ -1,0 +1,14 @@
+import type { Editor } from '@tiptap/core';
+
+/** Focuses the editor inside `place` at once: where the caret was, else at the end. False if it cannot be focused yet. */
+export function focusText(place: Element | null): boolean {
+  const field = place?.querySelector<HTMLElement & { readonly editor?: Editor }>('[contenteditable="true"]');
+  const editor = field?.editor;
+  if (!editor) return false;
+  if (document.activeElement === field) return true;
+  const { $to } = editor.state.selection;
+  // Tiptap's own command takes the focus a frame later, which is too late for the key that is being pressed.
+  editor.view.focus();
+  if ($to.pos === $to.depth) editor.commands.focus('end');
+  return document.activeElement === field;
+}

@@ -1,0 +1,59 @@
+// "d: ", "Decision: ", "TODO: ": a label typed at the start of a line sets the line's kind.
+
+import type { Editor } from '@tiptap/core';
+import type { ResolvedPos } from '@tiptap/pm/model';
+import { Selection } from '@tiptap/pm/state';
+import { type LineKind, lineAt } from '../line-nodes.ts';
+
+const LABELS: Readonly<Record<LineKind, readonly string[]>> = {
+  actionItem: [
+    'a',
+    'action',
+    'action item',
+    'todo',
+    'to-do',
+    'to do',
+    'task',
+    'aufgabe',
+    'tâche',
+    'tarea',
+    'acción',
+  ],
+  decision: ['d', 'decision', 'beschluss', 'entscheidung', 'décision', 'decisión'],
+  information: ['i', 'info'],
+  question: ['q', 'question', 'frage', 'pregunta'],
+  topic: ['t', 'parked'],
+};
+
+export interface LinePrefix {
+  readonly kind: LineKind;
+  readonly status: 'open' | 'done';
+}
+
+/** The prefix that `typed` completes when it is inserted at `$at`. */
+export function findPrefix($at: ResolvedPos, typed: string): LinePrefix | null {
+  if (!/\s$/.test(typed) || $at.parent.type.name !== 'paragraph') return null;
+  const text = ($at.parent.textBetween(0, $at.parentOffset, '', '\ufffc') + typed).toLowerCase();
+  const checkbox = /^\[([ x])?\]\s$/.exec(text);
+  const label = checkbox ? 'todo' : /^(.{1,20}?)\s?:\s$/.exec(text)?.[1];
+  if (label === undefined || (label === 'a' && isAnswer($at))) return null;
+  const kind = (Object.keys(LABELS) as LineKind[]).find((each) => LABELS[each].includes(label));
+  if (!kind || lineAt($at)?.kind === kind) return null;
+  return { kind, status: checkbox?.[1] === 'x' ? 'done' : 'open' };
+}
+
+/** Whether the nearest line above that has text is a question. */
+function isAnswer($at: ResolvedPos): boolean {
+  let $above: ResolvedPos | undefined = $at;
+  do $above = Selection.findFrom($at.doc.resolve($above.before()), -1, true)?.$from;
+  while ($above?.parent.content.size === 0);
+  return (
+    $above !== undefined && (lineAt($above)?.kind === 'question' || /^q:/i.test($above.parent.textContent))
+  );
+}
+
+/** Removes the prefix before the caret and converts the line. */
+export function convertPrefix(editor: Editor, { kind, status }: LinePrefix): void {
+  const { $from } = editor.state.selection;
+  editor.chain().deleteRange({ from: $from.start(), to: $from.pos }).convertLine(kind, status).run();
+}

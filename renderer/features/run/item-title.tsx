@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react';
+import { editItem } from '../../../shared/doc/commands/items.ts';
+import type { AgendaItem } from '../../../shared/domain/meeting.ts';
+import { titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
+import { InlineText } from '../../ui/inline-text.tsx';
+import { useIsFinding } from './find-in-run.tsx';
+
+/** The heading of an item, renamed in place. */
+export function ItemTitle(props: {
+  readonly item: AgendaItem;
+  readonly as?: 'h1' | 'h2';
+  readonly onRenamed: () => void;
+}): ReactNode {
+  const { item, as: Heading = 'h1' } = props;
+  const { doc } = useOpenMeeting();
+  const readOnly = useReadOnly();
+  const isFinding = useIsFinding();
+  const title = titleOf(item);
+  if (readOnly || isFinding || item.cancelled !== null) {
+    return <Heading data-findable>{item.cancelled === null ? title : <s>{title}</s>}</Heading>;
+  }
+  return (
+    <InlineText
+      as={Heading}
+      label="Item title"
+      value={item.title}
+      placeholder={titleOf({ ...item, title: '' })}
+      onCommit={(text) => editItem(doc, item.id, { title: text })}
+      onKeyExit={props.onRenamed}
+    />
+  );
+}

@@ -1,0 +1,45 @@
+// The whole meeting as one editable page.
+
+import { Fragment, type ReactNode, type RefObject, useCallback } from 'react';
+import { useLocation } from 'wouter';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
+import { cx } from '../../../ui/cx.ts';
+import page from '../item-page.module.css';
+import { useRun } from '../run-context.tsx';
+import styles from './notes.module.css';
+import { NotesSection } from './notes-section.tsx';
+
+export function AllNotes({ scroller }: { readonly scroller: RefObject<HTMLElement | null> }): ReactNode {
+  const { id } = useOpenMeeting();
+  const { days, shown, state, focusMinutes } = useRun();
+  const title = useMeeting(({ meta }) => meta.title);
+  const [, navigate] = useLocation();
+  const select = useCallback(
+    (item: ItemId) => navigate(`/m/${id}/run/${item}`, { replace: true }),
+    [id, navigate],
+  );
+  return (
+    <article className={cx(page.sheet, styles.all)}>
+      <h1>{title || 'Untitled meeting'}</h1>
+      {days.map((day) => (
+        <Fragment key={day.id}>
+          {days.length > 1 && <h2 className={styles.day}>{formatDate(day.date, 'weekday')}</h2>}
+          {agendaItems([day]).map((item) => (
+            <NotesSection
+              key={item.id}
+              item={item}
+              isSelected={item.id === shown?.item.id}
+              isLive={item.id === state.item}
+              scroller={scroller}
+              onSelect={select}
+              focusMinutes={focusMinutes}
+            />
+          ))}
+        </Fragment>
+      ))}
+    </article>
+  );
+}

@@ -1,0 +1,45 @@
+import { type ReactNode, type RefObject, useEffect, useState } from 'react';
+import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Segmented } from '../../../ui/segmented.tsx';
+import { useIsFinding } from '../find-in-run.tsx';
+import { ItemPage } from '../item-page.tsx';
+import { useRun } from '../run-context.tsx';
+import { AllNotes } from './all-notes.tsx';
+import styles from './notes.module.css';
+
+const SETTING = 'run.layout';
+const LAYOUTS = [
+  { id: 'item', label: 'One item' },
+  { id: 'all', label: 'All notes' },
+] as const;
+type Layout = (typeof LAYOUTS)[number]['id'];
+
+/** The middle of Run: one item or the whole meeting. The choice is remembered on this device. */
+export function MinutesPage(props: {
+  readonly found: FoundItem;
+  readonly scroller: RefObject<HTMLElement | null>;
+}): ReactNode {
+  const { settings } = useServices().library;
+  const { focusMinutes } = useRun();
+  const [layout, setLayout] = useState<Layout>('item');
+  useEffect(() => settings.watch(SETTING, (kept) => setLayout(kept === 'all' ? 'all' : 'item')), [settings]);
+  const choose = (next: Layout): void => {
+    setLayout(next);
+    focusMinutes(false);
+    settings.put(SETTING, next).catch(console.error);
+  };
+  // Find steps through the meeting item by item.
+  const isFinding = useIsFinding();
+  const isAll = layout === 'all' && !isFinding;
+  return (
+    <>
+      {!isFinding && (
+        <div className={styles.layout} data-sticky={isAll}>
+          <Segmented label="Notes layout" size="sm" options={LAYOUTS} value={layout} onChange={choose} />
+        </div>
+      )}
+      {isAll ? <AllNotes scroller={props.scroller} /> : <ItemPage found={props.found} />}
+    </>
+  );
+}

@@ -1,0 +1,109 @@
+// One item on the page of all notes. Only items near the viewport, and the selected one, have an editor; the others are
+// a heading in a box of the height they last had.
+
+import { memo, type ReactNode, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { itemText } from '../../../../shared/doc/texts.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import { titleOf } from '../../../../shared/domain/plan/find-item.ts';
+import { TextEditor } from '../../../editor/text-editor.tsx';
+import { useFileDesk } from '../../../session/file-desk.tsx';
+import { useOpenMeeting, useReadOnly } from '../../../session/meeting-context.tsx';
+import { isToWrite } from '../../../session/run/to-write.ts';
+import { useTextServices } from '../../../session/use-text-services.ts';
+import { Chip } from '../../../ui/chip.tsx';
+import { ItemTitle } from '../item-title.tsx';
+import { Preparation } from '../preparation.tsx';
+import { useCaretSource } from '../use-caret-source.ts';
+import { useNames, usePeople } from '../use-names.ts';
+import type { FocusMinutes } from '../use-typing-focus.ts';
+import styles from './notes.module.css';
+
+interface SectionProps {
+  readonly item: AgendaItem;
+  readonly isSelected: boolean;
+  readonly isLive: boolean;
+  readonly scroller: RefObject<HTMLElement | null>;
+  readonly onSelect: (item: ItemId) => void;
+  readonly focusMinutes: FocusMinutes;
+}
+
+const ESTIMATED_HEIGHT = 180;
+
+export const NotesSection = memo(function NotesSection(props: SectionProps): ReactNode {
+  const { item, isSelected, scroller, onSelect, focusMinutes } = props;
+  const box = useRef<HTMLDivElement>(null);
+  const [isNear, setNear] = useState(false);
+  const height = useRef(ESTIMATED_HEIGHT);
+
+  useEffect(() => {
+    const observer = new IntersectionObserver(
+      (entries) => {
+        for (const { isIntersecting, boundingClientRect } of entries) {
+          height.current = boundingClientRect.height;
+          setNear(isIntersecting);
+        }
+      },
+      { root: scroller.current, rootMargin: '50% 0px' },
+    );
+    if (box.current) observer.observe(box.current);
+    return () => observer.disconnect();
+  }, [scroller]);
+
+  // Selected from outside (the agenda, Next, a shortcut): scroll there, and take the caret along.
+  useLayoutEffect(() => {
+    if (!isSelected || box.current?.contains(document.activeElement)) return;
+    box.current?.scrollIntoView({ block: 'start' });
+    if (isToWrite(item.id) || document.activeElement?.matches('[contenteditable="true"]')) focusMinutes(true);
+  }, [isSelected, item.id, focusMinutes]);
+
+  const isMounted = isNear || isSelected;
+  return (
+    <div
+      ref={box}
+      className={styles.section}
+      data-files-of={item.id}
+      style={isMounted ? undefined : { height: height.current }}
+      onFocusCapture={() => !isSelected && onSelect(item.id)}
+    >
+      {isMounted ? <SectionBody {...props} /> : <h2>{titleOf(item)}</h2>}
+    </div>
+  );
+});
+
+function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): ReactNode {
+  const { doc } = useOpenMeeting();
+  const services = useTextServices();
+  const readOnly = useReadOnly();
+  const people = usePeople();
+  const presenters = useNames()(item.presenters);
+  const carets = useCaretSource(item.id, 'minutes');
+  const { listOf } = useFileDesk();
+  const prep = itemText(doc, item.id, 'prep');
+  const minutes = itemText(doc, item.id, 'minutes');
+  return (
+    <>
+      <div className={styles.head}>
+        <ItemTitle as="h2" item={item} onRenamed={() => focusMinutes(true)} />
+        {presenters && <span className={styles.presenters}>{presenters}</span>}
+        {isLive && <Chip tone="accent">Now</Chip>}
+        {item.confidential && <Chip>Confidential</Chip>}
+      </div>
+      {prep && <Preparation item={item} text={prep} people={people} isCompact />}
+      {minutes && (
+        <div className={styles.minutes} data-current-minutes={isSelected || undefined}>
+          <TextEditor
+            text={minutes}
+            carets={carets}
+            label={`Minutes of ${titleOf(item)}`}
+            placeholder="Add notes"
+            people={people}
+            {...services}
+            readOnly={readOnly}
+          />
+        </div>
+      )}
+      {listOf(item.id)}
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+// A reader who is on the current item moves on with the meeting. Someone who is typing or selecting stays.
+
+import { useEffect, useEffectEvent, useRef } from 'react';
+import type { ItemId } from '../../../shared/domain/ids.ts';
+
+/** A note-taker who stops to listen for this long is still typing, in milliseconds. */
+const TYPING_PAUSE = 20_000;
+const TYPING_EVENTS = ['beforeinput', 'compositionupdate', 'paste'] as const;
+
+export function useFollowLive(live: ItemId | null, shown: ItemId | null, show: (item: ItemId) => void): void {
+  const typedAt = useRef(Number.NEGATIVE_INFINITY);
+  const previous = useRef(live);
+
+  useEffect(() => {
+    const onInput = (): void => {
+      typedAt.current = performance.now();
+    };
+    for (const name of TYPING_EVENTS) window.addEventListener(name, onInput, true);
+    return () => {
+      for (const name of TYPING_EVENTS) window.removeEventListener(name, onInput, true);
+    };
+  }, []);
+
+  const follow = useEffectEvent((from: ItemId | null, to: ItemId) => {
+    const isBusy =
+      performance.now() - typedAt.current < TYPING_PAUSE ||
+      getSelection()?.isCollapsed === false ||
+      document.activeElement?.closest('input, textarea, [role$="dialog"], [role="menu"]');
+    if (!isBusy && shown !== to && (from === null || from === shown)) show(to);
+  });
+  useEffect(() => {
+    const from = previous.current;
+    previous.current = live;
+    if (live !== null && live !== from) follow(from, live);
+  }, [live]);
+}

@@ -1,0 +1,22 @@
+import { useStore } from 'zustand';
+import { findByName } from '../../../shared/domain/people/person-search.ts';
+import { useMeeting, useSync } from '../../session/meeting-context.tsx';
+import { useServices } from '../../session/services.tsx';
+import { useRun } from './run-context.tsx';
+
+/** False for someone who joined by invite, unless they chair the meeting or were the last to move it on. */
+export function useLeadsMeeting(): boolean {
+  const { me } = useServices();
+  const { state, live, next } = useRun();
+  const isGuest = useStore(
+    useSync().room,
+    ({ room }) => room !== null && 'guest' in room && room.guest === true,
+  );
+  const chair = state.chair ?? (live ?? next)?.block.moderators[0] ?? null;
+  return useMeeting(
+    ({ people, run }) =>
+      !isGuest ||
+      findByName(people, me.name)?.id === chair ||
+      run.findLast(({ type }) => type === 'start' || type === 'next')?.by === me.name,
+  );
+}
