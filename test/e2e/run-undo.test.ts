@@ -29,7 +29,7 @@ test('who moves on and takes it back by key is where they were, and loses no wor
     await item(/^Welcome/);
     expect(await message.count()).toBe(0);
     await press('ControlOrMeta+Shift+z');
-    await page.getByRole('button', { name: 'Back to live' }).waitFor();
+    await writing(/^Minutes of (?!Welcome)/);
     await press('ControlOrMeta+z');
     await page.getByRole('button', { name: 'Back to live' }).waitFor({ state: 'detached' });
     await writing(/^Minutes of Welcome/);

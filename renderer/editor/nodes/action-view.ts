@@ -69,7 +69,7 @@ export function actionView(host: ActionHost, { editor, node, getPos }: ViewProps
     const label = details.textContent;
     details.setAttribute(
       'aria-label',
-      details.title.startsWith(label) ? details.title : `${details.title} (${label})`,
+      details.title.startsWith(label) ? details.title : `${details.title}. ${label}`,
     );
     details.setAttribute('aria-haspopup', later ? 'false' : 'dialog');
     details.disabled = !editor.isEditable;

@@ -1,10 +1,11 @@
-import { type ReactNode, useState } from 'react';
+import { memo, type ReactNode, useState } from 'react';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './rail.module.css';
 import { useAgendaEdits } from './use-agenda-edits.ts';
 
-export function AddItemField({ day }: { readonly day: DayId }): ReactNode {
+/** Memoised: the agenda around it renders again as time passes. */
+export const AddItemField = memo(function AddItemField({ day }: { readonly day: DayId }): ReactNode {
   const { add } = useAgendaEdits();
   const [text, setText] = useState('');
   return (
@@ -25,4 +26,4 @@ export function AddItemField({ day }: { readonly day: DayId }): ReactNode {
       />
     </form>
   );
-}
+});

@@ -109,6 +109,7 @@ function Page({ onName }: { readonly onName: (name: string) => void }) {
   const deps = useMemo(
     () => ({
       onMade: () => go('/'),
+      onStarted: () => {},
       onAsk: () => {},
       onTemplates: () => go('/templates'),
       onImport: () => go('/import'),
