@@ -35,6 +35,7 @@ import { limitRequests } from './security/requests.ts';
 import { setSwitches } from './security/switches.ts';
 import { finishWrites } from './services/finish-writes.ts';
 import { createHandedFiles, filesInArguments } from './services/handed-files.ts';
+import { inviteRoute } from './services/invite-links.ts';
 import { createKeepAwake } from './services/keep-awake.ts';
 import { createLanHost } from './services/lan-host.ts';
 import { startRelayProcess } from './services/lan-process.ts';
@@ -49,6 +50,7 @@ import { createSaveForeign } from './services/save-foreign.ts';
 import { openSettings } from './services/settings-file.ts';
 import { createShowFile } from './services/show-file.ts';
 import { tellStartFailure } from './services/start-failure.ts';
+import { dictionarySource } from './spelling/dictionary-source.ts';
 import { keepOneWindow, type OneWindow } from './windows/one-window.ts';
 import { printHtml } from './windows/print-window.ts';
 import { createOpenTimer } from './windows/timer-window.ts';
@@ -62,6 +64,10 @@ else app.quit();
 async function boot(): Promise<void> {
   setSwitches(app.commandLine);
   app.enableSandbox();
+  // Windows shows notifications only for the appId of build/electron-builder.yml.
+  if (process.platform === 'win32') app.setAppUserModelId('app.quorum.desktop');
+  // On Linux and macOS the package declares the scheme.
+  if (process.platform === 'win32' && app.isPackaged) app.setAsDefaultProtocolClient('quorum');
   registerAppScheme(protocol);
 
   let main: OneWindow | null = null;
@@ -71,6 +77,15 @@ async function boot(): Promise<void> {
   const handed = createHandedFiles(openFile, () => main?.tell('file:arrived', null));
   const openOutside = (url: string) => openLink(url, (address) => shell.openExternal(address));
 
+  let firstRoute = inviteRoute(process.argv);
+  const showFor = (args: readonly string[]): void => {
+    if (main) main.show(inviteRoute(args));
+    else firstRoute = inviteRoute(args) ?? firstRoute;
+  };
+  app.on('open-url', (event, url) => {
+    event.preventDefault();
+    showFor([url]);
+  });
   app.on('open-file', (event, path) => {
     event.preventDefault();
     handed.add([path]);
@@ -78,7 +93,7 @@ async function boot(): Promise<void> {
   });
   app.on('second-instance', (_event, argv, folder) => {
     handed.add(filesInArguments(argv.slice(1), folder, MEETING_EXTENSIONS));
-    main?.show();
+    showFor(argv);
   });
   app.on('web-contents-created', (_event, contents) => {
     const isOfApp = contents.session === session.defaultSession;
@@ -100,7 +115,9 @@ async function boot(): Promise<void> {
   });
   handed.add(filesInArguments(process.argv.slice(1), process.cwd(), MEETING_EXTENSIONS));
 
-  await app.whenReady();
+  const [dictionaries] = await Promise.all([dictionarySource(log.writeError), app.whenReady()]);
+  // First, because a session starts looking for dictionaries as soon as it exists.
+  session.defaultSession.setSpellCheckerDictionaryDownloadURL(dictionaries);
   limitPermissions(session.defaultSession);
   const relays = limitRequests(session.defaultSession);
   serveApp(protocol, join(HERE, '..', 'renderer'));
@@ -177,5 +194,5 @@ async function boot(): Promise<void> {
   );
   powerMonitor.on('resume', () => window.tell('system:resumed', null));
   app.on('activate', () => window.show());
-  window.show();
+  window.show(firstRoute);
 }

@@ -55,6 +55,7 @@ export function ensureTestTools(): void {
   if (installs && !which(['python3'])) missing.push('python3');
   // A display for the Electron of spare-electron.ts.
   if (installs && which(['micromamba']) && !which(['xvfb-run'])) missing.push('xvfb', 'xauth', 'libgtk-3-0');
+  if (installs && !existsSync('/usr/share/hunspell/en_US.dic')) missing.push('hunspell-en-us');
   if (missing.length > 0) install(missing);
 }
 

@@ -1,13 +1,13 @@
 // The one window with the app in it. Decides how it looks and what it may; what it shows is the page's business.
 
 import { BrowserWindow, type Rectangle } from 'electron';
-import { APP_URL } from '../security/app-origin.ts';
 import type { WindowBounds } from '../services/settings-file.ts';
 import { GROUND } from './ground.ts';
 import { PAGE_PREFERENCES } from './page-preferences.ts';
 import { SMALLEST } from './window-state.ts';
 
 export interface MainWindowOptions {
+  readonly url: string;
   readonly preload: string;
   readonly bounds: WindowBounds;
   readonly darkGround: boolean;
@@ -33,11 +33,14 @@ export function openMainWindow(options: MainWindowOptions): BrowserWindow {
   });
   if (options.bounds.maximized) window.maximize();
   window.once('ready-to-show', () => window.show());
-  window.on('close', (event) => {
+  const onClose = (event: { preventDefault(): void }): void => {
     if (options.mayClose(window)) options.onClosing(boundsOf(window));
     else event.preventDefault();
-  });
-  void window.loadURL(APP_URL);
+  };
+  window.on('close', onClose);
+  // Windows shuts down and logs off without `close`. This event precedes `session-end` and can still delay it.
+  window.on('query-session-end', onClose);
+  void window.loadURL(options.url);
   return window;
 }
 

@@ -12,6 +12,7 @@ import type {
 } from 'electron';
 import type { EventChannel, Events } from '../../shared/ipc/contract.ts';
 import { tell } from '../ipc/tell.ts';
+import { APP_URL } from '../security/app-origin.ts';
 import type { LocalLog } from '../services/local-log.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
 import { type CloseGuard, createCloseGuard } from './close-guard.ts';
@@ -20,8 +21,8 @@ import { recoverWindow } from './recovery.ts';
 import { placeWindow, rememberWindow } from './window-state.ts';
 
 export interface OneWindow {
-  /** Opens the window, or brings the open one before the user. */
-  show(): void;
+  /** Opens the window, or brings the open one before the user; at `route` if one is given. */
+  show(route?: string): void;
   tell<C extends EventChannel>(channel: C, payload: Events[C]): void;
   guardOf(sender: WebContents): CloseGuard | null;
   /** Presses the key for it in the page, whose undo is its own. */
@@ -73,9 +74,10 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
     quitting = true;
   });
 
-  const open = () => {
+  const open = (url: string) => {
     const { settings, screen } = parts;
     const window = openMainWindow({
+      url,
       preload: parts.preload,
       bounds: placeWindow(settings.current, screen.getAllDisplays(), screen.getPrimaryDisplay()),
       darkGround: parts.theme.shouldUseDarkColors,
@@ -114,9 +116,12 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
   };
 
   return {
-    show: () => {
-      if (current) showWindow(current.window);
-      else open();
+    show: (route) => {
+      const url = route ? `${APP_URL}#${route}` : APP_URL;
+      if (!current) return open(url);
+      // Only the fragment differs, so the page stays loaded.
+      if (route) current.window.loadURL(url).catch(() => parts.log.write('route-interrupted', {}));
+      showWindow(current.window);
     },
     tell: (channel, payload) => {
       if (current) tell(current.window.webContents, channel, payload);

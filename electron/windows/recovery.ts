@@ -18,7 +18,7 @@ export interface RecoveryEffects {
   giveUp(): void;
 }
 
-type Watched = Pick<WebContents, 'on' | 'reload' | 'isDestroyed'>;
+type Watched = Pick<WebContents, 'on' | 'reload' | 'isDestroyed' | 'forcefullyCrashRenderer'>;
 
 export function recoverWindow(contents: Watched, effects: RecoveryEffects): void {
   let deaths: number[] = [];
@@ -45,10 +45,8 @@ export function recoverWindow(contents: Watched, effects: RecoveryEffects): void
     if (asking) return;
     asking = true;
     effects.log('page-unresponsive', {});
-    if (await effects.askUnresponsive()) {
-      effects.onGone();
-      contents.reload();
-    }
+    // A hung process would never act on reload(). Ending it leads to onGone, which reloads in a new one.
+    if ((await effects.askUnresponsive()) && !contents.isDestroyed()) contents.forcefullyCrashRenderer();
     asking = false;
   };
 

@@ -19,6 +19,8 @@ export interface TimerWindowParts {
 
 /** Over everything, also over slides that fill the screen; held anywhere, it is dragged. */
 const SMALL: BrowserWindowConstructorOptions = {
+  // On macOS a panel floats over full-screen apps while the app keeps its Dock icon.
+  ...(process.platform === 'darwin' ? { type: 'panel' } : {}),
   frame: false,
   alwaysOnTop: true,
   resizable: false,
@@ -50,7 +52,7 @@ export function createOpenTimer({ screen, settings, preload, report }: TimerWind
     });
     if (kind === 'mini') {
       window.setAlwaysOnTop(true, 'screen-saver');
-      window.setVisibleOnAllWorkspaces(true, { visibleOnFullScreen: true });
+      window.setVisibleOnAllWorkspaces(true, { visibleOnFullScreen: true, skipTransformProcessType: true });
     }
     // The keyboard stays with whoever is typing the minutes.
     window.once('ready-to-show', () => window.showInactive());

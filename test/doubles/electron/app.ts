@@ -108,6 +108,8 @@ class FakeApp extends EventEmitter implements Implemented {
     return join(process.argv[1] ?? '', '..', '..', '..');
   }
 
+  setAppUserModelId(): void {}
+
   enableSandbox(): void {
     if (state.isReady) throw new Error('app.enableSandbox() can only be called before app is ready');
     this.sandboxEnabled = true;

@@ -86,6 +86,8 @@ export class FakeSession
         handler(null, permission as never, origin, { isMainFrame: true, requestingUrl: origin }));
   }
 
+  setSpellCheckerDictionaryDownloadURL(): void {}
+
   setDevicePermissionHandler(): void {
     // Chromium without a screen has no devices to ask for.
   }

@@ -7,6 +7,9 @@ class FakeContents extends EventEmitter {
   reload(): void {
     this.reloads += 1;
   }
+  forcefullyCrashRenderer(): void {
+    this.emit('render-process-gone', {}, { reason: 'killed', exitCode: 2 });
+  }
   isDestroyed(): boolean {
     return false;
   }
@@ -71,9 +74,13 @@ describe('a page that does not answer', () => {
   test('is loaded again when the user says so', async () => {
     const { contents, did } = start(true);
     contents.emit('unresponsive');
-    await settled();
-    expect(contents.reloads).toBe(1);
-    expect(did).toEqual(['page-unresponsive {}', 'ask unresponsive', 'gone']);
+    await expect.poll(() => contents.reloads).toBe(1);
+    expect(did).toEqual([
+      'page-unresponsive {}',
+      'ask unresponsive',
+      'page-gone {"reason":"killed","exitCode":2}',
+      'gone',
+    ]);
   });
 
   test('is waited for when the user says so, and asked about once at a time', async () => {
