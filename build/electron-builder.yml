@@ -1,5 +1,5 @@
 # How the app is packed. `npm run dist` makes the unpacked app for this machine; `npm run dist -- installers` also the
-# targets below, on a machine that may fetch their tools and has the certificates.
+# installers listed in build/scripts/dist.ts.
 appId: app.quorum.desktop
 productName: Quorum
 copyright: MIT licensed
@@ -17,6 +17,9 @@ files:
   - "!**/*.map"
   - "!**/.vite"
   - "!node_modules"
+extraResources:
+  - from: dist/THIRD-PARTY-LICENSES.txt
+    to: THIRD-PARTY-LICENSES.txt
 asar: true
 npmRebuild: false
 icon: build/icons/icon.png
@@ -33,6 +36,12 @@ electronFuses:
   onlyLoadAppFromAsar: true
   loadBrowserProcessSpecificV8Snapshot: false
   grantFileProtocolExtraPrivileges: false
+  # Changing fuses breaks the signature, without which Apple Silicon refuses to start an unsigned build.
+  resetAdHocDarwinSignature: true
+
+protocols:
+  - name: Quorum invite
+    schemes: [quorum]
 
 fileAssociations:
   - ext: quorum
@@ -42,25 +51,14 @@ fileAssociations:
     role: Editor
 
 linux:
-  target: [AppImage, deb, tar.gz]
   executableName: quorum
   category: Office
   synopsis: Plan, run, minute and publish meetings
 
 mac:
-  target:
-    - target: dmg
-      arch: [arm64, x64]
-    - target: zip
-      arch: [arm64, x64]
   category: public.app-category.productivity
   hardenedRuntime: true
   darkModeSupport: true
-
-win:
-  target:
-    - target: nsis
-      arch: [x64, arm64]
 
 nsis:
   oneClick: true

@@ -5,8 +5,9 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createPackage } from '@electron/asar';
-import { build, Platform } from 'electron-builder';
+import { Arch, build, Platform } from 'electron-builder';
 import { type ElectronBinary, installedElectron } from './electron-binary.ts';
+import { thirdPartyLicenses } from './licenses.ts';
 import { ROOT } from './project.ts';
 
 export interface Packed {
@@ -18,23 +19,31 @@ export interface Packed {
 
 const CONFIG = join(ROOT, 'build', 'electron-builder.yml');
 
-/** `targets` of electron-builder.yml are made too when `installers` is set; they need the real binary. */
-export async function packApp(options: {
-  output: string;
-  installers?: boolean;
-  binary?: ElectronBinary;
-}): Promise<Packed> {
+/** Wraps the packed app on Linux. Elsewhere electron-builder fetches Electron once per architecture. */
+export function buildInstaller(target: string, packed: Packed, output: string): Promise<string[]> {
+  return build({
+    projectDir: ROOT,
+    publish: 'never',
+    config: { extends: CONFIG, directories: { output } },
+    ...(process.platform === 'linux'
+      ? { prepackaged: packed.folder, targets: Platform.LINUX.createTarget(target) }
+      : { targets: Platform.current().createTarget(target, Arch.x64, Arch.arm64) }),
+  });
+}
+
+export async function packApp(options: { output: string; binary?: ElectronBinary }): Promise<Packed> {
   const binary = options.binary ?? installedElectron();
   if ('missing' in binary && process.platform !== 'linux') {
     throw new Error(`Packing needs Electron's binary on this system, and ${binary.reason}.`);
   }
+  writeFileSync(join(ROOT, 'dist', 'THIRD-PARTY-LICENSES.txt'), thirdPartyLicenses());
   const madeUp = 'path' in binary ? null : await makeUpElectron();
   try {
     const electronDist = madeUp ?? distFolder(binary);
     await build({
       projectDir: ROOT,
       publish: 'never',
-      targets: Platform.current().createTarget(options.installers ? null : 'dir'),
+      targets: Platform.current().createTarget('dir'),
       config: { extends: CONFIG, electronDist, directories: { output: options.output } },
     });
     return { folder: unpackedFolder(options.output), runs: madeUp === null };
@@ -60,6 +69,7 @@ async function makeUpElectron(): Promise<string> {
   chmodSync(join(folder, 'electron'), 0o755);
   write('version', electronVersion());
   write('LICENSE', '');
+  write('chrome-sandbox', '');
   write('LICENSES.chromium.html', '');
   write('locales/en-US.pak', '');
   write('default/package.json', '{}');

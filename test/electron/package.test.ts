@@ -1,4 +1,4 @@
-import { accessSync, constants, existsSync } from 'node:fs';
+import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -61,6 +61,12 @@ describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
         /node_modules|\.map$|\.tsx?$|\/\.|\/package\//.test(name),
     );
     expect(odd).toEqual([]);
+  });
+
+  test('carries the licences of what it bundles', () => {
+    const text = readFileSync(join(packed.folder, RESOURCES, 'THIRD-PARTY-LICENSES.txt'), 'utf8');
+    expect(text).toMatch(/^yjs [\d.]+ \(MIT\)\s+The MIT License/m);
+    expect(text).toContain('SIL OPEN FONT LICENSE');
   });
 
   test('starts at the main process', () => {

@@ -1,0 +1,28 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { makeDeb, makeTarball } from '../../build/scripts/linux-packages.ts';
+import { which } from '../../build/scripts/tools.ts';
+
+test.runIf(which(['dpkg-deb']))(
+  'the deb and the tar.gz hold the app and its desktop files, readable by all',
+  () => {
+    const output = mkdtempSync(join(tmpdir(), 'quorum packages '));
+    onTestFinished(() => rmSync(output, { recursive: true }));
+    const app = join(output, 'app');
+    mkdirSync(app);
+    for (const name of ['quorum', 'chrome-sandbox']) writeFileSync(join(app, name), '', { mode: 0o700 });
+
+    const deb = execFileSync('dpkg-deb', ['--contents', makeDeb(app, output)], { encoding: 'utf8' });
+    const tar = execFileSync('tar', ['-tvf', makeTarball(app, output)], { encoding: 'utf8' });
+    expect(deb).toMatch(/^-rwsr-xr-x root\/root .*\/chrome-sandbox$/m);
+    expect(deb).toContain('/usr/bin/quorum -> /opt/Quorum/quorum');
+    for (const listing of [deb, tar]) {
+      expect(listing).toMatch(/^-rwxr-xr-x root\/root .*Quorum\/quorum$/m);
+      for (const file of ['applications/quorum.desktop', 'packages/quorum.xml', 'apps/quorum.svg'])
+        expect(listing).toContain(file);
+    }
+  },
+);
