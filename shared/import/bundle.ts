@@ -5,6 +5,8 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { strFromU8, unzipSync } from 'fflate';
 import { fail, ok, type Result } from '../base/result.ts';
+import { type BundleHistory, HISTORY_ENTRY, historyEntry } from '../domain/files/bundle-history.ts';
+import type { MeetingId } from '../domain/ids.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import type { ImportProblem } from './import-problem.ts';
 import { readMeetingJson } from './meeting-json.ts';
@@ -13,6 +15,7 @@ export interface Bundle {
   readonly record: MeetingRecord;
   /** Bytes of the files kept with the meeting, by SHA-256 in hex. */
   readonly attachments: ReadonlyMap<string, Uint8Array>;
+  readonly history?: BundleHistory;
 }
 
 const MEETING = 'meeting.json';
@@ -40,7 +43,17 @@ export function readBundle(bytes: Uint8Array): Result<Bundle, ImportProblem> {
     }
     attachments.set(hash, content);
   }
-  return ok({ record: withTrueSizes(record.value, attachments), attachments });
+  return ok({
+    record: withTrueSizes(record.value, attachments),
+    attachments,
+    ...findHistory(entries.value, json),
+  });
+}
+
+function findHistory(entries: Record<string, Uint8Array>, json: Uint8Array): Pick<Bundle, 'history'> {
+  const [name = '', state] = Object.entries(entries).find(([each]) => HISTORY_ENTRY.test(each)) ?? [];
+  const history = state && { meeting: HISTORY_ENTRY.exec(name)?.[1] as MeetingId, state };
+  return history && historyEntry(history, json) === name ? { history } : {};
 }
 
 /** What a file says of its size was written by whoever made the archive. */
@@ -60,7 +73,7 @@ function unpack(bytes: Uint8Array): Result<Record<string, Uint8Array>, ImportPro
     const entries = unzipSync(bytes, {
       filter: ({ name, size, originalSize }) => {
         count += 1;
-        const isMeeting = name === MEETING;
+        const isMeeting = name === MEETING || HISTORY_ENTRY.test(name);
         if (!isMeeting && !ATTACHMENT.test(name)) return false;
         // What is stored unpacked takes `size`, whatever else is announced; many entries may stand for the same bytes.
         total += Math.max(size, originalSize);

@@ -3,6 +3,7 @@
 
 import { strFromU8 } from 'fflate';
 import { fail, ok, type Result } from '../base/result.ts';
+import type { BundleHistory } from '../domain/files/bundle-history.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { readBundle } from './bundle.ts';
 import { decodeText } from './formats/decode-text.ts';
@@ -20,6 +21,7 @@ export interface OpenedFile {
   readonly report: FidelityReport;
   /** Bytes of the files that came with it, by SHA-256 in hex. */
   readonly attachments: ReadonlyMap<string, Uint8Array>;
+  readonly history?: BundleHistory;
 }
 
 export const MAX_PAGE_BYTES = 10 * 1024 * 1024;
@@ -68,7 +70,9 @@ const ENCODING: Finding = {
 
 function openBundle(name: string, bytes: Uint8Array): Result<OpenedFile, ImportProblem> {
   const bundle = readBundle(bytes);
-  return bundle.ok ? ok(exact('bundle', name, bundle.value.record, bundle.value.attachments)) : bundle;
+  return bundle.ok
+    ? ok({ ...bundle.value, ...exact('bundle', name, bundle.value.record, bundle.value.attachments) })
+    : bundle;
 }
 
 function exact(

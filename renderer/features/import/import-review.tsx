@@ -84,7 +84,7 @@ export function ImportReview(props: {
           <FindingsList
             sorted={sorted}
             record={record}
-            asksZone={opened.record.meta.timeZone === null && record.days.length > 0}
+            asksZone={!opened.history && opened.record.meta.timeZone === null && record.days.length > 0}
             onZone={setZone}
             onRecord={setRecord}
           />

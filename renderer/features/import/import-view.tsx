@@ -8,6 +8,7 @@ import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { ImportReview } from './import-review.tsx';
 import styles from './import-view.module.css';
+import { MergeStep } from './merge/merge-step.tsx';
 import { adviceFor } from './other-formats.ts';
 import { useReading } from './use-reading.ts';
 
@@ -24,13 +25,20 @@ export function ImportView(props: ImportViewProps) {
   const reading = useReading(source);
   if (source && reading.kind === 'read') {
     return (
-      <ImportReview
-        key={source.name}
-        source={source}
+      <MergeStep
         opened={reading.opened}
+        name={source.name}
         homeHref={props.homeHref}
-        onImported={props.onImported}
-      />
+        onOpen={props.onImported}
+      >
+        <ImportReview
+          key={source.name}
+          source={source}
+          opened={reading.opened}
+          homeHref={props.homeHref}
+          onImported={props.onImported}
+        />
+      </MergeStep>
     );
   }
   return (

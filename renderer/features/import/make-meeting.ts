@@ -7,6 +7,8 @@ import type { Attachment, MeetingRecord } from '../../../shared/domain/meeting.t
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { whyNotKept } from '../../session/attach-files.ts';
+import { applyHistory } from '../../session/file-sync/apply-history.ts';
+import { canAdopt } from '../../session/file-sync/merge-bundle.ts';
 import type { Services } from '../../session/services.tsx';
 
 type MeetingShelf = ReturnType<Services['library']['shelf']>;
@@ -18,21 +20,28 @@ export async function makeMeeting(
   source: OpenedFile,
 ): Promise<MeetingId> {
   const { library, newId } = services;
-  const id = newId() as MeetingId;
+  // With the file's history and id, this copy can later merge with the one that the file was saved from.
+  const history =
+    opened.history && (await canAdopt(library, opened.history, opened.record)) ? opened.history : null;
+  const id = history?.meeting ?? (newId() as MeetingId);
   const shelf = library.shelf(id);
-  for (const { name, sha256 } of opened.record.attachments) {
-    const bytes = opened.attachments.get(sha256 ?? '');
-    if (bytes) await keep(shelf, name, bytes);
-  }
+  await keepAttachments(shelf, opened);
   const original = opened.kind === 'page' ? await keepOriginal(services, shelf, source) : [];
   const record: MeetingRecord = {
     ...opened.record,
     attachments: [...opened.record.attachments, ...original],
   };
-  return library.create((doc) => writeRecord(doc, record), {
+  return library.create((doc) => (history ? applyHistory(doc, history.state) : writeRecord(doc, record)), {
     id,
     keep: { why: 'imported', name: '', by: '' },
   });
+}
+
+export async function keepAttachments(shelf: MeetingShelf, opened: OpenedMeeting): Promise<void> {
+  for (const { name, sha256 } of opened.record.attachments) {
+    const bytes = opened.attachments.get(sha256 ?? '');
+    if (bytes) await keep(shelf, name, bytes);
+  }
 }
 
 /** Rejects with a sentence for the user. */

@@ -1,0 +1,100 @@
+// Comes before the import review. A Quorum file of a meeting that is already here is merged into it; if it cannot be,
+// the user decides.
+
+import { ChevronLeft } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { OpenedFile } from '../../../../shared/import/open-file.ts';
+import { findExisting, mergeHistory } from '../../../session/file-sync/merge-bundle.ts';
+import { type Services, useServices } from '../../../session/services.tsx';
+import { Button } from '../../../ui/button.tsx';
+import page from '../import-view.module.css';
+import { keepAttachments } from '../make-meeting.ts';
+import styles from './merge-step.module.css';
+
+interface Notice {
+  readonly meeting: MeetingId;
+  readonly heading: string;
+  readonly text: string;
+}
+
+/** One merge per opened file, however often the component mounts. */
+const merges = new WeakMap<OpenedFile, Promise<Notice | null>>();
+
+export function MergeStep(props: {
+  readonly opened: OpenedFile;
+  readonly name: string;
+  readonly homeHref: string;
+  readonly onOpen: (id: MeetingId) => void;
+  /** The review, shown when the file is to become a new meeting. */
+  readonly children: ReactNode;
+}): ReactNode {
+  const { opened } = props;
+  const services = useServices();
+  const [result, setResult] = useState<{ readonly of: OpenedFile; readonly notice: Notice | null }>();
+  const notice = opened.kind !== 'bundle' ? null : result?.of === opened ? result.notice : 'busy';
+  useEffect(() => {
+    if (notice !== 'busy') return;
+    const merging = merges.get(opened) ?? merge(services, opened);
+    merges.set(opened, merging);
+    void merging.then((outcome) => setResult({ of: opened, notice: outcome }));
+  }, [services, opened, notice]);
+
+  if (notice === null) return props.children;
+  return (
+    <div className={page.page}>
+      <header className={page.bar}>
+        <a href={props.homeHref} className={page.back} aria-label="Home">
+          <ChevronLeft />
+        </a>
+        <h1>Import</h1>
+        <span className={page.file}>{props.name}</span>
+      </header>
+      <main className={page.start} aria-live="polite">
+        {notice === 'busy' ? (
+          <p>Reading {props.name}...</p>
+        ) : (
+          <div className={styles.card}>
+            <h2>{notice.heading}</h2>
+            <p>{notice.text}</p>
+            <div className={styles.actions}>
+              <Button variant="primary" autoFocus onPress={() => props.onOpen(notice.meeting)}>
+                Open my meeting
+              </Button>
+              <Button onPress={() => setResult({ of: opened, notice: null })}>
+                Import as a separate copy
+              </Button>
+            </div>
+          </div>
+        )}
+      </main>
+    </div>
+  );
+}
+
+async function merge(services: Services, opened: OpenedFile): Promise<Notice | null> {
+  const existing = await findExisting(services.library, opened);
+  if (existing === null) return null;
+  const title = `“${existing.title || 'Untitled meeting'}”`;
+  const notice = (heading: string, text: string): Notice => ({ meeting: existing.id, heading, text });
+  if (existing.history === null) {
+    return notice(
+      `You already have ${title}`,
+      'This file can’t be merged, because it doesn’t carry your meeting’s edit history. Files from older versions of Quorum, separate copies and copies with items left out never do.',
+    );
+  }
+  const failed = `Couldn’t merge into ${title}`;
+  try {
+    await keepAttachments(services.library.shelf(existing.id), opened);
+    const merged = await mergeHistory(services, existing.history);
+    if (!merged.ok) return notice(failed, merged.error);
+    return merged.value === 'changed'
+      ? notice(
+          `Merged into ${title}`,
+          'The changes in this file were combined with yours. The previous version is in History.',
+        )
+      : notice(`${title} is up to date`, 'You already have every change in this file.');
+  } catch (error) {
+    return notice(failed, error instanceof Error ? error.message : String(error));
+  }
+}
