@@ -7,6 +7,7 @@ import { Dialog } from 'react-aria-components/Dialog';
 import { Popover } from 'react-aria-components/Popover';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
+import { canonicalIds } from '../../shared/domain/people/aliases.ts';
 import type { ActionStatus } from '../../shared/text/rich-text.ts';
 import { Button, IconButton } from '../ui/button.tsx';
 import { ComboBox } from '../ui/combo-box.tsx';
@@ -117,7 +118,8 @@ function PeopleField(props: {
   /** The field one comes to. */
   readonly first?: boolean;
 }) {
-  const { label, people, ids, onChange } = props;
+  const { label, people, onChange } = props;
+  const ids = canonicalIds(people, props.ids);
   // The field is made anew for the next name, and the focus stays in it.
   const [added, setAdded] = useState(false);
   const others = people.filter((person) => !ids.includes(person.id));

@@ -5,6 +5,7 @@ import { Circle, CircleCheck, Diamond } from 'lucide-react';
 import { Fragment, type ReactNode } from 'react';
 import { formatDate } from '../../shared/domain/calendar/display.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
+import { findPerson } from '../../shared/domain/people/aliases.ts';
 import { LINE_KINDS, remarkState } from '../../shared/text/line-kinds.ts';
 import type {
   ActionItemNode,
@@ -148,7 +149,7 @@ function ActionLine({
 }) {
   const { assignees, helpers, due, status } = action.attrs;
   const names = (ids: readonly string[]) =>
-    ids.flatMap((id) => people.find((person) => person.id === id)?.name ?? []).join(', ');
+    ids.flatMap((id) => findPerson(people, id)?.name ?? []).join(', ');
   const who = names(assignees);
   const helped = names(helpers);
   return (

@@ -2,16 +2,16 @@
 // was there.
 
 import type * as Y from 'yjs';
+import { editCopies } from './duplicates/copies.ts';
 import { addEntity, command, lastKey, patchEntity } from './entity.ts';
 import { findEntity } from './locate.ts';
 import { markRemoved } from './removal.ts';
 import type { Entity, EntityRoot } from './schema.ts';
 
-/** Runs `edit` on a shown entity; `false`, and nothing done, if there is none. */
+/** Runs `edit` on a shown entity, and on each copy of it; `false`, and nothing done, if there is none. */
 export function change(doc: Y.Doc, root: EntityRoot, id: string, edit: (entity: Entity) => void): boolean {
-  const entity = findEntity(doc, root, id);
-  if (!entity) return false;
-  command(doc, () => edit(entity));
+  if (!findEntity(doc, root, id)) return false;
+  command(doc, () => editCopies(doc, root, id, edit));
   return true;
 }
 

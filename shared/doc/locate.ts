@@ -3,15 +3,18 @@
 
 import type * as Y from 'yjs';
 import type { AgendaItem, Block, Day, Meeting } from '../domain/meeting.ts';
+import { aliasesOf } from './duplicates/copies.ts';
 import { keyBetween, keysFor } from './order-key.ts';
 import { readMeeting } from './read-meeting.ts';
 import { isRemoved } from './removal.ts';
 import { type Entity, type EntityRoot, entityOf } from './schema.ts';
 
-/** The entity if it is shown: not removed, or removed but kept for what it holds. */
+/** The entity if it is shown: not removed, or removed but kept for what it holds or by a copy. */
 export function findEntity(doc: Y.Doc, root: EntityRoot, id: string): Entity | null {
   const entity = entityOf(doc, root, id);
   if (!entity || !isRemoved(entity)) return entity;
+  const canonical = aliasesOf(doc, root).get(id);
+  if (canonical !== undefined) return findEntity(doc, root, canonical);
   return holdsSomething(readMeeting(doc), root, id) ? entity : null;
 }
 

@@ -1,6 +1,8 @@
 // Where all items stand, for a command that puts one somewhere: read from the document itself, as little as it takes.
 
 import type * as Y from 'yjs';
+import { aliasesOf } from './duplicates/copies.ts';
+import type { Aliases } from './duplicates/group.ts';
 import * as read from './read-fields.ts';
 import { isRemoved } from './removal.ts';
 import { type ItemPlace, readKind, readOrder } from './rows.ts';
@@ -9,9 +11,10 @@ import { asEntity, type Entity, rootOf } from './schema.ts';
 /** The places of all items, for as long as the document does not change. */
 export function readItemPlaces(doc: Y.Doc): ReadonlyMap<string, ItemPlace> {
   const places = new Map<string, ItemPlace>();
+  const blocks = aliasesOf(doc, 'blocks');
   rootOf(doc, 'items').forEach((value, id) => {
     const entity = asEntity(id, value);
-    if (entity) places.set(id, new StandingItem(id, entity));
+    if (entity) places.set(id, new StandingItem(id, entity, blocks));
   });
   return places;
 }
@@ -20,14 +23,17 @@ export function readItemPlaces(doc: Y.Doc): ReadonlyMap<string, ItemPlace> {
 class StandingItem implements ItemPlace {
   readonly id: string;
   readonly #entity: Entity;
+  readonly #blocks: Aliases;
 
-  constructor(id: string, entity: Entity) {
+  constructor(id: string, entity: Entity, blocks: Aliases) {
     this.id = id;
     this.#entity = entity;
+    this.#blocks = blocks;
   }
 
   get block(): string {
-    return read.text(this.#entity.get('block'));
+    const block = read.text(this.#entity.get('block'));
+    return this.#blocks.get(block) ?? block;
   }
 
   get parent(): string {

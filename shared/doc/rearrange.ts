@@ -2,6 +2,7 @@
 // `arrange` goes through hundreds of items, and every press in the plan waits for that.
 
 import type { AgendaItem, Block, Meeting } from '../domain/meeting.ts';
+import type { MergedPerson } from '../domain/people/aliases.ts';
 import { asItem } from './arrange.ts';
 import { inOrder } from './arrange-items.ts';
 import type { ItemRow, RowOf, Rows } from './rows.ts';
@@ -27,8 +28,10 @@ export function rearrange(
 ): Meeting | null {
   const changed = new Map<string, ItemRow>();
   const touched = new Set<string>();
+  const aliases = meeting.people.flatMap((person: MergedPerson) => person.aliases ?? []);
   for (const { before, after } of changes) {
     if (!isPlain(before) || !isPlain(after)) return null;
+    if (after.value.presenters.some((id) => aliases.includes(id))) return null;
     changed.set(after.id, after);
     touched.add(before.block).add(after.block);
   }

@@ -32,6 +32,8 @@ export interface Row<T = unknown> {
   readonly removed: boolean;
   readonly order: string;
   readonly value: T;
+  /** On an entity that may have been added twice (duplicates/). */
+  readonly addition?: { readonly addedAs: string; readonly distinctFrom: readonly string[] };
 }
 
 export type DayRow = Row<Pick<Day, 'id' | 'title'> & { readonly date: CalendarDate | null }>;
@@ -168,7 +170,11 @@ function readPlace(root: EntityRoot, get: (field: string) => unknown): object {
 }
 
 function readPosition(id: string, entity: Entity): Omit<Row, 'value'> {
-  return { id, removed: isRemoved(entity), order: readOrder(entity) };
+  const position = { id, removed: isRemoved(entity), order: readOrder(entity) };
+  const addedAs = read.text(entity.get('addedAs'));
+  if (addedAs === '') return position;
+  const distinctFrom = read.text(entity.get('distinctFrom')).split(' ').filter(Boolean);
+  return { ...position, addition: { addedAs, distinctFrom } };
 }
 
 export function readOrder(entity: Entity): string {

@@ -4,6 +4,7 @@
 import { Fragment } from '@tiptap/pm/model';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
+import { findPerson } from '../../../shared/domain/people/aliases.ts';
 import { findByName } from '../../../shared/domain/people/person-search.ts';
 
 /** Attributes that hold a person, or a list of them. */
@@ -12,7 +13,7 @@ const PEOPLE = ['assignees', 'helpers', 'by'];
 /** "p7:Hugo Brandt" for "p7", with spaces that part no list. */
 export function withNames(content: Fragment, people: readonly Person[]): Fragment {
   return mapPeople(content, (id) => {
-    const name = people.find((person) => person.id === id)?.name ?? '';
+    const name = findPerson(people, id)?.name ?? '';
     return name === '' ? id : `${id}:${name.replace(/\s/g, '\u00a0')}`;
   });
 }
@@ -31,7 +32,7 @@ export function withPeople(
   const added = new Map<string, PersonId>();
   return mapPeople(content, (person) => {
     const [id, name] = [idOf(person), copiedName(person)];
-    if (!addPerson || name === '' || people.some((known) => known.id === id)) return id;
+    if (!addPerson || name === '' || findPerson(people, id)) return id;
     const here = findByName(people, name)?.id ?? added.get(name) ?? addPerson(name);
     added.set(name, here);
     return here;

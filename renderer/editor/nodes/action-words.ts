@@ -3,6 +3,7 @@
 import type { Node } from '@tiptap/pm/model';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
+import { canonicalIds, findPerson } from '../../../shared/domain/people/aliases.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { ActionItemNode, ActionStatus } from '../../../shared/text/rich-text.ts';
 import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
@@ -84,9 +85,9 @@ export function inSentence(state: string): string {
   return state.charAt(0).toLowerCase() + state.slice(1);
 }
 
-function names(ids: readonly string[], people: readonly Person[]): string {
-  return ids
-    .map((id) => people.find((person) => person.id === id)?.name ?? 'somebody no longer listed')
+function names(ids: ActionAttrs['assignees'], people: readonly Person[]): string {
+  return canonicalIds(people, ids)
+    .map((id) => findPerson(people, id)?.name ?? 'somebody no longer listed')
     .join(', ');
 }
 

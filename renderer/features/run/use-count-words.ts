@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useMemo } from 'react';
 import { itemText } from '../../../shared/doc/texts.ts';
+import { idsOf } from '../../../shared/domain/people/aliases.ts';
 import { agendaItems, titleOf } from '../../../shared/domain/plan/find-item.ts';
 import type { Finder } from '../../editor/find/find-words.ts';
 import { knownLines } from '../../editor/find/known-lines.ts';
@@ -15,7 +16,8 @@ export function useCountWords(): (find: Finder) => readonly FoundItem[] {
   const days = useMeeting((meeting) => meeting.days);
   const people = useMeeting((meeting) => meeting.people);
   const known = useMemo(
-    () => knownLines(new Map(people.map(({ id, name }) => [id as string, name]))),
+    () =>
+      knownLines(new Map(people.flatMap((person) => idsOf(person).map((id) => [id, person.name] as const)))),
     [people],
   );
   useEffect(() => known.forget, [known]);

@@ -2,8 +2,10 @@ import type * as Y from 'yjs';
 import type { BlockId, DayId, NewId } from '../../domain/ids.ts';
 import type { Block } from '../../domain/meeting.ts';
 import { change, editEntity } from '../change.ts';
+import { additionFields, aliasesOf, canonicalId, editCopies, isSame } from '../duplicates/copies.ts';
 import { addEntity, command, replaceFields } from '../entity.ts';
 import { findBlock, findDay, findEntity, orderKeyAt } from '../locate.ts';
+import { text } from '../read-fields.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { markRemoved } from '../removal.ts';
 import { entityOf } from '../schema.ts';
@@ -21,7 +23,16 @@ export function addBlock(
   const id = newId() as BlockId;
   command(doc, () => {
     const order = orderKeyInDay(doc, day, id, index);
-    addEntity(doc, 'blocks', id, { title: '', ...fields, day, order });
+    // Only a day's first block merges: it comes with the day, while further ones are added on purpose.
+    const addedAs =
+      blocksOf(doc, day).length > 0 ? '' : text(entityOf(doc, 'days', day)?.get('addedAs')) || day;
+    addEntity(doc, 'blocks', id, {
+      title: '',
+      ...fields,
+      day,
+      order,
+      ...additionFields(doc, 'blocks', addedAs),
+    });
   });
   return id;
 }
@@ -45,7 +56,7 @@ export function moveBlock(
 /** Removes the block with all that is shown in it. */
 export function removeBlock(doc: Y.Doc, id: BlockId): boolean {
   if (!findEntity(doc, 'blocks', id)) return false;
-  const block = findBlock(readMeeting(doc), id);
+  const block = findBlock(readMeeting(doc), canonicalId(doc, 'blocks', id));
   if (!block) return false;
   command(doc, () => markBlockRemoved(doc, block));
   return true;
@@ -53,11 +64,16 @@ export function removeBlock(doc: Y.Doc, id: BlockId): boolean {
 
 export function markBlockRemoved(doc: Y.Doc, block: Block): void {
   for (const item of block.items) markItemRemoved(doc, item);
-  const entity = entityOf(doc, 'blocks', block.id);
-  if (entity) markRemoved(entity);
+  editCopies(doc, 'blocks', block.id, markRemoved);
 }
 
 function orderKeyInDay(doc: Y.Doc, day: DayId, id: BlockId, index?: number): string {
-  const shown = findDay(readMeeting(doc), day)?.blocks.map((block) => block.id) ?? [];
-  return orderKeyAt(doc, 'blocks', shown, { id, index }, (block) => block.get('day') === day);
+  const days = aliasesOf(doc, 'days');
+  return orderKeyAt(doc, 'blocks', blocksOf(doc, day), { id, index }, (block) =>
+    isSame(days, block.get('day'), day),
+  );
+}
+
+function blocksOf(doc: Y.Doc, day: DayId): readonly BlockId[] {
+  return findDay(readMeeting(doc), canonicalId(doc, 'days', day))?.blocks.map((block) => block.id) ?? [];
 }

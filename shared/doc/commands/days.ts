@@ -3,6 +3,7 @@ import type { DayId, NewId } from '../../domain/ids.ts';
 import type { Day } from '../../domain/meeting.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import { editEntity } from '../change.ts';
+import { additionFields, canonicalId, editCopies } from '../duplicates/copies.ts';
 import { addEntity, command } from '../entity.ts';
 import { findDay, findEntity } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
@@ -15,7 +16,9 @@ export function addDay(
   fields: { readonly date: CalendarDate; readonly title?: string },
 ): DayId {
   const id = newId() as DayId;
-  command(doc, () => addEntity(doc, 'days', id, { title: '', ...fields }));
+  command(doc, () =>
+    addEntity(doc, 'days', id, { title: '', ...fields, ...additionFields(doc, 'days', fields.date) }),
+  );
   return id;
 }
 
@@ -25,11 +28,11 @@ export function editDay(doc: Y.Doc, id: DayId, patch: Partial<Pick<Day, 'date' |
 
 /** Removes the day with all that is shown in it. */
 export function removeDay(doc: Y.Doc, id: DayId): boolean {
-  const day = findEntity(doc, 'days', id);
-  if (!day) return false;
+  const day = findDay(readMeeting(doc), canonicalId(doc, 'days', id));
+  if (!day || !findEntity(doc, 'days', id)) return false;
   command(doc, () => {
-    for (const block of findDay(readMeeting(doc), id)?.blocks ?? []) markBlockRemoved(doc, block);
-    markRemoved(day);
+    for (const block of day.blocks) markBlockRemoved(doc, block);
+    editCopies(doc, 'days', id, markRemoved);
   });
   return true;
 }

@@ -3,6 +3,7 @@
 import type * as Y from 'yjs';
 import type { BlockId, ItemId } from '../../domain/ids.ts';
 import { arrangeItems, itemsOfBlock, type PlacedItem } from '../arrange-items.ts';
+import { aliasesOf, canonicalId, isSame } from '../duplicates/copies.ts';
 import { findEntity, orderKeyAt } from '../locate.ts';
 import { readItemPlaces } from '../read-item-places.ts';
 import type { ItemPlace } from '../rows.ts';
@@ -47,7 +48,8 @@ export function placeItem(
 /** What is shown at a place, in order. */
 export function itemsAt(doc: Y.Doc, to: PlaceOrEnd): readonly string[] {
   const places = readItemPlaces(doc);
-  if ('block' in to) return itemsOfBlock(places, to.block).map(({ row }) => row.id);
+  if ('block' in to)
+    return itemsOfBlock(places, canonicalId(doc, 'blocks', to.block)).map(({ row }) => row.id);
   return findPlaced(arrangeItems(places), to.round)?.slots.map(({ id }) => id) ?? [];
 }
 
@@ -72,7 +74,8 @@ function placeInBlock(
   index?: number,
 ): PlaceFields | null {
   if (!findEntity(doc, 'blocks', block)) return null;
-  const belongs = (item: Entity) => item.get('block') === block && !item.get('parent');
+  const aliases = aliasesOf(doc, 'blocks');
+  const belongs = (item: Entity) => isSame(aliases, item.get('block'), block) && !item.get('parent');
   return { block, parent: null, order: orderKeyAt(doc, 'items', shown, { id, index }, belongs) };
 }
 

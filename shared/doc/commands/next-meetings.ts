@@ -1,13 +1,16 @@
 import type * as Y from 'yjs';
 import type { NewId, NextMeetingId } from '../../domain/ids.ts';
 import type { NextMeeting } from '../../domain/meeting.ts';
+import { foldName } from '../../domain/people/person-search.ts';
 import { addListed, editEntity, removeEntity } from '../change.ts';
+import { additionFields } from '../duplicates/copies.ts';
 
 export type NextMeetingFields = Partial<Omit<NextMeeting, 'id'>>;
 
 export function addNextMeeting(doc: Y.Doc, newId: NewId, fields: NextMeetingFields): NextMeetingId {
   const id = newId() as NextMeetingId;
-  addListed(doc, 'next', id, { title: '', dates: '', mode: '', note: '', ...fields });
+  const addition = additionFields(doc, 'next', foldName(fields.dates || fields.title || ''));
+  addListed(doc, 'next', id, { title: '', dates: '', mode: '', note: '', ...fields, ...addition });
   return id;
 }
 

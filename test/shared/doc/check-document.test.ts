@@ -55,7 +55,8 @@ describe('checking a document', () => {
       if (!ids[root]) doc.getMap(root).set(id, new Y.Map([['confidential', true]]));
       const row = present(readRow(doc, root, id));
       const { value, order: _, removed: __, id: ___, ...place } = row;
-      const inner = ['id', 'items', 'slots', ...SET_FIELDS[root]];
+      // `addition` is bookkeeping, which is neither repaired nor restored.
+      const inner = ['id', 'addition', 'items', 'slots', ...SET_FIELDS[root]];
       const read = [...Object.keys({ ...value, ...place }).filter((name) => !inner.includes(name))];
       const known = VALUE_FIELDS[root].filter((name) => name !== 'order');
       expect(known.toSorted()).toEqual(read.toSorted());

@@ -1,0 +1,102 @@
+// Replaces each group of copies by one row, and points all references at it.
+
+import type { PersonKind } from '../../domain/meeting.ts';
+import type { MergedPerson } from '../../domain/people/aliases.ts';
+import type { Row, RowOf, Rows } from '../rows.ts';
+import { type Aliases, aliasesIn, type Copies, groupCopies } from './group.ts';
+
+/** The most specific first: `attendee` and `named` are defaults. */
+const PERSON_KINDS: readonly PersonKind[] = ['absent', 'guest', 'attendee', 'named'];
+
+/** The same object when nothing was added twice. */
+export function mergeDuplicates(rows: Rows): Rows {
+  const people = groupCopies('people', rows.people.values());
+  const days = groupCopies('days', rows.days.values());
+  const blocks = groupCopies('blocks', rows.blocks.values(), aliasesIn(days));
+  const next = groupCopies('next', rows.next.values());
+  if (people.length + days.length + blocks.length + next.length === 0) return rows;
+  const merged: Rows = {
+    ...rows,
+    people: collapse(rows.people, people, mergePeople),
+    days: collapse(rows.days, days, (values) => ({ title: joined(values, 'title') })),
+    blocks: collapse(rows.blocks, blocks, (values) => ({
+      title: joined(values, 'title'),
+      moderators: values.flatMap(({ moderators }) => moderators),
+    })),
+    next: collapse(rows.next, next, (values) => ({
+      title: joined(values, 'title'),
+      mode: joined(values, 'mode'),
+      note: joined(values, 'note'),
+    })),
+  };
+  return redirect(merged, aliasesIn(people), aliasesIn(days), aliasesIn(blocks));
+}
+
+type PersonRow = RowOf['people'];
+
+function mergePeople(
+  values: readonly PersonRow['value'][],
+  [, ...copies]: Copies<PersonRow>,
+): Partial<MergedPerson> {
+  return {
+    kind: PERSON_KINDS.find((kind) => values.some((value) => value.kind === kind)) ?? 'named',
+    email: joined(values, 'email'),
+    organisation: joined(values, 'organisation'),
+    role: joined(values, 'role'),
+    remark: joined(values, 'remark'),
+    apology: values.some(({ apology }) => apology !== null) ? joined(values, 'apology') : null,
+    timeZone: values.find(({ timeZone }) => timeZone !== null)?.timeZone ?? null,
+    guestOf: [...new Set(values.flatMap(({ guestOf }) => guestOf))],
+    aliases: copies.map(({ value }) => value.id),
+  };
+}
+
+function collapse<T extends Row<object>>(
+  rows: ReadonlyMap<string, T>,
+  groups: readonly Copies<T>[],
+  merge: (values: readonly T['value'][], copies: Copies<T>) => Partial<T['value']>,
+): Map<string, T> {
+  const collapsed = new Map(rows);
+  for (const copies of groups) {
+    const [first] = copies;
+    // A copy whose addition was undone contributes no fields, but references to it still resolve.
+    const values = copies.filter(({ removed }) => removed === first.removed).map(({ value }) => value);
+    for (const { id } of copies) collapsed.delete(id);
+    collapsed.set(first.id, { ...first, value: { ...first.value, ...merge(values, copies) } });
+  }
+  return collapsed;
+}
+
+/** Every different text that was entered: "Chair / Treasurer". */
+function joined<F extends string>(values: readonly Readonly<Record<F, string | null>>[], field: F): string {
+  const texts = new Map(values.map((value) => [value[field]?.trim().toLowerCase() ?? '', value[field]]));
+  texts.delete('');
+  return [...texts.values()].join(' / ');
+}
+
+function redirect(rows: Rows, people: Aliases, days: Aliases, blocks: Aliases): Rows {
+  const person = <T extends string>(id: T): T => (people.get(id) ?? id) as T;
+  const all = <T extends string>(ids: readonly T[]): T[] => [...new Set(ids.map(person))];
+  return {
+    ...rows,
+    blocks: mapRows(rows.blocks, ({ day, value }) => ({
+      day: days.get(day) ?? day,
+      value: { ...value, moderators: all(value.moderators) },
+    })),
+    items: mapRows(rows.items, ({ block, value }) => ({
+      block: blocks.get(block) ?? block,
+      value: { ...value, presenters: all(value.presenters) },
+    })),
+    proposals: mapRows(rows.proposals, ({ value }) => ({
+      value: { ...value, requestedBy: all(value.requestedBy), presenters: all(value.presenters) },
+    })),
+    attendance: mapRows(rows.attendance, ({ value }) => ({
+      value: { ...value, person: person(value.person) },
+    })),
+    run: rows.run.map((event) => ('person' in event ? { ...event, person: person(event.person) } : event)),
+  };
+}
+
+function mapRows<T>(rows: ReadonlyMap<string, T>, patch: (row: T) => Partial<T>): Map<string, T> {
+  return new Map([...rows].map(([id, row]) => [id, { ...row, ...patch(row) }]));
+}
