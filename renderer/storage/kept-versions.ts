@@ -1,9 +1,11 @@
-// States of meetings that are kept before a merge, or around a repair (the spoilt one and the last good one).
+// States of meetings that are kept before a merge or upgrade, or around a repair (the spoilt one and the last good one).
 // Apart from the snapshots, which the log builds on: nothing is ever built on a spoilt state. History lists them with the
 // others (versions.ts).
 
 import * as Y from 'yjs';
+import { LOADED } from '../../shared/doc/origins.ts';
 import { readMeeting } from '../../shared/doc/read-meeting.ts';
+import { checkVersion } from '../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { crc32 } from './checksum.ts';
@@ -30,7 +32,7 @@ export async function keepVersions(
     ...(good ? [{ state: 'good' as const, at: good.at, ...contentOf(good.doc) }] : []),
   ];
   const rows = states.map((state) => ({ ...state, meeting, keptAt: now, reason }));
-  await addRows(db, meeting, rows, (all) => all.filter((row) => !isBeforeMerge(row)).slice(0, -KEPT_ROWS));
+  await addRows(db, meeting, rows, (all) => all.filter(isOfRepair).slice(0, -KEPT_ROWS));
   return good?.doc ?? null;
 }
 
@@ -43,8 +45,37 @@ export function keepBeforeMerge(db: LibraryDb, meeting: MeetingId, doc: Y.Doc, n
   return addRows(db, meeting, [row], (all) => all.filter(isBeforeMerge).slice(0, -MERGE_ROWS));
 }
 
+/**
+ * Backs up a document of an older schema, whoever upgrades it: this window or a peer. The log awaits the returned
+ * function before each write, so an upgrade never reaches the disk ahead of its backup. Backups never expire.
+ */
+export function backUpBeforeUpgrade(
+  db: LibraryDb,
+  meeting: MeetingId,
+  doc: Y.Doc,
+  now: () => Instant,
+): () => Promise<void> {
+  let backup: NewRow | null = null;
+  doc.on('beforeTransaction', ({ origin }: Y.Transaction) => {
+    if (backup || origin === LOADED || checkVersion(doc) !== 'older') return;
+    const at = now();
+    backup = { meeting, state: 'before-upgrade', at, keptAt: at, reason: '', ...contentOf(doc) };
+  });
+  return async () => {
+    if (!backup || checkVersion(doc) === 'older') return;
+    const { state, bytes } = backup;
+    const crc = crc32(bytes);
+    // Another window, or a run that was killed, may have stored the same state.
+    await addRows(db, meeting, [backup], (all) =>
+      all.filter((row) => row.state === state && row.crc === crc).slice(1),
+    );
+    backup = null;
+  };
+}
+
 type NewRow = Omit<KeptRow, 'size' | 'crc'> & { readonly bytes: Uint8Array };
 
+const isOfRepair = ({ state }: KeptRow): boolean => state === 'spoilt' || state === 'good';
 const isBeforeMerge = ({ state }: KeptRow): boolean => state === 'before-merge';
 
 function addRows(

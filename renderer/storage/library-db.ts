@@ -96,11 +96,11 @@ export interface DamagedRow {
   readonly bytes: Uint8Array;
 }
 
-/** A state of a meeting that was kept because another took its place: around a repair, or before a merge. */
+/** A state of a meeting that was kept because another took its place: around a repair, or before a merge or upgrade. */
 export interface KeptRow {
   readonly id?: number;
   readonly meeting: MeetingId;
-  readonly state: 'spoilt' | 'good' | 'before-merge';
+  readonly state: 'spoilt' | 'good' | 'before-merge' | 'before-upgrade';
   /** When it was kept. */
   readonly keptAt: Instant;
   /** The last change in it. */

@@ -9,7 +9,7 @@ import { checkVersion } from '../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { crc32 } from './checksum.ts';
-import { type LibraryDb, type SnapshotRow, snapshotsFrom } from './library-db.ts';
+import { type KeptRow, type LibraryDb, type SnapshotRow, snapshotsFrom } from './library-db.ts';
 import { isVerified } from './load-meeting.ts';
 import { isShown, keptSnapshots, type VersionReason } from './version-policy.ts';
 
@@ -22,7 +22,7 @@ export interface Version {
    * Why it is there: on purpose, before the first edit of a later day, every so often while people wrote, or around a
    * repair (the spoilt state, and the last good one before it).
    */
-  readonly why: VersionReason | 'day' | 'edited' | 'spoilt' | 'good' | 'before-merge';
+  readonly why: VersionReason | 'day' | 'edited' | KeptRow['state'];
   /** The name it was given, or what a repair was for; '' for all others. */
   readonly name: string;
   /** Who named it, pressed or restored; '' where nobody is known. */

@@ -17,6 +17,7 @@ const REASONS: Readonly<Record<Exclude<Version['why'], 'named'>, string>> = {
   restore: 'Before a restore',
   imported: 'Imported',
   'before-merge': 'Before a merge',
+  'before-upgrade': 'Before the format upgrade',
   merged: 'Merged with others',
   day: 'End of the day',
   edited: 'While writing',
