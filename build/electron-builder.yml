@@ -21,6 +21,7 @@ extraResources:
   - from: dist/THIRD-PARTY-LICENSES.txt
     to: THIRD-PARTY-LICENSES.txt
 asar: true
+asarUnpack: ["**/*.node"]
 npmRebuild: false
 icon: build/icons/icon.png
 extraMetadata:

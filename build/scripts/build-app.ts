@@ -6,7 +6,7 @@ import { build } from 'vite';
 import { ROOT } from './project.ts';
 
 const STAMP = join(ROOT, 'dist', '.built');
-const CONFIGS = ['vite', 'vite.offline', 'vite.electron', 'vite.preload', 'vite.relay'].map(
+const CONFIGS = ['vite', 'vite.offline', 'vite.electron', 'vite.preload', 'vite.relay', 'vite.peer'].map(
   (name) => `build/${name}.config.ts`,
 );
 const SOURCES = [

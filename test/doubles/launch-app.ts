@@ -28,6 +28,9 @@ export interface LaunchOptions {
   readonly userData?: string;
 }
 
+// No app that a test starts may join the public peer-to-peer network. The laboratory sets its own after this.
+process.env.QUORUM_DHT_BOOTSTRAP = 'off';
+
 const electron = installedElectron();
 /** Said once by each report: which of the two the specifications of the shell ran on. */
 export const SHELL_RUNS_ON = 'path' in electron ? 'electron' : 'stand-in';

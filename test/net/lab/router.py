@@ -15,6 +15,8 @@ import struct
 import sys
 import time
 
+from nat import Nat
+
 TUNSETIFF = 0x400454CA
 IFF_TUN = 0x0001
 IFF_NO_PI = 0x1000
@@ -37,6 +39,7 @@ class Router:
         self.down = set()
         self.cuts = []
         self.addresses = {socket.inet_aton(f"10.77.{i}.2"): i for i in range(len(names))}
+        self.nats = {}
         self.queue = []
         self.count = 0
         self.passed = [0] * len(names)
@@ -53,6 +56,10 @@ class Router:
             self.cuts = [(cut["from"], cut["to"], PROTOCOLS.get(cut["carries"])) for cut in wanted["cuts"]]
         for address, node in wanted.get("addresses", {}).items():
             self.addresses[socket.inet_aton(address)] = node
+        for node, kind in wanted.get("nats", {}).items():
+            public = socket.inet_aton(f"203.0.113.{node}")
+            self.nats[int(node)] = Nat(kind, public, self.random)
+            self.addresses[public] = int(node)
         return json.dumps({"bytesTo": self.passed, "lost": self.lost})
 
     def is_lost(self, source, target, protocol):
@@ -75,7 +82,11 @@ class Router:
             if packet[0] >> 4 != 4:
                 continue
             target = self.addresses.get(packet[16:20])
-            if self.is_lost(source, target, packet[9]) or len(self.queue) >= MOST_QUEUED:
+            if source in self.nats:
+                packet = self.nats[source].outbound(packet)
+            if packet and target in self.nats:
+                packet = self.nats[target].inbound(packet)
+            if not packet or self.is_lost(source, target, packet[9]) or len(self.queue) >= MOST_QUEUED:
                 self.lost += 1
             elif self.delay == 0 and self.jitter == 0:
                 self.give(target, packet)

@@ -13,6 +13,9 @@ export interface Cut {
   readonly carries: 'udp' | 'tcp' | 'all';
 }
 
+/** See nat.py. */
+export type NatKind = 'cone' | 'symmetric';
+
 export interface Conditions {
   /** One way, for every packet. */
   readonly delayMs: number;
@@ -25,6 +28,8 @@ export interface Conditions {
   readonly cuts: readonly Cut[];
   /** Further addresses -> whose they are. */
   readonly addresses: Readonly<Record<string, number>>;
+  /** Puts computers behind a NAT each, whose public address is 203.0.113.<number>. */
+  readonly nats?: Readonly<Record<number, NatKind>>;
 }
 
 /** Since the start. */
@@ -44,7 +49,7 @@ const SCRIPT = join(import.meta.dirname, 'router.py');
 
 /** Resolves when the devices are there, still in the namespace of this process. The seed is that of what gets lost. */
 export async function startRouter(devices: readonly string[], seed: number): Promise<Router> {
-  const child = spawn('python3', ['-u', SCRIPT, String(seed), ...devices], {
+  const child = spawn('python3', ['-uB', SCRIPT, String(seed), ...devices], {
     stdio: ['pipe', 'pipe', 'inherit'],
   });
   const exited = once(child, 'exit');

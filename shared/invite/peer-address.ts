@@ -1,0 +1,25 @@
+// The address of a relay that is reached through the peer-to-peer network: its public key in place of a host.
+// It is a valid relay address, so invites need no new format. Opened as it stands it fails without touching the
+// network, because `.localhost` is never looked up and browsers block port 9.
+
+export interface PeerAddress {
+  /** 32 bytes in hex. */
+  readonly key: string;
+  /** 16 bytes in hex. Nodes of the network learn the key; only the invited learn this. */
+  readonly token: string;
+}
+
+const ADDRESS = /^ws:\/\/([0-9a-f]{32})\.([0-9a-f]{32})\.peer\.localhost:9\/([0-9a-f]{32})\/(signal|sync)$/;
+
+export function formatPeerAddress({ key, token }: PeerAddress): string {
+  return `ws://${key.slice(0, 32)}.${key.slice(32)}.peer.localhost:9/${token}/signal`;
+}
+
+export function isPeerAddress(url: string): boolean {
+  return ADDRESS.test(url);
+}
+
+/** The URL that reaches a peer address through the desktop app's gateway. Any other address stays as it is. */
+export function throughGateway(url: string, gateway: string): string {
+  return url.replace(ADDRESS, `${gateway}$1$2/$3/$4`);
+}
