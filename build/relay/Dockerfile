@@ -1,6 +1,6 @@
 # The relay and the app it serves, as one container. From the project's root:
 #   docker build -f build/relay/Dockerfile -t quorum-relay .
-#   docker run -p 4718:4718 quorum-relay
+#   docker run -p 4718:4718 -v quorum-data:/data quorum-relay
 
 FROM node:24-slim AS build
 WORKDIR /quorum
@@ -21,6 +21,10 @@ WORKDIR /quorum
 COPY package.json ./
 COPY --from=build /quorum/dist/electron/relay.js dist/electron/relay.js
 COPY --from=build /quorum/dist/renderer dist/renderer
+# The database is /data/relay.sqlite.
+RUN mkdir /data && chown node:node /data
+ENV STATE_DIRECTORY=/data
+VOLUME /data
 USER node
 EXPOSE 4718
 HEALTHCHECK --interval=30s --timeout=3s --start-period=5s \

@@ -35,6 +35,13 @@ describe('the container', () => {
   });
 });
 
+test("coturn's quota matches its port range", () => {
+  const value = (name: string): number =>
+    Number(new RegExp(`^${name}=(\\d+)$`, 'm').exec(read('turnserver.conf'))?.[1]);
+  expect(value('max-port') - value('min-port') + 1 - value('total-quota')).toBe(0);
+  expect(read('../../docs/self-hosting.md')).toContain(`${value('min-port')} to ${value('max-port')}`);
+});
+
 describe('the service', () => {
   const unit = read('quorum-relay.service');
 
@@ -51,17 +58,20 @@ describe('the service', () => {
   });
 });
 
-test.each(['README.md', 'nginx.conf', 'Caddyfile', 'turnserver.conf', 'quorum-relay.service'])(
-  '%s names only options, files and ports of the relay that there are',
-  (name) => {
-    const text = read(name);
-    const foreign = ['--deploy-hook', '--now'];
-    for (const [option] of text.matchAll(/(?<![\w-])--[a-z-]{3,}/g)) {
-      if (foreign.includes(option)) continue;
-      expect(option === '--help' || USAGE.includes(`${option} `), option).toBe(true);
-    }
-    for (const [, file] of text.matchAll(/\]\(([\w.-]+)\)/g))
-      expect(existsSync(join(ROOT, 'build/relay', file ?? ''))).toBe(true);
-    for (const [, port] of text.matchAll(/127\.0\.0\.1:(\d+)/g)) expect(Number(port)).toBe(USUAL_PORT);
-  },
-);
+test.each([
+  '../../docs/self-hosting.md',
+  'nginx.conf',
+  'Caddyfile',
+  'turnserver.conf',
+  'quorum-relay.service',
+])('%s names only options, files and ports of the relay that there are', (name) => {
+  const text = read(name);
+  const foreign = ['--deploy-hook', '--now', '--format', '--file', '--dbname'];
+  for (const [option] of text.matchAll(/(?<![\w-])--[a-z-]{3,}/g)) {
+    if (foreign.includes(option)) continue;
+    expect(option === '--help' || USAGE.includes(`${option} `), option).toBe(true);
+  }
+  for (const [, file] of text.matchAll(/\]\(([\w./-]+)\)/g))
+    expect(existsSync(join(ROOT, 'docs', file ?? '')), file).toBe(true);
+  for (const [, port] of text.matchAll(/127\.0\.0\.1:(\d+)/g)) expect(Number(port)).toBe(USUAL_PORT);
+});
