@@ -5,6 +5,7 @@ import type { Editor, Range } from '@tiptap/core';
 import type { Transaction } from '@tiptap/pm/state';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
+import { canonicalIds } from '../../../shared/domain/people/aliases.ts';
 import { BLANK_PERSON } from '../../../shared/domain/people/blank-person.ts';
 import { findByName, foldName, searchPeople } from '../../../shared/domain/people/person-search.ts';
 import { readAction } from '../nodes/action-words.ts';
@@ -30,7 +31,7 @@ const LINK = /(?:\s|[,&/]|\b(?:and|und|et|y|e|en|och)\b)*$/i;
 export function peopleChoices(host: PeopleHost, editor: Editor, typed: string): readonly Choice[] {
   if (/^\s|\s{2}/.test(typed)) return [];
   const action = actionAt(editor.state.selection.$from);
-  const taken = action ? readAction(action.node).assignees : [];
+  const taken = action ? canonicalIds(host.people(), readAction(action.node).assignees) : [];
   // Known by their names until they are taken: only then are they people of the meeting.
   const strangers = host
     .here()

@@ -4,8 +4,9 @@
 import { Lightbulb } from 'lucide-react';
 import { type FocusEvent, useCallback, useEffect, useState } from 'react';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
+import { canonicalId } from '../../../shared/doc/duplicates/copies.ts';
 import type { DayId, ItemId, ProposalId } from '../../../shared/domain/ids.ts';
-import { useMeeting, useSync } from '../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
@@ -50,7 +51,10 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
     if (addressed !== null) showProposal(addressed);
   }, [addressed, showProposal]);
   const isTemplate = useMeeting((meeting) => meeting.meta.template);
-  const day = wanted !== null && dayIds.includes(wanted) ? wanted : (dayIds[0] ?? null);
+  const { doc } = useOpenMeeting();
+  // A day that somebody else added too may have their id by now.
+  const canonical = wanted && canonicalId(doc, 'days', wanted);
+  const day = dayIds.find((id) => id === canonical) ?? dayIds[0] ?? null;
   return (
     <ShowProposalContext value={showProposal}>
       <PasteHost day={day} onDay={setWanted}>
