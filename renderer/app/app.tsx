@@ -26,6 +26,7 @@ import { Places, preloadMeeting } from './places.tsx';
 import { TimerPlace } from './timer-place.tsx';
 import { useCommands } from './use-commands.ts';
 import { useFocusKept } from './use-focus-kept.ts';
+import { useFollowUp } from './use-follow-up.ts';
 import { useGivenInvite } from './use-given-invite.ts';
 import { useHostEvents } from './use-host-events.ts';
 import { useOpenTimer } from './use-open-timer.ts';
@@ -157,6 +158,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   });
   useShortcuts(commands);
   useFocusKept();
+  useFollowUp(meetingId ?? null, preferences);
   useHostEvents(host, commands, toImport);
 
   return (

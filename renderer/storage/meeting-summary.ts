@@ -15,6 +15,8 @@ export interface MeetingSummary {
   readonly id: MeetingId;
   readonly title: string;
   readonly series: string;
+  /** Its recurrence rule, if it has one. */
+  readonly repeat?: string;
   /** A pattern to make meetings from: listed apart, and never live. */
   readonly template: boolean;
   readonly timeZone: TimeZone | null;
@@ -80,6 +82,7 @@ export function buildFacts(id: MeetingId, record: MeetingRecord, updatedAt: Inst
     id,
     title: meta.title,
     series: meta.series,
+    ...(meta.repeat && { repeat: meta.repeat }),
     template: meta.template,
     timeZone: meta.timeZone,
     firstDay: first?.date ?? null,

@@ -15,6 +15,7 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
     const title = meta.get('title');
     meta.set('title', `${typeof title === 'string' ? title : ''} (copy)`.trim());
     meta.set('createdAt', createdAt);
+    meta.delete('repeat');
     // The log of a run only grows; the copy begins its own. Who was there is asked anew, and nothing of it is published.
     runOf(to).delete(0, runOf(to).length);
     for (const root of ['attendance', 'publications'] as const) {

@@ -19,6 +19,7 @@ import type {
 } from '../domain/meeting.ts';
 import { isLineName } from '../domain/registers/line-numbers.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
+import { parseRecurrence } from '../domain/series/recurrence.ts';
 import type { CalendarDate, Instant } from '../domain/time.ts';
 import { membersOf } from './entity.ts';
 import * as read from './read-fields.ts';
@@ -196,6 +197,7 @@ export function readMeta(doc: Y.Doc): MeetingMeta {
     template: meta.get('template') === true,
     createdAt: read.instant(meta.get('createdAt')) ?? (0 as Instant),
     ...(isLanguage(language) && { language }),
+    ...(parseRecurrence(meta.get('repeat')) && { repeat: read.text(meta.get('repeat')) }),
   };
 }
 

@@ -50,6 +50,8 @@ export interface MeetingMeta {
   readonly createdAt: Instant;
   /** Of labels and dates in exports. Where it is missing, it is detected from the texts. */
   readonly language?: Language;
+  /** How the meeting repeats (series/recurrence.ts); absent if it does not. */
+  readonly repeat?: string;
 }
 
 export type JoinWayKind = 'link' | 'room' | 'phone' | 'place' | 'slides' | 'other';

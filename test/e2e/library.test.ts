@@ -119,7 +119,7 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
   await plan.getByText(/1 parked topic, as proposals/).waitFor();
   expect(await axeFinds()).toEqual([]);
   await plan.getByRole('button', { name: 'Plan it' }).click();
-  await page.getByText('4–5 Oct 2027').first().waitFor();
+  await heading(2, 'Monday 4 October').waitFor();
   expect((await titles()).map((title) => title.trim())).toEqual(['Review of action items', 'Break', 'Close']);
   await page.getByText('The new house').first().waitFor();
   await page.getByRole('link', { name: '2–4 Jun 2027' }).click();
@@ -148,12 +148,9 @@ test('a deleted meeting is kept for a while, and restored from its list', async 
 test('an action item that the next meeting took over is one task, and the meeting before leads to it', async () => {
   await page.getByRole('link', { name: 'Summer days' }).first().click();
   await page.getByRole('link', { name: 'Run', exact: true }).click();
-  const chip = page.getByRole('button', { name: 'Carried over to Summer days, 4 Oct 2027' });
-  await chip.waitFor();
   const before = new URL(page.url()).hash.replace(/\/run.*/, '/actions');
   const line = page.getByRole('group', { name: /^Action item/ });
-  expect(await line.getByRole('checkbox').isDisabled()).toBe(true);
-  await chip.click();
+  expect(await line.getAttribute('aria-label')).toMatch(/open$/);
   await line.getByRole('checkbox', { disabled: false }).click();
 
   const goTo = (hash: string) => page.evaluate((place) => location.assign(place), hash);
@@ -165,7 +162,7 @@ test('an action item that the next meeting took over is one task, and the meetin
 
   await goTo(before);
   await rows.getByRole('link', { name: 'Done carried to 4 Oct 2027' }).waitFor();
-  expect(await rows.getByRole('checkbox', { name: /^Done/ }).isDisabled()).toBe(true);
+  expect(await rows.getByRole('checkbox', { name: /^Done/ }).isChecked()).toBe(true);
   expect(await axeFinds()).toEqual([]);
 });
 

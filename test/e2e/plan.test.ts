@@ -201,7 +201,7 @@ describe('an agenda', () => {
     );
     expect(await focusedCell()).toBe('News');
     await page.keyboard.press('Alt+Shift+ArrowUp');
-    await says(/first place of the day/);
+    await says(/Already at the top/);
 
     await page.locator('[data-cell="grip"]').nth(0).focus();
     await page.keyboard.press('Enter');
@@ -606,7 +606,7 @@ describe('an agenda', () => {
       await column.getByRole('heading', { name: title }).waitFor();
     }
     await column.getByText('1 h – 1 h 30 open').waitFor();
-    await column.getByRole('button', { name: 'Add to day 1' }).first().click();
+    await column.getByRole('button', { name: 'Add to agenda' }).first().click();
     await expect.poll(async () => (await rows())[4]).toBe('11:00–11:30 30+ Recovery rehearsals');
     await plan().getByText('from a proposal').waitFor();
     await column.getByRole('button', { name: 'Decline…' }).click();

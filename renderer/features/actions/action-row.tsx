@@ -26,8 +26,10 @@ export interface ActionRowProps {
 /** The cells of a row. */
 export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
   const { entry, selected, chosen, onChoose } = props;
-  const { edit, readOnly, addressOf } = useRegister(entry);
+  const { edit, readOnly, addressOf } = useRegister();
   const { key, text } = entry;
+  // A carried action can be ticked in any of its meetings, unless it was deferred to the later one.
+  const deferred = entry.status === 'deferred' ? entry.later : undefined;
   const tickets = ticketsOf(entry, addressOf).filter(({ href, title }) => href !== null || title !== '');
   return (
     <>
@@ -43,8 +45,8 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
       <td>
         <Tick
           label={`Done: ${text}`}
-          checked={(entry.later?.line ?? entry).status === 'done'}
-          isDisabled={readOnly}
+          checked={(deferred?.line ?? entry).status === 'done'}
+          isDisabled={readOnly || deferred !== undefined}
           onChange={(done) => {
             edit([toStatus(entry, done ? 'done' : 'open')], `${done ? 'Done' : 'Open'}: ${text}`);
           }}

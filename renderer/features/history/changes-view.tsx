@@ -70,7 +70,7 @@ export function ChangesView({ changes, itemHref, restoreItem }: ChangesViewProps
                 <Button
                   size="sm"
                   variant="quiet"
-                  aria-label={`Restore ${place} as in ${restoreItem.label}`}
+                  aria-label={`Restore item ${place} as in ${restoreItem.label}`}
                   onPress={() => restoreItem.run(item, place)}
                 >
                   Restore item

@@ -11,7 +11,7 @@ import type { Version } from '../../session/versions.ts';
 
 const REASONS: Readonly<Record<Exclude<Version['why'], 'named'>, string>> = {
   start: 'Meeting started',
-  end: 'Day ended',
+  end: 'Session ended',
   published: 'Published',
   saved: 'Saved as a file',
   restore: 'Before a restore',

@@ -70,8 +70,8 @@ export function LibraryView(props: LibraryViewProps) {
         <div className={styles.head}>
           <h1>{titleOf(place, today)}</h1>
           {latest ? (
-            <Button icon={<CalendarPlus />} onPress={() => acts.duplicate(latest.id)}>
-              Plan the next one…
+            <Button icon={<CalendarPlus />} onPress={() => acts.planNext(latest.id)}>
+              Plan the next one
             </Button>
           ) : (
             <>

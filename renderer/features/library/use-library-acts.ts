@@ -25,6 +25,8 @@ export interface LibraryActs {
   readonly openSample: () => void;
   /** Asks when the copy is to be, and what it takes along. */
   readonly duplicate: (id: MeetingId) => void;
+  /** Creates the meeting after this one, with its agenda and open actions. */
+  readonly planNext: (id: MeetingId) => void;
   readonly saveAsTemplate: (id: MeetingId) => void;
   /** A copy of a template as one's own, open to be changed. */
   readonly adaptTemplate: (source: TemplateSource) => void;
@@ -98,6 +100,11 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         onMade(await createSample(services));
       }, 'The sample meeting could not be made.'),
       duplicate: (id) => onAsk({ kind: 'duplicate', id }),
+      planNext: (id) =>
+        told(async () => {
+          const { planNextStored } = await import('../../session/series/plan-next.ts');
+          onMade(await planNextStored(services, id));
+        }, 'The next meeting could not be created.')(),
       saveAsTemplate: (id) =>
         told(async () => {
           const { readSource, saveTemplate } = await import('./make-meetings.ts');

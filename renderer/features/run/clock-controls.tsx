@@ -33,6 +33,11 @@ export function ClockControls() {
           Publish the minutes
         </Link>
       )}
+      {isMeetingOver(days, state) && (
+        <Link href={`/m/${id}/publish/send`} className={cx(button.button, styles.publish)}>
+          Send minutes
+        </Link>
+      )}
       {state.item !== null && (
         <>
           <Button

@@ -61,7 +61,7 @@ export function LeavingFields({ leaving }: { readonly leaving: LeavingChoice }) 
         value={to}
         onChange={(next) => change({ to: next })}
         options={[
-          { id: 'day', label: 'Another day', disabled: days.length === 0 },
+          ...(days.length > 0 ? [{ id: 'day', label: 'Another day' } as const] : []),
           { id: 'proposals', label: 'Back to proposals' },
           { id: 'nowhere', label: 'Drop' },
         ]}

@@ -136,7 +136,7 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
         <tbody key={block.id}>
           <tr className={styles.block}>
             <th scope="rowgroup" colSpan={4}>
-              {block.title || `Block ${index + 1}`}
+              {block.title || (blocks.length > 1 ? `Section ${index + 1}` : 'Agenda')}
             </th>
             <td>{own.some(({ over: each }) => each !== null) && deltaWord(blockOver)}</td>
             <td aria-hidden />

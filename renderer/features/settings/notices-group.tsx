@@ -9,7 +9,7 @@ import type { PreferencesStore } from './preferences.ts';
 import { Group, Row } from './settings-rows.tsx';
 
 const NOTICES_HINT =
-  'When time runs out and when your own item is near, while another window is in front. Your own item is always announced in Quorum too.';
+  'When time runs out, your own item is near or a task of yours is due, while another window is in front. Your own item is always announced in Quorum too.';
 const REFUSED =
   'This computer does not allow notifications from Quorum. Allow them in its settings, then switch this on.';
 

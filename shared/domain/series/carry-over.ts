@@ -6,6 +6,7 @@ import { type ActionItemNode, EMPTY_RICH_DOC, type RichDoc } from '../../text/ri
 import type { ItemId, NewId, PersonId, ProposalId, RemarkId } from '../ids.ts';
 import type { Block, Day, MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
 import { BLANK_PERSON } from '../people/blank-person.ts';
+import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { planDay } from '../plan/plan-times.ts';
 import {
@@ -86,16 +87,38 @@ export function carryOver(
     ...actions.map(({ action }) => action.attrs.id),
     ...remarks.map(({ remark }) => remark.attrs.id),
   ]);
+  const hidden = confidentialItems(from.days);
+  const secrecy = (item: ItemId): Partial<RecordProposal> => (hidden.has(item) ? { confidential: true } : {});
   const proposals = [
     ...unreached.map(({ id, title, presenters, duration, prep }) => {
       const notes = without(prep, taken);
-      return proposalOf(id, { title, requestedBy: presenters, requestNote, estimate: duration, notes });
+      return proposalOf(id, {
+        title,
+        requestedBy: presenters,
+        requestNote,
+        estimate: duration,
+        notes,
+        ...secrecy(id),
+      });
     }),
-    ...remarks.map(({ remark, text }) => proposalOf(remark.attrs.id, { title: text, requestNote })),
+    ...remarks.map(({ remark, text, item }) =>
+      proposalOf(remark.attrs.id, { title: text, requestNote, ...secrecy(item) }),
+    ),
   ];
-  const carried = actions.map(({ action }) => carriedFrom(action, as));
-  const days = carried.length === 0 ? next.days : withReview(next.days, carried, startOf(from), newId);
-  return withPeople({ ...next, days, proposals: [...next.proposals, ...proposals] }, from, carried);
+  let { days } = next;
+  // Actions from confidential items get a review of their own, which is confidential too.
+  for (const confidential of [true, false]) {
+    const id = newId() as ItemId;
+    const carried = actions
+      .filter(({ item }) => hidden.has(item) === confidential)
+      .map(({ action }) => carriedFrom(action, as));
+    if (carried.length > 0) days = withReview(days, carried, startOf(from), { id, confidential });
+  }
+  return withPeople(
+    { ...next, days, proposals: [...next.proposals, ...proposals] },
+    from,
+    actions.map(({ action }) => action),
+  );
 }
 
 /** The lines that are taken over by themselves would be there twice. */
@@ -148,12 +171,16 @@ function withReview(
   days: readonly Day<RecordItem>[],
   content: readonly ActionItemNode[],
   start: TimeOfDay | null,
-  newId: NewId,
+  { id, confidential }: Pick<RecordItem, 'id' | 'confidential'>,
 ): readonly Day<RecordItem>[] {
   const minutes = { type: 'doc', content } as const;
   const planned = days
     .flatMap((day) => day.blocks.flatMap(({ items }) => items))
-    .find(({ kind, title }) => kind === 'topic' && title === REVIEW_TITLE);
+    .find(
+      (item) =>
+        item.confidential === confidential &&
+        (item.id === id || (item.kind === 'topic' && item.title === REVIEW_TITLE)),
+    );
   const inBlocks = (change: (block: Block<RecordItem>) => Block<RecordItem>) =>
     days.map((day) => ({ ...day, blocks: day.blocks.map(change) }));
   if (planned) {
@@ -163,7 +190,7 @@ function withReview(
   const first = days[0]?.blocks[0];
   const hasWelcome = first?.items[0]?.kind === 'topic' && first.items[0].start !== null;
   const review: RecordItem = {
-    id: newId() as ItemId,
+    id,
     kind: 'topic',
     title: REVIEW_TITLE,
     presenters: [],
@@ -171,7 +198,7 @@ function withReview(
     start: hasWelcome ? null : start,
     duration: '',
     cancelled: null,
-    confidential: false,
+    confidential,
     tickets: [],
     slots: [],
     prep: EMPTY_RICH_DOC,

@@ -1,5 +1,6 @@
 // When a meeting is deleted that had taken over what another left open, that goes back: nobody would see it any more, as
-// the meeting before only says that it was deferred to this one. Pure.
+// the meeting before only says that it was deferred to this one. Only meetings planned by version 0.1 say that;
+// carried lines now stay open. Pure.
 
 import type { ActionItemNode } from '../../text/rich-text.ts';
 import type { ActionId, ItemId, MeetingId, RemarkId } from '../ids.ts';

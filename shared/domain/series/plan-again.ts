@@ -41,6 +41,7 @@ export function planAgain(record: MeetingRecord, how: PlanAgain, newId: NewId): 
       timeZone: how.timeZone,
       template: how.template,
       createdAt: how.createdAt,
+      ...(record.meta.language && { language: record.meta.language }),
     },
     logistics: record.logistics,
     people: record.people,

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { deleteMeeting } from '../../../renderer/session/delete-meeting.ts';
 import { roomKey } from '../../../renderer/session/room/room-memory.ts';
-import { markCarriedOver } from '../../../shared/doc/commands/carry-over.ts';
+import { setLineStates } from '../../../shared/doc/commands/carry-over.ts';
 import { writeRecord } from '../../../shared/doc/record.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
@@ -29,7 +29,15 @@ async function plannedNext() {
   const left = findLeftOver(SPRING);
   const spring = await library.create((to) => {
     writeRecord(to, SPRING);
-    markCarriedOver(to, left, 'Summer');
+    // As version 0.1 marked them.
+    setLineStates(to, {
+      actions: left.actions.map(({ item, action }) => ({
+        item,
+        id: action.attrs.id,
+        state: { status: 'deferred', deferredTo: 'Summer' },
+      })),
+      remarks: left.remarks.map(({ item, remark }) => ({ item, id: remark.attrs.id, settled: true })),
+    });
   });
   const empty = emptyRecord({ days: [day('e', '2026-06-10', [])] });
   const summer = await library.create((to) =>

@@ -1,5 +1,5 @@
 // The handle of a row. By keyboard: Enter picks the row up, arrows move it (sideways out of and into a round), Tab takes it
-// to the next block, Enter drops it, Escape puts it back; Space selects. By pointer it is dragged (use-drag-items.ts finds
+// to the next section, Enter drops it, Escape puts it back; Space selects. By pointer it is dragged (use-drag-items.ts finds
 // the row by `data-item`), and a click selects.
 
 import { Check, Pin } from 'lucide-react';
@@ -21,7 +21,7 @@ const STEPS: Readonly<Record<string, Step>> = {
   ArrowRight: 'into-round',
 };
 
-const HOW = 'Arrow keys move, Tab goes to the next block, Enter drops, Escape puts it back.';
+const HOW = 'Arrow keys move, Tab goes to the next section, Enter drops, Escape puts it back.';
 
 export const Grip = memo(function Grip(props: {
   readonly item: AgendaItem;
@@ -51,7 +51,7 @@ export const Grip = memo(function Grip(props: {
       );
     const target = blocks[(own ?? -1) + (back ? -1 : 1)];
     if (target) moves.moveTo([item.id], { block: target.id, index: back ? target.items.length : 0 });
-    else announce('There is no further block.');
+    else announce('There is no further section.');
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;

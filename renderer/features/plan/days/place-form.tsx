@@ -30,15 +30,17 @@ export function PlaceForm(props: {
         if (place) props.onPlace(place, day);
       }}
     >
-      <Select
-        label="Day"
-        items={days.map(({ id, date }) => ({ id, label: formatDate(date, 'weekday') }))}
-        value={day}
-        onChange={(id) => {
-          setDay(id);
-          setChosen(null);
-        }}
-      />
+      {days.length > 1 && (
+        <Select
+          label="Day"
+          items={days.map(({ id, date }) => ({ id, label: formatDate(date, 'weekday') }))}
+          value={day}
+          onChange={(id) => {
+            setDay(id);
+            setChosen(null);
+          }}
+        />
+      )}
       <PlaceSelect day={day} moving={moving} value={place} onChange={setChosen} />
       <div className={styles.formFoot}>
         <Button type="submit" variant="primary" isDisabled={!place}>

@@ -55,7 +55,7 @@ export function PlaceSelect(props: {
         const chosen = choices.find(({ place }) => keyOf(place) === key);
         if (chosen) onChange(chosen.place);
       }}
-      placeholder="No block in this day yet"
+      placeholder="No agenda yet"
     />
   );
 }
@@ -68,6 +68,7 @@ function placeWords(day: Day, { after, place }: PlaceChoice, people: PeopleById)
     const item = block.items.find(({ id }) => id === after);
     return `after ${item?.title || (item?.kind === 'break' ? 'the break' : 'an untitled item')}`;
   }
+  if (day.blocks.length === 1 && block.title === '') return 'first on the agenda';
   const moderators = namesOf(block.moderators, people).join(', ');
   const name = block.title || (moderators === '' ? `block ${index + 1}` : `the block of ${moderators}`);
   return `first in ${name}`;

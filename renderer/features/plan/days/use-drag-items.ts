@@ -78,7 +78,7 @@ export function useDragItems(
         if (!dragged || !place) return;
         event.preventDefault();
         if (dragged.kind === 'items') moves.moveTo(dragged.items, place);
-        else if ('block' in place && schedule(dragged.proposal, place)) announce('Added to the day.');
+        else if ('block' in place && schedule(dragged.proposal, place)) announce('Added to the agenda.');
       },
     };
   }, [drag, groupOf, moves, read, schedule, stop]);

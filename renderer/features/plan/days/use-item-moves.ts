@@ -27,8 +27,8 @@ export interface ItemMoves {
 }
 
 const EDGE: Readonly<Record<Step, string>> = {
-  up: 'This is the first place of the day.',
-  down: 'This is the last place of the day.',
+  up: 'Already at the top.',
+  down: 'Already at the bottom.',
   'into-round': 'There is no round beside it.',
   'out-of-round': 'It is not in a round.',
   'day-before': 'There is no block in a day before.',

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { addNextMeeting, editNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
+import { spanOf } from '../../../session/series/neighbours.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Select } from '../../../ui/select.tsx';
@@ -9,7 +10,6 @@ import { TextField } from '../../../ui/text-field.tsx';
 import { changedFields } from '../logic/changed-fields.ts';
 import { usePlan } from '../plan-context.tsx';
 import styles from './next-panel.module.css';
-import { spanOf } from './next-panel-entries.ts';
 
 /** Announces a meeting, or changes what was announced: dates stay as they are written. */
 export function NextMeetingDialog(props: {

@@ -4,15 +4,14 @@
 import { useMemo, useState } from 'react';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
-import { addDays, daysBetween, wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
-import { isWorkingDay, spreadDays } from '../../../../shared/domain/plan/shift-dates.ts';
+import { spreadDays } from '../../../../shared/domain/plan/shift-dates.ts';
 import { findLeftOver } from '../../../../shared/domain/series/carry-over.ts';
 import type { AgendaTaken } from '../../../../shared/domain/series/plan-again.ts';
-import { nextFirstDay } from '../../../../shared/domain/series/series.ts';
-import { undatedName } from '../../../../shared/domain/series/undated-name.ts';
-import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
+import type { SeriesMeeting } from '../../../session/series/neighbours.ts';
+import { defaultChoices, MAX_DAYS } from '../../../session/series/next-defaults.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -25,7 +24,6 @@ import { asCalendarDate } from '../logic/calendar-date.ts';
 import { usePlan } from '../plan-context.tsx';
 import { actionsWords, topicsWords } from './left-over-words.ts';
 import styles from './next-panel.module.css';
-import { type SeriesMeeting, type Span, spanOf } from './next-panel-entries.ts';
 import { usePlanNext } from './use-plan-next.ts';
 import { useTakenLater } from './use-taken-later.ts';
 
@@ -57,17 +55,17 @@ const AGENDAS: readonly { readonly id: AgendaTaken; readonly label: string }[] =
 
 const AGENDA_WORDS: Readonly<Record<AgendaTaken, string>> = {
   all: 'Every item that was not cancelled, with its length and presenters.',
-  frame: 'Blocks with moderators, breaks, rounds and the close, at their times.',
-  none: 'Days without items.',
+  frame: 'Only moderators, breaks, rounds and the close, at their times.',
+  none: 'No items.',
 };
 
-const LENGTHS = Array.from({ length: 10 }, (_, i) => ({
+const LENGTHS = Array.from({ length: MAX_DAYS }, (_, i) => ({
   id: String(i + 1),
   label: i === 0 ? 'One day' : `${i + 1} days`,
 }));
 
 function PlanNextForm({ entry, meetings, onClose }: PlanNextProps) {
-  const { ownZone, doc } = usePlan();
+  const { ownZone, doc, read } = usePlan();
   const { now } = useServices();
   const meta = useMeeting((meeting) => meeting.meta);
   const dates = useMeeting((meeting) => meeting.days.map(({ date }) => date));
@@ -75,11 +73,13 @@ function PlanNextForm({ entry, meetings, onClose }: PlanNextProps) {
   const open = useMeeting(
     (meeting) => meeting.proposals.filter(({ id, state }) => state === 'open' && !taken?.has(id)).length,
   );
-  const [suggested] = useState(() => suggest());
-  const [title, setTitle] = useState(entry?.title || undatedName(meta.title));
-  const [series, setSeries] = useState(meta.series || undatedName(meta.title));
-  const [text, setText] = useState<string>(suggested.first);
-  const [count, setCount] = useState(String(suggested.count));
+  const [suggested] = useState(() =>
+    defaultChoices(read(), entry, meetings, wallTime(now(), meta.timeZone ?? ownZone).date),
+  );
+  const [title, setTitle] = useState(suggested.title);
+  const [series, setSeries] = useState(suggested.series);
+  const [text, setText] = useState<string>(suggested.dates[0] ?? '');
+  const [count, setCount] = useState(String(suggested.dates.length));
   const [agenda, setAgenda] = useState<AgendaTaken>('all');
   const [proposals, setProposals] = useState(true);
   const left = useMemo(() => taken && findLeftOver(readRecord(doc), taken), [doc, taken]);
@@ -98,20 +98,21 @@ function PlanNextForm({ entry, meetings, onClose }: PlanNextProps) {
       onSubmit={(event) => {
         event.preventDefault();
         if (days.length === 0 || !taken) return;
-        // Others may have finished something since this was opened.
-        const still = findLeftOver(readRecord(doc), taken);
-        const leftOver = {
-          actions: actions ? still.actions : [],
-          unreached: topics && agenda !== 'all' ? still.unreached : [],
-          remarks: topics ? still.remarks : [],
-        };
-        void plan({ entry, title, series, dates: days, agenda, proposals, left: leftOver, taken });
+        void plan({ entry, title, series, dates: days, agenda, proposals, actions, topics }, taken);
       }}
     >
       <TextField label="Title" value={title} onChange={setTitle} />
       <div className={styles.row}>
-        <TextField label="First day" type="date" value={text} onChange={setText} autoFocus />
-        <Select label="Length" items={LENGTHS} value={count} onChange={setCount} />
+        <TextField
+          label={count === '1' ? 'Date' : 'First day'}
+          type="date"
+          value={text}
+          onChange={setText}
+          autoFocus
+        />
+        {Math.max(dates.length, suggested.dates.length) > 1 && (
+          <Select label="Length" items={LENGTHS} value={count} onChange={setCount} />
+        )}
       </div>
       <p className={styles.hint} aria-live="polite">
         {first && last
@@ -156,22 +157,4 @@ function PlanNextForm({ entry, meetings, onClose }: PlanNextProps) {
       </div>
     </form>
   );
-
-  /** As announced, else in the rhythm of the series. */
-  function suggest(): { first: CalendarDate; count: number } {
-    const span = entry && spanOf(entry.dates);
-    if (span) return { first: span.first, count: daysOf(span, dates) };
-    const others = meetings.filter(
-      (other) => meta.series !== '' && !other.template && other.series === meta.series,
-    );
-    const held = [...dates.slice(0, 1), ...others.flatMap(({ firstDay }) => firstDay ?? [])];
-    return { first: nextFirstDay(held, wallTime(now(), ownZone).date), count: Math.max(1, dates.length) };
-  }
-}
-
-/** A weekend between announced days is none of them, unless this meeting had one. */
-function daysOf({ first, last }: Span, dates: readonly CalendarDate[]): number {
-  const all = Array.from({ length: daysBetween(first, last) + 1 }, (_, i) => addDays(first, i));
-  const wanted = dates.every(isWorkingDay) && isWorkingDay(first) ? all.filter(isWorkingDay) : all;
-  return Math.min(LENGTHS.length, wanted.length);
 }

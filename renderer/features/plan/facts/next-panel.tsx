@@ -7,7 +7,14 @@ import { Link } from 'wouter';
 import { removeNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
 import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
+import { isDerivedId } from '../../../../shared/domain/series/next-id.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
+import {
+  datesWords,
+  type NextEntry,
+  neighboursOf,
+  type SeriesMeeting,
+} from '../../../session/series/neighbours.ts';
 import { useMeetings } from '../../../session/use-meetings.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
@@ -15,7 +22,6 @@ import { MenuButton } from '../../../ui/menu.tsx';
 import { Panel } from '../../../ui/panel.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from './next-panel.module.css';
-import { datesWords, type NextEntry, neighboursOf, type SeriesMeeting } from './next-panel-entries.ts';
 import { NextMeetingDialog } from './next-panel-form.tsx';
 import { PlanNextDialog } from './next-panel-plan.tsx';
 
@@ -34,6 +40,8 @@ export function NextPanel() {
   const [asked, setAsked] = useState<Asked | null>(null);
   const close = () => setAsked(null);
   const { before, next } = neighboursOf({ ...meta, id, firstDay, lastDay }, announced, meetings);
+  // Someone else has planned it: planning it here too must give the same meeting.
+  const plannedElsewhere = next.find((entry) => !entry.planned && isDerivedId(entry.announced?.id ?? ''));
   if (meta.template || (readOnly && next.length === 0 && !before)) return null;
   return (
     <Panel
@@ -57,7 +65,7 @@ export function NextPanel() {
                 size="sm"
                 variant="quiet"
                 icon={<CalendarPlus size={14} />}
-                onPress={() => setAsked({ kind: 'plan', entry: null })}
+                onPress={() => setAsked({ kind: 'plan', entry: plannedElsewhere?.announced ?? null })}
               >
                 Plan the next one…
               </Button>
@@ -98,7 +106,11 @@ function Entry(props: {
   if (!announced) {
     return <li className={styles.entry}>{planned && <MeetingLink meeting={planned} />}</li>;
   }
-  const dates = datesWords(announced.dates);
+  // It may have been moved since it was announced.
+  const dates =
+    planned?.firstDay && planned.lastDay
+      ? formatDateRange(planned.firstDay, planned.lastDay)
+      : datesWords(announced.dates);
   const name = announced.title || dates || 'Next meeting';
   const { title, mode, note } = announced;
   // Pages often call a meeting by how it is held.

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { idsTaken } from '../../../../shared/domain/series/carry-over.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
+import { neighboursOf, type SeriesMeeting } from '../../../session/series/neighbours.ts';
 import { useServices } from '../../../session/services.tsx';
-import { neighboursOf, type SeriesMeeting } from './next-panel-entries.ts';
 
 /** What the meetings that are planned after this one have got of it (idsTaken); `null` until they are read. */
 export function useTakenLater(meetings: readonly SeriesMeeting[]): ReadonlySet<string> | null {

@@ -29,6 +29,7 @@ import { differenceWords } from '../logic/slot-words.ts';
 import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
 import styles from './facts.module.css';
+import { RepeatFact } from './repeat-fact.tsx';
 import { ZonePicker } from './zone-picker.tsx';
 
 /** Dates, the zone the times are in, the difference to the reader's, and the series. */
@@ -61,6 +62,7 @@ export function WhenPanel() {
             </Popover>
           )}
         </Fact>
+        {first && <RepeatFact date={first} />}
         <Fact name="Zone">
           <ZonePicker
             label="Time zone of the meeting"
@@ -106,6 +108,7 @@ function spell(first: Parameters<typeof formatDateRange>[0], last: typeof first)
 function DatesForm({ onDone }: { readonly onDone: () => void }) {
   const { doc } = usePlan();
   const days = useMeeting((meeting) => meeting.days);
+  const repeats = useMeeting(({ meta }) => meta.repeat !== undefined);
   const first = days[0]?.date ?? null;
   const [text, setText] = useState<string>(first ?? '');
   const date = asCalendarDate(text);
@@ -135,7 +138,7 @@ function DatesForm({ onDone }: { readonly onDone: () => void }) {
         }
       />
       <Button type="submit" variant="primary" isDisabled={shift === 0}>
-        Move the meeting
+        {repeats ? 'Move only this meeting' : 'Move the meeting'}
       </Button>
     </form>
   );

@@ -189,7 +189,7 @@ function Acts(props: {
   return (
     <div className={styles.acts}>
       <Button size="sm" data-cell="add" isDisabled={dayNumber === null} onPress={props.onAdd}>
-        Add to day {dayNumber}
+        Add to <Destination dayNumber={dayNumber} />
       </Button>
       <Button size="sm" variant="quiet" data-cell="merge" onPress={() => onDialog('merge')}>
         Merge…
@@ -199,4 +199,8 @@ function Acts(props: {
       </Button>
     </div>
   );
+}
+
+function Destination({ dayNumber }: { readonly dayNumber: number | null }): string {
+  return useMeeting(({ days }) => (days.length > 1 ? `day ${dayNumber}` : 'agenda'));
 }

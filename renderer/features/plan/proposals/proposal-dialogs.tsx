@@ -23,7 +23,7 @@ export interface OpenDialog {
 }
 
 const TITLES: Readonly<Record<ProposalDialogKind, string>> = {
-  schedule: 'Add to a day',
+  schedule: 'Add to the agenda',
   merge: 'Merge',
   split: 'Split',
   present: 'Hand over',

@@ -19,7 +19,7 @@ export interface PickedCard {
   readonly step: UndoStep | null;
 }
 
-const HOW = 'Up and Down move, Left puts it into the day, Enter drops, Escape puts it back.';
+const HOW = 'Up and Down move, Left puts it on the agenda, Enter drops, Escape puts it back.';
 
 export function ProposalGrip(props: {
   readonly id: ProposalId;

@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import { isTimeZone } from '../../../domain/calendar/zones.ts';
 import { LANGUAGES } from '../../../domain/language.ts';
 import { isLineName } from '../../../domain/registers/line-numbers.ts';
+import { parseRecurrence } from '../../../domain/series/recurrence.ts';
 import { isCalendarDate } from '../../../text/rich-text-attrs.ts';
 import { checkRichDoc } from '../../../text/rich-text-check.ts';
 
@@ -52,6 +53,12 @@ const meta = v.object({
   timeZone: zone,
   template: v.optional(v.boolean(), false),
   createdAt: whole,
+  repeat: v.exactOptional(
+    v.pipe(
+      v.string(),
+      v.check((text) => parseRecurrence(text) !== null, 'Not a recurrence rule'),
+    ),
+  ),
   language: v.exactOptional(v.picklist(LANGUAGES)),
 });
 

@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { markCarriedOver } from '../../../../shared/doc/commands/carry-over.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
-import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import type { ItemId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
+import { confidentialItems } from '../../../../shared/domain/plan/confidential.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
 import {
@@ -173,18 +172,24 @@ describe('the next meeting', () => {
   });
 });
 
-test('the meeting before says where its open lines went, and one undo takes that back', () => {
-  const written = new Y.Doc();
-  writeRecord(written, spring);
-  const undo = createUndoManager(written);
-  const left = findLeftOver(spring);
-  markCarriedOver(written, left, 'Summer');
-  const marked = readRecord(written);
-  // Nobody has answered the question yet; planning again leaves it where it is (idsTaken).
-  expect(findLeftOver(marked).remarks.map(({ text }) => text)).toEqual(['Who pays?']);
-  for (const { attrs } of actionsOf(marked).filter(({ attrs }) => attrs.status !== 'done')) {
-    expect(attrs).toMatchObject({ status: 'deferred', deferredTo: 'Summer' });
+test('what comes from a confidential item stays confidential, meeting after meeting', () => {
+  const board = emptyRecord({
+    days: [
+      day('d', '2026-03-10', [
+        item('news', { minutes: doc(action('1', 'Order lunch')) }),
+        item('staff', {
+          confidential: true,
+          minutes: doc(action('2', 'Draft the SECRET'), remark('q', 'question', 'SECRET pay?')),
+        }),
+        item('later', { confidential: true }),
+      ]),
+    ],
+  });
+  for (const record of [nextOf(board), nextOf(nextOf(board), 'all')]) {
+    const hidden = confidentialItems(record.days);
+    expect(
+      Object.fromEntries(collectRegisters(record).actions.map(({ text, item }) => [text, hidden.has(item)])),
+    ).toEqual({ 'Order lunch': false, 'Draft the SECRET': true });
+    expect(record.proposals.map(({ confidential }) => confidential)).toEqual([true, true]);
   }
-  undo.undo();
-  expect(readRecord(written)).toEqual(spring);
 });

@@ -4,10 +4,10 @@ import {
   neighboursOf,
   type SeriesMeeting,
   spanOf,
-} from '../../../../../renderer/features/plan/facts/next-panel-entries.ts';
-import type { MeetingId, NextMeetingId } from '../../../../../shared/domain/ids.ts';
-import type { NextMeeting } from '../../../../../shared/domain/meeting.ts';
-import type { CalendarDate } from '../../../../../shared/domain/time.ts';
+} from '../../../../renderer/session/series/neighbours.ts';
+import type { MeetingId, NextMeetingId } from '../../../../shared/domain/ids.ts';
+import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
 
 const meeting = (id: string, day: string | null, fields: Partial<SeriesMeeting> = {}): SeriesMeeting => ({
   id: id as MeetingId,

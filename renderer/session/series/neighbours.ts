@@ -1,11 +1,12 @@
 // What is known of the meetings before and after this one: those it announces, and those of its series on this computer.
 // Pure; a meeting that is planned stands with its announcement, by series and date.
 
-import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
-import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
-import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { datesOf } from '../../../../shared/import/recognise/dates/read-dates.ts';
+import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { NextMeeting } from '../../../shared/domain/meeting.ts';
+import { nextMeetingId } from '../../../shared/domain/series/next-id.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { datesOf } from '../../../shared/import/recognise/dates/read-dates.ts';
 
 export interface SeriesMeeting {
   readonly id: MeetingId;
@@ -50,9 +51,12 @@ export function neighboursOf(
   announced: readonly NextMeeting[],
   meetings: readonly SeriesMeeting[],
 ): Neighbours {
-  const series = meetings.filter(
-    (other) => other.id !== own.id && !other.template && other.series === own.series && own.series !== '',
-  );
+  // Published minutes are not given a series name afterwards; their successor is known by its id.
+  const successor = nextMeetingId(own.id);
+  const isRelated = ({ id, series }: SeriesMeeting): boolean =>
+    id === successor ||
+    (own.series !== '' && (series === own.series || (series === '' && nextMeetingId(id) === own.id)));
+  const series = meetings.filter((other) => other.id !== own.id && !other.template && isRelated(other));
   const from = own.firstDay;
   const isAfter = (other: SeriesMeeting) => from !== null && other.firstDay !== null && other.firstDay > from;
   const before = series
@@ -61,7 +65,14 @@ export function neighboursOf(
     .at(-1);
   const entries = announced.map((entry): NextEntry => {
     const span = spanOf(entry.dates);
-    return { announced: entry, span, planned: series.find((other) => span && isWithin(other, span)) ?? null };
+    return {
+      announced: entry,
+      span,
+      planned:
+        series.find(({ id }) => `${id}` === entry.id) ??
+        series.find((other) => span && isWithin(other, span)) ??
+        null,
+    };
   });
   const shown = new Set(entries.map(({ planned }) => planned?.id));
   const others = series

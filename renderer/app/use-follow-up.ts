@@ -1,0 +1,46 @@
+import { useEffect, useEffectEvent, useState } from 'react';
+import type { MeetingId } from '../../shared/domain/ids.ts';
+import type { PreferencesStore } from '../features/settings/preferences.ts';
+import { showNotice } from '../platform/system-notice.ts';
+import type { FollowUp, FollowUpContext } from '../session/series/follow-up.ts';
+import { useServices } from '../session/services.tsx';
+import { whenIdle } from '../session/when-idle.ts';
+import { useToasts } from '../ui/toast.tsx';
+
+/** Runs the work between meetings for as long as this window is open. */
+export function useFollowUp(openMeeting: MeetingId | null, preferences: PreferencesStore): void {
+  const services = useServices();
+  const toasts = useToasts();
+  const [running, setRunning] = useState<FollowUp | null>(null);
+  const context = useEffectEvent(
+    (): FollowUpContext => ({
+      services,
+      openMeeting,
+      // Without the tasks' wording: the screen may be shared, and a task confidential.
+      onDue: ({ length }) => {
+        const title = length === 1 ? 'You have 1 task due' : `You have ${length} tasks due`;
+        const text = 'See the task report on Home.';
+        toasts.show({ text: `${title}. ${text}`, subject: 'due tasks' });
+        if (preferences.getState().notices) showNotice({ title, text, name: 'quorum:due' });
+      },
+    }),
+  );
+  useEffect(() => {
+    let started: FollowUp | null = null;
+    let isMounted = true;
+    whenIdle(() => {
+      import('../session/series/follow-up.ts').then(({ startFollowUp }) => {
+        if (!isMounted) return;
+        started = startFollowUp(context);
+        setRunning(started);
+      }, console.warn);
+    });
+    return () => {
+      isMounted = false;
+      started?.dispose();
+    };
+  }, []);
+  useEffect(() => {
+    if (openMeeting === null) void running?.check();
+  }, [running, openMeeting]);
+}

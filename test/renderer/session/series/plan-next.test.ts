@@ -1,0 +1,178 @@
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import type * as Y from 'yjs';
+import { editStored } from '../../../../renderer/session/edit-stored.ts';
+import { readRegisters } from '../../../../renderer/session/read-registers.ts';
+import { startFollowUp } from '../../../../renderer/session/series/follow-up.ts';
+import { defaultChoices, type NextChoices } from '../../../../renderer/session/series/next-defaults.ts';
+import { listMeetings, planNext, planNextStored } from '../../../../renderer/session/series/plan-next.ts';
+import { prepareUpcoming } from '../../../../renderer/session/series/prepare-upcoming.ts';
+import { editAction } from '../../../../shared/doc/commands/actions.ts';
+import { editDay } from '../../../../shared/doc/commands/days.ts';
+import { skipOccurrence } from '../../../../shared/doc/commands/recurrence.ts';
+import { writeRecord } from '../../../../shared/doc/record.ts';
+import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
+import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
+import type {
+  ActionId,
+  DayId,
+  ItemId,
+  MeetingId,
+  PersonId,
+  PublicationId,
+} from '../../../../shared/domain/ids.ts';
+import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
+import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
+import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
+import { nextMeetingId } from '../../../../shared/domain/series/next-id.ts';
+import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
+import { publicationOf } from '../../../../shared/publish/published.ts';
+import type { ActionItemNode, RichDoc } from '../../../../shared/text/rich-text.ts';
+import { action, day, doc, emptyRecord, item, remark } from '../../../shared/publish/sample-record.ts';
+import { ME, newId, startTestSession, testPage } from '../test-session.ts';
+
+const FIRST = 'weekly' as MeetingId;
+const SECOND = nextMeetingId(FIRST);
+const NEWS = 'news' as ItemId;
+const MARA = 'mara' as PersonId;
+const ZONE = 'America/New_York' as TimeZone;
+const date = (text: string) => text as CalendarDate;
+const CHART = action('chart', 'Fix the chart', { assignees: [MARA], due: date('2026-10-30') });
+const LEASE = action('lease', 'Renew the lease');
+
+beforeEach(() => {
+  testPage();
+});
+
+function weekly(actions: readonly ActionItemNode[], extra: readonly string[] = []): MeetingRecord {
+  const minutes = doc(...actions, remark('office', 'topic', 'The new office'));
+  const record = emptyRecord({
+    people: [{ ...BLANK_PERSON, id: MARA, kind: 'attendee', name: 'Mara' }],
+    days: [
+      day('d', '2026-10-27', [
+        item(NEWS, { start: 540 as TimeOfDay, minutes }),
+        ...extra.map((id) => item(id)),
+        item('budget'),
+      ]),
+    ],
+  });
+  return { ...record, meta: { ...record.meta, timeZone: ZONE, repeat: '2026-10-27/weekly/1' } };
+}
+
+async function computer(record: MeetingRecord) {
+  const { library } = await startTestSession();
+  const clock = { today: '2026-10-27' };
+  const services = {
+    library,
+    newId,
+    me: ME,
+    ownZone: ZONE,
+    now: () => instantOf(date(clock.today), 720, ZONE),
+  };
+  await library.create((to) => writeRecord(to, record), { id: FIRST });
+  const edit = editStored(services);
+  return {
+    library,
+    services,
+    clock,
+    edit,
+    plan: (choices: Partial<NextChoices>) =>
+      planNext(
+        services,
+        { id: FIRST, record, edit, taken: new Set() },
+        { ...defaultChoices(record, null, [], date(clock.today)), ...choices },
+      ),
+    prepareOn: async (today: string) => {
+      clock.today = today;
+      await prepareUpcoming(services, await readRegisters(library), null);
+      return (await listMeetings(library)).flatMap(({ firstDay }) => firstDay ?? []).sort();
+    },
+    actions: async (id: MeetingId) => collectRegisters(await library.read(id)).actions,
+  };
+}
+
+function write(to: Y.Doc, id: ItemId, content: RichDoc): boolean {
+  const text = itemText(to, id, 'minutes');
+  if (text) writeRichText(text, content);
+  return text !== null;
+}
+
+test('published minutes are untouched, and their actions are open in both meetings, in order', async () => {
+  const tasks = [CHART, ...['one', 'two', 'three', 'four', 'five'].map((id) => action(id, `Task ${id}`))];
+  const draft = weekly(tasks);
+  const { library, services, actions } = await computer({
+    ...draft,
+    publications: [{ id: 'v1' as PublicationId, at: 1 as Instant, by: '', ...publicationOf(draft) }],
+  });
+  const before = await library.read(FIRST);
+  const next = await planNextStored(services, FIRST);
+  expect(await library.read(FIRST)).toEqual(before);
+  expect(
+    (await actions(next)).map(({ action }) => ({ ...action, attrs: { ...action.attrs, carriedFrom: null } })),
+  ).toEqual(tasks);
+});
+
+test('planning again after a deletion leaves the deleted meeting and later ids alone', async () => {
+  const { library, services } = await computer(weekly([CHART]));
+  await library.remove(await planNextStored(services, FIRST));
+  expect([SECOND, nextMeetingId(SECOND)]).not.toContain(await planNextStored(services, FIRST));
+});
+
+test('a weekly meeting keeps its local time across daylight saving, and its weekday after a move or a skip', async () => {
+  const { library, edit, prepareOn } = await computer(weekly([CHART]));
+  expect(await prepareOn('2026-10-27')).toEqual(['2026-10-27']);
+  expect(await prepareOn('2026-10-28')).toEqual(['2026-10-27', '2026-11-03']);
+  const starts = (await listMeetings(library)).flatMap(({ firstDay, startMinutes, timeZone }) =>
+    firstDay && timeZone ? new Date(instantOf(firstDay, startMinutes ?? 0, timeZone)).toISOString() : [],
+  );
+  expect(starts.sort()).toEqual(['2026-10-27T13:00:00.000Z', '2026-11-03T14:00:00.000Z']);
+  await edit(SECOND, (to) => editDay(to, 'd' as DayId, { date: date('2026-11-02') }));
+  expect(await prepareOn('2026-11-03')).toEqual(['2026-10-27', '2026-11-02', '2026-11-10']);
+  await edit(nextMeetingId(SECOND), skipOccurrence);
+  expect(await prepareOn('2026-11-11')).toEqual(['2026-10-27', '2026-11-02', '2026-11-17']);
+  await library.purge(nextMeetingId(SECOND));
+  expect(await prepareOn('2026-12-01'), 'deleting it ends the series').toHaveLength(2);
+});
+
+test.each([[[]], [[CHART]]])(
+  'an action written after the next meeting was planned is carried too (%#)',
+  async (early) => {
+    const { edit, prepareOn, actions } = await computer(weekly(early));
+    await prepareOn('2026-10-28');
+    await edit(FIRST, (to) => write(to, 'budget' as ItemId, doc(LEASE)));
+    await prepareOn('2026-10-28');
+    await prepareOn('2026-10-29');
+    expect((await actions(SECOND)).map(({ action }) => action.attrs.id).sort()).toEqual(
+      [...early, LEASE].map(({ attrs }) => attrs.id),
+    );
+  },
+);
+
+test('a carried task is reminded of once a day, and closed or reopened everywhere at once', async () => {
+  const { services, clock, edit, plan, actions } = await computer(weekly([CHART]));
+  await plan({});
+  const reminders: string[] = [];
+  clock.today = '2026-10-30';
+  const followUp = startFollowUp(() => ({
+    services,
+    openMeeting: null,
+    onDue: (tasks) => reminders.push(`${clock.today} ${tasks.length}`),
+  }));
+  onTestFinished(followUp.dispose);
+  await expect.poll(() => reminders).toHaveLength(1);
+  await followUp.check();
+  clock.today = '2026-10-31';
+  await followUp.check();
+  expect(reminders).toEqual(['2026-10-30 1', '2026-10-31 1']);
+
+  for (const [here, there, status] of [
+    [SECOND, FIRST, 'done'],
+    [FIRST, SECOND, 'open'],
+  ] as const) {
+    const [found] = await actions(here);
+    await edit(here, (to) => editAction(to, found?.item ?? NEWS, 'chart' as ActionId, { status }));
+    await expect.poll(async () => (await actions(there))[0]?.action.attrs.status).toBe(status);
+    await followUp.check();
+    await readRegisters(services.library);
+    await followUp.check();
+  }
+});

@@ -1,0 +1,49 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { addDays, daysBetween } from '../../../../shared/domain/calendar/zones.ts';
+import {
+  advance,
+  describeRecurrence,
+  formatRecurrence,
+  monthlyRules,
+  parseRecurrence,
+  type Recurrence,
+} from '../../../../shared/domain/series/recurrence.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
+
+test.each([
+  ['2026-12-22/weekly/1', 'Weekly on Tuesday', '2026-12-29', '2027-01-05'],
+  ['2026-10-20/weekly/3', 'Every 3 weeks on Tuesday', '2026-11-10', '2026-12-01'],
+  ['2026-10-27/monthly/4', 'Monthly on the fourth Tuesday', '2026-11-24', '2026-12-22'],
+  ['2026-10-27/monthly/5', 'Monthly on the last Tuesday', '2026-11-24', '2026-12-29'],
+])('%s is "%s"', (text, ...expected) => {
+  const rule = parseRecurrence(text) as Recurrence;
+  expect([describeRecurrence(rule), advance(rule).anchor, advance(advance(rule)).anchor]).toEqual(expected);
+});
+
+test.each([
+  '',
+  7,
+  '2026-02-30/weekly/1',
+  '2026-10-27/weekly/0',
+  '2026-10-27/weekly/53',
+  '2026-10-27/monthly/6',
+])('%j is no rule', (text) => {
+  expect(parseRecurrence(text)).toBeNull();
+});
+
+test('jumping ahead gives the same date as stepping there, on the same weekday', () => {
+  fc.assert(
+    fc.property(fc.nat(1500), fc.nat(200), fc.integer({ min: 1, max: 52 }), (offset, gap, n) => {
+      const anchor = addDays('2026-01-01' as CalendarDate, offset);
+      const after = addDays(anchor, gap);
+      for (const rule of [{ anchor, kind: 'weekly', n } as const, ...monthlyRules(anchor)]) {
+        let stepped: Recurrence = rule;
+        while (stepped.anchor <= after) stepped = advance(stepped);
+        expect(parseRecurrence(formatRecurrence(advance(rule, after)))).toEqual(stepped);
+        expect(daysBetween(anchor, stepped.anchor) % 7).toBe(0);
+      }
+    }),
+    { seed: 1 },
+  );
+});
