@@ -1,5 +1,5 @@
-// A page about a meeting (Markdown, HTML) to a meeting and a report of how faithful that is: brings the page into one form,
-// gives each part its section, lets the sections be read. Never throws on a page, whatever is in it.
+// A document to a meeting, or a series of them, and a report of how faithful that is. A format reader (formats/) makes the
+// document tree (tree/), recognisers (recognise/) lift out what they understand, and all other text is kept as it stands.
 
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
@@ -10,14 +10,24 @@ import {
   MEETING_MARKDOWN_VERSION,
   readMeetingMarkdown,
 } from './formats/quorum/meeting-markdown.ts';
+import { readCsvPage } from './formats/sheet-page.ts';
+import { importFormatOf } from './import-formats.ts';
 import { type ImportProblem, NO_MEETING, TOO_COMPLEX } from './import-problem.ts';
-import { readAgendaText, textOfPage } from './recognise/agenda/agenda-text.ts';
-import { hasAgenda, isMeetingPage, placeParts } from './recognise/place-parts.ts';
-import { type ImportOptions, readRecord } from './recognise/read-record.ts';
+import { findAgendaText, textOfPage } from './recognise/agenda/agenda-text.ts';
+import { dateResolver } from './recognise/dates/date-order.ts';
+import { findTitle } from './recognise/outline/find-title.ts';
+import { inferHeadings } from './recognise/outline/infer-headings.ts';
+import { cleanMeetbotPage, isMeetbotPage } from './recognise/outline/meetbot.ts';
+import { placeParts } from './recognise/outline/place-parts.ts';
+import { isTimeboxed } from './recognise/outline/section-kinds.ts';
+import { splitSeries } from './recognise/outline/split-series.ts';
+import type { ImportOptions } from './recognise/read-record.ts';
+import { type PlacedPage, readRecord } from './recognise/read-record.ts';
 import { countRecord } from './report/count-record.ts';
 import { draftReport, type FidelityReport, type ReportDraft } from './report/fidelity-report.ts';
-import { MAX_NODES, TooComplex } from './tree/html-tree.ts';
+import { isTooComplex, MAX_NODES } from './tree/html-tree.ts';
 import type { Page } from './tree/page.ts';
+import { partText } from './tree/sections.ts';
 
 export interface PageSource {
   /** File name; its ending says how to read the text where the text itself does not. */
@@ -25,70 +35,104 @@ export interface PageSource {
   readonly text: string;
 }
 
-export interface ImportResult {
+export interface ImportedMeeting {
   readonly record: MeetingRecord;
   readonly report: FidelityReport;
 }
 
-export function importPage(source: PageSource, options: ImportOptions): Result<ImportResult, ImportProblem> {
-  try {
-    const own = MEETING_MARKDOWN.exec(source.text)?.[1];
+/** The newest meeting of a document. */
+export interface ImportResult extends ImportedMeeting {
+  /** The other meetings of rolling notes or a calendar, newest first. */
+  readonly earlier?: readonly ImportedMeeting[];
+}
+
+type Imported = Result<ImportResult, ImportProblem>;
+
+/** Markdown, HTML, plain text, CSV or TSV. Never throws, whatever is in the text. */
+export function importPage(source: PageSource, options: ImportOptions): Imported {
+  const { name, text } = source;
+  return withinLimits(() => {
+    const own = MEETING_MARKDOWN.exec(text)?.[1];
     if (own !== undefined) return readOwn(source, Number(own), options);
     const budget = { nodes: MAX_NODES };
-    const inHtml = isHtml(source);
-    const page = inHtml ? readHtmlPage(source.text, budget) : readMarkdownPage(source.text, budget);
-    return (
-      readPage(page, source.name, options) ??
-      readLines(inHtml ? textOfPage(page) : source.text, source.name, options)
+    const format = importFormatOf(name);
+    if (isHtml(source)) return importPages([readHtmlPage(text, budget)], name, options);
+    if (format === 'csv') return importPages([readCsvPage(text)], name, options);
+    const page = readMarkdownPage(text, budget, format === 'text');
+    return importPages([{ ...page, source: text }], name, options);
+  });
+}
+
+/** Runs the recognisers on what a format reader made. */
+export function importPages(pages: readonly Page[], name: string, options: ImportOptions): Imported {
+  return withinLimits(() => {
+    const filled = pages.filter(
+      ({ title, parts }) => title !== '' || parts.some((part) => partText(part).trim() !== ''),
     );
+    const [newest, ...earlier] = filled.flatMap((page) => readMeetings(page, name, options));
+    return newest ? ok({ ...newest, ...(earlier.length > 0 && { earlier }) }) : fail(NO_MEETING);
+  });
+}
+
+function withinLimits(read: () => Imported): Imported {
+  try {
+    return read();
   } catch (error) {
-    if (error instanceof TooComplex) return fail(TOO_COMPLEX);
+    if (isTooComplex(error)) return fail(TOO_COMPLEX);
     throw error;
   }
 }
 
+function readMeetings(written: Page, name: string, options: ImportOptions): ImportedMeeting[] {
+  const report = draftReport();
+  for (const { kind, line, text, message } of written.findings ?? []) report.find(kind, line, text, message);
+  const page = isMeetbotPage(written) ? cleanMeetbotPage(written, report) : written;
+  const resolve = dateResolver(page, name, options.dateOrder, report);
+  const outlined = inferHeadings(page);
+  const series = page.isInvitation ? null : splitSeries(outlined, name, resolve);
+  // Findings about the whole document go with its newest meeting.
+  return (series?.map(inferHeadings) ?? [outlined])
+    .map((one, index) => {
+      const own = index === 0 ? report : draftReport();
+      return {
+        own,
+        record: readRecord({ ...place(one, name, own), page: one, fileName: name, resolve }, own, options),
+      };
+    })
+    .map(({ record, own }) => finish(record, name, own));
+}
+
+function place(
+  page: Page,
+  name: string,
+  report: ReportDraft,
+): Omit<PlacedPage, 'page' | 'fileName' | 'resolve'> {
+  const titled = findTitle(page, name);
+  const isFlat = titled.parts.every(
+    (part) => part.kind === 'text' && !part.isMetadata && !isTimeboxed([part]),
+  );
+  const text = isFlat ? findAgendaText(page.source ?? textOfPage(page)) : null;
+  const head = text ? findTitle({ ...page, parts: text.head }, name) : titled;
+  return { ...head, parts: placeParts(head.parts, report), lines: text?.lines ?? [] };
+}
+
 /** A page that Quorum wrote itself. */
-function readOwn(
-  source: PageSource,
-  version: number,
-  options: ImportOptions,
-): Result<ImportResult, ImportProblem> {
+function readOwn(source: PageSource, version: number, options: ImportOptions): Imported {
   if (version > MEETING_MARKDOWN_VERSION) {
     const message = `This page was written by a newer Quorum (form ${version}). Update Quorum, then open it again.`;
     return fail({ code: 'newer-version', message });
   }
   const report = draftReport();
-  const record = readMeetingMarkdown(source.text, report, options);
-  return imported(record, source.name, report);
+  return ok(finish(readMeetingMarkdown(source.text, report, options), source.name, report));
 }
 
 function isHtml({ name, text }: PageSource): boolean {
-  if (/\.(?:md|markdown|txt)$/i.test(name)) return /^\s*<(?:!doctype html|html)[\s>]/i.test(text);
-  return (
-    /\.html?$/i.test(name) ||
-    /^\s*<(?:!doctype|html|head|body|div|table|h[1-6]|article|section|main)\b/i.test(text)
-  );
+  const format = importFormatOf(name);
+  if (format === 'html' || /^\s*<(?:!doctype html|html)[\s>]/i.test(text)) return true;
+  if (format === 'markdown' || format === 'text') return /^\s*</.test(text) && text.includes('</ac:');
+  return /^\s*<(?:\?xml|!doctype|head|body|div|table|h[1-6]|article|section|main|p|ac:)\b/i.test(text);
 }
 
-/** `null` for a page without an agenda or proposals. */
-function readPage(page: Page, name: string, options: ImportOptions): Result<ImportResult, never> | null {
-  let report = draftReport();
-  let placed = placeParts(page, report, false);
-  if (!hasAgenda(placed.parts) && isMeetingPage(page, placed.parts)) {
-    report = draftReport();
-    placed = placeParts(page, report, true);
-  }
-  const record = readRecord(placed, report, options);
-  const hasItems = record.days.some((day) => day.blocks.some((block) => block.items.length > 0));
-  return hasItems || record.proposals.length > 0 ? imported(record, name, report) : null;
-}
-
-function readLines(text: string, name: string, options: ImportOptions): Result<ImportResult, ImportProblem> {
-  const report = draftReport();
-  const record = readAgendaText(text, name, report, options);
-  return record ? imported(record, name, report) : fail(NO_MEETING);
-}
-
-function imported(record: MeetingRecord, source: string, report: ReportDraft): Result<ImportResult, never> {
-  return ok({ record, report: { source, counts: countRecord(record), ...report.finish() } });
+function finish(record: MeetingRecord, source: string, report: ReportDraft): ImportedMeeting {
+  return { record, report: { source, counts: countRecord(record), ...report.finish() } };
 }

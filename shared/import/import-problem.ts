@@ -5,6 +5,8 @@ export type ImportProblemCode =
   | 'too-complex'
   | 'no-meeting'
   | 'newer-version'
+  | 'encrypted'
+  | 'unsupported'
   | 'damaged';
 
 /** Why nothing was imported. `message` is one or two sentences for the user: what is wrong and what to do next. */
@@ -22,5 +24,15 @@ export const TOO_COMPLEX: ImportProblem = {
 export const NO_MEETING: ImportProblem = {
   code: 'no-meeting',
   message:
-    'No meeting was found in this file. It needs an agenda (a table or list with times and topics, or headings that begin with a time) or a list of proposed topics.',
+    'This file has no text to import. If it is a scan or a picture, import the document that it was made from.',
 };
+
+/** Thrown by a format reader that knows why it cannot go on. */
+export class Refusal extends Error implements ImportProblem {
+  readonly code: ImportProblemCode;
+
+  constructor(code: ImportProblemCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}

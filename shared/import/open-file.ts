@@ -1,5 +1,5 @@
-// The one door for files: tells a bundle, a meeting as JSON (alone or in a web page of ours), a page in Quorum's own Markdown and
-// any other page apart, by what is in the file first and by its name second.
+// Opens the formats that need no large library: a bundle, a meeting as JSON (alone or in a web page of ours) and text documents,
+// told apart by content first and by name second. import-file.ts adds the other formats.
 
 import { strFromU8 } from 'fflate';
 import { fail, ok, type Result } from '../base/result.ts';
@@ -7,18 +7,17 @@ import type { BundleHistory } from '../domain/files/bundle-history.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { readBundle } from './bundle.ts';
 import { decodeText } from './formats/decode-text.ts';
-import { importPage } from './import-page.ts';
+import { type ImportResult, importPage } from './import-page.ts';
 import type { ImportProblem } from './import-problem.ts';
 import { MEETING_IN_PAGE, readMeetingJson } from './meeting-json.ts';
 import type { ImportOptions } from './recognise/read-record.ts';
 import { countRecord } from './report/count-record.ts';
-import type { FidelityReport, Finding } from './report/fidelity-report.ts';
+import type { Finding } from './report/fidelity-report.ts';
 
-export interface OpenedFile {
+export interface OpenedFile extends ImportResult {
   /** `page` was read with doubt and wants a look; the others are Quorum's own forms and exact. */
   readonly kind: 'page' | 'json' | 'bundle';
-  readonly record: MeetingRecord;
-  readonly report: FidelityReport;
+
   /** Bytes of the files that came with it, by SHA-256 in hex. */
   readonly attachments: ReadonlyMap<string, Uint8Array>;
   readonly history?: BundleHistory;
@@ -40,8 +39,12 @@ export function openFile(
   if (isZip(bytes)) return openBundle(name, bytes);
   const first = firstCharacter(bytes);
   const inPage = first === '<' && carriesMeeting(bytes);
-  const isJson = inPage || first === '{' || /\.json$/i.test(name);
-  if (bytes.length > (isJson ? MAX_JSON_BYTES : MAX_PAGE_BYTES)) return fail(tooLarge(bytes.length, isJson));
+  const isJson =
+    inPage ||
+    (first === '{' && !/^\s*\{[{%:]/.test(strFromU8(bytes.subarray(0, 20)))) ||
+    /\.json$/i.test(name);
+  if (bytes.length > (isJson ? MAX_JSON_BYTES : MAX_PAGE_BYTES))
+    return fail(tooLarge(bytes.length, isJson ? MAX_JSON_BYTES : MAX_PAGE_BYTES));
   if (/\.quorum$/i.test(name) && bytes.length > 0) {
     const message =
       'This .quorum file is damaged: it does not begin like one. Get a fresh copy of it and open that.';
@@ -56,16 +59,16 @@ export function openFile(
   }
   const page = importPage({ name, text }, options);
   if (!page.ok) return page;
-  const { record, report } = page.value;
+  const { report } = page.value;
   const findings = sure ? report.findings : [ENCODING, ...report.findings];
-  return ok({ kind: 'page', record, report: { ...report, findings }, attachments: NO_FILES });
+  return ok({ ...page.value, kind: 'page', report: { ...report, findings }, attachments: NO_FILES });
 }
 
 const ENCODING: Finding = {
   kind: 'encoding',
   line: null,
   text: '',
-  message: 'This file is not in UTF-8. It was read as Windows-1252: check letters with accents.',
+  message: 'This file is not valid UTF-8, so its encoding was guessed. Check letters with accents.',
 };
 
 function openBundle(name: string, bytes: Uint8Array): Result<OpenedFile, ImportProblem> {
@@ -85,7 +88,7 @@ function exact(
   return { kind, record, report, attachments };
 }
 
-function isZip(bytes: Uint8Array): boolean {
+export function isZip(bytes: Uint8Array): boolean {
   return (
     bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] === 3 || bytes[2] === 5) && bytes[3] === bytes[2] + 1
   );
@@ -109,9 +112,9 @@ function firstCharacter(bytes: Uint8Array): string {
   return at < 0 ? '' : String.fromCharCode(bytes[at] ?? 0);
 }
 
-function tooLarge(length: number, isJson: boolean): ImportProblem {
+export function tooLarge(length: number, limit: number): ImportProblem {
   const mb = (count: number): string => `${Math.ceil(count / 1024 / 1024)} MB`;
-  const most = mb(isJson ? MAX_JSON_BYTES : MAX_PAGE_BYTES);
+  const most = mb(limit);
   const message = `This file has ${mb(length)}; at most ${most} can be opened. Save only the page of the meeting, without its pictures, and open that.`;
   return { code: 'too-large', message };
 }

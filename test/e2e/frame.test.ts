@@ -104,7 +104,7 @@ describe('the library', () => {
     const page = await app.open();
     const chooser = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: /^Import/ }).click();
-    await (await chooser).setFiles({ name: 'a.md', mimeType: 'text/markdown', buffer: Buffer.from('Hello') });
+    await (await chooser).setFiles({ name: 'a.md', mimeType: 'text/markdown', buffer: Buffer.from('\0\0') });
     await page.getByText('Nothing was imported from a.md.').waitFor();
   });
 });

@@ -1,28 +1,44 @@
-// Bytes of a file to its text. UTF-8 unless a byte order mark says otherwise; what is not valid UTF-8 but reads like text is taken
-// as Windows-1252, the usual case of old exports.
+// Bytes of a file to its text: by its byte order mark, else as UTF-8 if it is valid as that, else in the encoding that it
+// declares, else as Windows-1252, the usual case of old exports.
 
-import { strFromU8 } from 'fflate';
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { ImportProblem } from '../import-problem.ts';
 
+/** In every browser and in Node, but not in the ECMAScript library that this layer is checked against. */
+declare const TextDecoder: new (
+  label: string,
+  options?: { fatal: boolean },
+) => { decode(bytes: Uint8Array): string };
+
 export interface DecodedText {
   readonly text: string;
-  /** False when the bytes were not valid in the encoding they should have been in. */
+  /** False when the encoding is a guess. */
   readonly sure: boolean;
 }
 
-/** Characters that Windows-1252 has where Latin-1 has control characters. */
-const WINDOWS_1252 = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ';
-const CHUNK = 8192;
+const DECLARED = /<(?:meta\b[^<>]*charset|\?xml\b[^<>]*encoding)\s*=\s*["']?([\w-]+)/i;
 
 export function decodeText(bytes: Uint8Array): Result<DecodedText, ImportProblem> {
-  const [first, second] = [bytes[0], bytes[1]];
-  if (first === 0xff && second === 0xfe) return textOnly(decodeUtf16(bytes.subarray(2), true), true);
-  if (first === 0xfe && second === 0xff) return textOnly(decodeUtf16(bytes.subarray(2), false), true);
-  const text = strFromU8(bytes).replace(/^\ufeff/, '');
-  // U+FFFD of its own is three bytes; more of them than that come from bytes that are no UTF-8.
-  const broken = text.includes('\ufffd') && !hasReplacementBytes(bytes);
-  return broken ? textOnly(decodeWindows1252(bytes), false) : textOnly(text, true);
+  const [first, second] = bytes;
+  if (first === 0xff && second === 0xfe) return textOnly(new TextDecoder('utf-16le').decode(bytes), true);
+  if (first === 0xfe && second === 0xff) return textOnly(new TextDecoder('utf-16be').decode(bytes), true);
+  const declared = DECLARED.exec(new TextDecoder('utf-8').decode(bytes.subarray(0, 4096)))?.[1] ?? 'utf-8';
+  // Editors save as UTF-8 and leave an old declaration in place. ISO-2022 is the one encoding that is also valid UTF-8.
+  const text = strictly(bytes, /^iso-2022/i.test(declared) ? declared : 'utf-8') ?? strictly(bytes, declared);
+  if (text !== null) return textOnly(text, true);
+  const lenient = new TextDecoder('utf-8').decode(bytes);
+  const head = lenient.slice(0, 100_000);
+  const isMostlyUtf8 = head.split(/[\u0080-\ufffc]/).length > head.split('\ufffd').length;
+  return textOnly(isMostlyUtf8 ? lenient : new TextDecoder('windows-1252').decode(bytes), false);
+}
+
+/** `null` for an unknown encoding, and for bytes that are not in it. */
+function strictly(bytes: Uint8Array, encoding: string): string | null {
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    return null;
+  }
 }
 
 function textOnly(text: string, sure: boolean): Result<DecodedText, ImportProblem> {
@@ -47,34 +63,4 @@ function isBinary(text: string): boolean {
     if (code < 32 && code !== 9 && code !== 10 && code !== 13 && code !== 12 && code !== 27) odd += 1;
   }
   return odd * 100 > head.length;
-}
-
-function hasReplacementBytes(bytes: Uint8Array): boolean {
-  for (let i = bytes.indexOf(0xef); i >= 0; i = bytes.indexOf(0xef, i + 1)) {
-    if (bytes[i + 1] === 0xbf && bytes[i + 2] === 0xbd) return true;
-  }
-  return false;
-}
-
-function decodeUtf16(bytes: Uint8Array, little: boolean): string {
-  const units = new Uint16Array(bytes.length >> 1);
-  for (let i = 0; i < units.length; i += 1) {
-    const [a = 0, b = 0] = [bytes[2 * i], bytes[2 * i + 1]];
-    units[i] = little ? a | (b << 8) : (a << 8) | b;
-  }
-  return fromUnits(units);
-}
-
-function decodeWindows1252(bytes: Uint8Array): string {
-  return fromUnits(
-    Uint16Array.from(bytes, (byte) =>
-      byte >= 0x80 && byte < 0xa0 ? WINDOWS_1252.charCodeAt(byte - 0x80) : byte,
-    ),
-  );
-}
-
-function fromUnits(units: Uint16Array): string {
-  let text = '';
-  for (let i = 0; i < units.length; i += CHUNK) text += String.fromCharCode(...units.subarray(i, i + CHUNK));
-  return text;
 }

@@ -2,23 +2,34 @@
 // line by line before Markdown sees them: it would join rows into one paragraph and strip their leading tabs.
 
 import createMarkdownIt, { type MarkdownIt } from 'markdown-it';
-import { parseHtmlFragment, type TreeBudget } from '../tree/html-tree.ts';
+import { html as html5 } from 'parse5';
+import { parseHtmlFragment, TooComplex, type TreeBudget } from '../tree/html-tree.ts';
 import { type Page, type PagePart, type PageRow, pageCell, partsOf } from '../tree/page.ts';
 import { isDelimiterRow, isPipeRow, splitPipeRow } from './pipe-rows.ts';
 
 /** Marks in a paragraph take time that grows with its square: longer ones, and all once the sum is spent, are read as HTML only. */
 const LONGEST_PARAGRAPH = 20_000;
 const MOST_WORK = 1e10;
+const MOST_LINES = 150_000;
+const BREAK = '<br data-source-break>';
+/** A speaker, a label or a check box begins a new line even inside a paragraph. */
+const OPENS_LINE =
+  /^(?:[\p{L}\d@_.'-]{1,30}(?: \p{L}{1,20})? ?: |\.\.\.|…|<\w+>|\[[ xX]\]|[☐☑]|(?:ACTION|DECISION|RESOLVED|AGREED)\b)/u;
+/** Elements for which the HTML parser has no special rule. */
+const MORE_TAGS = /^(?:abbr|audio|bdi|canvas|cite|del|dfn|ins|kbd|mark|picture|q|samp|time|video)$/i;
 
-export function readMarkdownPage(text: string, budget: TreeBudget): Page {
-  const lines = text.split(/\r\n|\r|\n/);
-  const { title, parts, start } = readFrontMatter(lines);
-  const markdown = createMarkdown();
+/** With `isPlain` the text is not Markdown: lists and underlined headings count, but tags are text and lines stay lines. */
+export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = false): Page {
+  const written = text.split(/\r\n|\r|\n/);
+  if (written.length > MOST_LINES) throw new TooComplex('too many lines');
+  const { title, parts, start } = readFrontMatter(written);
+  const lines = written.map((line, index) => tidyLine(line, written[index - 1] ?? '', isPlain));
+  const markdown = createMarkdown(isPlain);
   let prose: string[] = [];
   const flush = (end: number): void => {
     const first = end - prose.length + 1;
     const html = markdown.render(prose.join('\n'), { offset: first - 1 });
-    parts.push(...partsOf(parseHtmlFragment(html, first, budget), first));
+    for (const part of partsOf(parseHtmlFragment(html, first, budget), first)) parts.push(part);
     prose = [];
   };
   let rows: PageRow[] = [];
@@ -41,7 +52,7 @@ export function readMarkdownPage(text: string, budget: TreeBudget): Page {
       endTable();
       inPipes = true;
       rows.push(pipeRow(line, index + 1, true));
-    } else if (fence === null && isRow(line, rows.length > 0 && !inPipes)) {
+    } else if (fence === null && isRow(line, rows.length > 0 && !inPipes) && !/^[_*]/.test(line)) {
       if (inPipes) endTable();
       inPipes = false;
       flush(index);
@@ -69,12 +80,22 @@ export function readMarkdownPage(text: string, budget: TreeBudget): Page {
     const cells = line.split('\t').map((cell) => {
       const isMarkdown = cell.includes('](') && !cell.includes('<') && cell.length <= LONGEST_PARAGRAPH;
       return pageCell(
-        parseHtmlFragment(isMarkdown ? markdown.renderInline(cell) : cell, number, budget),
+        parseHtmlFragment(isMarkdown || isPlain ? markdown.renderInline(cell) : cell, number, budget),
         number,
       );
     });
     return { line: number, cells };
   }
+}
+
+/** Repairs what people type and Markdown does not read. */
+function tidyLine(line: string, above: string, isPlain: boolean): string {
+  // The rule above an underlined heading.
+  if (above.trim() === '' && /^={4,}\s*$/.test(line)) return '';
+  const tidy = line
+    .replace(/^(#{1,6})\u00a0|^(#{2,6})(?=\p{Lu})/u, '$1$2 ')
+    .replace(/^(\s*)[•◦▪●]\s+/, '$1- ');
+  return isPlain ? tidy.replace(/^([\p{L} ]{2,30}:)\t+(?!.*\t)/u, '$1 ') : tidy;
 }
 
 /** A tab behind a word, or any tab in the middle of a table, makes a row; a tab behind a list mark is indentation. */
@@ -89,7 +110,7 @@ function isRow(line: string, insideTable: boolean): boolean {
 function readFrontMatter(lines: readonly string[]): { title: string; parts: PagePart[]; start: number } {
   const end = lines[0]?.trim() === '---' ? lines.findIndex((line, i) => i > 0 && line.trim() === '---') : -1;
   const fields = lines.slice(1, Math.max(end, 1));
-  if (end < 2 || !fields.every((line) => /^[\w -]+:|^\s*$/.test(line)))
+  if (end < 1 || !fields.every((line) => /^[\w -]+:|^\s*$|^\s|^- /.test(line)))
     return { title: '', parts: [], start: 0 };
   const parts: PagePart[] = [];
   let title = '';
@@ -97,18 +118,26 @@ function readFrontMatter(lines: readonly string[]): { title: string; parts: Page
     const own = /^title\s*:\s*(["']?)(.*)\1\s*$/i.exec(text)?.[2];
     if (own !== undefined) title = own;
     else if (text.trim() !== '')
-      parts.push({ kind: 'text', line: index + 2, nodes: [{ type: 'text', text }] });
+      parts.push({ kind: 'text', line: index + 2, isMetadata: true, nodes: [{ type: 'text', text }] });
   });
   return { title, parts, start: end + 1 };
 }
 
 /** Each block element carries its line of the page; links of every kind pass, safe-href.ts decides about them later. */
-function createMarkdown(): MarkdownIt {
-  const markdown = createMarkdownIt({ html: true, linkify: false, typographer: false });
+function createMarkdown(isPlain: boolean): MarkdownIt {
+  const markdown = createMarkdownIt({ html: !isPlain, linkify: false, typographer: false });
   // What is nested deeper markdown-it leaves out without a word. This is more than a page may have (html-tree.ts).
   markdown.set({ maxNesting: 300 });
   // Tables are taken row by row before (pipe-rows.ts).
   markdown.disable('table');
+  if (isPlain) markdown.disable(['code', 'reference', 'escape', 'entity']);
+  // In minutes, "<ann> I agree" quotes a chat: only real elements are tags.
+  const showUnknownTags = (html: string): string =>
+    html.replace(/<(?=([a-z][\w-]*))/gi, (open, tag: string) =>
+      html5.getTagID(tag.toLowerCase()) === html5.TAG_ID.UNKNOWN && !MORE_TAGS.test(tag) ? '&lt;' : open,
+    );
+  markdown.renderer.rules.html_inline = (tokens, index) => showUnknownTags(tokens[index]?.content ?? '');
+  markdown.renderer.rules.html_block = markdown.renderer.rules.html_inline;
   markdown.validateLink = () => true;
   markdown.core.ruler.push('source-lines', (state) => {
     const offset = Number(state.env.offset ?? 0);
@@ -123,12 +152,24 @@ function createMarkdown(): MarkdownIt {
       if (token.type !== 'inline' || (token.content.length <= LONGEST_PARAGRAPH && work <= MOST_WORK))
         continue;
       const html = new state.Token('html_inline', '', 0);
-      html.content = token.content;
+      html.content = (isPlain ? markdown.utils.escapeHtml(token.content) : token.content).replaceAll(
+        '\n',
+        BREAK,
+      );
       token.children = [html];
       token.content = '';
     }
   });
   // A line end inside a paragraph is a space in running text and an end where lines are read one by one.
-  markdown.renderer.rules.softbreak = () => '<br data-soft="1">';
+  markdown.renderer.rules.softbreak = (tokens, index) => {
+    const next = tokens
+      .slice(index + 1, index + 7)
+      .map((token) => (token.type === 'softbreak' ? '\n' : token.content))
+      .join('');
+    return OPENS_LINE.test(next) || (isPlain && !/^\p{Ll}/u.test(next))
+      ? BREAK
+      : '<br data-soft="1" data-source-break>';
+  };
+  markdown.renderer.rules.hardbreak = () => BREAK;
   return markdown;
 }

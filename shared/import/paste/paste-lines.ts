@@ -71,12 +71,12 @@ export function readAgendaLines(lines: readonly TextLine[], context: LineContext
       startBlock(words.replace(/:$/, ''), line);
       startHours(begin);
     } else if (/[\p{L}\p{N}]/u.test(text)) addItem(readItem(text, line, context));
-    else report.find('leftover', line, text, 'There are no words in this line. It was left out.');
+    else report.find('leftover', line, text, 'There are no words in this line.');
   }
   startHours(null);
   for (const [day, text] of written)
     if (day.blocks.length === 0)
-      report.find('leftover', day.line, text, 'Nothing is planned below this day. It was left out.');
+      report.find('leftover', day.line, text, 'Nothing is planned below this day.');
   return days.filter((day) => day.blocks.length > 0);
 
   /** "Day 1", and in the next line its date, are one day. */
@@ -121,8 +121,7 @@ export function readAgendaLines(lines: readonly TextLine[], context: LineContext
   }
 
   function startHours(hours: HoursLine | null): void {
-    if (at.hours)
-      report.find('leftover', at.hours.line, at.hours.text, 'No item starts at this time. It was left out.');
+    if (at.hours) report.find('leftover', at.hours.line, at.hours.text, 'No item starts at this time.');
     at.hours = hours;
     at.isAlone = false;
   }

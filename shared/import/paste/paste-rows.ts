@@ -19,7 +19,7 @@ export type PastedParts =
   | { readonly kind: 'table'; readonly table: PageTable }
   | { readonly kind: 'lines'; readonly lines: readonly TextLine[] };
 
-interface Row {
+export interface Row {
   readonly line: number;
   readonly cells: readonly string[];
 }
@@ -57,7 +57,7 @@ function pipeRows(text: string): readonly Row[] | null {
 }
 
 /** A cell with line ends, quotes or separators in it comes in quotes; a quote that is not closed is one of the text. */
-function readCells(text: string, separator: string): readonly Row[] {
+export function readCells(text: string, separator: string): readonly Row[] {
   const rows: Row[] = [];
   let cells: string[] = [];
   let line = 1;
@@ -106,7 +106,7 @@ function quotedCell(text: string, from: number, separator: string): { cell: stri
 
 const MOST_COLUMNS = 200;
 
-function tableOf(rows: readonly Row[]): PageTable {
+export function tableOf(rows: readonly Row[]): PageTable {
   if (rows.some(({ cells }) => cells.length > MOST_COLUMNS))
     throw new TooComplex('more columns than any table has');
   return {

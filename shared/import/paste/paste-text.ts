@@ -36,7 +36,7 @@ export type PasteProblem = 'empty' | 'too-long';
 export const LONGEST_PASTE = 200_000;
 
 /** What a page should say, and a pasted text need not. */
-const EXPECTED: readonly FindingKind[] = ['person', 'preparation', 'untimed', 'date'];
+const EXPECTED: readonly FindingKind[] = ['person', 'preparation', 'untimed', 'date', 'no-date'];
 
 type Read<Content> = (parts: PastedParts, context: PasteContext) => Result<Content, PasteProblem>;
 

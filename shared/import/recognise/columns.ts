@@ -15,6 +15,9 @@ export function headerOf(row: PageRow): Columns | null {
   if (filled.length < 2 || filled.some((cell) => readTime(cell.text) !== null)) return null;
   const roles = row.cells.map((cell) => (cell.text.length > 60 ? null : columnOf(cell.text)));
   const known = roles.filter((role) => role !== null).length;
+  // In a timetable without a column of topics, the description is the topic.
+  if (!roles.includes('topic') && roles.includes('time') && roles.includes('notes'))
+    roles[roles.indexOf('notes')] = 'topic';
   const isHead = filled.every((cell) => cell.head);
   return known >= 2 && (known * 2 >= filled.length || isHead) ? withoutDoubles(roles) : null;
 }
@@ -51,7 +54,16 @@ export function zoneOfTable(table: PageTable, around: Zone | null): Zone | 'labe
     if (has('file') && (has('modified') || has('author') || around === 'attachments')) return 'attachments';
     if (has('topic') && (has('requester') || around === 'proposals')) return 'proposals';
     if ((has('action') || has('topic')) && (has('due') || has('assignee')) && !has('time')) return 'actions';
-    if (has('topic') && (has('time') || has('duration') || has('end') || around === 'agenda'))
+    if (
+      (has('action') || has('actions')) &&
+      !has('topic') &&
+      (has('due') || has('assignee') || has('presenter'))
+    )
+      return 'actions';
+    if (
+      has('topic') &&
+      (has('time') || has('duration') || has('end') || has('minutes') || around === 'agenda')
+    )
       return 'agenda';
     if (has('name') && !has('topic'))
       return around === 'guests' || around === 'apologies' ? around : 'attendees';
@@ -64,7 +76,8 @@ export function zoneOfTable(table: PageTable, around: Zone | null): Zone | 'labe
 
 function isLabelTable(table: PageTable): boolean {
   const pairs = table.rows.filter((row) => row.cells.filter((cell) => cell.text !== '').length > 0);
-  if (pairs.length === 0 || pairs.some((row) => row.cells.length !== 2)) return false;
+  if (pairs.length === 0 || pairs.some((row) => row.cells.length !== 2 && row.cells.length !== 4))
+    return false;
   return pairs.filter((row) => zoneOf(row.cells[0]?.text ?? '') !== null).length * 2 >= pairs.length;
 }
 
@@ -76,7 +89,7 @@ function startsWithTimes(table: PageTable): boolean {
 /** Columns of topics without headings. */
 export function guessColumns(table: PageTable): Columns {
   const rows = table.rows.filter((row) => row.cells.filter((cell) => cell.text !== '').length > 1);
-  const width = Math.max(0, ...rows.map((row) => row.cells.length));
+  const width = rows.reduce((most, row) => Math.max(most, row.cells.length), 0);
   const roles: (Column | null)[] = Array.from({ length: width }, () => null);
   const cellsOf = (i: number): PageCell[] =>
     rows.flatMap((row) => row.cells.slice(i, i + 1)).filter((cell) => cell.text !== '');

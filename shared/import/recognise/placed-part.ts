@@ -1,8 +1,8 @@
 import type { PageHeading, PageTable, PageText } from '../tree/page.ts';
 import type { Zone } from './vocabulary.ts';
 
-/** A heading of the agenda and what it opens. */
-export type AgendaRole = 'day' | 'moderators' | 'block' | 'item' | 'inside';
+/** A heading of the agenda and what it opens; `listing` and `minutes` are the sections "Agenda" and "Minutes" themselves. */
+export type AgendaRole = 'day' | 'moderators' | 'block' | 'item' | 'inside' | 'listing' | 'minutes';
 
 /** A part of the page and the section it belongs to. */
 export type Placed =

@@ -5,10 +5,10 @@ import type { Attachment } from '../../domain/meeting.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { oneLine, textOf } from '../tree/html-text.ts';
+import { linesWithin } from '../tree/lines.ts';
 import type { PageTable } from '../tree/page.ts';
 import { findHeader, headerOf } from './columns.ts';
 import { calendarDate, findDates } from './dates/dates.ts';
-import { linesWithin } from './label-lines.ts';
 import type { Placed } from './placed-part.ts';
 import type { Column } from './vocabulary.ts';
 
@@ -34,13 +34,7 @@ export function readAttachments(parts: readonly Placed[], newId: NewId, report: 
       const text = textOf(nodes);
       if (FURNITURE.test(text)) report.find('furniture', line, text, 'A button of the page.');
       else if (NAME.test(fileWords(text).text)) files.push(lineFile(text, line, newId, report));
-      else
-        report.find(
-          'leftover',
-          line,
-          text,
-          'This line among the attachments is no file name. It was not imported.',
-        );
+      else report.find('leftover', line, text, 'This line among the attachments is no file name.');
     }
   }
   return files;

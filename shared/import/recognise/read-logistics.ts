@@ -3,11 +3,12 @@
 import type { JoinWayId, NewId } from '../../domain/ids.ts';
 import type { JoinWay, JoinWayKind } from '../../domain/meeting.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
+import { pictureText } from '../rich-text/rich-inline.ts';
 import { cleanNodes, stripNumber } from '../tree/clean-nodes.ts';
 import { isElement, linesOf } from '../tree/html-text.ts';
 import type { HtmlNode } from '../tree/html-tree.ts';
+import { linesWithin } from '../tree/lines.ts';
 import type { PageTable } from '../tree/page.ts';
-import { linesWithin } from './label-lines.ts';
 import type { Placed } from './placed-part.ts';
 import type { Zone } from './vocabulary.ts';
 
@@ -108,8 +109,8 @@ function way(
 }
 
 /** Lines without bullets and numbers that a page wrote into its items; a link whose words hide its target shows both. */
-function visibleLines(nodes: readonly HtmlNode[], line: number, report: ReportDraft): string[] {
-  const shown = cleanNodes(nodes, line).nodes.map(withTarget);
+export function visibleLines(nodes: readonly HtmlNode[], line: number, report: ReportDraft): string[] {
+  const shown = cleanNodes(nodes, line).nodes.map((node) => withTarget(node, report));
   return linesOf(shown).map((text) => {
     const bare = nodes.some((node) => isElement(node, 'ol')) ? stripNumber(text) : text;
     if (bare !== text) report.read(line, text.slice(0, text.length - bare.length), 'number');
@@ -117,8 +118,9 @@ function visibleLines(nodes: readonly HtmlNode[], line: number, report: ReportDr
   });
 }
 
-function withTarget(node: HtmlNode): HtmlNode {
+function withTarget(node: HtmlNode, report: ReportDraft): HtmlNode {
   if (node.type === 'text') return node;
+  if (node.tag === 'img') return { type: 'text', text: ` ${pictureText(node.attrs, node.line, report)} ` };
   const href = node.attrs.href ?? '';
   const text = linesOf([node]).join(' ');
   if (
@@ -128,5 +130,5 @@ function withTarget(node: HtmlNode): HtmlNode {
   ) {
     return { ...node, children: [...node.children, { type: 'text', text: ` ${href}` }] };
   }
-  return { ...node, children: node.children.map(withTarget) };
+  return { ...node, children: node.children.map((child) => withTarget(child, report)) };
 }

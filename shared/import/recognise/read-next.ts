@@ -6,8 +6,8 @@ import type { ReportDraft } from '../report/fidelity-report.ts';
 import { firstLine } from '../tree/first-line.ts';
 import { isElement, isList, linesOf, oneLine, textOf } from '../tree/html-text.ts';
 import type { HtmlNode } from '../tree/html-tree.ts';
+import { linesWithin } from '../tree/lines.ts';
 import { findDates, type WrittenDate } from './dates/dates.ts';
-import { linesWithin } from './label-lines.ts';
 import type { Placed } from './placed-part.ts';
 
 export function readNextMeetings(parts: readonly Placed[], newId: NewId, report: ReportDraft): NextMeeting[] {
@@ -28,7 +28,7 @@ export function readNextMeetings(parts: readonly Placed[], newId: NewId, report:
         'leftover',
         line,
         textOf(nodes),
-        'No date was recognised in this line about next meetings. It was not imported.',
+        'No date was recognised in this line about next meetings.',
       );
       return [];
     });

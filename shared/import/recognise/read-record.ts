@@ -5,21 +5,31 @@ import { formatDate, wallTime } from '../../domain/calendar/zones.ts';
 import type { BlockId, DayId, NewId } from '../../domain/ids.ts';
 import type { Day, MeetingRecord, Person, RecordItem } from '../../domain/meeting.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
+import { readAgendaLines } from '../paste/paste-lines.ts';
+import type { TextLine } from '../paste/paste-rows.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
-import { linesOf, textOf } from '../tree/html-text.ts';
+import { textOf } from '../tree/html-text.ts';
+import type { Page } from '../tree/page.ts';
+import { numberedLines } from '../tree/sections.ts';
 import type { DayDraft } from './agenda/agenda-draft.ts';
 import { readAgenda } from './agenda/agenda-reader.ts';
 import { buildDays } from './agenda/build-agenda.ts';
 import { knownItems } from './agenda/finish-proposal.ts';
 import { readProposals } from './agenda/read-proposals.ts';
-import { calendarDate } from './dates/dates.ts';
+import type { DateOrder } from './dates/date-order.ts';
+import { calendarDate, type ResolveDate } from './dates/dates.ts';
+import { fallbackDate } from './dates/fallback-date.ts';
 import { linesOfZone, type PageDates, readPageDates, readTimeZone } from './dates/read-dates.ts';
+import { restAsDetails, withNotesItem } from './keep-rest.ts';
+import { fold } from './label-key.ts';
 import { readOutcomes } from './outcomes/read-outcomes.ts';
-import { namesOf } from './people/names.ts';
+import type { TitledPage } from './outline/find-title.ts';
+import { holdsTimetable, isTimeboxed } from './outline/section-kinds.ts';
 import { createPeopleBook, type PeopleBook } from './people/people-book.ts';
+import { personEntries } from './people/person-entries.ts';
 import { guestItems } from './people/read-guests.ts';
 import { readPeople } from './people/read-people.ts';
-import type { PlacedPage } from './place-parts.ts';
+
 import type { Placed } from './placed-part.ts';
 import { readAttachments } from './read-attachments.ts';
 import { readLogistics } from './read-logistics.ts';
@@ -30,24 +40,56 @@ export interface ImportOptions {
   readonly now: Instant;
   /** The zone the user chose; with `null` times stay floating unless the page names a zone exactly. */
   readonly timeZone: TimeZone | null;
+  /** The first day, for a document that does not state it. */
+  readonly date?: CalendarDate | undefined;
+  /** How to read 3/9/2027. */
+  readonly dateOrder?: DateOrder | undefined;
+}
+
+export interface PlacedPage extends Omit<TitledPage, 'parts'> {
+  readonly page: Page;
+  readonly fileName: string;
+  readonly parts: readonly Placed[];
+  /** An agenda that is plain lines (agenda-text.ts). */
+  readonly lines: readonly TextLine[];
+  readonly resolve: ResolveDate;
 }
 
 export function readRecord(placed: PlacedPage, report: ReportDraft, options: ImportOptions): MeetingRecord {
   const { newId, now } = options;
-  const { parts } = placed;
+  const { page, fileName, lines, resolve } = placed;
+  const parts = withNotesItem(placed.parts, lines.length > 0 || hasAgenda(placed.parts));
   const people = createPeopleBook(newId, report);
   readPeople(parts, people, report);
-  const accepts = (name: string): boolean => people.isKnown(name) || (people.isEmpty() && name.includes(' '));
+  const accepts = (name: string): boolean =>
+    people.isKnown(people.fullName(name)) || (people.isEmpty() && name.includes(' '));
   const agenda = readAgenda(parts, { report, accepts });
-  const dates = readPageDates(parts, placed.title, placed.titleLine, report);
-  const timeZone = readTimeZone(parts, options.timeZone, dates.zone, partLines(parts), report);
+  const typed = readAgendaLines(lines, { report, accepts, readLine: () => null });
+  typed[0]?.blocks.unshift(...agenda.splice(0).flatMap(({ blocks }) => blocks));
+  agenda.push(...typed);
+  if (agenda.length === 0 && !parts.some(({ zone }) => zone === 'proposals'))
+    agenda.push({ line: 1, label: null, blocks: [] });
+  const dates = readPageDates(parts, placed.title, placed.titleLine, report, resolve);
+  const firstDay =
+    dates.first ??
+    firstLabelled(agenda, placed) ??
+    options.date ??
+    fallbackDate(placed.parts, [page.title, fileName], resolve, report);
+  const timeZone = readTimeZone(
+    parts,
+    options.timeZone,
+    dates.zone,
+    parts.flatMap(({ part }) => numberedLines(part)),
+    report,
+  );
   const today = wallTime(now, timeZone ?? ('UTC' as TimeZone)).date;
-  const from = dates.first ?? firstLabelled(agenda) ?? today;
-  const text = { newId, report, people, from };
-  const moderators = pageModerators(parts, report);
+  const from = firstDay ?? today;
+  const text = { newId, report, people, from, resolve };
+  const moderators = pageModerators(parts, report).map(people.fullName);
   const planned = buildDays(agenda, {
     ...text,
-    firstDay: dates.first,
+    firstDay,
+    isMinutes: isMinutes(placed, from <= today),
     today,
     opening: dates.opening,
     moderators,
@@ -59,11 +101,11 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const attachments = readAttachments(parts, newId, report);
   const logistics = readLogistics(parts, newId, report);
   const next = [...readNextMeetings(parts, newId, report), ...agenda.flatMap((day) => mentioned(day, newId))];
-  reportOthers(parts, report);
+  logistics.push(...restAsDetails(parts, newId, report));
   return {
     meta: {
       title: placed.title === '' ? 'Untitled meeting' : placed.title,
-      series: '',
+      series: page.series ?? '',
       timeZone,
       template: false,
       createdAt: now,
@@ -81,24 +123,39 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   };
 }
 
-function firstLabelled(agenda: readonly DayDraft[]): CalendarDate | null {
-  const date = agenda.map((day) => day.label?.date).find((label) => label != null && label.year !== null);
-  return date ? calendarDate(date, 0) : null;
+export function hasAgenda(parts: readonly Placed[]): boolean {
+  return parts.some((placed) => placed.zone === 'agenda' && (!('role' in placed) || placed.role === 'item'));
+}
+
+/** Whether the document records what was said, rather than what is planned. */
+function isMinutes({ title, fileName, page, parts, lines }: PlacedPage, isPast: boolean): boolean {
+  if (page.isInvitation || lines.length > 0) return false;
+  if (parts.some((placed) => 'role' in placed && placed.role === 'minutes')) return true;
+  for (const name of [page.series ?? title, fileName].map(fold)) {
+    if (/minutes|notes|protokoll|niederschrift|compte.rendu|proces.verbal|\bacta\b/.test(name)) return true;
+    if (/agenda|tagesordnung|einladung|ordre du jour|orden del dia/.test(name)) return false;
+  }
+  const agenda = parts.flatMap(({ zone, part }) =>
+    zone === 'agenda' && part.kind !== 'heading' ? [part] : [],
+  );
+  const hasTable = agenda.some((part) => part.kind === 'table' && holdsTimetable([part]));
+  return isPast && !hasTable && (parts.some(({ zone }) => zone === 'attendees') || !isTimeboxed(agenda));
+}
+
+/** The date of the first dated day; a year that it leaves out may stand in the title. */
+function firstLabelled(agenda: readonly DayDraft[], { title, resolve }: PlacedPage): CalendarDate | null {
+  const year = /\b20\d\d\b/.exec(title)?.[0];
+  const date = agenda.map((day) => day.label?.date).find((label) => label && (label.year !== null || year));
+  return date ? calendarDate(resolve(date), Number(year)) : null;
 }
 
 function pageModerators(parts: readonly Placed[], report: ReportDraft): string[] {
-  return linesOfZone(parts, 'moderators').flatMap(({ nodes, line }) => {
-    const { names, notes, rest } = namesOf(nodes);
-    report.read(line, names.join(', '), 'moderator');
-    for (const words of [...notes, ...rest]) {
-      report.find(
-        'leftover',
-        line,
-        words,
-        'This stands beside the moderator and has no place in the meeting.',
-      );
-    }
-    return names;
+  return linesOfZone(parts, 'moderators').flatMap((entry) => {
+    const entries = personEntries(entry);
+    report.read(entry.line, textOf(entry.nodes), 'moderator');
+    if (entries.some(({ remark }) => remark !== ''))
+      report.find('leftover', entry.line, textOf(entry.nodes), 'This says more than the name of the chair.');
+    return entries.map(({ name }) => name).filter(Boolean);
   });
 }
 
@@ -136,32 +193,4 @@ function withGuests(people: PeopleBook, items: readonly RecordItem[]): readonly 
     if (person.kind !== 'guest' || person.guestOf.length > 0) return person;
     return { ...person, guestOf: guestItems(person.remark, items) };
   });
-}
-
-function partLines(parts: readonly Placed[]): { line: number; text: string }[] {
-  return parts.flatMap((placed) => {
-    const { part } = placed;
-    if (part.kind === 'table') {
-      return part.rows.flatMap((row) => row.cells.map((cell) => ({ line: row.line, text: cell.text })));
-    }
-    return [{ line: part.line, text: textOf(part.nodes) }];
-  });
-}
-
-/** Everything in a section that nobody reads. */
-function reportOthers(parts: readonly Placed[], report: ReportDraft): void {
-  for (const placed of parts) {
-    if (placed.zone !== 'other' || !('under' in placed)) continue;
-    const { part, under } = placed;
-    const where = under === '' ? '' : ` under “${under}”`;
-    const message = `This text${where} has no place in the meeting. It was not imported.`;
-    if (part.kind === 'text')
-      for (const text of linesOf(part.nodes)) report.find('leftover', part.line, text, message);
-    else {
-      for (const row of part.rows) {
-        const text = row.cells.map((cell) => cell.text).filter((cell) => cell !== '');
-        if (text.length > 0) report.find('leftover', row.line, text.join(' | '), message);
-      }
-    }
-  }
 }

@@ -1,6 +1,7 @@
-// The words pages use for the parts of a meeting: headings, column heads, labels of breaks and closes. English only.
+// The words pages use for the parts of a meeting: headings, column heads, labels of breaks and closes. Other languages: label-key.ts.
 
 import { oneLine } from '../tree/html-text.ts';
+import { labelKey } from './label-key.ts';
 
 /** What a section of a page is about. */
 export type Zone =
@@ -16,6 +17,7 @@ export type Zone =
   | 'moderators'
   | 'note-taker'
   | 'agenda'
+  | 'minutes'
   | 'attachments'
   | 'actions'
   | 'decisions'
@@ -46,11 +48,19 @@ const HEADINGS: readonly (readonly [Zone, RegExp])[] = [
     'attendees',
     /^(?:attendees|attending|attendance|participants?|present|people|members(?: present)?|who|invitees|attendee list|list of (?:attendees|participants))$/,
   ],
+  [
+    'apologies',
+    /^(?:\p{L}+ ){1,3}(?:absent|excused|not present|not in attendance|excuses|absents|ausentes)(?: w(?:ere|as))?$|^(?:apologies|regrets)(?: were)?(?: received)?(?: from)?$|^entschuldigt (?:waren|fehlten)$/u,
+  ],
+  [
+    'attendees',
+    /^(?:\p{L}+ ){0,4}(?<!\b(?:to|will|and) )(?:presents?|presentes|in attendance|attendees|attending|anwesend)(?: (?:were|was|are|waren|sind))?$|^(?:meeting participants|anwesende mitglieder)$/u,
+  ],
   ['moderators', /^(?:moderators?|chairs?|chaired by|facilitators?|convenors?|conveners?|host)$/],
   ['note-taker', /^(?:note[- ]?takers?|scribes?|minute[- ]?takers?|secretary|minutes by|recorder)$/],
   [
     'agenda',
-    /^(?:(?:draft |proposed |meeting )*agenda(?: items?)?(?: and minutes)?|programme|program|schedule|timetable|discussion topics|topics|discussion items|items)$/,
+    /^(?:(?:draft |proposed |meeting )*agenda(?: items?)?(?: ?(?:and|&|\/|\+) ?(?:minutes|notes))?|programme|program|schedule|timetable|discussion topics|topics|discussion items|items)$/,
   ],
   [
     'attachments',
@@ -68,17 +78,17 @@ const HEADINGS: readonly (readonly [Zone, RegExp])[] = [
     'proposals',
     /^(?:pre[- ]?meeting planning|(?:suggested|proposed|requested|possible|candidate) (?:topics|agenda items|items)(?: for discussion)?|proposals|topic (?:proposals|suggestions|requests)|backlog|parking lot)$/,
   ],
+  [
+    'minutes',
+    /^(?:(?:meeting |discussion )?(?:minutes|notes)|discussions?|proceedings|notes and discussion)$/,
+  ],
   ['next', /^(?:next|future|upcoming) meetings?(?: dates?)?$|^date of next meeting$/],
   ['contents', /^(?:(?:table of )?contents|on this page|toc)$/],
 ];
 
 /** What a heading or label announces; `null` when it is no word of ours. */
 export function zoneOf(text: string): Zone | null {
-  const words = oneLine(text)
-    .toLowerCase()
-    .replace(/^(?:\d+(?:\.\d+)*[.)]?)\s+/, '')
-    .replace(/[:.]$/, '')
-    .trim();
+  const words = labelKey(text);
   return HEADINGS.find(([, pattern]) => pattern.test(words))?.[0] ?? null;
 }
 
@@ -119,12 +129,9 @@ const COLUMNS: readonly (readonly [Column, RegExp])[] = [
   ['end', /^(?:end(?: time)?|ends|finish|until|to)$/],
   [
     'duration',
-    /^(?:duration|length|min|mins|minutes \(planned\)|time required.*|time (?:needed|allotted|allocated|estimate)|estimate.*|est\.?|planned (?:time|length)|how long)$/,
+    /^(?:duration|length|min|mins|time required.*|time (?:needed|allotted|allocated|estimate)|estimate.*|est\.?|planned (?:time|length)|how long)$/,
   ],
-  [
-    'time',
-    /^(?:time|start(?: time)?|starts|when|slot|time slot|times|clock|from|hour)(?:\s*\(.*\))?(?: \[.*\])?$/,
-  ],
+  ['time', /^(?:time|start(?: time)?|starts|when|slot|time slot|times|clock|from|hour)$/],
   [
     'topic',
     /^(?:topics?|agenda(?: items?)?|items?|title|subject|session|activity|discussion (?:topic|item)|talk|what|theme|contribution|talking points?|suggested topics?)$/,
@@ -167,7 +174,8 @@ const COLUMNS: readonly (readonly [Column, RegExp])[] = [
 ];
 
 export function columnOf(text: string): Column | null {
-  const words = oneLine(text).toLowerCase().replace(/[:*]$/, '').trim();
+  if (/^(?:time \(min|minutes \(planned)/i.test(text)) return 'duration';
+  const words = labelKey(text);
   return COLUMNS.find(([, pattern]) => pattern.test(words))?.[0] ?? null;
 }
 
@@ -177,7 +185,7 @@ const CLOSE =
   /^(?:close(?:d| of (?:the )?(?:day|meeting|session)(?: \d)?)?|adjourn(?:ed|ment)?|end(?: of (?:the )?(?:day|meeting|session)(?: \d)?)?|finish|meeting (?:ends|closes|adjourned)|day \d (?:ends|close)|fin)[.!]?$/i;
 
 export function isBreakLabel(text: string): boolean {
-  return BREAK.test(oneLine(text));
+  return BREAK.test(oneLine(text)) || (labelKey(text) === 'break' && !text.includes('('));
 }
 
 export function isCloseLabel(text: string): boolean {

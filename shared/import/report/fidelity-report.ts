@@ -5,6 +5,12 @@ export type FindingKind =
   /** The zone is not stated, or stated in a way that is no zone name. */
   | 'time-zone'
   | 'date'
+  /** No date was found, and today's stands in until the user gives one. */
+  | 'no-date'
+  /** Day and month could be swapped; day first stands in until the user chooses. */
+  | 'date-order'
+  /** Text that was not understood where it stood, and is kept in the meeting's details. */
+  | 'unplaced'
   | 'time'
   /** An item without a start, or without a length because its neighbour has no start. */
   | 'untimed'
@@ -87,6 +93,8 @@ export function isLeftOut(finding: Finding): boolean {
 export interface ReportDraft {
   find(kind: FindingKind, line: number | null, text: string, message: string, suggestion?: string): void;
   read(line: number, text: string, as: string): void;
+  /** Turns the leftovers so far into `unplaced` findings, and gives their texts for the caller to keep. */
+  keepLeftovers(): string[];
   finish(): { findings: readonly Finding[]; readings: readonly Reading[] };
 }
 
@@ -101,6 +109,16 @@ export function draftReport(): ReportDraft {
     read(line, text, as) {
       if (text.trim() !== '') readings.push({ line, text: text.trim(), as });
     },
+    keepLeftovers: () =>
+      findings.flatMap((finding, index) => {
+        if (finding.kind !== 'leftover') return [];
+        findings[index] = {
+          ...finding,
+          kind: 'unplaced',
+          message: `${finding.message} It is kept in the meeting's details.`,
+        };
+        return finding.text === '' ? [] : [finding.text];
+      }),
     finish: () => ({
       findings: findings.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0)),
       readings: readings.toSorted((a, b) => a.line - b.line),

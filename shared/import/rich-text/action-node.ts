@@ -1,6 +1,7 @@
 import type { ActionId, NewId, PersonId } from '../../domain/ids.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import type { ActionItemNode, ActionStatus, ProgressNote, RichInline } from '../../text/rich-text.ts';
+import type { ResolveDate } from '../recognise/dates/dates.ts';
 import { type ActionText, deferral, readActionText } from '../recognise/outcomes/action-text.ts';
 import type { PeopleBook } from '../recognise/people/people-book.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
@@ -13,6 +14,9 @@ export interface TextContext {
   readonly people: PeopleBook;
   /** First day of the meeting, for dates without a year. */
   readonly from: CalendarDate | null;
+  readonly resolve?: ResolveDate;
+  /** Inside a quotation, whose check boxes belong to another document. */
+  readonly isQuoted?: boolean;
 }
 
 /** Makes an action item of a line without its tick; `remarks` are lines nested below it. */
@@ -25,12 +29,16 @@ export function actionNode(
 ): ActionItemNode {
   const { report, people } = context;
   const text = inlineText(line);
-  const parts = readActionText(text, { isKnown: people.isKnown, from: context.from });
+  const parts = readActionText(text, {
+    isKnown: (name) => people.isKnown(people.fullName(name)),
+    from: context.from,
+    resolve: context.resolve,
+  });
   for (const words of parts.read) report.read(at, words, 'action item');
   const name =
     (as: string) =>
     (person: string): PersonId =>
-      people.name(person, at, as);
+      people.name(people.fullName(person), at, as);
   const assignees = parts.assignees.map(name('The assignee'));
   const helpers = parts.helpers.map(name('The helper'));
   const notes = [...parts.notes.map(({ from, to }) => sliceInline(line, from, to)), ...remarks];

@@ -34,7 +34,7 @@ export function richBlocks(nodes: readonly HtmlNode[], line: number, context: Te
 }
 
 function createBuilder(all: readonly HtmlNode[], context: TextContext): BuildBlocks {
-  const topLevel = Math.min(6, ...all.map(highestHeading));
+  const topLevel = highestHeading(all);
   return blocks;
 
   function blocks(nodes: readonly HtmlNode[], line: number, depth: number): RichBlock[] {
@@ -95,7 +95,10 @@ function createBuilder(all: readonly HtmlNode[], context: TextContext): BuildBlo
       case 'table':
         return tableBlocks(element, depth, blocks, context, depth > DEEPEST);
       case 'blockquote': {
-        const content = blocks(element.children, element.line, depth + 1);
+        const quoted = context.isQuoted
+          ? blocks
+          : createBuilder(element.children, { ...context, isQuoted: true });
+        const content = quoted(element.children, element.line, depth + 1);
         return content.length === 0 || depth > DEEPEST ? content : [{ type: 'blockquote', content }];
       }
       default:
@@ -113,9 +116,12 @@ function createBuilder(all: readonly HtmlNode[], context: TextContext): BuildBlo
   }
 }
 
-function highestHeading(node: HtmlNode): number {
-  if (!isElement(node)) return 6;
-  return headingLevel(node) ?? Math.min(6, ...node.children.map(highestHeading));
+function highestHeading(nodes: readonly HtmlNode[]): number {
+  return nodes.reduce(
+    (top, node) =>
+      isElement(node) ? Math.min(top, headingLevel(node) ?? highestHeading(node.children)) : top,
+    6,
+  );
 }
 
 function isMark(nodes: readonly HtmlNode[]): boolean {

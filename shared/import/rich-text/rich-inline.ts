@@ -87,7 +87,11 @@ function ownMark(
   return null;
 }
 
-function pictureText(attrs: Readonly<Record<string, string>>, line: number, report?: ReportDraft): string {
+export function pictureText(
+  attrs: Readonly<Record<string, string>>,
+  line: number,
+  report?: ReportDraft,
+): string {
   const text = (attrs.alt ?? attrs.title ?? '').replace(/\s+/g, ' ').trim();
   if (/\b(?:emoticon|emoji)\b/.test(attrs.class ?? '')) return attrs['data-emoji-fallback'] ?? text;
   // An empty alternative text says that the picture is decoration.

@@ -21,7 +21,8 @@ export function lineBlocks(
   };
   for (const line of lines) {
     const marker = markerOf(inlineText(line));
-    if (!marker) {
+    const isQuotedBox = context.isQuoted && !/\p{L}{2}/u.test(marker?.label ?? '');
+    if (!marker || isQuotedBox || marker.length === inlineText(line).length) {
       if (paragraph.length > 0) paragraph.push({ type: 'hardBreak' });
       paragraph.push(...line);
       continue;

@@ -103,7 +103,7 @@ function hasMark(element: HtmlElement): boolean {
 }
 
 /** Items of Confluence's and GitHub's task lists carry their state in attributes. */
-function taskItem(item: HtmlElement, children: readonly HtmlNode[]): readonly HtmlNode[] {
+export function taskItem(item: HtmlElement, children: readonly HtmlNode[]): readonly HtmlNode[] {
   if (!('data-inline-task-id' in item.attrs)) return children;
   const done = /\bchecked\b/.test(item.attrs.class ?? '');
   return [{ type: 'text', text: `${done ? DONE_MARK : OPEN_MARK} ` }, ...children];

@@ -22,6 +22,14 @@ export interface HtmlElement {
 /** Raised while parsing, caught where a page is imported (import-page.ts, meeting-markdown.ts). */
 export class TooComplex extends Error {}
 
+/** Also true for the engine's own limit on nesting and on the length of an argument list. */
+export function isTooComplex(error: unknown): boolean {
+  return (
+    error instanceof TooComplex ||
+    (error instanceof RangeError && /call stack|too many.*arguments/i.test(error.message))
+  );
+}
+
 /** Elements that may still be made; shared by all cells of one page. */
 export interface TreeBudget {
   nodes: number;
@@ -102,4 +110,13 @@ function findTag(
 
 function rawText(element: DefaultTreeAdapterTypes.Element): string {
   return element.childNodes.map((node) => (defaultTreeAdapter.isTextNode(node) ? node.value : '')).join('');
+}
+
+export function element(
+  tag: string,
+  children: readonly HtmlNode[],
+  line: number,
+  attrs: HtmlElement['attrs'] = {},
+): HtmlElement {
+  return { type: 'element', tag, attrs, children, line };
 }

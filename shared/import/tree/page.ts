@@ -1,6 +1,7 @@
 // The one form all pages are brought into before anything is recognised in them: a list of headings, tables and runs of
-// text in reading order, each with its line. Adapters: markdown-page.ts, html-page.ts. Knows no meetings.
+// text in reading order, each with its line. The readers are in ../formats. Knows no meetings.
 
+import type { Finding } from '../report/fidelity-report.ts';
 import { contains, headingLevel, isBlank, isBlock, isElement, isList, textOf } from './html-text.ts';
 import type { HtmlElement, HtmlNode } from './html-tree.ts';
 
@@ -8,6 +9,14 @@ export interface Page {
   /** Title outside the text (`<title>`, front matter), '' without one. */
   readonly title: string;
   readonly parts: readonly PagePart[];
+  /** Set where the format says that the meeting repeats. */
+  readonly series?: string;
+  /** The text itself, where its indentation may mean something. */
+  readonly source?: string;
+  /** Set where the format says that the meeting is still to be held: an invitation. */
+  readonly isInvitation?: boolean;
+  /** What the format's reader has to report. */
+  readonly findings?: readonly Finding[];
 }
 
 export type PagePart = PageHeading | PageTable | PageText;
@@ -29,6 +38,8 @@ export interface PageTable {
 /** A paragraph, a list, a quotation: one block. */
 export interface PageText {
   readonly kind: 'text';
+  /** A field of the front matter. */
+  readonly isMetadata?: boolean;
   readonly line: number;
   readonly nodes: readonly HtmlNode[];
 }
@@ -62,7 +73,7 @@ export function partsOf(nodes: readonly HtmlNode[], line: number): PagePart[] {
   for (const node of nodes) {
     if (isElement(node) && contains(node, isBlock)) {
       flush();
-      parts.push(...blockParts(node));
+      for (const part of blockParts(node)) parts.push(part);
       at = node.line;
     } else {
       if (run.length === 0 && isElement(node)) at = node.line;

@@ -1,8 +1,7 @@
 // Agendas that are nothing but lines with times, as the import at Home reads them.
 import { describe, expect, test } from 'vitest';
 import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
-import { importPage } from '../../../shared/import/import-page.ts';
-import { allItems, importOptions, importText } from './import-fixture.ts';
+import { allItems, importText } from './import-fixture.ts';
 
 const LINES = '09:00 Welcome\n09:05 Budget (Anna Berg)\n09:25 Any other business\n10:00 End\n';
 
@@ -27,7 +26,7 @@ describe('lines with times', () => {
       dates: ['2026-03-09'],
       items: ['09:00 5 Welcome', '20 Budget', '35 Any other business', 'End'],
       people: ['Anna Berg'],
-      found: ['time-zone null', 'date 1'],
+      found: ['time-zone null', 'no-date null'],
     });
   });
 
@@ -45,13 +44,13 @@ describe('lines with times', () => {
   test('keep an item that stands above them as a heading would', () => {
     expect(
       read('a.html', `### 08:30 Coffee\n<p>${LINES.trim().replaceAll('\n', '</p><p>')}</p>`).items,
-    ).toEqual(['08:30 Coffee', '09:00 5 Welcome', '20 Budget', '35 Any other business', 'End']);
+    ).toEqual(['08:30 30 Coffee', '5 Welcome', '20 Budget', '35 Any other business', 'End']);
   });
 
-  test('say of a day with nothing below it that it was left out', () => {
+  test('report a day with nothing below it', () => {
     const { dates, found } = read('a.txt', `${LINES}\nDay 2: 11 March 2026, visits\n`);
     expect(dates).toEqual(['2026-03-09']);
-    expect(found).toContain('leftover 6');
+    expect(found).toContain('unplaced 6');
   });
 
   test('are of one day where its number and its date stand in two lines', () => {
@@ -61,7 +60,7 @@ describe('lines with times', () => {
       '2026-03-10 Foundations',
       '2026-03-11',
     ]);
-    expect(report.findings.map(({ kind }) => kind)).not.toContain('leftover');
+    expect(report.findings.map(({ kind }) => kind)).not.toContain('unplaced');
   });
 
   test('are no longer for the hours that stand above them', () => {
@@ -87,7 +86,5 @@ describe('lines with times', () => {
 
 test('one time in a letter makes no agenda of it', () => {
   const letter = 'Dear Ann,\n\nthank you for the cake.\n\n10:00 suits me well.\n';
-  expect(importPage({ name: 'a.txt', text: letter }, importOptions())).toMatchObject({
-    error: { code: 'no-meeting' },
-  });
+  expect(read('a.txt', letter).items).toEqual(['Notes']);
 });

@@ -22,7 +22,7 @@ describe('findDates', () => {
   });
 
   test.each([
-    '3/4/2026',
+    '13/14/2026',
     '30 February 2026',
     '2026-13-01',
     'Bellm_200225',

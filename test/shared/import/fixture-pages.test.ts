@@ -232,12 +232,15 @@ describe('start-end-columns.html, other columns in another order', () => {
     expect(allItems(result.record).flatMap((item) => item.start ?? [])).toEqual([540, 645, 780]);
   });
 
-  test('keeps columns without a place in the preparation notes and reports what is no part of a meeting', () => {
+  test('keeps columns without a place in the preparation notes and other text in the details', () => {
     expect(outline(itemNamed(result.record, 'Letters').prep.content)).toEqual([
       'Room: Vault',
       'with a look into box 14',
     ]);
-    expect(findings(result, 'leftover')).toEqual(['Dress code Warm socks', 'Lunch is on the house.']);
+    expect(result.record.logistics.at(-1)).toMatchObject({
+      value: 'Dress code: Warm socks',
+      details: 'Lunch is on the house.',
+    });
   });
 });
 
@@ -256,6 +259,7 @@ describe('confluence-view.html, a page as Confluence shows it', () => {
     expect(allItems(result.record).map((item) => [item.title, item.duration, item.tickets])).toEqual([
       ['Kiosk count', '5min', []],
       ['Import pipeline', '20min', ['PLT-187']],
+      ['Weather', '', []],
       ['Decisions', '', []],
       ['Action items', '', []],
     ]);
@@ -323,6 +327,6 @@ describe('awkward-rows.md, rows that need a look', () => {
   });
 
   test('reports what is left over, with its words', () => {
-    expect(findings(result, 'leftover')).toEqual(['A stray remark below the table.']);
+    expect(findings(result, 'unplaced')).toEqual(['A stray remark below the table.']);
   });
 });

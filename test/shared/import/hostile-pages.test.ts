@@ -220,6 +220,15 @@ describe('any page', () => {
     '## Guests',
     '## Minutes by',
     '## Chair',
+    '## Minutes',
+    '## Contents',
+    '## 2026-01-05',
+    '## 2025-11-03',
+    '### Plan',
+    '**Plan**',
+    'Present:',
+    'Action items:',
+    '#### ',
   );
   const block = fc.oneof(
     fc.tuple(heading, words).map(([head, text]) => (/ $/.test(head) ? head + text : head)),
@@ -236,6 +245,12 @@ describe('any page', () => {
           '- Ann Lee: ',
           '',
           'Location: ',
+          'Present: ',
+          'Date: ',
+          'Chair: ',
+          'ACTION on ',
+          '- Plan ',
+          '- 10 min - ',
           '- Ann Lee — ',
         ),
         prose,
@@ -245,6 +260,8 @@ describe('any page', () => {
       'Time\tTopic\tCoordinator\tNotes',
       'Topic\tRequested by\tTime required\tNotes',
       'File\tModified',
+      'Name\tPresent',
+      'Action\tOwner\tDue',
       '| Time | Topic |\n|---|---|',
       '',
       '```',
@@ -258,25 +275,30 @@ describe('any page', () => {
     .array(block, { minLength: 1, maxLength: 14 })
     .map((blocks) => blocks.join('\n\n'.slice(0, 1 + (blocks.length % 2))));
 
-  test('is refused or imported, with every word in the record or the report, and texts within the schema', {
+  test('is imported, with every word in the record or the report, and texts within the schema', {
     timeout: 120_000,
   }, () => {
     fc.assert(
-      fc.property(page, fc.constantFrom('page.md', 'page.html'), (text, name) => {
-        const result = importPage({ name, text: `${text}\n\n## Agenda\n\n- 09:00 Plan\n` }, importOptions());
-        if (!result.ok) return;
-        const found = said(result.value);
-        const seen = text.replace(/<time>[\s\S]*?<\/time>/g, ' ').toLowerCase();
-        const lost = [...seen.matchAll(/zq[a-z0-9]+?x(?![a-z0-9])/g)]
-          .map(([one]) => one)
-          .filter((one) => !found.includes(one));
-        expect(lost).toEqual([]);
-        for (const item of allItems(result.value.record)) {
-          expect(checkRichDoc(item.prep)).toMatchObject({ ok: true });
-          expect(checkRichDoc(item.minutes)).toMatchObject({ ok: true });
-        }
-      }),
-      { numRuns: 600 },
+      fc.property(
+        page,
+        fc.constantFrom('page.md', 'page.html', 'page.txt', 'page.csv'),
+        fc.constantFrom('', '\n\n## Agenda\n\n- 09:00 Plan\n'),
+        (text, name, tail) => {
+          const result = importPage({ name, text: text + tail }, importOptions());
+          const meetings = result.ok ? [result.value, ...(result.value.earlier ?? [])] : [];
+          const found = meetings.map(said).join('\n');
+          const seen = text.replace(/<time>[\s\S]*?<\/time>/g, ' ').toLowerCase();
+          const lost = [...seen.matchAll(/zq[a-z0-9]+?x(?![a-z0-9])/g)]
+            .map(([one]) => one)
+            .filter((one) => !found.includes(one));
+          expect(lost).toEqual([]);
+          for (const item of meetings.flatMap(({ record }) => allItems(record))) {
+            expect(checkRichDoc(item.prep)).toMatchObject({ ok: true });
+            expect(checkRichDoc(item.minutes)).toMatchObject({ ok: true });
+          }
+        },
+      ),
+      { numRuns: Number(process.env.QUORUM_PAGES ?? 600), seed: Number(process.env.QUORUM_SEED ?? 1) },
     );
   });
 

@@ -73,8 +73,6 @@ describe('openFile', () => {
       Uint8Array.from([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13]),
       'binary',
     ],
-    ['a letter', 'page.md', 'Dear Ann,\n\nthank you for the cake.\n', 'no-meeting'],
-    ['a README', 'README.md', '# Tool\n\n## Install\n\n1. Run it\n\n## Usage\n\nText.\n', 'no-meeting'],
     ['an empty page', 'page.html', '<html><body></body></html>', 'no-meeting'],
     ['a page beyond the limit', 'page.md', new Uint8Array(MAX_PAGE_BYTES + 1).fill(97), 'too-large'],
     ['JSON beyond the limit', 'a.json', new Uint8Array(MAX_JSON_BYTES + 1).fill(32), 'too-large'],

@@ -24,6 +24,10 @@ export interface ItemDraft {
   readonly title: string;
   readonly start: TimeOfDay | null;
   readonly end: TimeOfDay | null;
+  /** The times may be on a 12-hour clock. */
+  readonly lacksHalf?: boolean;
+  /** It stands in a section of minutes. */
+  readonly isMinuted?: boolean;
   /** As written, '' where the page gives none. */
   readonly duration: string;
   readonly presenters: readonly string[];

@@ -1,32 +1,29 @@
-// Reads the agenda of a page as one stream of rows, headings and lines: days, blocks with their moderators, items. Columns hold
-// on from one table to the next, so that days may be tables of their own or rows of one.
+// Reads the agenda and the minutes of a page as one stream of headings, rows and lines. A topic that repeats the title of a
+// listed item holds the minutes of that item.
 
 import type { ReportDraft } from '../../report/fidelity-report.ts';
-import { firstLine, isStruck } from '../../tree/first-line.ts';
-import { isList, textOf } from '../../tree/html-text.ts';
-import { type HtmlNode, TooComplex } from '../../tree/html-tree.ts';
-import type { PageHeading, PageTable, PageText } from '../../tree/page.ts';
-import { type Columns, findHeader, guessColumns, withLengths } from '../columns.ts';
-import { type DayLabel, readDayLabel } from '../dates/day-label.ts';
-import { readTime } from '../dates/times.ts';
-import { linesWithin, withoutHead } from '../label-lines.ts';
+import { firstLine } from '../../tree/first-line.ts';
+import { isBlank, isElement, textOf } from '../../tree/html-text.ts';
+import { element, type HtmlNode } from '../../tree/html-tree.ts';
+import { joinLines, linesWithin, type NodeLine, withoutHead } from '../../tree/lines.ts';
+import type { PageHeading } from '../../tree/page.ts';
+import type { BodyPart } from '../../tree/sections.ts';
+import { zoneOfTable } from '../columns.ts';
+import { readDayLabel } from '../dates/day-label.ts';
+import { markerOf } from '../outcomes/text-markers.ts';
+import { isTimeboxed } from '../outline/section-kinds.ts';
 import { namesOf } from '../people/names.ts';
 import type { AgendaRole, Placed } from '../placed-part.ts';
-import { isBreakLabel, isCloseLabel, moderatorLabel } from '../vocabulary.ts';
-import type { BlockDraft, DayDraft, ItemDraft } from './agenda-draft.ts';
-import { classifyRow, dayOfRow } from './agenda-rows.ts';
-import { readItemLine } from './item-line.ts';
-import { readItemRow } from './item-row.ts';
+import { visibleLines } from '../read-logistics.ts';
+import { titleKey } from '../title-key.ts';
+import { moderatorLabel } from '../vocabulary.ts';
+import { createAgendaBuilder } from './agenda-builder.ts';
+import { type DayDraft, type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
+import { createTableReader } from './agenda-table.ts';
+import { isPlanned, topicKey } from './item-line.ts';
+import { itemFromTitle } from './item-title.ts';
 import { contentOf } from './part-content.ts';
-
-const MOST_ITEMS = 5000;
-
-interface Place {
-  columns: Columns | null;
-  heads: readonly string[];
-  /** The item that a heading opened: what follows is its text. */
-  open: ItemDraft | null;
-}
+import { hasOutcome } from './split-notes.ts';
 
 export interface AgendaReaderContext {
   readonly report: ReportDraft;
@@ -34,206 +31,185 @@ export interface AgendaReaderContext {
   accepts(name: string): boolean;
 }
 
-export function readAgenda(parts: readonly Placed[], context: AgendaReaderContext): DayDraft[] {
-  const { report, accepts } = context;
-  const days: DayDraft[] = [];
-  let items = 0;
-  const at: Place = { columns: null, heads: [], open: null };
+/** Longer text above an item is no introduction to it, but an item of its own. */
+const LONGEST_INTRO = 600;
+
+export function readAgenda(parts: readonly Placed[], { report, accepts }: AgendaReaderContext): DayDraft[] {
+  const builder = createAgendaBuilder(report);
+  const readTable = createTableReader({ ...builder, addItem: list }, report, accepts);
+  /** Listed items that have no minutes yet, by `topicKey`. */
+  const listed = new Map<string, ItemDraft>();
+  /** The text of the item that a heading opened; it takes everything up to the next heading. */
+  let open: HtmlNode[] | null = null;
+  /** The text of the last list entry; it takes the prose that follows. */
+  let last: HtmlNode[] | null = null;
+  /** Prose above the first item of a section. */
+  let intro: HtmlNode[] = [];
+  let section: { readonly role: AgendaRole; readonly part: PageHeading } | null = null;
+  let blockLevel = 0;
+  let inMinutes = false;
+  let isNumbered = false;
 
   for (const placed of parts) {
     if (placed.zone !== 'agenda') continue;
-    if (placed.part.kind === 'heading') heading(placed.part, 'role' in placed ? placed.role : 'inside');
-    else if (at.open) at.open.notes.push(...contentOf(placed.part));
-    else if (placed.part.kind === 'table') table(placed.part);
-    else text(placed.part);
+    if ('role' in placed) heading(placed.part, placed.role);
+    else body(placed.part);
   }
-  return days.filter((day) => day.blocks.length > 0 || day.label !== null);
+  flushIntro();
+  return builder.days.filter((day) => day.blocks.length > 0 || day.label !== null);
 
-  function addDay(label: DayLabel | null, line: number): DayDraft {
-    const day: DayDraft = { line, label, blocks: [] };
-    days.push(day);
-    return day;
-  }
-
-  /** A day that a column names in every row is one day. */
-  function startDay(label: DayLabel, line: number): void {
-    if (days.at(-1)?.label?.read !== label.read) addDay(label, line);
-    report.read(line, label.read, 'day');
+  function list(item: ItemDraft, moderators?: readonly string[]): void {
+    if (isSubstantial(intro)) flushIntro();
+    item.prep.unshift(...intro.splice(0));
+    builder.addItem(item, moderators);
+    if (!inMinutes && item.kind === 'topic') listed.set(topicKey(item.title), item);
   }
 
-  function addBlock(line: number): BlockDraft {
-    const block: BlockDraft = { line, title: '', moderators: [], items: [] };
-    (days.at(-1) ?? addDay(null, line)).blocks.push(block);
-    return block;
+  function flushIntro(): void {
+    const notes = intro;
+    intro = [];
+    if (isBlank(notes)) return;
+    const line = notes.find((node) => isElement(node))?.line ?? section?.part.line ?? 1;
+    if (isSubstantial(notes) || !builder.days.at(-1)?.blocks.at(-1)?.items.length)
+      builder.addItem({ ...itemOf([textNode('Notes')], line), notes });
+    else
+      for (const text of visibleLines(notes, line, report))
+        report.find('leftover', line, text, 'This line of the agenda is not an item.');
   }
 
-  function lastBlock(line: number): BlockDraft {
-    return days.at(-1)?.blocks.at(-1) ?? addBlock(line);
-  }
-
-  function startBlock(line: number, title: string): void {
-    const last = days.at(-1)?.blocks.at(-1);
-    const block = last && last.items.length === 0 && last.title === '' ? last : addBlock(line);
-    block.title = title;
-  }
-
-  function startModerators(nodes: readonly HtmlNode[], line: number): void {
-    const { names, notes, rest } = namesOf(nodes);
-    const last = days.at(-1)?.blocks.at(-1);
-    const block = last && last.items.length === 0 && last.moderators.length === 0 ? last : addBlock(line);
-    block.moderators = names;
-    report.read(line, names.join(', '), 'moderator');
-    for (const words of [...notes, ...rest]) {
-      report.find('leftover', line, words, 'This stands beside a moderator and has no place in the meeting.');
+  /** Opens a new item, or the minutes of a listed one. Gives the place for its text. */
+  function topic(nodes: readonly HtmlNode[], line: number, isHeading: boolean): HtmlNode[] {
+    const item = itemOf(nodes, line);
+    const key = topicKey(item.title);
+    const same = isHeading || inMinutes ? listed.get(key) : undefined;
+    if (same && (item.start === null || item.start === same.start)) {
+      listed.delete(key);
+      same.prep.push(
+        ...intro.splice(0),
+        ...item.prep.filter((link) => !textOf(same.prep).includes(textOf([link]))),
+      );
+      if (
+        titleKey(item.title) === titleKey(same.title) &&
+        item.presenters.every((name) => same.presenters.includes(name))
+      )
+        report.read(line, item.title, 'item');
+      else same.minutes.push(paragraphNode(nodes, line));
+      same.minutes.push(...item.notes);
+      return same.minutes;
     }
-  }
-
-  function addItem(item: ItemDraft, moderators: readonly string[] = []): void {
-    items += 1;
-    if (items > MOST_ITEMS) throw new TooComplex('more items than any agenda has');
-    const block = lastBlock(item.line);
-    if (moderators.length === 0 || block.moderators.join() === moderators.join()) block.items.push(item);
-    else {
-      const own = block.items.length === 0 && block.moderators.length === 0 ? block : addBlock(item.line);
-      own.moderators = [...moderators];
-      own.items.push(item);
-    }
+    list(item);
+    // Two headings of one name are two items, unless the second is under "Minutes".
+    if (isHeading && section?.role !== 'listing') listed.delete(key);
+    return item.notes;
   }
 
   function heading(part: PageHeading, role: AgendaRole): void {
+    const { line, level, text, nodes } = part;
     if (role === 'inside') {
-      at.open?.notes.push({
-        type: 'element',
-        tag: `h${part.level}`,
-        attrs: {},
-        children: part.nodes,
-        line: part.line,
-      });
+      open?.push(element(`h${Math.min(level, 6)}`, nodes, line));
       return;
     }
-    at.open = null;
-    switch (role) {
-      case 'day': {
-        const label = readDayLabel(part.text);
-        addDay(label, part.line);
-        report.read(part.line, label?.read ?? '', 'day');
-        return;
+    [open, last, isNumbered] = [null, null, false];
+    if (role === 'item') {
+      if (level <= blockLevel && !listed.has(topicKey(text))) {
+        builder.startBlock(line, '');
+        blockLevel = 0;
       }
-      case 'moderators': {
-        const length = moderatorLabel(part.text);
-        report.read(part.line, part.text.slice(0, length), 'moderator');
-        startModerators(withoutHead(part.nodes, part.text.slice(0, length)), part.line);
-        return;
-      }
-      case 'block':
-        startBlock(part.line, part.text);
-        return;
-      case 'item':
-        at.open = itemOf(part.nodes, [], part.line);
-        addItem(at.open);
+      open = topic(nodes, line, true);
+      return;
+    }
+    if (role === 'day' ? builder.days.length > 0 : isSubstantial(intro)) flushIntro();
+    section = { role, part };
+    if (role === 'day') {
+      const label = readDayLabel(text);
+      builder.addDay(label, line);
+      report.read(line, label?.read ?? '', 'day');
+      blockLevel = 0;
+      if (!inMinutes) listed.clear();
+    } else if (role === 'moderators') moderators(nodes, text, line);
+    else if (role === 'block') {
+      builder.startBlock(line, text);
+      blockLevel = level;
+    } else {
+      inMinutes = role === 'minutes';
+      if (blockLevel > 0) blockLevel = Number.POSITIVE_INFINITY;
+      report.read(line, text, 'section');
     }
   }
 
-  function itemOf(nodes: readonly HtmlNode[], notes: readonly HtmlNode[], line: number): ItemDraft {
-    const read = readItemLine(textOf(nodes), accepts);
-    for (const words of read.read) report.read(line, words, 'item');
-    const { start, end, duration, title, presenters, presenterNote } = read;
-    const cancelled = read.cancelled || isStruck(nodes);
-    const kind = isBreakLabel(title) ? 'break' : isCloseLabel(title) ? 'close' : 'topic';
-    return {
-      line,
-      kind,
-      title,
-      start,
-      end,
-      duration,
-      presenters,
-      presenterNote,
-      cancelled,
-      notes: [...notes],
-      prep: [],
-      minutes: [],
+  function moderators(nodes: readonly HtmlNode[], text: string, line: number): void {
+    const label = text.slice(0, moderatorLabel(text));
+    report.read(line, label, 'moderator');
+    builder.startModerators(withoutHead(nodes, label), line);
+  }
+
+  function itemOf(nodes: readonly HtmlNode[], line: number): ItemDraft {
+    return { ...itemFromTitle(nodes, line, report, accepts), isMinuted: inMinutes };
+  }
+
+  function body(part: BodyPart): void {
+    const keep = (nodes: readonly HtmlNode[]): void => {
+      for (const node of nodes) (open ?? last ?? intro).push(node);
     };
+    if (open) keep(contentOf(part));
+    else if (part.kind === 'table') {
+      if (last && zoneOfTable(part, null) !== 'agenda') keep(contentOf(part));
+      else readTable(part);
+    } else {
+      const lines = linesWithin(part.nodes, part.line);
+      const isOrdered = part.nodes.some((node) => isElement(node, 'ol'));
+      // Bullets after a numbered entry are its notes, even where they are not indented.
+      const isNote =
+        (isNumbered && !isOrdered && !isTimeboxed([part]) && lines[0]?.listed) ||
+        part.nodes.some((node) => isElement(node, 'blockquote'));
+      isNumbered ||= isOrdered;
+      if (isNote || lines.every((line) => kindOf(line) === 'prose')) keep(part.nodes);
+      else for (const line of lines) if (!readLine(line)) keep(joinLines([line]));
+    }
   }
 
-  function table(part: PageTable): void {
+  function kindOf({ nodes, listed: isEntry }: NodeLine): 'moderators' | 'day' | 'item' | 'prose' {
+    const {
+      first: { text },
+      rest,
+    } = firstLine(nodes);
     if (
-      findHeader(part) === null &&
-      (at.columns === null ||
-        part.rows.some(
-          (row) => row.cells.findLastIndex((cell) => cell.text !== '') >= (at.columns?.length ?? 0),
-        ))
-    ) {
-      at.columns = guessColumns(part);
-      at.heads = [];
-      const message = 'This table has no column headings. Its columns were taken by what they hold.';
-      report.find(
-        'columns',
-        part.line,
-        part.rows[0]?.cells.map((cell) => cell.text).join(' | ') ?? '',
-        message,
-      );
-    }
-    for (const row of part.rows) {
-      const read = classifyRow(row, at.columns ?? []);
-      switch (read.kind) {
-        case 'empty':
-          break;
-        case 'header':
-          at.columns = withLengths(read.columns, part);
-          at.heads = row.cells.map((cell) => cell.text);
-          for (const head of at.heads) report.read(row.line, head, 'column heading');
-          break;
-        case 'day':
-          addDay(read.label, row.line);
-          report.read(row.line, read.label.read, 'day');
-          break;
-        case 'moderators':
-          report.read(
-            row.line,
-            textOf(read.nodes).slice(0, read.label) || (row.cells[0]?.text ?? ''),
-            'moderator',
-          );
-          startModerators(withoutHead(read.nodes, textOf(read.nodes).slice(0, read.label)), row.line);
-          break;
-        case 'block':
-          startBlock(row.line, read.title);
-          break;
-        case 'item': {
-          const columns = at.columns ?? [];
-          const day = dayOfRow(row, columns);
-          if (day) startDay(day.label, row.line);
-          const context = { columns, heads: at.heads, report, accepts, day: day?.cell };
-          const { item, moderators } = readItemRow(row, context);
-          addItem(item, moderators);
-        }
-      }
-    }
+      rest.length === 0 &&
+      moderatorLabel(text) > 0 &&
+      namesOf(withoutHead(nodes, text.slice(0, moderatorLabel(text)))).names.length > 0
+    )
+      return 'moderators';
+    const day = rest.length === 0 ? readDayLabel(text) : null;
+    if (day && (day.number !== null || day.title === '' || !isEntry)) return 'day';
+    if (text === '' || /^https?:\S+$/.test(text) || /\p{L}{2}/u.test(markerOf(text)?.label ?? ''))
+      return 'prose';
+    if (isEntry) return 'item';
+    // A line in italics is a remark on the session: its hours and its room.
+    if (nodes.every((node) => isElement(node, 'em', 'i'))) return 'prose';
+    const isBareTitle =
+      section?.role === 'listing' && !isNumbered && last === null && /^\p{Lu}[^.:!]{2,60}$/u.test(text);
+    return isPlanned(text) || /^\d{1,2}[.)] /.test(text) || isBareTitle ? 'item' : 'prose';
   }
 
-  /** Lines between tables, or an agenda that is a list. */
-  function text(part: PageText): void {
-    const isAgendaList = part.nodes.some(isList);
-    for (const { nodes, line } of linesWithin(part.nodes, part.line)) {
-      const { first, rest } = firstLine(nodes);
-      const moderator = moderatorLabel(first.text);
+  /** False for prose. */
+  function readLine(entry: NodeLine): boolean {
+    const { line } = entry;
+    const { first, rest } = firstLine(entry.nodes);
+    const kind = kindOf(entry);
+    if (kind === 'moderators') moderators(first.nodes, first.text, line);
+    else if (kind === 'day') {
       const day = readDayLabel(first.text);
-      if (moderator > 0 && rest.length === 0) {
-        report.read(line, first.text.slice(0, moderator), 'moderator');
-        startModerators(withoutHead(first.nodes, first.text.slice(0, moderator)), line);
-      } else if (day && rest.length === 0) {
-        addDay(day, line);
-        report.read(line, day.read, 'day');
-      } else if (first.text !== '' && (isAgendaList || readTime(first.text))) {
-        addItem(itemOf(first.nodes, rest, line));
-      } else {
-        report.find(
-          'leftover',
-          line,
-          textOf(nodes),
-          'This line of the agenda is no item, day or moderator. It was not imported.',
-        );
-      }
+      builder.addDay(day, line);
+      report.read(line, day?.read ?? '', 'day');
+    } else if (kind === 'item') {
+      const text = topic(first.nodes, line, false);
+      for (const node of rest) text.push(node);
+      last = entry.listed || /\d/.test(first.text) ? text : null;
     }
+    return kind !== 'prose';
   }
+}
+
+function isSubstantial(nodes: readonly HtmlNode[]): boolean {
+  return nodes.length > 100 || textOf(nodes).length > LONGEST_INTRO || hasOutcome(nodes);
 }

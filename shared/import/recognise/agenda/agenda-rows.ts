@@ -4,7 +4,7 @@ import type { HtmlNode } from '../../tree/html-tree.ts';
 import type { PageCell, PageRow } from '../../tree/page.ts';
 import { type Columns, headerOf } from '../columns.ts';
 import { type DayLabel, readDayLabel } from '../dates/day-label.ts';
-import { readTime } from '../dates/times.ts';
+import { readTime, type WrittenTime } from '../dates/times.ts';
 import { isBreakLabel, isCloseLabel, moderatorLabel } from '../vocabulary.ts';
 
 export type AgendaRow =
@@ -42,6 +42,17 @@ export function classifyRow(row: PageRow, columns: Columns): AgendaRow {
 /** The day of a row in a table that has a column for it. */
 export function dayOfRow(row: PageRow, columns: Columns): { label: DayLabel; cell: PageCell } | null {
   const cell = row.cells[columns.indexOf('day')] ?? row.cells[columns.indexOf('date')];
-  const label = cell ? readDayLabel(cell.text) : null;
-  return cell && label ? { label, cell } : null;
+  const label = cell ? readDayLabel(cell.text.replace(/[T ]00:00(?::00)?Z?$/, '')) : null;
+  if (cell && label) return { label, cell };
+  // "2025-06-17 09:00" in the column of starts.
+  const start = row.cells[columns.indexOf('time')];
+  const dated = start ? readDayLabel(start.text) : null;
+  return start && dated?.date && readCellTime(start.text)
+    ? { label: { ...dated, title: '' }, cell: start }
+    : null;
+}
+
+/** The time in a cell, which may follow a date. */
+export function readCellTime(text: string): WrittenTime | null {
+  return readTime(text) ?? readTime(readDayLabel(text)?.title.replace(/^T/, '') ?? '');
 }

@@ -22,12 +22,15 @@ export function timeItems(
   report: ReportDraft,
 ): ItemTimes[] {
   const lengths = items.map((item, i) => lengthOf(item, items[i + 1], report));
+  // Minutes often have no times at all, which is no fault of any one item.
+  const isTimed = items.some(({ start, duration }) => start !== null || duration !== '');
   let flow: number | null = null;
   return items.map((item, i) => {
     const duration = lengths[i] ?? '';
     const written = item.start ?? (i === 0 ? opening : null);
     const start = written === null || isReached(flow, written) ? null : written;
-    if (written === null && item.kind !== 'close') reportUntimed(item, flow, duration, i === 0, report);
+    if (isTimed && written === null && item.kind !== 'close')
+      reportUntimed(item, flow, duration, i === 0, report);
     if (item.cancelled !== true) {
       const begin: number | null = start === null ? flow : inFlow(start, flow);
       const low = Math.round((parseEstimate(duration)?.low ?? 0) / MINUTE);

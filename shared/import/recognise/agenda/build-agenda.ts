@@ -12,11 +12,12 @@ import { linesOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
 import { dateOfDay } from '../dates/day-label.ts';
 import { readGuests } from '../people/read-guests.ts';
+import { withAfternoons } from './afternoon.ts';
 import type { BlockDraft, DayDraft, ItemDraft } from './agenda-draft.ts';
 import { type ItemTimes, timeItems } from './agenda-times.ts';
-import { hasOutcome, splitNotes } from './split-notes.ts';
+import { hasOutcome, splitMinutes, splitNotes } from './split-notes.ts';
 
-export const NO_DATE = 'The page does not say on which day this is. Today was taken: change it.';
+const NO_DATE = 'The document does not say on which day the meeting is.';
 
 export interface AgendaContext extends TextContext {
   /** The meeting's first day by its head, `null` when it does not say. */
@@ -24,6 +25,8 @@ export interface AgendaContext extends TextContext {
   /** Stands in for a day whose date the page does not give. */
   readonly today: CalendarDate;
   readonly opening: TimeOfDay | null;
+  /** The document is a record of what was said: its unlabelled text is minutes. */
+  readonly isMinutes?: boolean;
   /** Moderators of the meeting as a whole. */
   readonly moderators: readonly string[];
 }
@@ -32,14 +35,19 @@ export function buildDays(drafts: readonly DayDraft[], context: AgendaContext): 
   let before: CalendarDate | null = null;
   return drafts.map((draft, index) => {
     const first = context.firstDay;
-    let date: CalendarDate | null = dateOfDay(draft.label, index, first) ?? (before && addDays(before, 1));
+    let date: CalendarDate | null =
+      dateOfDay(draft.label, index, first, context.resolve) ?? (before && addDays(before, 1));
     if (date === null) {
       date = context.today;
-      context.report.find('date', draft.line, '', NO_DATE, date);
+      context.report.find('no-date', null, '', NO_DATE);
     }
     before = date;
     const items = draft.blocks.flatMap((block) => block.items);
-    const times = timeItems(items, index === 0 ? context.opening : null, context.report);
+    const times = timeItems(
+      withAfternoons(items, context.report),
+      index === 0 ? context.opening : null,
+      context.report,
+    );
     const timeOf = new Map(items.map((item, i) => [item, times[i]]));
     return {
       id: context.newId() as DayId,
@@ -59,14 +67,17 @@ export function buildDays(drafts: readonly DayDraft[], context: AgendaContext): 
 
 function moderatorsOf(block: BlockDraft, context: AgendaContext): PersonId[] {
   const names = block.moderators.length > 0 ? block.moderators : context.moderators;
-  return names.map((name) => context.people.name(name, block.line, 'The moderator'));
+  return [...new Set(names.map((name) => context.people.name(name, block.line, 'The moderator')))];
 }
 
 function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): RecordItem {
   const { report, people } = context;
   const id = context.newId() as ItemId;
   const notes = cleanText(draft.notes, draft.line, report);
-  const split = splitNotes(notes.nodes);
+  const split =
+    draft.minutes.length === 0 && (draft.isMinuted || context.isMinutes) && !draft.cancelled
+      ? splitMinutes(notes.nodes)
+      : splitNotes(notes.nodes);
   for (const label of split.labels) report.read(label.line, label.text, 'label');
   let prep = [...draft.prep, ...split.prep];
   const minutes = cleanText(draft.minutes, draft.line, report);
@@ -80,7 +91,9 @@ function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): 
   if (!split.sure && draft.minutes.length === 0 && prep.length + split.minutes.length > draft.prep.length) {
     reportSplit(draft, split.minutes.length > 0, report);
   }
-  const presenters = draft.presenters.map((name) => people.name(name, draft.line, 'The presenter'));
+  const presenters = draft.presenters.map((name) =>
+    people.name(people.fullName(name), draft.line, 'The presenter'),
+  );
   readGuests([...prep, ...split.minutes], id, draft.line, people);
   return {
     id,

@@ -4,12 +4,14 @@
 import { isLength, parseEstimate } from '../../../domain/plan/estimate.ts';
 import type { TimeOfDay } from '../../../domain/time.ts';
 import { oneLine } from '../../tree/html-text.ts';
-import { readTime } from '../dates/times.ts';
+import { lacksHalf, readTime } from '../dates/times.ts';
 import { splitNames } from '../people/names.ts';
+import { titleKey } from '../title-key.ts';
 
 export interface ItemLine {
   readonly start: TimeOfDay | null;
   readonly end: TimeOfDay | null;
+  readonly lacksHalf?: boolean;
   readonly duration: string;
   readonly title: string;
   readonly presenters: readonly string[];
@@ -19,7 +21,8 @@ export interface ItemLine {
   readonly read: readonly string[];
 }
 
-const NUMBER = /^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,2}[.)]|[A-Z]\.)\s+/;
+const NUMBER =
+  /^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,2}[.)]|(?:[A-Z]|[IVX]{2,4})\.|(?:TOP|Top|Item|Point|Punto) \d{1,2}(?:\.\d)?(?: ?[.:)–-])?|(?:Topic|TOPIC|Subtopic) ?:)\s+/;
 const CANCELLED_LABEL =
   /^\s*(?:cancell?ed|dropped|withdrawn)\s*[:–—-]\s*|\s*[([]\s*(?:cancell?ed|dropped|withdrawn)\s*[)\]]\s*$/i;
 const TAIL = /\s*[([]([^()[\]]{1,120})[)\]]\s*$/;
@@ -29,7 +32,7 @@ const LOOSE = /(?:,|\s[–—-])\s*(~?\d[\w ~?+.-]{0,14})$/;
 const DIVIDER = /^\s*[:–—|.,-]+\s*/;
 const MOST_LENGTH_WORDS = 4;
 const BY =
-  /(?:\s+[–—]\s+|\s+-\s+|,?\s+(?:presented by|led by|presenter:|speaker:|lead:)\s+)((?:(?!\s-\s)[^–—]){3,120})$/i;
+  /(?:\s+[–—]\s+|\s+--?\s+|,?\s+(?:presented by|led by|presenter:|speaker:|lead:)\s+)((?:(?!\s-\s)[^–—]){3,120})$/i;
 
 /** A title that is nothing but one: only the word that cancels it is taken out. */
 export function readTitle(text: string): ItemLine {
@@ -59,6 +62,7 @@ export function readItemLine(text: string, accepts: (name: string) => boolean): 
     take(DIVIDER);
   }
   const cancelled = take(CANCELLED_LABEL) !== null;
+  take(/(?<=\S) (?:- slides|\(slides\))$/);
   let duration = '';
   const presenters: string[] = [];
   const notes: string[] = [];
@@ -79,14 +83,20 @@ export function readItemLine(text: string, accepts: (name: string) => boolean): 
   const by = presenters.length === 0 ? BY.exec(rest) : null;
   if (by) {
     const found = splitNames(by[1] ?? '');
-    const isLabelled = !/^\s+[–—-]\s/.test(by[0]);
-    const fits = found.names.length > 0 && found.rest.length === 0;
+    const isLabelled = !/^\s+[–—-]+\s/.test(by[0]);
+    // In "10 min - Night Lamps" the capitals are the title's.
+    const fits = found.names.length > 0 && found.rest.length === 0 && !isLength(rest.slice(0, by.index));
     if (fits && (isLabelled || found.names.every(accepts))) {
       presenters.push(...found.names);
       notes.push(...found.notes);
       take(BY);
       takeLoose();
     }
+  }
+  const inner = duration === '' ? /\s?[([](~?\d[\w .]{1,12})[)\]]/.exec(rest) : null;
+  if (inner?.[1] && isLength(inner[1])) {
+    duration = inner[1];
+    rest = oneLine(rest.replace(inner[0], ''));
   }
   const first = duration === '' ? leadingLength(rest) : '';
   if (first !== '') {
@@ -98,6 +108,7 @@ export function readItemLine(text: string, accepts: (name: string) => boolean): 
   return {
     start: time?.start ?? null,
     end: time?.end ?? null,
+    lacksHalf: lacksHalf(time),
     duration,
     title: rest,
     presenters,
@@ -140,4 +151,20 @@ function readPieces(text: string, accepts: (name: string) => boolean): Tail | nu
     } else return null;
   }
   return { duration, names };
+}
+
+const LONGEST_TITLE = 300;
+
+/** Whether a line says when something is, or how long it takes. */
+export function isPlanned(line: string): boolean {
+  if (line.length > LONGEST_TITLE || !/\d/.test(line)) return false;
+  const { start, duration, title } = readItemLine(line.replace(/^[\s>•◦▪*–-]+/, ''), () => true);
+  return title !== '' && (start !== null || duration !== '');
+}
+
+/** Equal for an entry of the agenda and its heading in the minutes, whatever number, time or presenter each adds. */
+export function topicKey(line: string): string {
+  return line.length > LONGEST_TITLE
+    ? line
+    : titleKey(readItemLine(line, () => false).title.replace(/(?<=.) \([^()\d]*\)$/, '')) || line;
 }

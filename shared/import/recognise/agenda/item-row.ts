@@ -6,14 +6,15 @@ import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { firstLine, isStruck, splitStruck } from '../../tree/first-line.ts';
 import { textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
+import { linesWithin } from '../../tree/lines.ts';
 import type { PageCell, PageRow } from '../../tree/page.ts';
 import type { Columns } from '../columns.ts';
-import { readTime, type WrittenTime } from '../dates/times.ts';
-import { linesWithin } from '../label-lines.ts';
+import { lacksHalf, type WrittenTime } from '../dates/times.ts';
 import { markerOf } from '../outcomes/text-markers.ts';
 import { namesOf } from '../people/names.ts';
 import { type Column, isBreakLabel, isCloseLabel } from '../vocabulary.ts';
 import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
+import { readCellTime } from './agenda-rows.ts';
 import { readItemLine, readTitle } from './item-line.ts';
 
 export interface RowContext {
@@ -68,6 +69,7 @@ export function readItemRow(row: PageRow, context: RowContext): ItemRow {
       kind: label === undefined ? 'topic' : isBreakLabel(label.text) ? 'break' : 'close',
       title: title.title,
       start: when.time?.start ?? title.start,
+      lacksHalf: lacksHalf(when.time),
       end: when.end ?? when.time?.end ?? title.end,
       duration: when.duration || title.duration,
       presenters,
@@ -103,7 +105,7 @@ function readWhen(row: PageRow, context: RowContext, topic: PageCell | undefined
     return cell === topic || cell?.text === '' ? undefined : cell;
   };
   const [timeCell, endCell, durationCell] = [cellOf('time'), cellOf('end'), cellOf('duration')];
-  const time = readTime(timeCell?.text ?? '');
+  const time = readCellTime(timeCell?.text ?? '');
   let duration = '';
   if (durationCell) {
     duration = durationCell.text;
@@ -135,7 +137,7 @@ function readWhen(row: PageRow, context: RowContext, topic: PageCell | undefined
       );
     }
   }
-  const end = readTime(endCell?.text ?? '');
+  const end = readCellTime(endCell?.text ?? '');
   if (end) report.read(row.line, end.text, 'end');
   if (endCell && end?.rest !== '')
     kept.push(paragraphNode([textNode(`End: ${end?.rest ?? endCell.text}`)], row.line));

@@ -6,9 +6,9 @@ import type { TextContext } from '../../rich-text/action-node.ts';
 import { firstLine, isStruck } from '../../tree/first-line.ts';
 import { textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
+import { linesWithin } from '../../tree/lines.ts';
 import type { PageCell, PageRow } from '../../tree/page.ts';
 import { type Columns, findHeader, guessColumns, headerOf } from '../columns.ts';
-import { linesWithin } from '../label-lines.ts';
 import { namesOf } from '../people/names.ts';
 import type { Placed } from '../placed-part.ts';
 import type { Column } from '../vocabulary.ts';
@@ -114,7 +114,7 @@ function listed(
         'leftover',
         entry.line,
         textOf(entry.nodes),
-        'This line among the proposals is no proposal. It was not imported.',
+        'This line among the proposals is no proposal.',
       );
       return [];
     }

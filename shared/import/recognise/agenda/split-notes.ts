@@ -28,6 +28,11 @@ export function splitNotes(nodes: readonly HtmlNode[]): SplitNotes {
   );
 }
 
+/** The text of a meeting that was held: all of it is minutes, unless labels divide it. */
+export function splitMinutes(nodes: readonly HtmlNode[]): SplitNotes {
+  return byLabels(nodes) ?? { prep: [], minutes: nodes, labels: [], sure: true };
+}
+
 function byLabels(nodes: readonly HtmlNode[]): SplitNotes | null {
   const prep: HtmlNode[] = [];
   const minutes: HtmlNode[] = [];

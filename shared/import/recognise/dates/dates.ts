@@ -1,7 +1,8 @@
-// Calendar dates as people write them in English pages. A date whose order of day and month is a guess is not read.
+// Calendar dates as people write them in English, German, French and Spanish.
 
 import type { CalendarDate } from '../../../domain/time.ts';
 import { isCalendarDate } from '../../../text/rich-text-attrs.ts';
+import { oneLine } from '../../tree/html-text.ts';
 
 export interface WrittenDate {
   /** Place in the text. */
@@ -15,26 +16,51 @@ export interface WrittenDate {
   readonly named: boolean;
   /** The first date of a range ("2020-05-12/14", "10–12 March 2026"). */
   readonly range: boolean;
+  /** "3/9/2027": day and month may be the other way round. No calendar date until it is resolved (date-order.ts). */
+  readonly ambiguous?: boolean;
 }
 
+export type ResolveDate = (date: WrittenDate) => WrittenDate;
+
+export const UNRESOLVED: ResolveDate = (date) => date;
+
 const LONGEST_TEXT = 20_000;
-const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
-const MONTH =
-  '(?<month>january|february|march|april|may|june|july|august|september|october|november|december|(?:jan|feb|mar|apr|jun|jul|aug|sept?|oct|nov|dec)\\.?)';
-const DAY = '(?<day>\\d{1,2})(?:st|nd|rd|th)?';
+const MONTHS = [
+  'january|januar|jänner|janvier|enero|janv?\\.?',
+  'february|februar|f[ée]vrier|febrero|(?:feb|févr)\\.?',
+  'march|märz|maerz|mars|marzo|m[aä]r\\.?',
+  'april|avril|abril|a[pvb]r\\.?',
+  'mayo?|mai',
+  'june|junio?|juin|jun\\.?',
+  'july|julio?|juillet|jui?l\\.?',
+  'august|ao[uû]t|agosto|aug\\.?',
+  'september|septi?embre|sept?\\.?',
+  'o[ck]tober|oct[ou]bre|o[ck]t\\.?',
+  'november|novi?embre|nov\\.?',
+  'de[cz]ember|d[ée]cembre|diciembre|(?:de[cz]|déc|dic)\\.?',
+];
+const MONTH_NAMES = MONTHS.map((names) => new RegExp(`^(?:${names})$`, 'i'));
+const MONTH = `(?<month>${MONTHS.join('|')})`;
+/** Source of a pattern for the name of a weekday. */
+export const WEEKDAY =
+  '(?:(?:mon|diens|donners|frei|sams|sonn)tag|mittwoch|(?:lun|mar|mercre|jeu|vendre|same)di|dimanche|lunes|martes|miércoles|jueves|viernes|sábado|domingo|(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?)\\b\\.?';
+const DAY = '(?<day>\\d{1,2})(?:st|nd|rd|th|er|º)?';
 const DAYS = `${DAY}(?<to>\\s*(?:[-–—/]|to|and)\\s*\\d{1,2}(?:st|nd|rd|th)?)?`;
 const YEAR = '(?<year>(?:19|20)\\d\\d)';
 
 const NAMED = [
-  `\\b${DAYS}(?:\\s+of)?[\\s-]+${MONTH}(?:,?[\\s-]+${YEAR})?\\b`,
-  `\\b${MONTH}\\s+${DAYS}(?:,?\\s+${YEAR})?\\b`,
+  `\\b${DAYS}\\.?(?:\\s+(?:of|de))?[\\s-]+${MONTH}(?:,?(?:\\s+del?)?[\\s-]+${YEAR})?\\b`,
+  `\\b${MONTH}\\s+${DAYS}(?:(?:,\\s*|\\s+)${YEAR})?\\b`,
+  `\\b${DAY}-${MONTH}-(?<year>\\d\\d)\\b`,
+  `\\b${YEAR}[ -]${MONTH}[ -]${DAY}\\b(?!:)`,
 ];
 const NUMERIC = [
-  `\\b${YEAR}-(?<month>\\d\\d)-(?<day>\\d\\d)(?<to>\\s*(?:/|to|–|—)\\s*\\d{1,2}(?!\\d|[:.]\\d))?(?!\\d)`,
-  `\\b${YEAR}/(?<month>\\d\\d)/(?<day>\\d\\d)(?!\\d)`,
-  `\\b(?<day>\\d{1,2})\\.(?<month>\\d{1,2})\\.${YEAR}\\b`,
-  `\\b(?<day>1[3-9]|2\\d|3[01])/(?<month>\\d{1,2})/${YEAR}\\b`,
-  `\\b(?<month>\\d{1,2})/(?<day>1[3-9]|2\\d|3[01])/${YEAR}\\b`,
+  `\\b${YEAR}-(?<month>\\d\\d?)-(?<day>\\d\\d?)(?<to>\\s*(?:/|to|–|—)\\s*\\d{1,2}(?!\\d|[:.]\\d))?(?!\\d)`,
+  `\\b${YEAR}[/.](?<month>\\d\\d?)[/.](?<day>\\d\\d?)(?!\\d)`,
+  `\\b(?<day>\\d{1,2})\\. ?(?<month>\\d{1,2})\\. ?${YEAR}\\b`,
+  '(?<![\\w.])(?<day>\\d\\d)\\.(?<month>\\d\\d)\\.(?<year>\\d\\d)(?!\\w|\\.\\d)',
+  `\\b(?<day>\\d{1,2})(?<either>[/-])(?<month>\\d{1,2})[/-]${YEAR}\\b`,
+  '(?<![\\w/])(?<day>\\d{1,2})(?<either>/)(?<month>\\d{1,2})/(?<year>\\d\\d)(?![\\w/])',
 ];
 const PATTERNS = [
   ...NAMED.map((source) => ({ pattern: new RegExp(source, 'gi'), named: true })),
@@ -44,20 +70,23 @@ const PATTERNS = [
 /** All dates of a text in their order. Prose of any length costs little: only its head is read. */
 export function findDates(whole: string): WrittenDate[] {
   const text = whole.slice(0, LONGEST_TEXT);
+  if (!/\d/.test(text)) return [];
   const found: WrittenDate[] = [];
   for (const { pattern, named } of PATTERNS) {
     for (const match of text.matchAll(pattern)) {
-      const { year, month = '', day = '', to } = match.groups ?? {};
+      const { year, month: second = '', day: first = '', to, either } = match.groups ?? {};
+      const [day, month] = either && Number(second) > 12 ? [second, first] : [first, second];
+      const ambiguous = either && Number(day) <= 12 && Number(day) !== Number(month);
       const date: WrittenDate = {
         index: match.index,
         length: match[0].length,
-        year: year === undefined ? null : Number(year),
-        month: named ? MONTHS.indexOf(month.slice(0, 3).toLowerCase()) + 1 : Number(month),
+        year: year === undefined ? null : Number(year.padStart(4, '20')),
+        month: named ? MONTH_NAMES.findIndex((name) => name.test(month)) + 1 : Number(month),
         day: Number(day),
         named,
         range: to !== undefined,
       };
-      if (calendarDate(date, 2000) !== null) found.push(date);
+      if (calendarDate(date, 2000) !== null) found.push(ambiguous ? { ...date, ambiguous } : date);
     }
   }
   // "in August. 16 Mar 2026": of readings that overlap the fuller one is meant.
@@ -74,7 +103,20 @@ export function findDates(whole: string): WrittenDate[] {
 
 /** `year` stands in where none is written; `null` for a day that month does not have. */
 export function calendarDate(date: WrittenDate, year: number): CalendarDate | null {
+  if (date.ambiguous) return null;
   const pad = (n: number, width: number): string => String(n).padStart(width, '0');
   const text = `${pad(date.year ?? year, 4)}-${pad(date.month, 2)}-${pad(date.day, 2)}`;
   return isCalendarDate(text) ? (text as CalendarDate) : null;
+}
+
+/** "Board, Tuesday 4 March 2025" is "Board". */
+export function withoutDates(text: string): string {
+  const bare = findDates(text).reduceRight(
+    (rest, { index, length }) => `${rest.slice(0, index)} ${rest.slice(index + length)}`,
+    text,
+  );
+  return oneLine(bare.replace(new RegExp(`\\b${WEEKDAY}`, 'gi'), '').replace(/[([][\s,]*[)\]]/g, '')).replace(
+    /^[ ,:|–—-]{1,9}|(?: (?:of|on|for|vom|am|du|del))?[ ,:|–—-]{0,9}$/g,
+    '',
+  );
 }

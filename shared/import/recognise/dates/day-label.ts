@@ -1,7 +1,7 @@
 import { addDays } from '../../../domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../domain/time.ts';
 import { oneLine } from '../../tree/html-text.ts';
-import { calendarDate, findDates, type WrittenDate } from './dates.ts';
+import { calendarDate, findDates, type ResolveDate, UNRESOLVED, WEEKDAY, type WrittenDate } from './dates.ts';
 
 export interface DayLabel {
   /** "Day 2" is 2. */
@@ -12,17 +12,24 @@ export interface DayLabel {
   readonly read: string;
 }
 
-const NUMBER = /^(?:day|session day|meeting day)\s*#?(\d{1,2}|one|two|three|four|five)\b\s*/i;
-const WEEKDAY = /^(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b\.?,?\s*/i;
+const NUMBER = /^(?:day|tag|jour|día|session day|meeting day)\s*#?(\d{1,2}|one|two|three|four|five)\b\s*/i;
+const DAY_NAME = new RegExp(`^${WEEKDAY},?\\s*`, 'i');
+/** Words that may stand before the date of a day: "Session 2: 4 March 2026". */
+const SESSION =
+  /^(?:(?:\w+ )?(?:session|slot|part)(?: \w{1,3})?|(?:meeting )?(?:agenda|notes)(?: for)?) ?[:,(–—-]? ?/i;
 const WORDS = ['one', 'two', 'three', 'four', 'five'];
 const GLUE = /^[\s:,.;–—|()-]+|[\s:,;–—|()-]+$/g;
 
 /** "Day 1: 2026-03-10", "Tuesday 10 March: Foundations", "2026-03-10"; `null` for anything else. */
 export function readDayLabel(text: string): DayLabel | null {
   if (text.length > 160) return null;
+  const session = NUMBER.test(text) ? undefined : SESSION.exec(text)?.[0];
+  const dated = session ? readDayLabel(text.slice(session.length)) : null;
+  if (session && dated?.date)
+    return { ...dated, title: oneLine(`${session.replace(GLUE, '')} ${dated.title}`) };
   const numbered = NUMBER.exec(text);
   const afterNumber = text.slice(numbered?.[0].length ?? 0).replace(/^[\s:,.–—(-]+/, '');
-  const weekday = WEEKDAY.exec(afterNumber)?.[0] ?? '';
+  const weekday = DAY_NAME.exec(afterNumber)?.[0] ?? '';
   const rest = afterNumber.slice(weekday.length);
   const found = findDates(rest)[0];
   const date = found && found.index <= 1 && !found.range ? found : null;
@@ -30,7 +37,7 @@ export function readDayLabel(text: string): DayLabel | null {
   const title = oneLine(date ? rest.slice(0, date.index) + rest.slice(date.index + date.length) : rest);
   const trailing = title
     .replace(GLUE, '')
-    .replace(new RegExp(`^${WEEKDAY.source.slice(1)}$`, 'i'), '')
+    .replace(new RegExp(`^${DAY_NAME.source.slice(1)}$`, 'i'), '')
     .replace(GLUE, '');
   const word = numbered?.[1]?.toLowerCase() ?? '';
   const number = numbered ? WORDS.indexOf(word) + 1 || Number(word) : null;
@@ -59,10 +66,11 @@ export function dateOfDay(
   label: DayLabel | null,
   index: number,
   first: CalendarDate | null,
+  resolve: ResolveDate = UNRESOLVED,
 ): CalendarDate | null {
   const year = first ? Number(first.slice(0, 4)) : null;
   if (label?.date && (label.date.year !== null || year !== null)) {
-    const date = calendarDate(label.date, year ?? 0);
+    const date = calendarDate(resolve(label.date), year ?? 0);
     if (date !== null) return date;
   }
   return first === null ? null : addDays(first, (label?.number ?? index + 1) - 1);

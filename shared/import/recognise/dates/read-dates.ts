@@ -4,10 +4,10 @@ import { isTimeZone } from '../../../domain/calendar/zones.ts';
 import type { CalendarDate, TimeOfDay, TimeZone } from '../../../domain/time.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { oneLine, textOf } from '../../tree/html-text.ts';
-import { linesWithin, type NodeLine } from '../label-lines.ts';
+import { linesWithin, type NodeLine } from '../../tree/lines.ts';
 import type { Placed } from '../placed-part.ts';
 import type { Zone } from '../vocabulary.ts';
-import { calendarDate, findDates } from './dates.ts';
+import { calendarDate, findDates, type ResolveDate, UNRESOLVED, WEEKDAY } from './dates.ts';
 import { readTime } from './times.ts';
 
 export interface PageDates {
@@ -20,9 +20,11 @@ export interface PageDates {
 }
 
 const LONGEST_LINE = 2000;
-const FILLER =
-  /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b\.?|\b(?:to|from|at|until|and|on|through)\b|[^\p{L}\p{N}]+/giu;
-const ZONE = /\b[A-Z][A-Za-z]+(?:\/[A-Z][A-Za-z_-]+){1,2}\b/;
+const FILLER = new RegExp(
+  `\\b${WEEKDAY}|\\b(?:to|from|at|until|and|on|through|um|von|bis|uhr|den|le|de|a las)\\b|à|[^\\p{L}\\p{N}]+`,
+  'giu',
+);
+const ZONE = /\b[A-Z][A-Za-z]+(?:\/[A-Z][A-Za-z_-]+){1,2}\b|\bUTC\b(?! ?[+−-] ?\d)/;
 const ABBREVIATION =
   /\b(?:UTC|GMT|MST|MDT|PST|PDT|EST|EDT|CST|CDT|CET|CEST|BST|IST|JST|AEST|AEDT|EET|EEST|WET|WEST|CLT|CLST|HST|AKST|SGT|KST|NZST|NZDT)\b(?:\s?[+−-]\s?\d{1,2})?/;
 
@@ -43,19 +45,22 @@ export function readPageDates(
   title: string,
   titleLine: number,
   report: ReportDraft,
+  resolve: ResolveDate,
 ): PageDates {
   let dates: PageDates = { first: null, last: null, opening: null, line: titleLine, zone: null };
   for (const { nodes, line } of linesOfZone(parts, 'date')) {
     const text = textOf(nodes);
-    if (text.length > LONGEST_LINE) {
-      report.find('leftover', line, text, 'This is too long for a date. It was not imported.');
+    if (text.length > LONGEST_LINE || /^\D*https?:/.test(text)) {
+      report.find('leftover', line, text, 'This is not a date.');
       continue;
     }
-    const found = datesOf(text);
-    const zone = ZONE.exec(text)?.[0] ?? '';
+    const found = datesOf(text, resolve);
+    // With two zones in the line, nothing says which one the first time is in.
+    const zone =
+      ABBREVIATION.test(text.replace('UTC', '')) && !text.includes('/') ? '' : (ZONE.exec(text)?.[0] ?? '');
     const opening = openingOf(isTimeZone(zone) ? text.replace(zone, ' ') : text);
     if (found.first === null && opening.start === null) {
-      report.find('leftover', line, text, 'No date or time was recognised here. It was not imported.');
+      report.find('leftover', line, text, 'No date or time was recognised here.');
       continue;
     }
     dates = {
@@ -78,12 +83,12 @@ export function readPageDates(
         'These words beside the date say something of the time zone. Choose the zone yourself.',
       );
   }
-  return dates.first === null ? { ...dates, ...datesOf(title) } : dates;
+  return dates.first === null ? { ...dates, ...datesOf(title, resolve) } : dates;
 }
 
 /** A line that says when the meeting is, and nothing else. */
 export function isDateLine(text: string): boolean {
-  if (text.length > 120 || datesOf(text).first === null) return false;
+  if (text.length > 120 || findDates(text).every(({ year }) => year === null)) return false;
   return oneLine(openingOf(text).rest.replace(ABBREVIATION, ' ').replace(FILLER, ' ')) === '';
 }
 
@@ -96,8 +101,11 @@ function withoutWords(text: string, words: string): string {
 }
 
 /** The first and the last day of which a line speaks; `null` without a year. */
-export function datesOf(text: string): { first: CalendarDate | null; last: CalendarDate | null } {
-  const found = findDates(text);
+export function datesOf(
+  text: string,
+  resolve: ResolveDate = UNRESOLVED,
+): { first: CalendarDate | null; last: CalendarDate | null } {
+  const found = findDates(text).map(resolve);
   const year = found.find((date) => date.year !== null)?.year ?? null;
   if (year === null) return { first: null, last: null };
   const days = found.flatMap((date) => {
@@ -122,8 +130,11 @@ function rangeText(text: string, index: number, length: number): string {
 }
 
 function openingOf(text: string): { start: TimeOfDay | null; rest: string } {
-  let rest = text;
-  for (const date of findDates(text).toReversed()) {
+  let rest = text.replace(
+    /(?<![\d:.])(\d\d?) ?(?:h|uhr)\b(?: (\d\d)\b)?/gi,
+    (_, hour, minute = '00') => `${hour}:${minute}`,
+  );
+  for (const date of findDates(rest).toReversed()) {
     rest = `${rest.slice(0, date.index)} ${rest.slice(date.index + date.length)}`;
   }
   for (const match of rest.matchAll(/(?<![\d:.])\d{1,2}/g)) {
@@ -144,7 +155,7 @@ export function readTimeZone(
   let stated = beside;
   for (const { nodes, line } of linesOfZone(parts, 'time-zone')) {
     const text = textOf(nodes);
-    if (text.includes('/') && isTimeZone(text)) {
+    if ((text.includes('/') || text === 'UTC') && isTimeZone(text)) {
       stated ??= text;
       report.read(line, text, 'time zone');
     } else

@@ -29,7 +29,11 @@ const SINGLE = new RegExp(`^(${CLOCK})(?![\\p{L}\\d]|[:.]\\d)`, 'iu');
 const LONGEST_TITLE = 160;
 
 export function readTime(text: string): WrittenTime | null {
-  const trimmed = text.trim();
+  // Spreadsheets write seconds, and timetables "0900-1030", which "2015-2020" is not.
+  const trimmed = text
+    .trim()
+    .replace(/^(\d\d?:\d\d):00(?!\d)/, '$1')
+    .replace(/^(0\d|1[0-8])([0-5][05]) ?[-–] ?([0-2]\d)([0-5][05])\b/, '$1:$2-$3:$4');
   const word = /^(?:noon|midday|midnight)(?!\p{L})/iu.exec(trimmed)?.[0];
   const named = word === undefined ? null : parseClock(word);
   if (word !== undefined && named !== null) {
@@ -68,4 +72,9 @@ export function takeHours(text: string): { readonly words: string; readonly hour
 function readClock(text: string): TimeOfDay | null {
   const bare = /^\d{1,2}$/.test(text.trim());
   return parseClock(bare ? `${text.trim()}:00` : text.replaceAll('.m', 'm').replace(/m\.$/i, 'm'));
+}
+
+/** "1:15" may be in the afternoon; "01:15" and "1:15 am" may not. */
+export function lacksHalf(time: WrittenTime | null): boolean {
+  return time !== null && /^(?:[1-9]|1[0-2])(?!\d)/.test(time.text) && !/[aph]/i.test(time.text);
 }

@@ -3,13 +3,14 @@
 
 import type { CalendarDate } from '../../../domain/time.ts';
 import { oneLine } from '../../tree/html-text.ts';
-import { calendarDate, findDates, type WrittenDate } from '../dates/dates.ts';
-import { looksLikeName, splitNames } from '../people/names.ts';
+import { calendarDate, findDates, type ResolveDate, UNRESOLVED, type WrittenDate } from '../dates/dates.ts';
+import { readHead } from './action-assignees.ts';
 
 export interface ActionContext {
   isKnown(name: string): boolean;
   /** First day of the meeting: the year of a due date written without one. */
   readonly from: CalendarDate | null;
+  readonly resolve?: ResolveDate | undefined;
 }
 
 /** Places in the line are offsets, so that its links and marks can be cut with it. */
@@ -26,22 +27,19 @@ export interface ActionText {
   readonly read: readonly string[];
 }
 
-const LONGEST_HEAD = 200;
-const LONGEST_NAME = 5;
-/** Between the names and the text. A hyphen or colon needs names that are known. */
-const GLUE = /\s*(—|–|:| - )\s*/g;
 /** A longer line is no action item that anybody wrote, and not worth the time of the patterns below. */
 const LONGEST_LINE = 5000;
 const SENTENCE_END = /(?<![.\s])[.!?)]\s+/g;
 const STATUS_WORDS =
   /^(?:in progress|done|started|ongoing|under ?way|completed?|waiting|blocked|no progress|on hold)\b(?! by\b)/i;
-const DUE_WORD = /(?:\bdue(?: date| by| on)?|\bby|\buntil|\bdeadline|\bby the)\s*:?\s*$/i;
+const DUE_WORD =
+  /(?:\bdue(?: date| by| on)?|\bby|\buntil|\bdeadline|\bby the|\bbis(?: zum)?|\b(?:avant|pour) le|\bantes del|\bpara el)\s*:?\s*$/i;
 
 export function readActionText(line: string, context: ActionContext): ActionText {
   if (line.length > LONGEST_LINE) return wholeLine(line);
   const head = readHead(line, context);
   const from = head?.end ?? 0;
-  const due = findDue(line, from, context.from);
+  const due = findDue(line, from, context);
   const read = head ? [line.slice(0, head.end)] : [];
   let to = line.length;
   const notes: { from: number; to: number }[] = [];
@@ -96,73 +94,6 @@ function statusStart(text: string): number {
   return 0;
 }
 
-interface Head {
-  readonly assignees: string[];
-  readonly helpers: string[];
-  readonly end: number;
-}
-
-function readHead(line: string, context: ActionContext): Head | null {
-  for (const match of line.slice(0, LONGEST_HEAD).matchAll(GLUE)) {
-    const [whole, glue] = match;
-    if (match.index === 0 && glue === '—') return { assignees: [], helpers: [], end: whole.length };
-    const people = readPeople(line.slice(0, match.index), context, glue === '—' || glue === '–');
-    if (people) return { ...people, end: match.index + whole.length };
-    // A sentence has begun: a dash further on belongs to it.
-    if (/[.!?]\s/.test(line.slice(0, match.index))) break;
-  }
-  return leadingPeople(line, context);
-}
-
-/** "Ben Osei print the sheets", "Ann Lee and Bo Ek to call": full names of known people, without anything behind them. */
-function leadingPeople(line: string, context: ActionContext): Head | null {
-  const assignees: string[] = [];
-  let end = 0;
-  for (;;) {
-    const words = line.slice(end).split(' ', LONGEST_NAME);
-    const count = [4, 3, 2].find((n) => words.length > n && context.isKnown(nameOf(words.slice(0, n))));
-    if (count === undefined) break;
-    const written = words.slice(0, count).join(' ');
-    assignees.push(nameOf(words.slice(0, count)));
-    end += written.length;
-    const glue = /^(?:\s*[,/&]\s*|\s+and\s+)/.exec(line.slice(end))?.[0] ?? '';
-    if (glue === '' && !/[,/&]$/.test(written)) break;
-    end += glue === '' ? 1 : glue.length;
-  }
-  const rest =
-    /^\s+(?:(?:to|will|should|shall)\s+)?(?=\p{Ll})(?!(?:is|was|has|had|and|or|are|were|says?|said|thinks?)\b)/u.exec(
-      line.slice(end),
-    );
-  return assignees.length > 0 && rest ? { assignees, helpers: [], end: end + rest[0].length } : null;
-}
-
-function nameOf(words: readonly string[]): string {
-  return words
-    .join(' ')
-    .replace(/^@/, '')
-    .replace(/[,/&]$/, '');
-}
-
-function readPeople(
-  text: string,
-  context: ActionContext,
-  loose: boolean,
-): { assignees: string[]; helpers: string[] } | null {
-  const withOthers =
-    /[\s,(]+(?:with(?: help (?:from|of))?|helped by|assisted by|supported by)\s+([^()]+?)\)?\s*$/i.exec(text);
-  const own = splitNames(withOthers ? text.slice(0, withOthers.index) : text);
-  const others = withOthers ? splitNames(withOthers[1] ?? '') : null;
-  const isPerson = (name: string): boolean => context.isKnown(name) || (loose && looksLikeName(name));
-  const isFine = (found: typeof own): boolean =>
-    found.names.length > 0 &&
-    found.rest.length === 0 &&
-    found.notes.length === 0 &&
-    // One strange name among known ones is a person all the same.
-    (found.names.every(isPerson) || (loose && found.names.some((name) => context.isKnown(name))));
-  if (!isFine(own) || (others && !isFine(others))) return null;
-  return { assignees: own.names, helpers: others?.names ?? [] };
-}
-
 interface Due {
   readonly start: number;
   readonly end: number;
@@ -173,10 +104,14 @@ interface Due {
  * The last fully written date that stands where a due date stands: at the end, behind a sentence, or behind "by" or "due".
  * A date picked in a wiki (month by name) wins over one typed; ranges and dates inside sentences are none.
  */
-function findDue(line: string, from: number, meeting: CalendarDate | null): Due | null {
+function findDue(
+  line: string,
+  from: number,
+  { from: meeting, resolve = UNRESOLVED }: ActionContext,
+): Due | null {
   const dates = findDates(line)
     .filter((date) => date.index >= from && !date.range)
-    .map((date) => dueAt(line, date, meeting))
+    .map((date) => dueAt(line, resolve(date), meeting))
     .filter((due) => due !== null);
   return dates.findLast((due) => due.named) ?? dates.at(-1) ?? null;
 }

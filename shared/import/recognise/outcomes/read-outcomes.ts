@@ -5,20 +5,27 @@ import type { ItemId } from '../../../domain/ids.ts';
 import type { Day, RecordItem } from '../../../domain/meeting.ts';
 import { plainText } from '../../../domain/registers/registers.ts';
 import { EMPTY_RICH_DOC, type RichBlock } from '../../../text/rich-text.ts';
+import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
 import { cleanText } from '../../rich-text/clean-text.ts';
 import { richBlocks } from '../../rich-text/rich-blocks.ts';
-import { OPEN_MARK } from '../../tree/clean-nodes.ts';
-import { isElement, textOf } from '../../tree/html-text.ts';
+import { cleanNodes, OPEN_MARK } from '../../tree/clean-nodes.ts';
+import { firstLine } from '../../tree/first-line.ts';
+import { isElement, isList, textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
+import { element } from '../../tree/html-tree.ts';
+import { linesWithin, type NodeLine } from '../../tree/lines.ts';
 import type { PageRow, PageTable } from '../../tree/page.ts';
+import { type BodyPart, bodyLines, numberedLines } from '../../tree/sections.ts';
 import { paragraphNode, textNode } from '../agenda/agenda-draft.ts';
-import { type Columns, findHeader, headerOf } from '../columns.ts';
-import { linesWithin } from '../label-lines.ts';
+import { type Columns, findHeader, headerOf, zoneOfTable } from '../columns.ts';
 import type { Placed } from '../placed-part.ts';
 import { titleKey } from '../title-key.ts';
 import type { Column } from '../vocabulary.ts';
+import { zoneOf } from '../vocabulary.ts';
 import { markerOf } from './text-markers.ts';
+
+const MARKS = { actions: `${OPEN_MARK} `, decisions: 'Decision: ' } as const;
 
 const DERIVED =
   /^(?:looking good, no incomplete tasks|no incomplete tasks|there are no (?:incomplete )?tasks|task report)\b.{0,40}$/i;
@@ -87,7 +94,7 @@ function outcomeKey(block: RichBlock): string | null {
 /** Lines of these sections are outcomes even without a tick or label. */
 function outcomeNodes(placed: Extract<Placed, { under: string }>, context: TextContext): HtmlNode[] {
   const { part, zone } = placed;
-  const mark = zone === 'actions' ? `${OPEN_MARK} ` : 'Decision: ';
+  const mark = zone === 'actions' ? MARKS.actions : MARKS.decisions;
   if (part.kind === 'table') return tableNodes(part, mark, context);
   const whole = textOf(part.nodes);
   if (DERIVED.test(whole)) {
@@ -99,20 +106,38 @@ function outcomeNodes(placed: Extract<Placed, { under: string }>, context: TextC
     );
     return [];
   }
-  return linesWithin(part.nodes, part.line).map(({ nodes, line }) => {
-    const hasMark = markerOf(textOf(nodes)) !== null || nodes.some((node) => isElement(node, 'input'));
-    const tag = { type: 'element', tag: 'li', attrs: {}, line } as const;
-    return {
-      type: 'element',
-      tag: 'ul',
-      attrs: {},
-      line,
-      children: [{ ...tag, children: hasMark ? nodes : [textNode(mark), ...nodes] }],
-    };
+  return markLines(linesWithin(part.nodes, part.line), mark);
+}
+
+const NOTHING = /^\W*(?:none|n\/a|nothing|no (?:new )?(?:actions?|decisions?))\b.{0,30}$|:$/i;
+
+function markLines(lines: readonly NodeLine[], mark: string): HtmlNode[] {
+  return lines.map(({ nodes: written, line, listed }) => {
+    const { first, rest } = firstLine(written);
+    const nodes = [...first.nodes, ...rest];
+    const hasMark = markerOf(textOf(cleanNodes(nodes, line).nodes)) !== null;
+    if (NOTHING.test(textOf(nodes)) || (!listed && first.text.length > 200))
+      return element('div', nodes, line);
+    return element('ul', [element('li', hasMark ? nodes : [textNode(mark), ...nodes], line)], line);
   });
 }
 
-function tableNodes(table: PageTable, mark: string, context: TextContext): HtmlNode[] {
+/** Within an item: marks the entries of a list under "Action items" or "Decisions", and the rows of a table of actions. */
+export function markOutcomes(body: readonly BodyPart[], heading: string, report: ReportDraft): BodyPart[] {
+  return body.map((part, index) => {
+    const above = body[index - 1];
+    const zone = zoneOf(above ? (numberedLines(above).at(-1)?.text ?? '') : heading);
+    if (part.kind === 'table') {
+      return zoneOfTable(part, null) === 'actions'
+        ? { kind: 'text', line: part.line, nodes: tableNodes(part, MARKS.actions, { report }) }
+        : part;
+    }
+    const isOutcomes = (zone === 'actions' || zone === 'decisions') && part.nodes.every(isList);
+    return isOutcomes ? { ...part, nodes: markLines(bodyLines([part]), MARKS[zone]) } : part;
+  });
+}
+
+function tableNodes(table: PageTable, mark: string, context: Pick<TextContext, 'report'>): HtmlNode[] {
   const header = findHeader(table);
   return table.rows.flatMap((row): HtmlNode[] => {
     if (row.cells.every((cell) => cell.text === '')) return [];
@@ -125,9 +150,15 @@ function tableNodes(table: PageTable, mark: string, context: TextContext): HtmlN
 }
 
 /** A row as the line it would be in a text: tick, names, text, date, remarks. */
-function rowNodes(row: PageRow, header: Columns | null, mark: string, context: TextContext): HtmlNode[] {
+function rowNodes(
+  row: PageRow,
+  header: Columns | null,
+  mark: string,
+  context: Pick<TextContext, 'report'>,
+): HtmlNode[] {
   const at = (column: Column): number => header?.indexOf(column) ?? -1;
-  const text = at('action') >= 0 ? at('action') : at('topic') >= 0 ? at('topic') : at('number') === 0 ? 1 : 0;
+  const text =
+    [at('action'), at('actions'), at('topic')].find((index) => index >= 0) ?? (at('number') === 0 ? 1 : 0);
   const who = at('assignee') >= 0 ? at('assignee') : at('presenter') >= 0 ? at('presenter') : at('name');
   const [due, state] = [at('due') >= 0 ? at('due') : at('date'), at('state')];
   const cell = (i: number): string => row.cells[i]?.text ?? '';
@@ -141,7 +172,9 @@ function rowNodes(row: PageRow, header: Columns | null, mark: string, context: T
   return [
     textNode(hasMark ? '' : isDone && mark.startsWith(OPEN_MARK) ? '☑ ' : mark),
     textNode(cell(who) === '' ? '' : `${cell(who)} — `),
-    ...(row.cells[text]?.nodes ?? []),
+    ...linesWithin(row.cells[text]?.nodes ?? [], row.line).flatMap(({ nodes }, i) =>
+      i === 0 ? nodes : [textNode(' '), ...nodes],
+    ),
     textNode(cell(due) === '' ? '' : ` (due ${cell(due)})`),
     textNode(others.length === 0 ? '' : ` ${others.map((one) => one.text).join('; ')}`),
   ].filter((node) => node.type === 'element' || node.text !== '');

@@ -10,9 +10,14 @@ const TICK = new RegExp(
   `^\\s*(?:(?<done>[${DONE_MARK}✓✔✅🗹]\\uFE0F?|\\[[xX]\\])|(?<open>[${OPEN_MARK}□▢⬜]|\\[ ?\\]))\\s*`,
   'u',
 );
-const ACTION = /^\s*(?:action(?: item)?(?: \d{1,3}| A\d{1,3})?|AI|to ?do)\s*:\s*/i;
+const ACTION =
+  /^\s*(?:(?:action(?: item| point)?(?:[ -]A?\d{1,4})?|AI|to[ -]?do|aufgabe|aktion|tâche|à faire|acción|tarea)\s*:|\[action(?: item)?\]:?|#action\b)\s*/i;
 const DECISION =
-  /^\s*(?:(?:decision|decided|resolved|resolution)(?: (?:no\.? ?)?[DR]?\d{1,3})?\s*[:—–]|agreed\s*:)\s*/i;
+  /^\s*(?:(?:d[ée]cisi[oó]n|decided|resolved|r[ée]solution|beschluss|beschlossen|entscheidung|acuerdo|resolución)(?: (?:no\.? ?)?[DR]?\d{1,3})?\s*[:—–]|agreed\s*:|\[decision\]:?|#agreed\b|(?:it was )?resolved,? (?=that\b))\s*/i;
+/** In capitals a label needs no colon: "ACTION on Ann to call", "DECISION to wait". */
+const LOUD_ACTION =
+  /^\s*(?:ACTION(?: ITEM)?(?: on| for| ?[–—-])? (?=.*\p{Ll})|Action (?:on |for )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/]+(?: \p{Lu}\p{L}+)?: ))/u;
+const LOUD_DECISION = /^\s*(?:DECISION|DECIDED|(?:FURTHER )?RESOLVED|AGREED)(?:,| -)? (?=.*\p{Ll})/u;
 /** Scribes' shorthand: capitals only, "d: " and "ai: " are words of running text. */
 const SHORT = /^\s*D\d{0,3}\s*:\s+/;
 
@@ -28,9 +33,9 @@ export function markerOf(text: string): Marker | null {
       label: tick[0] + label,
     };
   }
-  const decision = DECISION.exec(text) ?? SHORT.exec(text);
+  const decision = DECISION.exec(text) ?? LOUD_DECISION.exec(text) ?? SHORT.exec(text);
   if (decision) return { kind: 'decision', length: decision[0].length, label: decision[0] };
-  const action = ACTION.exec(text);
+  const action = ACTION.exec(text) ?? LOUD_ACTION.exec(text);
   // "AI: " is an abbreviation in capitals, "ai:" is not.
   if (!action || /^\s*ai/.test(text) || /^\s*Ai/.test(text)) return null;
   return { kind: 'action', done: false, length: action[0].length, label: action[0] };

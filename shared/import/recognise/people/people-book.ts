@@ -5,6 +5,7 @@ import type { ItemId, NewId, PersonId } from '../../../domain/ids.ts';
 import type { Person, PersonKind } from '../../../domain/meeting.ts';
 import { BLANK_PERSON } from '../../../domain/people/blank-person.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
+import { TooComplex } from '../../tree/html-tree.ts';
 import { isUserName, lookAlike, nameKey } from './names.ts';
 
 export type PersonFields = Partial<Omit<Person, 'id' | 'name' | 'kind' | 'guestOf'>>;
@@ -15,6 +16,8 @@ export interface PeopleBook {
   /** Somebody the page names at `line`; new people are `named`. */
   name(name: string, line: number, as: string): PersonId;
   isKnown(name: string): boolean;
+  /** "Mira" is "Mira Oltman" where only one listed person has that name; any other name stays as it is. */
+  fullName(name: string): string;
   kindOf(name: string): PersonKind | null;
   isEmpty(): boolean;
   guestOf(id: PersonId, item: ItemId): void;
@@ -24,6 +27,8 @@ export interface PeopleBook {
 
 /** Beyond this a page is no meeting of people, and comparing every name with every other would take minutes. */
 const MOST_COMPARISONS = 100_000;
+
+const MOST_PEOPLE = 10_000;
 
 interface Mention {
   readonly id: PersonId;
@@ -59,8 +64,11 @@ export function createPeopleBook(
   const people = new Map(known.map((person) => [nameKey(person.name), person]));
   const keys = new Map(known.map((person) => [person.id, nameKey(person.name)]));
   const mentions = new Map<string, Mention>();
+  /** Full names by each of their words; `null` where two people share it. */
+  const byWord = new Map<string, string | null>();
 
   const add = (name: string, kind: PersonKind): Person => {
+    if (people.size >= MOST_PEOPLE) throw new TooComplex('more people than any meeting has');
     const person: Person = {
       id: newId() as PersonId,
       kind,
@@ -76,6 +84,8 @@ export function createPeopleBook(
     list(name, kind, fields, line) {
       const known = people.get(nameKey(name));
       const person = known ?? add(name, kind);
+      if (!known)
+        for (const word of nameKey(name).split(' ')) byWord.set(word, byWord.has(word) ? null : name);
       if (!known && isUserName(name)) {
         report.find(
           'user-name',
@@ -96,6 +106,10 @@ export function createPeopleBook(
       return person.id;
     },
     isKnown: (name) => people.has(nameKey(name)),
+    fullName: (name) =>
+      people.get(nameKey(name.replaceAll('_', ' ')))?.name ??
+      (/^\p{Lu}/u.test(name) ? byWord.get(nameKey(name)) : null) ??
+      name,
     kindOf: (name) => people.get(nameKey(name))?.kind ?? null,
     isEmpty: () => people.size === 0,
     guestOf(id, item) {
@@ -114,7 +128,7 @@ export function createPeopleBook(
         if (other !== null) {
           const message = `${as} “${person.name}” is not on the list of attendees but looks like “${other}”. Kept as written.`;
           report.find('look-alike', line, person.name, message, other);
-        } else {
+        } else if (listed.length > 0) {
           const message = `${as} “${person.name}” is not on the list of attendees. Kept as a person the meeting names.`;
           report.find('person', line, person.name, message);
         }

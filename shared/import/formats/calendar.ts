@@ -1,0 +1,210 @@
+// iCalendar files, through ical.js. Each event is a meeting; its description is read like a plain text document.
+
+import ICAL from 'ical.js';
+import { Temporal } from 'temporal-polyfill';
+import { findIana } from 'windows-iana';
+import { isTimeZone, wallTime } from '../../domain/calendar/zones.ts';
+import type { CalendarDate, TimeZone } from '../../domain/time.ts';
+import { Refusal } from '../import-problem.ts';
+import { tableOf } from '../paste/paste-rows.ts';
+import { isPlanned } from '../recognise/agenda/item-line.ts';
+import { givenNameFirst } from '../recognise/people/person-entries.ts';
+import type { ImportOptions } from '../recognise/read-record.ts';
+import { zoneOf } from '../recognise/vocabulary.ts';
+import type { Finding } from '../report/fidelity-report.ts';
+import { oneLine, textOf } from '../tree/html-text.ts';
+import { MAX_NODES, type TreeBudget } from '../tree/html-tree.ts';
+import type { Page, PagePart } from '../tree/page.ts';
+import { bodyLines, headingPart, textPart } from '../tree/sections.ts';
+import { decodeText } from './decode-text.ts';
+import { readHtmlPage } from './html-page.ts';
+import { readMarkdownPage } from './markdown-page.ts';
+
+type Component = InstanceType<typeof ICAL.Component>;
+type Time = InstanceType<typeof ICAL.Time>;
+
+const MOST_EVENTS = 2000;
+/** How many dates of a repeating event are listed as next meetings, and how many are looked at to find them. */
+const NEXT_DATES = 12;
+const MOST_STEPS = 20_000;
+
+export async function readPages(bytes: Uint8Array, options: ImportOptions): Promise<Page[]> {
+  const decoded = decodeText(unfolded(bytes));
+  if (!decoded.ok) throw new Refusal(decoded.error.code, decoded.error.message);
+  const parsed = ICAL.parse(decoded.value.text.trim());
+  const calendars: unknown[][] = typeof parsed[0] === 'string' ? [parsed] : parsed;
+  const events = calendars.flatMap((one) => new ICAL.Component(one).getAllSubcomponents('vevent'));
+  if (events.length === 0) throw new Refusal('no-meeting', 'This calendar file has no events.');
+  if (events.length > MOST_EVENTS)
+    throw new Refusal(
+      'too-large',
+      `This calendar has more than ${MOST_EVENTS} events. Export a shorter period.`,
+    );
+  const budget = { nodes: MAX_NODES, steps: MOST_STEPS };
+  const moved = new Map(
+    events
+      .filter((event) => event.hasProperty('recurrence-id'))
+      .map((event) => [`${text(event, 'uid')} ${text(event, 'recurrence-id')}`, event]),
+  );
+  const repeating = new Set(
+    events.filter((event) => event.hasProperty('rrule')).map((event) => text(event, 'uid')),
+  );
+  return (
+    events
+      // A changed occurrence without notes of its own is only a date of its series.
+      .filter(
+        (event) =>
+          !event.hasProperty('recurrence-id') ||
+          !repeating.has(text(event, 'uid')) ||
+          text(event, 'description') !== '',
+      )
+      .sort((a, b) => text(b, 'dtstart').localeCompare(text(a, 'dtstart')))
+      .map((event) => eventPage(event, moved, budget, options))
+  );
+}
+
+/** Lines may be folded in the middle of a UTF-8 character, so they are joined before decoding. */
+function unfolded(bytes: Uint8Array): Uint8Array {
+  const isFold = (at: number): boolean => bytes[at] === 10 && (bytes[at + 1] === 32 || bytes[at + 1] === 9);
+  return bytes.filter((byte, at) => !(isFold(at) || isFold(at - 1) || (byte === 13 && isFold(at + 1))));
+}
+
+function text(event: Component | null, name: string): string {
+  return String(event?.getFirstPropertyValue(name) ?? '').trim();
+}
+
+function eventPage(
+  component: Component,
+  moved: ReadonlyMap<string, Component>,
+  budget: TreeBudget & { steps: number },
+  options: ImportOptions,
+): Page {
+  const event = new ICAL.Event(component, { exceptions: [] });
+  const title = oneLine(text(component, 'summary')) || 'Untitled meeting';
+  const tzid = String(component.getFirstProperty('dtstart')?.getParameter('tzid') ?? '');
+  const own = ianaZone(tzid);
+  const hasOffset = (time: Time | null): boolean =>
+    time !== null && time.zone !== ICAL.Timezone.localTimezone && !time.isDate;
+  const zone =
+    options.timeZone ??
+    own ??
+    ianaZone(text(component.parent, 'x-wr-timezone')) ??
+    (hasOffset(event.startDate) ? ianaZone('UTC') : null);
+  /** "2025-05-13 14:00" in the zone of the meeting. */
+  const show = (time: Time): string => {
+    const written = time.toString().slice(0, 16).replace('T', ' ');
+    if (time.isDate || zone === null) return written;
+    const isOwn = own !== null && time.zone !== ICAL.Timezone.utcTimezone;
+    if (isOwn ? own === zone : !hasOffset(time)) return written;
+    const at = isOwn
+      ? Temporal.PlainDateTime.from(written).toZonedDateTime(own).epochMilliseconds
+      : time.toUnixTime() * 1000;
+    return Temporal.Instant.fromEpochMilliseconds(at)
+      .toZonedDateTimeISO(zone)
+      .toString()
+      .slice(0, 16)
+      .replace('T', ' ');
+  };
+  const today = wallTime(options.now, zone ?? ('UTC' as TimeZone)).date;
+  const next = nextStarts(event, today, budget).flatMap((start) => {
+    const other = moved.get(`${event.uid} ${start}`);
+    if (!other) return [start];
+    return text(other, 'status') === 'CANCELLED' ? [] : [new ICAL.Event(other, { exceptions: [] }).startDate];
+  });
+  const start = event.startDate ? show(event.startDate) : '';
+  const facts = [
+    ['Date', start],
+    ['Time zone', zone ?? tzid],
+    ['Location', text(component, 'location')],
+    ...['url', 'conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl'].map((name) => [
+      'Link',
+      text(component, name),
+    ]),
+    [
+      'Ends',
+      start.includes(' ') && (component.hasProperty('dtend') || component.hasProperty('duration'))
+        ? show(event.endDate)
+        : '',
+    ],
+    ['Repeats', text(component, 'rrule')],
+    ...next.map((time) => ['Next meeting', show(time)]),
+  ];
+  const description = text(component, 'description');
+  // Google Calendar puts HTML there.
+  const body = /<(?:br|p|ul|ol|b|a href)\b[^<>]*>/i.test(description)
+    ? readHtmlPage(description.replaceAll('\n', '<br>'), budget)
+    : readMarkdownPage(description, budget, true);
+  const lines = bodyLines(body.parts.filter((part) => part.kind === 'text'));
+  const isBare =
+    lines.some(({ nodes }) => isPlanned(textOf(nodes))) &&
+    !lines.some(({ nodes }) => zoneOf(textOf(nodes)) === 'agenda');
+  const notices = [
+    event.isRecurring() &&
+      'This event repeats. Its first date is the meeting, and upcoming dates are listed as next meetings.',
+    text(component, 'status') === 'CANCELLED' && 'The calendar marks this event as cancelled.',
+  ];
+  return {
+    title,
+    isInvitation: true,
+    ...((event.isRecurring() || event.isRecurrenceException()) && { series: title }),
+    findings: notices.flatMap((message): Finding[] =>
+      message ? [{ kind: 'date', line: null, text: title, message }] : [],
+    ),
+    parts: [
+      headingPart(title, 1, 1),
+      ...facts
+        .filter(([, value]) => value !== '')
+        .map(([label, value]): PagePart => ({ ...textPart(`${label}: ${value}`, 1), isMetadata: true })),
+      tableOf([['Name', 'Email', 'Remark'], ...people(component)].map((cells) => ({ line: 1, cells }))),
+      ...(isBare ? [headingPart('Agenda', 2, 1)] : []),
+      ...body.parts,
+    ],
+  };
+}
+
+/** Outlook names zones as Windows does: "W. Europe Standard Time". */
+function ianaZone(name: string): TimeZone | null {
+  return (
+    [name, ...findIana(name, '001')].find(
+      (one): one is TimeZone => /\/|^UTC$/.test(one) && isTimeZone(one),
+    ) ?? null
+  );
+}
+
+function people(event: Component): string[][] {
+  return [...event.getAllProperties('organizer'), ...event.getAllProperties('attendee')]
+    .filter((person) => !/^(?:room|resource)$/i.test(String(person.getParameter('cutype'))))
+    .map((person) => {
+      const email = /^mailto:(.+)/i.exec(String(person.getFirstValue()))?.[1] ?? '';
+      const name = givenNameFirst(String(person.getParameter('cn') ?? email));
+      const answer =
+        /^(?:declined|tentative)$/.exec(String(person.getParameter('partstat')).toLowerCase())?.[0] ?? '';
+      return [name === email || email === '' ? name : `${name} <${email}>`, email, answer];
+    });
+}
+
+function nextStarts(
+  event: InstanceType<typeof ICAL.Event>,
+  today: CalendarDate,
+  budget: { steps: number },
+): Time[] {
+  const rules = event.component.getAllProperties('rrule').map((rule) => String(rule.getFirstValue()));
+  if (!event.startDate || !event.isRecurring() || !rules.every(isPlainRule)) return [];
+  const starts: Time[] = [];
+  const iterator = event.iterator();
+  for (; starts.length < NEXT_DATES && budget.steps > 0; budget.steps -= 1) {
+    const start = iterator.next();
+    if (!start) break;
+    if (start.toString() >= today && start.toString() > event.startDate.toString()) starts.push(start);
+  }
+  return starts;
+}
+
+/** The rules that calendar programs offer. ical.js searches without end for the next date of some others (30 February). */
+function isPlainRule(rule: string): boolean {
+  const core = rule.replace(/;(?:UNTIL|COUNT|WKST)=\w+/g, '');
+  if (/^FREQ=DAILY(?:;INTERVAL=\d{1,3}|;BYDAY=[A-Z,]+)?$/.test(core)) return true;
+  return /^FREQ=(?:WEEKLY(?:;BYDAY=[A-Z,]+)?|MONTHLY(?:;BYDAY=(?:-1|[1-4])[A-Z]{2}|;BYMONTHDAY=(?:1?\d|2[0-8]|-1)|;BYDAY=[A-Z,]+;BYSETPOS=(?:-1|[1-4]))?|YEARLY)$/.test(
+    core.replace(/;INTERVAL=\d{1,2}\b/, ''),
+  );
+}

@@ -1,0 +1,31 @@
+// The XML parts of a Word or Excel file, checked against our limits before a library sees them.
+
+import { zipSync } from 'fflate';
+import { Refusal } from '../import-problem.ts';
+import { TooComplex } from '../tree/html-tree.ts';
+import { unzipExactly, zipDirectory } from './unzip.ts';
+
+const MAX_XML_MB = 20;
+/** A parsed tag or attribute takes up to a kilobyte. */
+const MOST_MARKUP = 600_000;
+
+export interface OfficePackage {
+  readonly parts: ReadonlyMap<string, Uint8Array>;
+  /** The same parts as an uncompressed archive. */
+  readonly archive: ArrayBuffer;
+}
+
+export function openOfficePackage(bytes: Uint8Array): OfficePackage {
+  const sizes = new Map([...zipDirectory(bytes)].filter(([name]) => /\.(?:xml|rels)$/.test(name)));
+  if ([...sizes.values()].reduce((sum, size) => sum + size, 0) > MAX_XML_MB * 1024 * 1024) {
+    throw new Refusal(
+      'too-large',
+      `The text of this file unpacks to more than ${MAX_XML_MB} MB. Save only the meeting as a new file and import that.`,
+    );
+  }
+  const parts = unzipExactly(bytes, sizes);
+  let markup = 0;
+  for (const part of parts.values()) for (const byte of part) if (byte === 0x3c || byte === 0x3d) markup += 1;
+  if (markup > MOST_MARKUP) throw new TooComplex('too much markup');
+  return { parts, archive: zipSync(Object.fromEntries(parts), { level: 0 }).slice().buffer };
+}

@@ -1,0 +1,85 @@
+// HTML from word processors, Google Docs above all: emphasis is CSS, nested lists are flat, and links are redirects.
+
+import { isElement, isList } from '../tree/html-text.ts';
+import { element, type HtmlNode } from '../tree/html-tree.ts';
+
+const EMPHASIS: readonly (readonly [string, RegExp])[] = [
+  ['b', /font-weight: ?(?:bold|[6-9]00)/],
+  ['i', /font-style: ?italic/],
+  ['s', /text-decoration[\w-]*:[\w ]*line-through/],
+];
+
+/** The declarations of each plain class selector in a page's head. */
+export function classStyles(html: string): ReadonlyMap<string, string> {
+  const head = html.slice(0, Math.max(html.lastIndexOf('</style>'), 0));
+  return new Map(
+    [...head.matchAll(/(?<=[>}]\s{0,9})\.([\w-]{1,40}) ?\{([^{}]*)\}/g)].map(([, name = '', css = '']) => [
+      name,
+      css,
+    ]),
+  );
+}
+
+export function withSemanticTags(
+  nodes: readonly HtmlNode[],
+  styles: ReadonlyMap<string, string>,
+): HtmlNode[] {
+  const converted = nodes.flatMap((node): HtmlNode[] => {
+    if (node.type === 'text') return [node];
+    const { tag, attrs, line } = node;
+    const classes = (attrs.class ?? '').split(' ');
+    const css = [...classes.map((name) => styles.get(name)), attrs.style].join(';');
+    let children = withSemanticTags(node.children, styles);
+    // Google Docs wraps what is copied in a <b> that is not bold.
+    if (tag === 'b' && /font-weight: ?normal/.test(css)) return children;
+    if (tag === 'p' && (classes.includes('title') || classes.includes('MsoTitle')))
+      return [element('h1', children, line)];
+    if (tag === 'a')
+      return [element(tag, children, line, { ...attrs, href: withoutRedirect(attrs.href ?? '') })];
+    if (tag === 'span')
+      for (const [mark, pattern] of EMPHASIS)
+        if (pattern.test(css)) children = [element(mark, children, line)];
+    return [{ ...node, children }];
+  });
+  return nestLists(converted);
+}
+
+function withoutRedirect(href: string): string {
+  const target = /^https:\/\/www\.google\.com\/url\?q=([^&]+)/.exec(href)?.[1];
+  return (
+    target?.replace(/%([2-7][\dA-F])/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16))) ??
+    href
+  );
+}
+
+/** Moves a list into the entry before it, where its class gives a deeper level or it stands beside that entry. */
+function nestLists(nodes: readonly HtmlNode[]): HtmlNode[] {
+  const top: HtmlNode[] = [];
+  /** The children of the last entry at each level. */
+  let open: HtmlNode[][] = [];
+  const opened = (entry: HtmlNode, level: number): HtmlNode => {
+    if (!isElement(entry, 'li')) return entry;
+    const children = [...entry.children];
+    open = [...open.slice(0, level), children];
+    return { ...entry, children };
+  };
+  for (const node of nodes) {
+    if (isList(node)) {
+      const level = Number(
+        /\blst-kix_\w+-(\d)/.exec(node.attrs.class ?? '')?.[1] ??
+          (isElement(
+            top.findLast((one) => isElement(one)),
+            'li',
+          )
+            ? 1
+            : 0),
+      );
+      const parent = open[Math.min(level, open.length) - 1] ?? top;
+      parent.push({ ...node, children: node.children.map((entry) => opened(entry, level)) });
+    } else {
+      if (isElement(node)) open = [];
+      top.push(opened(node, 0));
+    }
+  }
+  return top;
+}

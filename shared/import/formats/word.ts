@@ -1,0 +1,53 @@
+// Word documents, through mammoth. Tracked changes read as accepted; a finding's line is the number of its paragraph.
+
+import { strFromU8 } from 'fflate';
+import mammoth from 'mammoth';
+import type { Finding } from '../report/fidelity-report.ts';
+import { textOf } from '../tree/html-text.ts';
+import { MAX_NODES, parseHtmlFragment } from '../tree/html-tree.ts';
+import type { Page } from '../tree/page.ts';
+import { readHtmlPage } from './html-page.ts';
+import { openOfficePackage } from './office-package.ts';
+
+const STYLES = [
+  "p[style-name='Title'] => h1:fresh",
+  ...[1, 2, 3, 4, 5].map((level) => `p[style-name='Heading ${level}'] => h${level + 1}:fresh`),
+  "p[style-name='List Bullet'] => ul > li:fresh",
+  "p[style-name='List Number'] => ol > li:fresh",
+  'comment-reference => sup',
+];
+
+export async function readPages(bytes: Uint8Array): Promise<Page[]> {
+  const { parts, archive } = openOfficePackage(bytes);
+  // Its Node build reads the first, its browser build the second.
+  const input = { buffer: archive, arrayBuffer: archive };
+  const { value } = await mammoth.convertToHtml(input, {
+    styleMap: STYLES,
+    includeEmbeddedStyleMap: false,
+    externalFileAccess: false,
+    convertImage: mammoth.images.imgElement(async () => ({ src: '' })),
+  });
+  const page = readHtmlPage(value.replace(/<\/(?:p|h\d|li)>/g, '$&\n'), { nodes: MAX_NODES });
+  // mammoth skips page headers and footers.
+  const margins = [...parts]
+    .filter(([name]) => /^word\/(?:header|footer)\d*\.xml$/.test(name))
+    .map(([, xml]) => wordsOf(strFromU8(xml)));
+  const findings = [...new Set(margins)]
+    .filter((text) => /\p{L}/u.test(text))
+    .map(
+      (text): Finding => ({
+        kind: 'leftover',
+        line: null,
+        text,
+        message: 'This is the header or footer of the pages.',
+      }),
+    );
+  return [{ ...page, findings }];
+}
+
+function wordsOf(xml: string): string {
+  const runs = [...xml.matchAll(/<w:t(?: [^<>]*)?>([^<]*)|<\/w:p>|<w:tab\/>/g)].map(
+    ([, text]) => text ?? ' ',
+  );
+  return textOf(parseHtmlFragment(runs.join(''), 1, { nodes: MAX_NODES }));
+}

@@ -1,0 +1,100 @@
+// The entry for every file in import-formats.ts. The format is told by content first and by name second; readers that need a
+// large library are loaded on demand.
+
+import { strFromU8 } from 'fflate';
+import { fail, ok, type Result } from '../base/result.ts';
+import { zipDirectory } from './formats/unzip.ts';
+import { type ImportFormat, importAdvice, importFormatOf } from './import-formats.ts';
+import { importPages } from './import-page.ts';
+import { type ImportProblem, Refusal, TOO_COMPLEX } from './import-problem.ts';
+import { isZip, MAX_PAGE_BYTES, type OpenedFile, openFile, tooLarge } from './open-file.ts';
+import type { ImportOptions } from './recognise/read-record.ts';
+import { isTooComplex } from './tree/html-tree.ts';
+import type { Page } from './tree/page.ts';
+
+interface Reader {
+  readonly maxBytes: number;
+  /** Completes "It cannot be read as ...". */
+  readonly noun: string;
+  readonly load: () => Promise<{ readPages(bytes: Uint8Array, options: ImportOptions): Promise<Page[]> }>;
+}
+
+const MB = 1024 * 1024;
+
+const READERS = {
+  word: { maxBytes: 100 * MB, noun: 'a Word document', load: () => import('./formats/word.ts') },
+  excel: { maxBytes: 100 * MB, noun: 'an Excel workbook', load: () => import('./formats/excel.ts') },
+  calendar: {
+    maxBytes: MAX_PAGE_BYTES,
+    noun: 'a calendar file',
+    load: () => import('./formats/calendar.ts'),
+  },
+  mhtml: { maxBytes: MAX_PAGE_BYTES, noun: 'an exported web page', load: () => import('./formats/mhtml.ts') },
+} satisfies Partial<Record<ImportFormat, Reader>>;
+
+export async function importFile(
+  name: string,
+  bytes: Uint8Array,
+  options: ImportOptions,
+): Promise<Result<OpenedFile, ImportProblem>> {
+  const head = strFromU8(bytes.subarray(0, 2048), true);
+  const refusal = refusalOf(name, head);
+  if (refusal) return fail(refusal);
+  const reader = readerOf(name, bytes, head);
+  if (!reader) return openFile(name, bytes, options);
+  if (bytes.length > reader.maxBytes) return fail(tooLarge(bytes.length, reader.maxBytes));
+  const { readPages } = await reader.load();
+  let pages: Page[];
+  try {
+    pages = await readPages(bytes, options);
+  } catch (error) {
+    if (error instanceof Refusal) return fail({ code: error.code, message: error.message });
+    if (isTooComplex(error)) return fail(TOO_COMPLEX);
+    // The libraries' own messages are about offsets and tags.
+    return fail({
+      code: 'damaged',
+      message: `This file is damaged: it cannot be read as ${reader.noun}. Save or download it again.`,
+    });
+  }
+  const imported = importPages(pages, name, options);
+  return imported.ok ? ok({ ...imported.value, kind: 'page', attachments: new Map() }) : imported;
+}
+
+function refusalOf(name: string, head: string): ImportProblem | null {
+  const advice = importAdvice(head.startsWith('{\\rtf') ? '.rtf' : name);
+  if (advice !== null) return { code: 'unsupported', message: advice };
+  // Office keeps both its old formats and its encrypted new ones in a compound file.
+  const isCompound = head.startsWith('\xd0\xcf\x11\xe0');
+  const isLockedZip = head.startsWith('PK\x03\x04') && (head.charCodeAt(6) & 1) === 1;
+  if (isLockedZip || (isCompound && /x$/i.test(name))) {
+    return {
+      code: 'encrypted',
+      message: 'This file is protected by a password. Save a copy without one and import that.',
+    };
+  }
+  return isCompound
+    ? {
+        code: 'unsupported',
+        message: 'This file is in an old Office format. Save it as .docx or .xlsx and import that.',
+      }
+    : null;
+}
+
+function readerOf(name: string, bytes: Uint8Array, head: string): Reader | null {
+  if (bytes.length === 0) return null;
+  if (/^\W*BEGIN:VCALENDAR/i.test(head)) return READERS.calendar;
+  if (/^[\w-]+:/.test(head) && /^MIME-Version:/im.test(head) && /multipart\/related|text\/html/i.test(head))
+    return READERS.mhtml;
+  const format = (isZip(bytes) ? officeFormat(bytes) : null) ?? importFormatOf(name);
+  return format === 'word' || format === 'excel' || format === 'calendar' ? READERS[format] : null;
+}
+
+function officeFormat(bytes: Uint8Array): ImportFormat | null {
+  try {
+    const entries = zipDirectory(bytes);
+    return entries.has('word/document.xml') ? 'word' : entries.has('xl/workbook.xml') ? 'excel' : null;
+  } catch {
+    // The reader that the name stands for reports the damage.
+    return null;
+  }
+}

@@ -1,0 +1,75 @@
+// Agenda tables. Columns carry over from one table to the next, so that days may be tables of their own or rows of one.
+
+import type { ReportDraft } from '../../report/fidelity-report.ts';
+import { textOf } from '../../tree/html-text.ts';
+import { withoutHead } from '../../tree/lines.ts';
+import type { PageTable } from '../../tree/page.ts';
+import { type Columns, findHeader, guessColumns, withLengths } from '../columns.ts';
+import type { AgendaBuilder } from './agenda-builder.ts';
+import { classifyRow, dayOfRow } from './agenda-rows.ts';
+import { readItemRow } from './item-row.ts';
+
+export function createTableReader(
+  builder: AgendaBuilder,
+  report: ReportDraft,
+  accepts: (name: string) => boolean,
+): (table: PageTable) => void {
+  const { addDay, startDay, startBlock, startModerators, addItem } = builder;
+  const at: { columns: Columns | null; heads: readonly string[] } = { columns: null, heads: [] };
+  return table;
+
+  function table(part: PageTable): void {
+    if (
+      findHeader(part) === null &&
+      (at.columns === null ||
+        part.rows.some(
+          (row) => row.cells.findLastIndex((cell) => cell.text !== '') >= (at.columns?.length ?? 0),
+        ))
+    ) {
+      at.columns = guessColumns(part);
+      at.heads = [];
+      const message = 'This table has no column headings. Its columns were taken by what they hold.';
+      report.find(
+        'columns',
+        part.line,
+        part.rows[0]?.cells.map((cell) => cell.text).join(' | ') ?? '',
+        message,
+      );
+    }
+    for (const row of part.rows) {
+      const read = classifyRow(row, at.columns ?? []);
+      switch (read.kind) {
+        case 'empty':
+          break;
+        case 'header':
+          at.columns = withLengths(read.columns, part);
+          at.heads = row.cells.map((cell) => cell.text);
+          for (const head of at.heads) report.read(row.line, head, 'column heading');
+          break;
+        case 'day':
+          addDay(read.label, row.line);
+          report.read(row.line, read.label.read, 'day');
+          break;
+        case 'moderators':
+          report.read(
+            row.line,
+            textOf(read.nodes).slice(0, read.label) || (row.cells[0]?.text ?? ''),
+            'moderator',
+          );
+          startModerators(withoutHead(read.nodes, textOf(read.nodes).slice(0, read.label)), row.line);
+          break;
+        case 'block':
+          startBlock(row.line, read.title);
+          break;
+        case 'item': {
+          const columns = at.columns ?? [];
+          const day = dayOfRow(row, columns);
+          if (day) startDay(day.label, row.line);
+          const context = { columns, heads: at.heads, report, accepts, day: day?.cell };
+          const { item, moderators } = readItemRow(row, context);
+          addItem(item, moderators);
+        }
+      }
+    }
+  }
+}

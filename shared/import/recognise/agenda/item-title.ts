@@ -1,0 +1,41 @@
+import type { ReportDraft } from '../../report/fidelity-report.ts';
+import { isStruck } from '../../tree/first-line.ts';
+import { textOf } from '../../tree/html-text.ts';
+import type { HtmlNode } from '../../tree/html-tree.ts';
+import { isBreakLabel, isCloseLabel } from '../vocabulary.ts';
+import { type ItemDraft, paragraphNode } from './agenda-draft.ts';
+import { readItemLine } from './item-line.ts';
+
+const LONGEST_TITLE = 200;
+
+/** The item that a heading or list entry opens. A paragraph is shortened for the title and kept whole as text. */
+export function itemFromTitle(
+  nodes: readonly HtmlNode[],
+  line: number,
+  report: ReportDraft,
+  accepts: (name: string) => boolean,
+): ItemDraft {
+  const text = textOf(nodes).replace(/^\[[ xX]\] /, '');
+  const isLong = text.length > LONGEST_TITLE;
+  const { read, ...item } = readItemLine(
+    isLong ? `${text.slice(0, 100).replace(/ \S*$/, '')}…` : text,
+    accepts,
+  );
+  for (const words of read) report.read(line, words, 'item');
+  return {
+    ...item,
+    line,
+    kind: isBreakLabel(item.title) ? 'break' : isCloseLabel(item.title) ? 'close' : 'topic',
+    cancelled: item.cancelled || isStruck(nodes),
+
+    // A title is plain text, so its links move to the item's notes.
+    prep: isLong ? [] : nodes.flatMap(linksOf).map((link) => paragraphNode([link], line)),
+    notes: isLong ? [paragraphNode(nodes, line)] : [],
+    minutes: [],
+  };
+}
+
+function linksOf(node: HtmlNode): HtmlNode[] {
+  if (node.type === 'text') return [];
+  return node.tag === 'a' && /^https?:/.test(node.attrs.href ?? '') ? [node] : node.children.flatMap(linksOf);
+}

@@ -1,0 +1,71 @@
+// Gives a place to the text that no recogniser took, so that nothing of a document is dropped.
+
+import type { JoinWayId, NewId } from '../../domain/ids.ts';
+import type { JoinWay, JoinWayKind } from '../../domain/meeting.ts';
+import type { ReportDraft } from '../report/fidelity-report.ts';
+import { isBlank, textOf } from '../tree/html-text.ts';
+import type { PagePart } from '../tree/page.ts';
+import { headingPart } from '../tree/sections.ts';
+import { contentOf } from './agenda/part-content.ts';
+import { hasOutcome } from './agenda/split-notes.ts';
+import { type Placed, placedText } from './placed-part.ts';
+import { visibleLines } from './read-logistics.ts';
+
+/** More text than this above the agenda is content, not a detail of the meeting. */
+const LONGEST_DETAILS = 1500;
+/** Below the longest text that a meeting's JSON may hold. */
+const LONGEST_ENTRY = 100_000;
+
+/** Makes an item "Notes" of the text outside all sections, unless it is short and the meeting has other items. */
+export function withNotesItem(parts: readonly Placed[], hasItems: boolean): readonly Placed[] {
+  const rest = parts.flatMap(({ zone, part }) =>
+    zone === 'other' && !(part.kind === 'text' && part.isMetadata) ? [part] : [],
+  );
+  const nodes = rest.flatMap(contentOf);
+  const isContent =
+    textOf(nodes).length > LONGEST_DETAILS || hasOutcome(nodes) || rest.some(({ kind }) => kind === 'table');
+  if (!rest[0] || isBlank(nodes) || (hasItems && !isContent)) return parts;
+  const taken = new Set<PagePart>(rest);
+  return [
+    { zone: 'agenda', role: 'item', part: headingPart('Notes', 1, rest[0].line) },
+    ...rest.map((part) => placedText('agenda', '', part)),
+    { zone: 'agenda', role: 'listing', part: headingPart('', 1, rest[0].line) },
+    ...parts.filter(({ part }) => !taken.has(part)),
+  ];
+}
+
+/** What is still outside all sections, and what the recognisers left over, as details of the meeting. */
+export function restAsDetails(parts: readonly Placed[], newId: NewId, report: ReportDraft): JoinWay[] {
+  const lines = parts.flatMap(({ zone, part }) =>
+    zone === 'other' ? visibleLines(contentOf(part), part.line, report) : [],
+  );
+  const all = [...lines, ...report.keepLeftovers()];
+  // As a way to join, they are left out of a copy that hides dial-in details.
+  return [
+    ...entries(
+      'phone',
+      'Dial-in',
+      all.filter((line) => ACCESS.test(line)),
+      newId,
+    ),
+    ...entries(
+      'other',
+      'Notes',
+      all.filter((line) => !ACCESS.test(line)),
+      newId,
+    ),
+  ];
+}
+
+const ACCESS =
+  /\b(?:pass(?:code|word)|pin|(?:meeting|conference) id|access code|kenncode) ?[:#]|[?&]pwd=|\+\d[\d ()-]{8}/i;
+
+function entries(kind: JoinWayKind, label: string, lines: readonly string[], newId: NewId): JoinWay[] {
+  const text = lines.join('\n');
+  return Array.from({ length: Math.ceil(text.length / LONGEST_ENTRY) }, (_, index) => {
+    const [value = '', ...details] = text
+      .slice(index * LONGEST_ENTRY, (index + 1) * LONGEST_ENTRY)
+      .split('\n');
+    return { id: newId() as JoinWayId, kind, label, value, details: details.join('\n') };
+  });
+}

@@ -1,0 +1,65 @@
+// Normalises a heading, label or column name to the English term that vocabulary.ts knows.
+
+import { oneLine } from '../tree/html-text.ts';
+
+/** English term -> its synonyms and its German, French and Spanish forms, in lower case and without accents. */
+const SYNONYMS: Readonly<Record<string, string>> = {
+  date: 'datum|termin|wann|datum und uhrzeit|date et heure|fecha|fecha y hora|date of meeting',
+  day: 'tag|jour|dia',
+  time: 'zeit|uhrzeit|beginn|heure|horaire|debut|hora|horario|inicio|start time',
+  end: 'ende|bis|fin',
+  duration: 'dauer|minuten|duree|duracion|minutos|timebox|time box|time-box|allotted time',
+  logistics: 'links|meeting links',
+  location: 'ort|raum|sitzungsort|lieu|salle|lugar|sala',
+  present: 'anwesend|anwesende|anwesenheit|presents|presentes|presente|presence|asistencia|attended',
+  attendees:
+    'teilnehmer|teilnehmende|teilnehmerinnen|teilnehmerliste|asistentes|participantes|roll call|check-in|sign-in|rollcall|in attendance|required attendees|optional attendees',
+  apologies:
+    'entschuldigt|abwesend|abwesende|unentschuldigt|excuse|excusee|excuses|excusees|absents|absente|absentes|absents excuses|ausente|ausentes|excusados|disculpas|ausencias',
+  guests: 'gast|gaste|invites|invitados|observers',
+  chair:
+    'leitung|sitzungsleitung|vorsitz|moderation|president de seance|presidence|preside|moderador|co-chairs',
+  scribe:
+    'protokollfuhrung|protokollant|protokollantin|schriftfuhrer|schriftfuhrerin|secretaire|secretaire de seance|secretario|secretaria|notes by',
+  agenda:
+    'tagesordnung|themen|programm|ordre du jour|orden del dia|temas|programa|meeting summary|agenda topics',
+  minutes: 'protokoll|compte rendu|compte-rendu|proces-verbal|acta|desarrollo|desarrollo de la reunion',
+  notes: 'notizen|anmerkungen|bemerkungen|remarques|notas|observaciones',
+  'action items':
+    'aufgaben|nachste schritte|taches|actions a mener|tareas|acciones|proximos pasos|next steps|action points',
+  action: 'aufgabe|tache|tarea|accion|action item',
+  decisions: 'beschlusse|entscheidungen|releve de decisions|acuerdos|decisiones|decisions made|key decisions',
+  'next meeting': 'nachste sitzung|nachster termin|nachstes treffen|prochaine reunion|proxima reunion',
+  attachments: 'anlagen|anhange|pieces jointes|annexes|anexos',
+  contents: 'inhaltsverzeichnis|sommaire|table des matieres|indice',
+  topic:
+    'thema|titel|tagesordnungspunkt|sujet|titre|tema|asunto|titulo|session title|session name|talk title|agenda topic',
+  presenter:
+    'referent|referentin|wer|verantwortlich|zustandig|intervenant|qui|responsable|ponente|quien|speaker name|speaker names|presenter name|person responsible',
+  due: 'frist|fallig|bis wann|echeance|plazo|fecha limite|target date',
+  name: 'nom|nombre|full name',
+  break: 'kaffeepause|mittagspause|pause cafe|dejeuner|pausa|descanso|almuerzo',
+};
+
+const ENGLISH = new Map(
+  Object.entries(SYNONYMS).flatMap(([term, forms]) => forms.split('|').map((form) => [form, term] as const)),
+);
+
+const LONGEST_LABEL = 80;
+
+/** Lower case, without accents. */
+export function fold(text: string): string {
+  return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+}
+
+/** "2. 👥 Présents (5) :" is "present". Empty for a text too long to be a label. */
+export function labelKey(text: string): string {
+  if (text.length > LONGEST_LABEL) return '';
+  const key = oneLine(
+    fold(text.replace(/\p{Extended_Pictographic}|\p{Emoji_Modifier}|\p{Cf}|:[a-z_]+:|[¶*_]/gu, ' ')),
+  )
+    .replace(/^(?:\d+(?:\.\d+)*[.)]?|[ivx]+[.)]) /, '')
+    .replace(/ ?[:.?]$/, '')
+    .replace(/(?<=.) ?(?:\([^()]*\)|\[[^[\]]*\])$/, '');
+  return ENGLISH.get(key) ?? key;
+}

@@ -1,0 +1,167 @@
+// Lifts labelled facts out of running text: "Location: Room B2", "Present:" above a list, a table whose first column is labels.
+
+import type { ReportDraft } from '../../report/fidelity-report.ts';
+import { firstLine } from '../../tree/first-line.ts';
+import { isBlank, isList, textOf } from '../../tree/html-text.ts';
+import { element, type HtmlNode } from '../../tree/html-tree.ts';
+import { joinLines, linesWithin, type NodeLine, withoutHead } from '../../tree/lines.ts';
+import type { PageRow, PageTable } from '../../tree/page.ts';
+import { type BodyPart, bodyLines } from '../../tree/sections.ts';
+import { textNode } from '../agenda/agenda-draft.ts';
+import { isPlanned } from '../agenda/item-line.ts';
+import { zoneOfTable } from '../columns.ts';
+import { listsPeople } from '../people/person-entries.ts';
+import { type Placed, placedText } from '../placed-part.ts';
+import { type Zone, zoneOf } from '../vocabulary.ts';
+
+export const PEOPLE_ZONES: readonly Zone[] = ['attendees', 'guests', 'apologies', 'moderators', 'note-taker'];
+
+export interface LabelContext {
+  /** Where unlabelled text goes. */
+  readonly zone: Zone;
+  readonly under: string;
+  readonly report: ReportDraft;
+  /** Which labels count here. */
+  readonly accepts: (zone: Zone) => boolean;
+}
+
+interface Label {
+  readonly zone: Zone;
+  readonly name: string;
+  /** The words to cut off the line; '' where the label ends a sentence, which stays. */
+  readonly text: string;
+  /** What follows it in the same line. */
+  readonly value: readonly HtmlNode[];
+}
+
+/** A label alone in its line covers the lines after it for as long as they fit. Parts without labels stay whole. */
+export function placeLabelled(body: readonly BodyPart[], context: LabelContext): Placed[] {
+  const { zone, under, report } = context;
+  const split = body.map((part) => bodyLines([part]));
+  let open: { readonly label: Label; last?: NodeLine } | null = null;
+  return body.flatMap((part, index): Placed[] => {
+    if (part.kind === 'table') {
+      const around = open && !open.last ? open.label.zone : zone;
+      open = null;
+      return placeTable(part, around, context);
+    }
+    const lines = split[index] ?? [];
+    const runs: { label: Label | null; lines: NodeLine[] }[] = [];
+    const put = (label: Label | null, line: NodeLine): void => {
+      if (runs.at(-1)?.label !== label) runs.push({ label, lines: [] });
+      runs.at(-1)?.lines.push(line);
+    };
+    let hasLabel = false;
+    lines.forEach((line, i) => {
+      const label = labelOf(line);
+      const next = lines[i + 1] ?? split[index + 1]?.[0];
+      const isEntry =
+        line.listed &&
+        open !== null &&
+        !PEOPLE_ZONES.includes(open.label.zone) &&
+        continues(open.label.zone, line, open.last);
+      if (label && !isEntry && context.accepts(label.zone) && applies(label, line, next, zone)) {
+        hasLabel = true;
+        report.read(line.line, label.text, 'label');
+        if (label.text === '') put(null, line);
+        open = isBlank(label.value) && textOf(label.value) === '' ? { label } : null;
+        if (!open) for (const inner of linesWithin(label.value, line.line)) put(label, inner);
+        // A list of names that wraps onto the next line.
+        if (/[,;]$/.test(textOf(label.value))) open = { label };
+      } else if (open && continues(open.label.zone, line, open.last)) {
+        open.last = line;
+        put(open.label, line);
+      } else {
+        open = null;
+        put(null, line);
+      }
+    });
+    if (!hasLabel && runs.every(({ label }) => label === null)) return [placedText(zone, under, part)];
+    return runs.map(({ label, lines }) =>
+      placedText(label?.zone ?? zone, label?.name ?? under, {
+        kind: 'text',
+        line: lines[0]?.line ?? part.line,
+        nodes: joinLines(lines),
+      }),
+    );
+  });
+}
+
+function applies(label: Label, line: NodeLine, next: NodeLine | undefined, around: Zone): boolean {
+  const value = textOf(label.value);
+  if (value === '') {
+    // "Apologies" and "Next steps" are also items of an agenda.
+    if (line.listed || (around === 'agenda' && label.text === label.name && !next?.listed)) return false;
+    return !next || continues(label.zone, next) || (around !== 'agenda' && labelOf(next) !== null);
+  }
+  if (line.listed && around === 'agenda' && label.text === label.name && !PEOPLE_ZONES.includes(label.zone))
+    return false;
+  if (PEOPLE_ZONES.includes(label.zone)) return linesWithin(label.value, line.line).some(listsPeople);
+  // "Agenda: https://..." points elsewhere, and "Action: ..." is a line of the text.
+  return ['agenda', 'actions', 'decisions', 'proposals', 'attachments'].includes(label.zone)
+    ? label.value.some(isList)
+    : true;
+}
+
+function continues(zone: Zone, line: NodeLine, last?: NodeLine): boolean {
+  if (last?.listed) return line.listed;
+  if (PEOPLE_ZONES.includes(zone)) return listsPeople(line) && !(last && line.listed);
+  if (zone === 'agenda') return line.listed || isPlanned(textOf(line.nodes));
+  return !last && (line.listed || labelOf(line) === null);
+}
+
+const LED_BY = /^(?:the|this) (?:meeting|call|session) was (?:led|chaired|moderated|facilitated) by /i;
+
+export function labelOf({ nodes }: Pick<NodeLine, 'nodes'>): Label | null {
+  const { text } = firstLine(nodes).first;
+  const ledBy = LED_BY.exec(text)?.[0];
+  const [head = '', name = ''] = ledBy
+    ? [ledBy, 'Chair']
+    : (/^([^:]{2,60}?) ?(?::(?!\/\/|\d\d\b)|$)/.exec(text) ?? []);
+  const zone = zoneOf(name);
+  if (zone === 'minutes' || zone === 'contents') return null;
+  // Without a colon, "Zoom" is a value and "Guests" a label.
+  if (zone !== null && (head !== name || zone === 'date' || PEOPLE_ZONES.includes(zone))) {
+    return {
+      zone,
+      name,
+      text: name.includes('(') && head === text ? '' : head,
+      value: withoutHead(nodes, head),
+    };
+  }
+  const closing = /[.!] ([^.!:]{2,40}):$/.exec(text.slice(-50))?.[1] ?? '';
+  return zoneOf(closing) === 'attendees' ? { zone: 'attendees', name: closing, text: '', value: [] } : null;
+}
+
+function placeTable(table: PageTable, around: Zone, context: LabelContext): Placed[] {
+  const zone = zoneOfTable(table, around) ?? around;
+  if (zone === 'labels' && context.accepts('date'))
+    return table.rows.flatMap((row) => placeLabelRow(row, context.report));
+  // Under a topic, a table of names is more often a list of candidates or contacts than of attendees.
+  const isOwn =
+    zone !== 'labels' &&
+    context.accepts(zone) &&
+    !(around === 'agenda' && zone === 'attendees' && !context.accepts('date'));
+  return [placedText(isOwn ? zone : around, context.under, table)];
+}
+
+/** A row holds one pair of label and value, or several side by side. */
+function placeLabelRow({ cells, line }: PageRow, report: ReportDraft): Placed[] {
+  return cells.flatMap((label, index): Placed[] => {
+    if (index % 2 === 1) return [];
+    const nodes = cells[index + 1]?.nodes ?? [];
+    const zone = zoneOf(label.text);
+    if (zone === null || zone === 'minutes' || zone === 'contents') {
+      const glue = textNode(label.text === '' || label.text.endsWith(':') ? ' ' : ': ');
+      return [
+        placedText('other', '', {
+          kind: 'text',
+          line,
+          nodes: [element('div', [textNode(label.text), glue, ...nodes], line)],
+        }),
+      ];
+    }
+    report.read(line, label.text, 'label');
+    return [placedText(zone, label.text, { kind: 'text', line, nodes })];
+  });
+}

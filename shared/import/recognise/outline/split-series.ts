@@ -1,0 +1,82 @@
+// Rolling notes: one document with a dated heading per meeting.
+
+import { addDays } from '../../../domain/calendar/zones.ts';
+import type { CalendarDate } from '../../../domain/time.ts';
+import { textOf } from '../../tree/html-text.ts';
+import { TooComplex } from '../../tree/html-tree.ts';
+import type { Page, PagePart } from '../../tree/page.ts';
+import { bodyLines, headingPart, partText, textPart } from '../../tree/sections.ts';
+import { type ResolveDate, withoutDates } from '../dates/dates.ts';
+import { readDayLabel } from '../dates/day-label.ts';
+import { datesOf, isDateLine } from '../dates/read-dates.ts';
+import { titleKey } from '../title-key.ts';
+import { zoneOf } from '../vocabulary.ts';
+import { findTitle } from './find-title.ts';
+import { labelOf } from './label-lines.ts';
+
+/** Dates in rising order within this many days are the days of one meeting. */
+const LONGEST_MEETING = 6;
+const MOST_MEETINGS = 2000;
+
+/** Newest first; `null` for a document about one meeting. Text above the first date goes with the newest. */
+export function splitSeries(page: Page, fileName: string, resolve: ResolveDate): Page[] | null {
+  const { parts } = page;
+  const dated = parts.flatMap((part, index) => {
+    const date = meetingDate(part, resolve);
+    return date === null ? [] : [{ index, date, part, level: part.kind === 'heading' ? part.level : 9 }];
+  });
+  const level = dated.reduce((top, entry) => Math.min(top, entry.level), 9);
+  const starts = dated.filter((entry) => entry.level === level);
+  const [first, last] = [starts[0], starts.at(-1)];
+  if (!first || !last || first.date === last.date) return null;
+  const rises = starts.every(({ date }, i) => date >= (starts[i - 1]?.date ?? ''));
+  if (rises && last.date <= addDays(first.date, LONGEST_MEETING)) return null;
+  const head = parts.slice(0, first.index);
+  // Under a meeting's own date or list of people, dated headings are topics: "Minutes of 3 March 2025".
+  const facts = bodyLines(head.filter((part) => part.kind === 'text').filter((part) => !part.isMetadata));
+  if (
+    facts.some(
+      (line) => labelOf(line)?.zone === 'date' && datesOf(textOf(line.nodes), resolve).first !== null,
+    )
+  )
+    return null;
+  if (level === 9 && head.filter(({ kind }) => kind === 'heading').length > 1) return null;
+  // The headings of a series are alike but for their dates.
+  const forms = new Set(starts.map(({ part }) => titleKey(withoutDates(partText(part))).replace(/\d/g, '')));
+  const leadWithDate = starts.every(({ part }) => readDayLabel(partText(part)));
+  if (forms.size * 2 > starts.length + 1 && !leadWithDate) return null;
+  if (starts.length > MOST_MEETINGS) throw new TooComplex('more meetings than any series has');
+
+  const titled = findTitle({ ...page, parts: head }, '');
+  const own = withoutDates(partText(first.part));
+  const series =
+    titled.title ||
+    (zoneOf(own) === null && own) ||
+    findTitle({ title: '', parts: [] }, fileName).title ||
+    'Imported notes';
+  return starts
+    .map((start, i) => ({ ...start, body: parts.slice(start.index + 1, starts[i + 1]?.index) }))
+    .sort((a, b) => b.date.localeCompare(a.date))
+    .map(({ part, body }, i) => {
+      const text = partText(part).replace(/:$/, '');
+      const title = text.includes(series) ? text : `${series}, ${text}`;
+      const isAgenda = zoneOf(withoutDates(text)) === 'agenda';
+      const shared =
+        i === 0
+          ? titled.parts.flatMap((one): PagePart[] =>
+              one.kind === 'heading' ? [textPart(one.text, one.line)] : [one],
+            )
+          : [];
+      const opening = isAgenda ? [headingPart('Agenda', level + 1, part.line)] : [];
+      const below = body.map((one) => (one.kind === 'heading' ? { ...one, level: one.level + 1 } : one));
+      return { title, series, parts: [headingPart(title, 1, part.line), ...shared, ...opening, ...below] };
+    });
+}
+
+function meetingDate(part: PagePart, resolve: ResolveDate): CalendarDate | null {
+  if (part.kind === 'table') return null;
+  const text = partText(part);
+  if (text.length > 160 || (part.kind === 'text' && !isDateLine(text)) || readDayLabel(text)?.number != null)
+    return null;
+  return zoneOf(withoutDates(text)) === 'next' ? null : datesOf(text, resolve).first;
+}

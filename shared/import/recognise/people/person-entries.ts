@@ -1,0 +1,176 @@
+// One line of an attendance list, taken apart into people.
+
+import { cleanNodes } from '../../tree/clean-nodes.ts';
+import { firstLine } from '../../tree/first-line.ts';
+import { isElement, isList, linesOf, oneLine, textOf } from '../../tree/html-text.ts';
+import type { HtmlNode } from '../../tree/html-tree.ts';
+import { linesWithin, type NodeLine } from '../../tree/lines.ts';
+import { markerOf } from '../outcomes/text-markers.ts';
+import { zoneOf } from '../vocabulary.ts';
+import { looksLikeName, namesOf } from './names.ts';
+
+export interface PersonEntry {
+  /** '' where the words are no name; they are the remark then. */
+  readonly name: string;
+  readonly remark: string;
+  readonly email: string;
+  /** The state of its check box; `null` without one. */
+  readonly ticked: boolean | null;
+  readonly isStruck: boolean;
+}
+
+const LONGEST_LINE = 20_000;
+const MAIL = /<?\b(?:mailto:)?([\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+)\b>?/i;
+const HANDLE = /^[\p{L}\p{N}_][\p{L}\p{N}_.'-]{1,38}$/u;
+const NOBODY =
+  /^\(?(?:none|nobody|n\/a|keine|aucun|ninguno|[-–—.…/| ]*)\)?\.?$|^(?:(?:add |your )+)?name\b(?: ?[/|(,-].*| here)?$/i;
+const GROUP =
+  /\b(?:members?|others?|team|staff|board|remote(?:ly)?|online|in[- ]person|on[- ]?site|room|phone|directors|trustees|officers|voting|also)\b/i;
+const ROLE =
+  /^(?:(?:vice|co|deputy|acting|executive|managing|board)[- ])?(?:chair(?:man|woman|person)?|president|secretary|treasurer|director|member|manager|ce?[eoft]o|jr|sr|ph\.?d|absent|excused|guest)\.?$/i;
+const AFTER_NAME = /\s-+\s|\s@|[(,;:–—<[|/]/;
+
+/** True for a line of names, and for one that says there are none. */
+export function listsPeople(line: NodeLine): boolean {
+  const text = firstLine(line.nodes).first.text;
+  // "Ann: we should wait" is something that Ann said.
+  if (
+    /^[^:(]{1,40}: (?:[^ ,;]+ ){3}/.test(text) &&
+    !GROUP.test(text.split(':', 1)[0] ?? '') &&
+    (!line.listed || /^\S+:/.test(text))
+  )
+    return false;
+  const entries = personEntries(line);
+  return (
+    entries.filter(({ name }) => name !== '').length * 2 >=
+    entries.length + (entries.length === 2 && !entries[0]?.name ? 1 : 0)
+  );
+}
+
+export function personEntries({ nodes: written, line, listed }: NodeLine): PersonEntry[] {
+  const { nodes } = cleanNodes(written, line);
+  const { first, rest } = firstLine(nodes);
+  if (
+    rest.some(isList) &&
+    (GROUP.test(first.text) || first.text.endsWith(':') || !looksLikeName(entryOf(first.text).name))
+  ) {
+    const inner = linesWithin(rest, line).flatMap(personEntries);
+    if (inner.length > 0 && inner.every(({ name }) => name !== ''))
+      return inGroup(inner, first.text.replace(/:$/, ''));
+  }
+  const whole = linesOf(nodes).join(' – ');
+  // A name that is a link or in bold ends where that does.
+  const marked = textOf(first.nodes.slice(0, 1).filter((node) => isElement(node, 'a', 'b', 'strong')));
+  const tail = whole.slice(marked.length);
+  const text =
+    looksLikeName(marked.replace(/^@/, '')) && /^ (?!and )[\p{L}\p{N}]/u.test(tail)
+      ? `${marked} -${tail}`
+      : whole;
+  if (text.length > LONGEST_LINE) return [unnamed(text)];
+  if (NOBODY.test(text.replace(/^\[ \]/, ''))) return [];
+  const struck = nodes.flatMap(struckTexts).join('\n');
+  const [, group = '', members = ''] = /^([^:,(@]{2,40}): (.+)$/.exec(text) ?? [];
+  const isGroup =
+    GROUP.test(group) ||
+    ROLE.test(group) ||
+    (group !== '' &&
+      !looksLikeName(group) &&
+      splitOutside(members, ',').every((name) => looksLikeName(name)));
+  const linked = namesOf(nodes);
+  const areLinks =
+    nodes.filter((node) => isElement(node, 'a')).length > 1 && linked.rest.length + linked.notes.length === 0;
+  const pieces = isGroup ? piecesOf(members, false) : areLinks ? linked.names : piecesOf(text, listed);
+  const entries = pieces.map(entryOf).map((entry) => ({
+    ...entry,
+    isStruck:
+      entry.name !== '' && entry.name.split(' ').every((word) => struck.split(/[\s,;@_]+/).includes(word)),
+  }));
+  return isGroup ? inGroup(entries, group) : entries;
+}
+
+function inGroup(entries: readonly PersonEntry[], group: string): PersonEntry[] {
+  if (entries.length === 0) return [unnamed(group)];
+  return entries.map((entry) => ({ ...entry, remark: [group, entry.remark].filter(Boolean).join('; ') }));
+}
+
+function struckTexts(node: HtmlNode): string[] {
+  if (node.type === 'text') return [];
+  return isElement(node, 's', 'del', 'strike') ? [textOf([node])] : node.children.flatMap(struckTexts);
+}
+
+/** "Ann Lee, Bo Ek" are two people; "Ann Lee, Oslo" in a list is one with a remark, and so is "Lee, Ann". */
+function piecesOf(text: string, listed: boolean): string[] {
+  const groups = splitOutside(text, ';');
+  if (groups.filter((group) => entryOf(givenNameFirst(group)).name !== '').length > 1)
+    return groups.flatMap((group) => piecesOf(group, true));
+  if (listed && givenNameFirst(text) !== text) return [givenNameFirst(text)];
+  if (/^@\S+(?: @\S+)+$/.test(text)) return text.split(' ');
+  if (/^[^,(]*(?:[/|]| - )/.test(text) && (listed || text.includes('@'))) return [text];
+  const pieces: string[] = [];
+  for (const piece of splitOutside(text, listed ? ',' : ',|·•/').flatMap((one) =>
+    one.split(/(?:^| )(?:and|und|et|y|&) (?![^(]*\))/),
+  )) {
+    if (ROLE.test(piece) && pieces.length > 0) pieces.push(`${pieces.pop()}, ${piece}`);
+    else if (piece !== '') pieces.push(piece);
+  }
+  const named = pieces.map(entryOf).filter(({ name }) => name !== '');
+  const isList = listed
+    ? named.length === pieces.length && (pieces.length > 2 || !text.includes(','))
+    : named.length > 1;
+  return isList ? pieces : [text];
+}
+
+/** "Oltman, Mira (chair)" is "Mira Oltman (chair)"; any other text stays as it is. */
+export function givenNameFirst(text: string): string {
+  const [, family = '', given = '', tail = ''] =
+    /^"?((?:(?:\p{Ll}{2,3}|Van|De) ){0,2}\p{Lu}[^\s,]+), ([^,(<"]{2,40}?)"?( ?[(<].*)?$/u.exec(text) ?? [];
+  return looksLikeName(given, true) && !ROLE.test(given) ? `${given} ${family}${tail}` : text;
+}
+
+/** Splits at any of `separators` outside parentheses. */
+function splitOutside(text: string, separators: string): string[] {
+  const pieces = [''];
+  let depth = 0;
+  for (const character of text) {
+    if (character === '(') depth += 1;
+    else if (character === ')') depth = Math.max(0, depth - 1);
+    if (depth === 0 && separators.includes(character)) pieces.push('');
+    else pieces[pieces.length - 1] += character;
+  }
+  return pieces.map(oneLine).filter((piece) => piece !== '');
+}
+
+function entryOf(written: string): PersonEntry {
+  const marker = markerOf(written);
+  const tick = marker?.kind === 'action' && marker.length <= 4 ? marker : null;
+  const whole = written.slice(tick?.length ?? 0);
+  const mail = MAIL.exec(whole.slice(0, 500));
+  const email = mail?.[1] ?? '';
+  const text = oneLine(mail ? whole.replace(mail[0], ' ') : whole)
+    .replace(/^[@*•-] ?/, '')
+    .replace(/^\[name=([^\]]+)\]/, '$1')
+    .replace(/(?<=\p{L}{2}|\))\.$/u, '');
+  const head = /^\w+ user \([^()]+\)/i.exec(text)?.[0] ?? text.split(AFTER_NAME, 1)[0] ?? '';
+  const spaced = oneLine(head.replaceAll('_', ' '));
+  const name = looksLikeName(spaced) ? spaced : head.trim();
+  const remark = text
+    .slice(head.length)
+    .replace(/^[\s:,;<>|/–—-]+/, '')
+    .replace(/^\(([^()]*)\)$|^\[([^[\]]*)\]$/, '$1$2');
+  // Capitals, scripts without case, and any few words before a handle.
+  const isPlain =
+    name.split(' ').length <= 3 &&
+    /^\p{L}[\p{L}\p{M} .'’-]*$/u.test(name) &&
+    (!/\p{Ll}/u.test(name) || remark.includes('@') || email !== '');
+  const isName =
+    (looksLikeName(name, true) || (HANDLE.test(name) && /\p{L}/u.test(name)) || isPlain) &&
+    !/^(?:https?|all|everyone|others|tb[acd]|etc)$/i.test(name) &&
+    zoneOf(name) === null &&
+    !marker?.label.includes(':');
+  if (!isName && (text !== '' || email === '')) return unnamed(written);
+  return { name: name || email, remark, email, ticked: tick?.done ?? null, isStruck: false };
+}
+
+function unnamed(text: string): PersonEntry {
+  return { name: '', remark: text, email: '', ticked: null, isStruck: false };
+}

@@ -1,0 +1,87 @@
+// Blocks of text taken apart into lines, and put together again.
+
+import { taskItem } from './clean-nodes.ts';
+import { isBlank, isElement, isList, textOf } from './html-text.ts';
+import { element, type HtmlNode } from './html-tree.ts';
+
+export interface NodeLine {
+  readonly nodes: readonly HtmlNode[];
+  readonly line: number;
+  /** True for an item of a list. */
+  readonly listed: boolean;
+}
+
+/** One entry a line: paragraphs and items are lines, `<br>` ends one; lists nested in an item stay with it. */
+export function linesWithin(nodes: readonly HtmlNode[], line: number): NodeLine[] {
+  const lines: NodeLine[] = [];
+  let run: HtmlNode[] = [];
+  let at = line;
+  const flush = (): void => {
+    if (!isBlank(run) || textOf(run) !== '') lines.push({ nodes: run, line: at, listed: false });
+    run = [];
+  };
+  for (const node of nodes) {
+    if (isElement(node) && run.length === 0) at = Math.max(at, node.line);
+    if (isElement(node, 'br')) {
+      flush();
+      at = 'data-source-break' in node.attrs ? at + 1 : Math.max(at, node.line);
+    } else if (isElement(node, 'pre')) {
+      flush();
+      preformatted(node)
+        .split('\n')
+        .forEach((text, index) => {
+          at = node.line + index;
+          run.push({ type: 'text', text });
+          flush();
+        });
+    } else if (isList(node)) {
+      flush();
+      for (const item of node.children) {
+        if (isElement(item))
+          lines.push({ nodes: taskItem(item, item.children), line: item.line, listed: true });
+        else if (textOf([item]) !== '') lines.push({ nodes: [item], line: node.line, listed: true });
+      }
+    } else if (isElement(node, 'p', 'div', 'section', 'dl', 'dt', 'dd', 'blockquote')) {
+      flush();
+      for (const inner of linesWithin(node.children, node.line)) lines.push(inner);
+    } else run.push(node);
+  }
+  flush();
+  return lines;
+}
+
+/** Cuts the words `head` off the front, wherever tags and spaces divide them. */
+export function withoutHead(nodes: readonly HtmlNode[], head: string): HtmlNode[] {
+  let left = head.replace(/\s/g, '').length;
+  const cut = (node: HtmlNode): HtmlNode[] => {
+    if (left <= 0) return [node];
+    if (node.type === 'element') {
+      const children = node.children.flatMap(cut);
+      return children.length > 0 ? [{ ...node, children }] : [];
+    }
+    let at = 0;
+    for (; at < node.text.length && left > 0; at += 1) if (/\S/.test(node.text.charAt(at))) left -= 1;
+    const rest = node.text.slice(at);
+    return rest === '' ? [] : [{ type: 'text', text: rest }];
+  };
+  return nodes.flatMap(cut);
+}
+
+/** The reverse of `linesWithin`: neighbouring list entries are one list again. */
+export function joinLines(lines: readonly NodeLine[]): HtmlNode[] {
+  const blocks: HtmlNode[] = [];
+  let entries: HtmlNode[] = [];
+  lines.forEach(({ nodes, line, listed }, index) => {
+    if (!listed) blocks.push(element('p', nodes, line));
+    else entries.push(element('li', nodes, line));
+    if (!listed || lines[index + 1]?.listed) return;
+    blocks.push(element('ul', entries, line));
+    entries = [];
+  });
+  return blocks;
+}
+
+function preformatted(node: HtmlNode): string {
+  if (node.type === 'text') return node.text;
+  return node.tag === 'br' ? '\n' : node.children.map(preformatted).join('');
+}
