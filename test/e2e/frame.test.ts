@@ -206,6 +206,7 @@ test('the look is kept and is there when the app opens again', async () => {
   expect(await page.evaluate(() => ({ ...document.documentElement.dataset }))).toEqual({
     theme: 'dark',
     density: 'compact',
+    clock: '24',
   });
 });
 
