@@ -26,6 +26,7 @@ contextBridge.exposeInMainWorld('desktop', {
   openLink: (url) => ask('link:open', url),
   readTitle: (url) => ask('link:read-title', url),
   setUnsaved: (unsaved) => ask('window:set-unsaved', unsaved),
+  setUnsent: (unsent) => ask('window:set-unsent', unsent),
   finishClosing: (stored) => ask('window:finish-closing', stored),
   keepAwake: (awake) => ask('window:keep-awake', awake),
   showProgress: (progress) => ask('window:show-progress', progress),

@@ -6,6 +6,7 @@ import './ui/tokens.css';
 import './ui/base.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { readTimerAddress } from '../shared/ipc/timer-window.ts';
 import { App } from './app/app.tsx';
 import { Failure } from './app/failure.tsx';
 import { computerZone } from './features/settings/computer-zone.ts';
@@ -15,6 +16,8 @@ import { createHost } from './platform/create-host.ts';
 import { newId } from './platform/ids.ts';
 import { keepAppInBrowser } from './platform/keep-app.ts';
 import { loadIdentity } from './session/identity.ts';
+import { createRelayService } from './session/sharing/relay-service.ts';
+import { startBackgroundSync } from './session/sharing/start-background.ts';
 import { leaveOldLog } from './storage/leave-old-log.ts';
 import { openLibrary } from './storage/library.ts';
 import { saveProblem } from './storage/save-problem.ts';
@@ -31,7 +34,10 @@ async function start(root: HTMLElement): Promise<void> {
   applyLook(document.documentElement, preferences.getState());
   preferences.subscribe((next) => applyLook(document.documentElement, next));
   const me = { ...identity, name: '' };
-  const services = { library, host, newId, now, ownZone: computerZone(), me, suggests: true };
+  const relays = createRelayService(async () =>
+    (await import('./session/sharing/sync-hub.ts')).createSyncHub(library, host),
+  );
+  const services = { library, relays, host, newId, now, ownZone: computerZone(), me, suggests: true };
   createRoot(root).render(
     <StrictMode>
       <App services={services} preferences={preferences} />
@@ -39,6 +45,9 @@ async function start(root: HTMLElement): Promise<void> {
   );
   // The first screen is read from the same storage, and goes first.
   setTimeout(() => {
+    // A timer window only displays.
+    if (readTimerAddress(location.hash.slice(1)) === null)
+      startBackgroundSync(services, relays, () => ({ ...identity, name: preferences.getState().name }));
     leaveOldLog().catch(console.warn);
     keepAppInBrowser().catch(console.warn);
   }, 1_000);

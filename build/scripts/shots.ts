@@ -185,7 +185,7 @@ async function together(app: App, page: Page, shoot: (name: string) => Promise<v
     await page.getByRole('dialog').getByText('Tomo Kimura').waitFor();
     await shoot('share');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: /^Live with 1/ }).waitFor();
+    await page.getByRole('button', { name: /^2 online/ }).waitFor();
     await shoot('run-together');
     await page.keyboard.press(shortcut('connection'));
     await page.getByRole('dialog', { name: 'Connection' }).waitFor();

@@ -20,6 +20,7 @@ type WindowChannels =
   | 'link:open'
   | 'link:read-title'
   | 'window:set-unsaved'
+  | 'window:set-unsent'
   | 'window:finish-closing'
   | 'window:keep-awake'
   | 'window:show-progress'
@@ -34,6 +35,10 @@ export function windowHandlers(host: WindowHost): Pick<Handlers, WindowChannels>
     'link:read-title': (url) => host.readTitle(url),
     'window:set-unsaved': (unsaved, sender) => {
       host.guardOf(sender)?.setUnsaved(unsaved);
+      return ok(null);
+    },
+    'window:set-unsent': (unsent, sender) => {
+      host.guardOf(sender)?.setUnsent(unsent);
       return ok(null);
     },
     'window:finish-closing': (stored, sender) => {

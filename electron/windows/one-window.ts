@@ -50,6 +50,12 @@ const UNSAVED: MessageBoxOptions = {
   defaultId: 0,
   cancelId: 0,
 };
+const UNSENT: MessageBoxOptions = {
+  ...UNSAVED,
+  message: 'Some changes haven’t synced yet.',
+  detail: 'They are saved on this computer, but others may not see them until you open Quorum again.',
+  buttons: ['Keep Quorum open', 'Close anyway'],
+};
 const DIED: MessageBoxOptions = {
   type: 'error',
   message: 'Quorum stopped several times in a row.',
@@ -91,7 +97,7 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
       (await parts.dialog.showMessageBox(window, options)).response;
     const guard = createCloseGuard({
       askPage: () => tell(window.webContents, 'window:closing', null),
-      askUser: async () => (await ask(UNSAVED)) === 1,
+      askUser: async (about) => (await ask(about === 'unsent' ? UNSENT : UNSAVED)) === 1,
       close: () => (quitting ? parts.app.quit() : window.close()),
       stay: () => {
         quitting = false;

@@ -3,15 +3,21 @@
 
 import { Check, Lock, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
+import { ENDED_WORDS } from '../features/share/access-words.ts';
 import { useAccess, useOpenMeeting, useSaveState } from '../session/meeting-context.tsx';
 import { useServices } from '../session/services.tsx';
 import { Button } from '../ui/button.tsx';
 import { Strip } from '../ui/strip.tsx';
 import { useToasts } from '../ui/toast.tsx';
 
+const FROZEN = 'This copy no longer updates. To edit it, keep it as your own under Share.';
 const READ_ONLY = {
   'newer-version': 'This meeting was written by a newer Quorum. You can read it; update to edit.',
   damaged: 'This is the whole copy of a damaged meeting. You can read it and export it, not edit it.',
+  'view-only': 'You can view this meeting. To make changes, ask for an edit link.',
+  removed: `${ENDED_WORDS.removed} ${FROZEN}`,
+  expired: `${ENDED_WORDS.expired} ${FROZEN}`,
+  deleted: `${ENDED_WORDS.deleted} ${FROZEN}`,
 } as const;
 
 export function MeetingStrips(props: { readonly onShowHistory: () => void; readonly children: ReactNode }) {
@@ -53,7 +59,7 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
   if (access.kind === 'read-only') {
     return (
       <Notice>
-        <Strip tone="warn" icon={<Lock />}>
+        <Strip tone={access.reason === 'view-only' ? 'neutral' : 'warn'} icon={<Lock />}>
           {READ_ONLY[access.reason]}
         </Strip>
       </Notice>

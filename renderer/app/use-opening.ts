@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import { type OpenMeeting, openMeeting } from '../session/open-meeting.ts';
+import { parkOrClose, takeParked } from '../session/parked-meeting.ts';
 import { useServices } from '../session/services.tsx';
 
 /** How a meeting is opened: as it is, or when it is damaged, what can be read of it or its whole copy. */
@@ -13,12 +14,12 @@ export type Opening =
   | { readonly kind: 'open'; readonly open: OpenMeeting }
   | { readonly kind: 'failed'; readonly error: OpenProblem };
 
-/** Opens the meeting and disposes it when the address leaves it. */
+/** Opens the meeting and releases it when the address leaves it. */
 export function useOpening(id: MeetingId): {
   readonly opening: Opening;
   readonly reopen: (mode: OpeningMode) => void;
 } {
-  const { library, host, now, newId, me } = useServices();
+  const { library, host, now, newId, me, relays } = useServices();
   const who = useRef(me);
   const [opening, setOpening] = useState<Opening>({ kind: 'busy' });
   const [attempt, setAttempt] = useState<{ readonly mode: OpeningMode }>({ mode: 'normal' });
@@ -29,11 +30,14 @@ export function useOpening(id: MeetingId): {
   useEffect(() => {
     let left = false;
     let opened: OpenMeeting | null = null;
-    const close = (open: OpenMeeting) => {
-      open.dispose().catch(console.error);
-    };
+    const close = (open: OpenMeeting) => parkOrClose(library, open);
+    const parked = takeParked(library, id);
+    if (parked) {
+      setOpening({ kind: 'open', open: parked });
+      return () => close(parked);
+    }
     setOpening({ kind: 'busy' });
-    openMeeting({ library, host, now, newId, me: who.current }, id, attempt.mode).then(
+    openMeeting({ library, host, now, newId, relays, me: who.current }, id, attempt.mode).then(
       (result) => {
         if (!result.ok) {
           if (!left) setOpening({ kind: 'failed', error: result.error });
@@ -56,6 +60,6 @@ export function useOpening(id: MeetingId): {
       left = true;
       if (opened) close(opened);
     };
-  }, [library, host, now, newId, id, attempt]);
+  }, [library, host, now, newId, relays, id, attempt]);
   return { opening, reopen: (mode) => setAttempt({ mode }) };
 }

@@ -13,10 +13,11 @@ const TIMER_BLOCKED = 'The browser blocked the timer window. Allow pop-ups for t
 
 export function createBrowserHost(): Host {
   let unsaved = false;
+  let unsent = false;
   const lock = createScreenLock();
   const printer = createFramePrinter();
   window.addEventListener('beforeunload', (event) => {
-    if (unsaved) event.preventDefault();
+    if (unsaved || unsent) event.preventDefault();
   });
   return {
     kind: 'browser',
@@ -36,6 +37,9 @@ export function createBrowserHost(): Host {
     onFileArrived: () => () => {},
     setUnsaved: (value) => {
       unsaved = value;
+    },
+    setUnsent: (value) => {
+      unsent = value;
     },
     // A browser gives no time for it: storing begins, and the question of `beforeunload` holds the page meanwhile.
     onClosing: (store) =>

@@ -38,6 +38,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       return off;
     },
     setUnsaved: (unsaved) => void desktop.setUnsaved(unsaved),
+    setUnsent: (unsent) => void desktop.setUnsent(unsent),
     onClosing: (store) => {
       stores.add(store);
       return () => stores.delete(store);

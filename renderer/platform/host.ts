@@ -37,6 +37,8 @@ export interface Host {
   onFileArrived(listener: (file: OpenedFile) => void, onProblem: (error: HostError) => void): Dispose;
   /** True while something is not yet stored: closing the window then waits for `onClosing`, or asks the user. */
   setUnsaved(unsaved: boolean): void;
+  /** True while a shared meeting has changes that no other computer has: closing the window then asks the user. */
+  setUnsent(unsent: boolean): void;
   /** `store` is run when the window closes with something unsaved; true when all is stored. */
   onClosing(store: () => Promise<boolean>): Dispose;
   /** True while a meeting runs: the screen stays on and the clock is not slowed down in the background. */

@@ -6,12 +6,13 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import { metaOf } from '../../shared/doc/schema.ts';
 import { checkVersion, upgrade } from '../../shared/doc/upgrade.ts';
+import type { Room } from './sync-types.ts';
 
 export type Access =
   | { readonly kind: 'edit' }
   /** Joined, and nothing came yet. */
   | { readonly kind: 'waiting' }
-  | { readonly kind: 'read-only'; readonly reason: 'newer-version' | 'damaged' }
+  | { readonly kind: 'read-only'; readonly reason: 'newer-version' | 'damaged' | Restriction }
   /** Somebody wrote what cannot be worked with; `problem` is for people. It can be repaired. */
   | {
       readonly kind: 'read-only';
@@ -20,6 +21,9 @@ export type Access =
       /** False: it came like this, and whoever had it whole has what repairs it. */
       readonly repairable: boolean;
     };
+
+/** Why sharing does not let this device write. */
+export type Restriction = 'view-only' | NonNullable<Room['ended']>;
 
 export interface Spoilt {
   readonly words: string;
@@ -37,14 +41,14 @@ export interface WatchedAccess {
 export interface AccessOptions {
   /** A copy to look at: never to be edited. */
   readonly wholeCopy: boolean;
-  /** The meeting is in a room, from which what it lacks may still come. */
-  readonly joined: () => boolean;
+  /** What a meeting in a room lacks may still come. */
+  readonly room: () => Room | null;
   /** What is wrong with the document; `null` while nothing is. */
   readonly spoilt: () => Spoilt | null;
 }
 
 /** Brings an older document up to date as soon as it may be edited. */
-export function watchAccess(doc: Y.Doc, { wholeCopy, joined, spoilt }: AccessOptions): WatchedAccess {
+export function watchAccess(doc: Y.Doc, { wholeCopy, room, spoilt }: AccessOptions): WatchedAccess {
   /** It was a meeting once: what is missing now is not still to come. */
   let was = false;
   const store = createStore<Access>(() => look());
@@ -53,9 +57,11 @@ export function watchAccess(doc: Y.Doc, { wholeCopy, joined, spoilt }: AccessOpt
     if (wholeCopy) return DAMAGED;
     const version = checkVersion(doc);
     was ||= version !== 'empty' && version !== 'broken';
+    const joined = room();
+    const restriction = joined?.ended ?? (joined?.invite.writeKey && 'view-only');
     const found = spoilt();
     if (found) {
-      const repairable = found.known || !joined();
+      const repairable = !restriction && (found.known || !joined);
       return { kind: 'read-only', reason: 'spoilt', problem: found.words, repairable };
     }
     switch (version) {
@@ -64,9 +70,9 @@ export function watchAccess(doc: Y.Doc, { wholeCopy, joined, spoilt }: AccessOpt
       case 'empty':
       case 'broken':
         // Parts of a first copy may come before the one that names its version.
-        return joined() && !was ? { kind: 'waiting' } : DAMAGED;
+        return joined && !was ? { kind: 'waiting' } : DAMAGED;
       default:
-        return { kind: 'edit' };
+        return restriction ? { kind: 'read-only', reason: restriction } : { kind: 'edit' };
     }
   }
 

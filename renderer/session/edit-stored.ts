@@ -10,13 +10,14 @@ import type { MeetingId } from '../../shared/domain/ids.ts';
 import { derive } from '../storage/derived.ts';
 import { storageError } from '../storage/open-error.ts';
 import { noteOwnWriting } from './note-writer.ts';
-import { readRoomMemory, roomKey } from './room/room-memory.ts';
+import { isReadOnly, readRoomMemory, roomKey } from './room/room-memory.ts';
 import type { Services } from './services.tsx';
+import { readMemory } from './sharing/shared-meetings.ts';
 
 export type EditServices = Pick<Services, 'library' | 'now' | 'newId' | 'me'>;
 
 export interface StoredEdit {
-  /** Others have the meeting too; they get the change when it is next connected. */
+  /** Others have the meeting too; they get the change through background sync. */
   readonly shared: boolean;
 }
 
@@ -62,6 +63,8 @@ async function openAndEdit(
   const { doc } = stored;
   try {
     await stored.catchUp();
+    if (isReadOnly((await readMemory(services.library, id)).room))
+      return fail('You can only view this meeting.');
     const refusal = refusalOf(doc);
     if (refusal) return fail(refusal);
     upgrade(doc);

@@ -51,6 +51,9 @@ export interface FilesOptions {
   readonly keeper: MemoryKeeper;
 }
 
+/** Prefix for a source of files that does not count as a copy: a relay on this computer, or one without a disk. */
+export const NO_COPY = 'no-copy:';
+
 const MB = 1024 * 1024;
 /**
  * Bytes up to which a file comes by itself: what a person would not notice on the way, a second on an office line, and still
@@ -133,6 +136,7 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
 
   const onExchange = (): void => {
     for (const [device, has] of exchange?.devices() ?? []) {
+      if (device.startsWith(NO_COPY)) continue;
       const listedThere = [...has].filter((sha256) => listed.has(sha256)).sort();
       if (listedThere.join() === [...(copies.get(device) ?? [])].join()) continue;
       copies.set(device, new Set(listedThere));

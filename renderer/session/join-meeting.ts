@@ -4,7 +4,8 @@ import type { Invite } from '../../shared/invite/invite.ts';
 import type { Host } from '../platform/host.ts';
 import { prepareSocket } from '../sync/signal/ready-sockets.ts';
 import { fetchConnection } from './room/connection-code.ts';
-import { readRoomMemory, sameInvite } from './room/room-memory.ts';
+import { readRoomMemory } from './room/room-memory.ts';
+import { withInvite } from './room/with-invite.ts';
 import type { Services } from './services.tsx';
 
 /** Fetches the code that connects while the invite is being read. A failure is met, and told, when the meeting opens. */
@@ -27,15 +28,8 @@ export function joinByInvite(
 ): Promise<void> {
   const id = invite.meeting;
   const room: Parameters<typeof library.join>[2] = (kept, had) => {
-    const memory = readRoomMemory(kept, id);
-    const { room } = memory;
-    if (room && sameInvite(room.invite, invite)) {
-      const relays = [...new Set([...invite.relays, ...room.invite.relays])].slice(0, 8);
-      return { ...memory, room: { ...room, invite: { ...invite, relays }, offline: false } };
-    }
-    // Nobody in the new room is known to have anything of what is here.
-    const unsent = had ? { ...memory.unsent, moved: 1 } : {};
-    return { ...memory, room: { invite, joinedAt: now(), offline: false }, unsent, confirmedAt: null };
+    const memory = withInvite(readRoomMemory(kept, id), invite, { had, now: now() });
+    return { ...memory, room: { ...memory.room, offline: false } };
   };
   return library.join(id, invite.title, room);
 }

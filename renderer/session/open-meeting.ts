@@ -20,7 +20,7 @@ import { type Health, watchHealth } from './health.ts';
 import { noteOwnWriting } from './note-writer.ts';
 import { keepLinesApart } from './part-lines.ts';
 import { openSync, type SyncServices } from './room/meeting-sync.ts';
-import { NO_ROOM, readRoomMemory, roomKey } from './room/room-memory.ts';
+import { isReadOnly, NO_ROOM, readRoomMemory, roomKey } from './room/room-memory.ts';
 import { takeBackPresses } from './run/press.ts';
 import { createSummaryKeeper } from './summary-keeper.ts';
 import type { MeetingSync } from './sync-types.ts';
@@ -64,9 +64,10 @@ export async function openMeeting(
   const stored = opened.value;
   const { doc } = stored;
   const memory = wholeCopy ? NO_ROOM : readRoomMemory(remembered, id);
-  let joined = memory.room !== null;
+  let joined = memory.room;
+  const release = services.relays?.claim(id);
   let spoilt: Spoilt | null = null;
-  const access = watchAccess(doc, { wholeCopy, joined: () => joined, spoilt: () => spoilt });
+  const access = watchAccess(doc, { wholeCopy, room: () => joined, spoilt: () => spoilt });
   const guard = guardUnsaved(host, stored);
   const session = startSession(stored, now, (presses) => {
     const open = { doc, meeting: session.parts.meeting, sync };
@@ -75,8 +76,7 @@ export async function openMeeting(
     );
   });
   const { sync, files, me, pause, close } = openSync(services, {
-    id,
-    doc,
+    stored,
     memory,
     wholeCopy,
     meeting: session.parts.meeting,
@@ -84,7 +84,7 @@ export async function openMeeting(
     waiting: () => access.store.getState().kind === 'waiting',
   });
   const offRoom = sync.room.subscribe(({ room }) => {
-    joined = room !== null;
+    joined = room;
     access.check();
   });
   const health = watchHealth(
@@ -98,7 +98,7 @@ export async function openMeeting(
   /** One that came spoilt stays connected: what repairs it comes from those who had it whole. */
   function judged(words: string, known: boolean): void {
     spoilt = words === '' ? null : { words, known };
-    pause(spoilt !== null && known);
+    pause(spoilt !== null && known && !isReadOnly(joined));
     access.check();
   }
   const versions = openVersions({
@@ -129,6 +129,7 @@ export async function openMeeting(
       await session.finish();
       await stored.close();
       guard.release();
+      release?.();
     },
   });
 }

@@ -7,6 +7,7 @@ import type { Instant, TimeZone } from '../../shared/domain/time.ts';
 import type { Host } from '../platform/host.ts';
 import type { Library } from '../storage/library.ts';
 import type { Identity } from './identity.ts';
+import type { RelayService } from './sharing/relay-service.ts';
 
 /** Who sits here. `name` is '' until they gave one. */
 export interface Me extends Identity {
@@ -16,6 +17,8 @@ export interface Me extends Identity {
 export interface Services {
   readonly library: Library;
   readonly host: Host;
+  /** Without it, meetings sync over direct links only. */
+  readonly relays?: RelayService | undefined;
   readonly newId: NewId;
   readonly now: () => Instant;
   /** The zone of the person at this computer. */

@@ -4,7 +4,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { ItemId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
-import type { Invite } from '../../shared/invite/invite.ts';
+import type { Invite, MemberRole } from '../../shared/invite/invite.ts';
+import type { Member } from '../sync/relay/records.ts';
 
 /** Device scope: which room this copy of the meeting is in. */
 export interface Room {
@@ -12,6 +13,25 @@ export interface Room {
   readonly joinedAt: Instant;
   /** The user chose to work offline. */
   readonly offline: boolean;
+  /** The meeting came here by an invite. */
+  readonly guest?: true;
+  /** Devices that have joined, as the relays list them. */
+  readonly members?: readonly Member[];
+  /** The key under which this device is listed. */
+  readonly self?: string;
+  /** Access is over: this device was removed, its link was reset before it joined, or the owner stopped sharing. */
+  readonly ended?: 'removed' | 'expired' | 'deleted';
+  /** The policies that closed the earlier rooms of the meeting and of its series, in base64url. */
+  readonly seals?: readonly string[];
+  readonly seriesSeals?: readonly string[];
+  readonly relaysRevision?: number;
+}
+
+export type { Member };
+
+export interface LinkChoice {
+  readonly role: MemberRole;
+  readonly scope: 'meeting' | 'series';
 }
 
 export type SyncState =
@@ -28,6 +48,8 @@ export type SyncHint =
   | 'use-team-server'
   | 'doc-too-big'
   | 'relay-refused'
+  | 'server-quota'
+  | 'server-full'
   | 'peer-dropped'
   | 'other-version'
   | 'copies-differ';
@@ -79,7 +101,7 @@ export interface PersonHere {
   readonly item: ItemId | null;
   readonly caret: Caret | null;
   readonly typing: boolean;
-  readonly path: 'local' | 'direct' | 'relayed' | 'through-peer' | 'unknown';
+  readonly path: 'local' | 'direct' | 'relayed' | 'through-peer' | 'server' | 'unknown';
   readonly rttMs: number | null;
   /** Has everything that is here. */
   readonly upToDate: boolean;
@@ -142,8 +164,14 @@ export interface MeetingSync {
   readonly clock: SharedClock;
   /** Makes a room for a meeting that has none, reachable over `relays`; otherwise adds the relays to its room. */
   share(relays: readonly string[]): Promise<Invite>;
-  /** Moves this copy to a new room: who has only the old invite gets nothing more from here on. */
-  newInvite(): Promise<Invite>;
+  /** The invite to hand out. The first one for the series starts sharing it. */
+  inviteFor(choice: LinkChoice): Promise<Invite>;
+  /** Owner only: moves all members but `remove` to new keys. Earlier links stop working. */
+  resetLinks(remove: Member | null): Promise<void>;
+  /** Owner only: erases the meeting from its relays. Everyone keeps their copy. */
+  stopSharing(): Promise<void>;
+  /** Replaces the relays, for all members. */
+  setRelays(relays: readonly string[]): Promise<void>;
   /** Stays a copy on this computer, no longer connected. */
   leaveRoom(): Promise<void>;
   setOffline(offline: boolean): Promise<void>;

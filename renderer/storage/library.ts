@@ -17,7 +17,7 @@ import { dropOldPieces } from './file-pieces.ts';
 import { updateIndex } from './indexer.ts';
 import { type DatabasePlace, LibraryDb } from './library-db.ts';
 import { loadMeeting, setAside } from './load-meeting.ts';
-import { watchMeetings } from './meeting-index.ts';
+import { readLogEnd, watchMeetings } from './meeting-index.ts';
 import { type Joining, joinMeeting, purgeMeeting } from './meeting-rows.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './meeting-shelf.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
@@ -53,6 +53,8 @@ export interface Library {
   /** For good, with what this computer knows of its room. */
   purge(id: MeetingId): Promise<void>;
   open(id: MeetingId, how?: OpenMode): Promise<Result<StoredMeeting, OpenError>>;
+  /** Grows with every stored change of the meeting. Loads no document. */
+  logEnd(id: MeetingId): Promise<number>;
   /** What history shows of a meeting, latest first. */
   versions(id: MeetingId): Promise<readonly Version[]>;
   /** One of them, the caller's to destroy. Throws, with a reason for the user, where it cannot be read. */
@@ -210,6 +212,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     restore: async (id) => void (await db.meetings.update(id, { deletedAt: null })),
     purge,
     open,
+    logEnd: async (id) => (await readLogEnd(db, id)).through,
     versions: (id) => listVersions(db, id),
     readVersion: (version) => readVersion(db, version),
     copyOfVersion: async (version) => {

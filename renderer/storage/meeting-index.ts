@@ -103,7 +103,10 @@ async function findDocuments(db: LibraryDb): Promise<ReadonlySet<MeetingId>> {
   return ids;
 }
 
-async function readLogEnd(db: LibraryDb, id: MeetingId): Promise<{ through: number; at: Instant | null }> {
+export async function readLogEnd(
+  db: LibraryDb,
+  id: MeetingId,
+): Promise<{ through: number; at: Instant | null }> {
   const row = await rowsAfter(db, id, 0).last();
   const snapshot = await snapshotsFrom(db, id).last();
   return { through: row?.seq ?? snapshot?.through ?? 0, at: row?.at ?? snapshot?.at ?? null };

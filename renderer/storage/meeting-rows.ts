@@ -10,6 +10,8 @@ import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
 
 /** How the settings about rooms begin. */
 export const ROOMS = 'room:';
+/** Prefix of the settings that say how far a meeting is synced with each relay. */
+export const CHECKPOINTS = 'checkpoints:';
 
 /** The setting that says which room this computer's copy of a meeting is in. */
 export function roomKey(id: MeetingId): string {
@@ -63,6 +65,10 @@ export async function purgeMeeting(db: LibraryDb, id: MeetingId): Promise<void> 
     await versions.delete();
     await damaged.where('meeting').equals(id).delete();
     await brought.where('[meeting+sha256]').between([id, ''], [id, '\uffff']).delete();
-    await Promise.all([deleteDerived(db, id), meetings.delete(id), settings.delete(roomKey(id))]);
+    await Promise.all([
+      deleteDerived(db, id),
+      meetings.delete(id),
+      settings.bulkDelete([roomKey(id), CHECKPOINTS + id]),
+    ]);
   });
 }

@@ -10,12 +10,27 @@ export interface Settings {
   update<T>(key: string, change: (value: unknown) => T): Promise<T>;
   /** Calls with the value now and after each change, in every window. */
   watch(key: string, onChange: (value: unknown) => void): Dispose;
+  /** The same for all keys with a prefix, by the rest of the key. */
+  watchAll(prefix: string, onChange: (values: ReadonlyMap<string, unknown>) => void): Dispose;
+  getAll(prefix: string): Promise<ReadonlyMap<string, unknown>>;
 }
 
 export function createSettings(db: LibraryDb): Settings {
   const get = async (key: string): Promise<unknown> => (await db.settings.get(key))?.value;
+  const getAll = async (prefix: string): Promise<ReadonlyMap<string, unknown>> => {
+    const rows = await db.settings.where('key').startsWith(prefix).toArray();
+    return new Map(rows.map(({ key, value }) => [key.slice(prefix.length), value]));
+  };
   return {
     get,
+    getAll,
+    watchAll: (prefix, onChange) => {
+      const subscription = liveQuery(() => getAll(prefix)).subscribe({
+        next: onChange,
+        error: console.error,
+      });
+      return () => subscription.unsubscribe();
+    },
     put: async (key, value) => {
       await db.settings.put({ key, value });
     },

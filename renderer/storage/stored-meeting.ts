@@ -2,7 +2,6 @@
 // come back from it, and the log is compacted now and then. Knows nothing of commands, undo or screens.
 
 import * as Y from 'yjs';
-import type { Dispose } from '../../shared/base/disposer.ts';
 import { LOADED } from '../../shared/doc/origins.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
@@ -14,20 +13,16 @@ import { keepBeforeMerge, keepVersions } from './kept-versions.ts';
 import { loadLastGood } from './last-good.ts';
 import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
 import { type Damage, isVerified, type LoadedMeeting } from './load-meeting.ts';
-import { createUpdateLog, type SaveStatus } from './update-log.ts';
+import { createUpdateLog, type SaveStatus, type UpdateLog } from './update-log.ts';
 import type { VersionFacts } from './version-policy.ts';
 
-export interface StoredMeeting {
+export interface StoredMeeting extends Omit<UpdateLog, 'append'> {
   readonly id: MeetingId;
   readonly doc: Y.Doc;
   /** What was lost, when it was opened in spite of damage. */
   readonly damage: Damage | null;
-  readonly status: SaveStatus;
-  onStatus(listener: (status: SaveStatus) => void): Dispose;
-  retry(): void;
-  hurry(): void;
-  /** Resolves once everything is durable, or the disk refused it. */
-  settled(): Promise<SaveStatus>;
+  /** Every log row up to this one is in the document. */
+  through(): number;
   /**
    * Keeps the document as it is and its last good state, before a repair; `reason` is for people. Resolves with the
    * good state, for the caller to destroy, or `null`, when both are on the disk.
@@ -202,6 +197,8 @@ export function openStoredMeeting(
     retry: log.retry,
     hurry: log.hurry,
     settled: log.settled,
+    whenDurable: log.whenDurable,
+    through: () => seen,
     catchUp,
     keepVersions: async (reason) => {
       await log.settled();

@@ -26,6 +26,8 @@ export interface UpdateLog {
   hurry(): void;
   /** Resolves with the status once nothing is in flight: everything is durable, or the disk refused it. */
   settled(): Promise<SaveStatus>;
+  /** Resolves once all updates so far are durable, without hurrying them; `null` if they already are. */
+  whenDurable(): Promise<void> | null;
 }
 
 export interface UpdateLogOptions {
@@ -45,6 +47,9 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
   const listeners = new Set<(status: SaveStatus) => void>();
   let waiting: Uint8Array[] = [];
   let inFlight = 0;
+  /** Callers of `whenDurable` whose updates wait for the next write, and those whose updates are being written. */
+  const beforeWrite: (() => void)[] = [];
+  const inWrite: (() => void)[] = [];
   /** Something of one's own waits. */
   let urgent = false;
   let gathering: ReturnType<typeof setTimeout> | null = null;
@@ -78,6 +83,7 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
     if (!first) return;
     const row = rest.length === 0 ? first : mergeUpdates(waiting);
     waiting = [];
+    inWrite.push(...beforeWrite.splice(0));
     inFlight += 1;
     let problem: SaveProblem | null = null;
     try {
@@ -86,9 +92,11 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
       problem = saveProblem(error);
       // In front: what comes later may build on it.
       waiting.unshift(row);
+      beforeWrite.push(...inWrite.splice(0));
       urgent = true;
     }
     inFlight -= 1;
+    if (inFlight === 0) for (const resolve of inWrite.splice(0)) resolve();
     afterWrite(problem);
   }
 
@@ -131,6 +139,10 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
       };
     },
     retry,
+    whenDurable: () => {
+      if (waiting.length === 0 && inFlight === 0) return null;
+      return new Promise((resolve) => (waiting.length > 0 ? beforeWrite : inWrite).push(resolve));
+    },
     hurry: () => void put(),
     settled: () => {
       if (gathering !== null && inFlight === 0) void put();

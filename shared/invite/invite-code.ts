@@ -2,22 +2,27 @@
 // (length of 2 bytes, UTF-8), relays (number, then length and letters each) and a checksum (4). All versions begin with
 // their number and end with the checksum, so that a code of a newer one is told apart from a damaged one. The layout
 // says where the code ends: what a mail put behind it does no harm.
+//
+// Version 2 has, in place of the secret, the keys of the meeting and then those of its series (access-code.ts).
 
 import { bytesToUtf8 } from '@noble/ciphers/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MeetingId } from '../domain/ids.ts';
+import { accessLength, decodeAccess, encodeAccess } from './access-code.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 import { type Invite, MAX_TITLE, SECRET_LENGTH } from './invite.ts';
 import { isRelayAddress } from './relay-address.ts';
 
 export const MAX_RELAYS = 8;
-const VERSION = 1;
+const VERSIONS = ['1', '2'];
 const SUM = 4;
 const MEETING = /^[A-Za-z0-9_-]{1,64}$/;
 
 /** Throws where `invite` is none: no secret of 32 bytes, an id or relay that nobody would accept. */
-export function encodeInvite({ secret, meeting, title, relays }: Invite): string {
+export function encodeInvite(invite: Invite): string {
+  const { secret, meeting, title, relays, series } = invite;
+  const version = invite.owner || invite.writeKey || series ? 2 : 1;
   if (secret.length !== SECRET_LENGTH) throw new RangeError(`A secret has 32 bytes, not ${secret.length}`);
   if (!MEETING.test(meeting)) throw new RangeError(`No id of a meeting: ${JSON.stringify(meeting)}`);
   const wrong = relays.find((relay) => !isRelayAddress(relay));
@@ -26,15 +31,15 @@ export function encodeInvite({ secret, meeting, title, relays }: Invite): string
     throw new RangeError(`An invite names 1 to ${MAX_RELAYS} relays, not ${relays.length}`);
   const words = utf8ToBytes(cleanTitle(title));
   const body = concatBytes(
-    Uint8Array.of(VERSION),
-    secret,
+    Uint8Array.of(version),
+    ...(version === 1 ? [secret] : [encodeAccess(invite), encodeAccess(series)]),
     short(meeting),
     Uint8Array.of(words.length >> 8, words.length & 0xff),
     words,
     Uint8Array.of(relays.length),
     ...relays.map(short),
   );
-  return `v${VERSION}.${toBase64Url(concatBytes(body, sumOf(body)))}`;
+  return `v${version}.${toBase64Url(concatBytes(body, sumOf(body)))}`;
 }
 
 export type Decoded = Invite | 'cut-off' | 'damaged' | 'newer-version';
@@ -44,28 +49,34 @@ export type Decoded = Invite | 'cut-off' | 'damaged' | 'newer-version';
  * follow the code.
  */
 export function decodeCode(version: string, parts: readonly string[]): Decoded {
-  if (version !== String(VERSION)) return isWhole(Number(version), parts) ? 'newer-version' : 'damaged';
+  if (!VERSIONS.includes(version)) return isWhole(Number(version), parts) ? 'newer-version' : 'damaged';
   const letters = parts.join('');
   const start = fromBase64Url(letters.slice(0, letters.length - (letters.length % 4)));
-  const invite = start && readInvite(start);
+  const invite = start && readInvite(Number(version), start);
   if (!invite) return 'damaged';
   const length = Math.ceil((invite.length * 4) / 3);
   if (letters.length < length) return 'cut-off';
   const bytes = fromBase64Url(letters.slice(0, length));
   if (!bytes || !endsOf(parts).includes(length) || !hasSum(bytes)) return 'damaged';
-  const whole = readInvite(bytes);
+  const whole = readInvite(Number(version), bytes);
   return whole?.value ?? 'damaged';
 }
 
 /** What an invite of this version says, as far as it goes, and the bytes that all of it takes. */
-function readInvite(bytes: Uint8Array): { readonly length: number; readonly value: Invite | null } | null {
-  let at = 1 + SECRET_LENGTH;
+function readInvite(
+  version: number,
+  bytes: Uint8Array,
+): { readonly length: number; readonly value: Invite | null } | null {
+  let at = 1;
   const next = (length: number): Uint8Array => {
     at += length;
     return bytes.subarray(at - length, at);
   };
   const size = (): number => next(1)[0] ?? 0;
-  if (bytes.length > 0 && bytes[0] !== VERSION) return null;
+  if (bytes.length > 0 && bytes[0] !== version) return null;
+  const keys = () => decodeAccess(next(accessLength(bytes[at] ?? 0)));
+  const access = version === 1 ? { secret: next(SECRET_LENGTH).slice() } : keys();
+  const series = version === 1 ? null : keys();
   const meeting = bytesToUtf8(next(size()));
   const words = next(size() * 256 + size());
   const relays = Array.from({ length: Math.min(size(), MAX_RELAYS + 1) }, () => bytesToUtf8(next(size())));
@@ -75,11 +86,16 @@ function readInvite(bytes: Uint8Array): { readonly length: number; readonly valu
     relays.length >= 1 &&
     relays.length <= MAX_RELAYS &&
     relays.every(isRelayAddress);
-  if (bytes.length < length || !isInvite) return { length, value: null };
-  const secret = bytes.slice(1, 1 + SECRET_LENGTH);
+  if (bytes.length < length || !isInvite || !access) return { length, value: null };
   return {
     length,
-    value: { secret, meeting: meeting as MeetingId, title: cleanTitle(bytesToUtf8(words)), relays },
+    value: {
+      ...access,
+      ...(series && { series }),
+      meeting: meeting as MeetingId,
+      title: cleanTitle(bytesToUtf8(words)),
+      relays,
+    },
   };
 }
 

@@ -4,6 +4,7 @@ import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { toBase64Url } from './base64url.ts';
+import type { RoomAccess } from './invite.ts';
 
 export interface RoomKeys {
   /** The room's name at the relay: 22 letters. */
@@ -12,19 +13,25 @@ export interface RoomKeys {
   readonly signalKey: Uint8Array;
   /** Proves on an open link that the other end knows the secret. */
   readonly proofKey: Uint8Array;
-  /** Wraps the keys of files. */
-  readonly blobKey: Uint8Array;
 }
 
 const SALT = utf8ToBytes('quorum/sync/v1');
 
-/** `secret` is 32 random bytes. */
+export function deriveKey(secret: Uint8Array, info: string, length = 32): Uint8Array {
+  return hkdf(sha256, secret, SALT, utf8ToBytes(info), length);
+}
+
+/** The same for the editors and the viewers of a room. The edit secret cannot be computed from it. */
+export function readSecretOf({ secret, writeKey }: RoomAccess): Uint8Array {
+  return writeKey ? secret : deriveKey(secret, 'read');
+}
+
+/** The keys of direct links. They derive from the edit secret, so a viewer cannot open a link. */
 export function deriveRoomKeys(secret: Uint8Array): RoomKeys {
-  const derive = (info: string, length: number) => hkdf(sha256, secret, SALT, utf8ToBytes(info), length);
+  const derive = (info: string, length: number) => deriveKey(secret, info, length);
   return {
     topic: toBase64Url(derive('topic', 16)),
     signalKey: derive('signal', 32),
     proofKey: derive('member-proof', 32),
-    blobKey: derive('blob', 32),
   };
 }

@@ -28,6 +28,7 @@ export interface Requests {
   'link:read-title': { payload: string; answer: string };
   /** True while something written here is not yet stored: closing then asks the window first. */
   'window:set-unsaved': { payload: boolean; answer: null };
+  'window:set-unsent': { payload: boolean; answer: null };
   /** The answer to `window:closing`: true when everything is stored now. */
   'window:finish-closing': { payload: boolean; answer: null };
   /** True while a meeting runs: timers are not throttled and the screen stays on. */

@@ -18,6 +18,7 @@ export interface DesktopApi {
   openLink(url: string): Promise<Answer<'link:open'>>;
   readTitle(url: string): Promise<Answer<'link:read-title'>>;
   setUnsaved(unsaved: boolean): Promise<Answer<'window:set-unsaved'>>;
+  setUnsent(unsent: boolean): Promise<Answer<'window:set-unsent'>>;
   finishClosing(stored: boolean): Promise<Answer<'window:finish-closing'>>;
   keepAwake(awake: boolean): Promise<Answer<'window:keep-awake'>>;
   showProgress(progress: Progress | null): Promise<Answer<'window:show-progress'>>;

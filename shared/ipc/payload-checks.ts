@@ -46,6 +46,7 @@ export const PAYLOAD_CHECKS = {
   'link:open': v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH)),
   'link:read-title': v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH)),
   'window:set-unsaved': v.boolean(),
+  'window:set-unsent': v.boolean(),
   'window:finish-closing': v.boolean(),
   'window:keep-awake': v.boolean(),
   'window:show-progress': v.nullable(

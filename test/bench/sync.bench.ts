@@ -150,7 +150,7 @@ function benchRelay(): Promise<readonly BenchResult[]> {
     const { status } = await fetch(new URL('health', relay.url));
     const late = await add('late');
     await late.join(invite, item);
-    await until('the late one is live', 10_000, async () => (await late.status()).startsWith('Live'));
+    await until('the late one is live', 10_000, async () => (await late.status()).includes(' online'));
     return [
       figure(`relay harmed by ${JUNK} junk messages`, status === 200 ? 0 : 1, 'times', 0),
       figure('time of that junk', seconds, 's'),
@@ -207,7 +207,7 @@ function benchCuts(): Promise<readonly BenchResult[]> {
     const results: BenchResult[] = [];
     for (const [kind, seconds] of CUTS) {
       await until('both are live', 20_000, async () =>
-        (await Promise.all(peers.map((peer) => peer.status()))).every((words) => words.startsWith('Live')),
+        (await Promise.all(peers.map((peer) => peer.status()))).every((words) => words.includes(' online')),
       );
       const { noticedMs, equalMs } = await cutAndHeal(meeting, kind, seconds, 120_000);
       const noticed = Math.max(...noticedMs.map((time) => time ?? Number.POSITIVE_INFINITY));

@@ -84,15 +84,13 @@ describe('with others played by the test', () => {
       const written = await link.inputValue();
       expect(written).toMatch(new RegExp(`^${bundled.url}#/join/v1\\.`));
       expect(await link.getAttribute('readonly')).not.toBeNull();
-      await button('Copy').click();
+      await button('Copy link').click();
       await button('Copied').waitFor();
       expect(await clipboard()).toBe(written);
-      await button('Copy the code alone').click();
-      await button('Code copied').waitFor();
-      expect(await clipboard()).toBe(written.replace(/.*join\//, ''));
+      await page.getByText('Everyone invited can read confidential items').waitFor();
       // Loopback: nobody else gets there, so no camera is asked to, and the dialog says so.
-      await page.getByText('Only this computer reaches this address.').waitFor();
-      expect(await page.getByRole('img', { name: /invite link/ }).count()).toBe(0);
+      await page.getByText('This link only works on this computer.').waitFor();
+      expect(await page.getByText('QR code').count()).toBe(0);
       expect(await asked()).toEqual([`share ${bundled.url.replace('http', 'ws')}signal`]);
     });
 
@@ -101,10 +99,9 @@ describe('with others played by the test', () => {
       await button('Share').click();
       const share = dialog('Share this meeting');
       await share.getByRole('textbox', { name: 'Invite link' }).waitFor();
-      await share.getByText('this computer', { exact: true }).waitFor();
+      await share.getByText('You', { exact: true }).waitFor();
       await page.keyboard.type(' Mara Okafor ');
       await page.keyboard.press('Enter');
-      await share.getByText('you, this computer').waitFor();
       await share.getByText('Mara Okafor', { exact: true }).waitFor();
       await page.keyboard.press('Escape');
       await button('Share').click();
@@ -128,7 +125,7 @@ describe('with others played by the test', () => {
         document.execCommand = () => false;
       });
       await button('Share').click();
-      await button('Copy').click();
+      await button('Copy link').click();
       await page.getByText('This browser does not let pages copy.').waitFor();
       const selected = () =>
         page.getByRole('textbox', { name: 'Invite link' }).evaluate((field: HTMLInputElement) => {
@@ -141,11 +138,11 @@ describe('with others played by the test', () => {
       await openMeeting({ query: '?shared' });
       await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
       await button('Share').click();
-      await button('Copy').click();
+      await button('Copy link').click();
       await button('Copied').waitFor();
     });
 
-    test('offers the ways to a meeting point where none is known', async () => {
+    test('offers the ways to a sync server where none is known', async () => {
       await openMeeting({ ownRelay: false });
       await button('Share').click();
       await page.getByRole('link', { name: 'Set a relay...' }).waitFor();
@@ -159,6 +156,7 @@ describe('with others played by the test', () => {
       await button('Share on this network').click();
       const link = page.getByRole('textbox', { name: 'Invite link' });
       expect(await link.inputValue()).toMatch(/^http:\/\/192\.0\.2\.14:4718\/#\/join\/v1\./);
+      await page.getByText('Network details').click();
       await page.getByText('Runs here: 192.0.2.14:4718').waitFor();
       // The button that was pressed is gone, and the keys still belong to the dialog.
       await page.keyboard.press('Escape');
@@ -168,6 +166,7 @@ describe('with others played by the test', () => {
     test('takes the relay of Settings', async () => {
       await openMeeting({ ownRelay: false, query: `?relay=${encodeURIComponent(RELAY)}` });
       await button('Share').click();
+      await page.getByText('QR code').click();
       await page.getByRole('img', { name: /invite link/ }).waitFor();
       expect(await asked()).toEqual([`share ${RELAY}`]);
     });
@@ -177,34 +176,38 @@ describe('with others played by the test', () => {
       await button('Share').click();
       const link = page.getByRole('textbox', { name: 'Invite link' });
       const first = await link.inputValue();
-      await button('New invite...').click();
-      await page.getByText('stays behind in the old room').waitFor();
+      await button('Reset links...').click();
+      await page.getByText('keeps their access').waitFor();
       await button('Cancel').click();
       expect(await link.inputValue()).toBe(first);
-      await button('New invite...').click();
-      await button('Make a new invite').click();
-      await page.getByText('New invite made.').first().waitFor();
+      await button('Reset links...').click();
+      await button('Reset links').click();
+      await page.getByText('Links reset.').first().waitFor();
       expect(await link.inputValue()).not.toBe(first);
+      await button('Stop sharing...').click();
+      await button('Stop sharing').click();
+      await page.getByText('The sync server cannot be reached').waitFor();
+      await button('Cancel').click();
       await button('Leave...').click();
       await page.getByText('The meeting stays on this computer').waitFor();
       await button('Leave').click();
       await page.getByRole('button', { name: 'Only on this computer' }).waitFor();
-      expect((await asked()).slice(-2)).toEqual(['new invite', 'leave']);
+      expect((await asked()).slice(-2)).toEqual(['reset links', 'leave']);
     });
   });
 
   describe('the chip', () => {
-    test('takes back "all confirmed" at once, and names a number only when it stays', async () => {
+    test('takes back "Synced" at once, and names a number only when it stays', async () => {
       await openMeeting({ query: '?shared' });
       await live();
-      await button('Live with 2 · all confirmed').waitFor();
+      await button('3 online · Synced').waitFor();
       await page.evaluate(() => window.fake.status({ state: 'live', peers: 2, unsent: 3 }));
-      await button('Live with 2').waitFor();
+      await button('3 online').waitFor();
       await page.clock.runFor(1_000);
-      await button('Live with 2 · 3 changes on their way').waitFor();
+      await button('3 online · 3 changes on their way').waitFor();
       await live();
       await page.clock.runFor(400);
-      await button('Live with 2 · all confirmed').waitFor();
+      await button('3 online · Synced').waitFor();
     });
   });
 
@@ -214,7 +217,7 @@ describe('with others played by the test', () => {
         await page?.context().close();
         await openMeeting({ query: '?shared', width });
         await live();
-        await button(/^Live with 2/).click();
+        await button(/^3 online/).click();
         const panel = await dialog('Connection').boundingBox();
         const clock = await page.getByRole('timer').first().boundingBox();
         if (!panel || !clock) throw new Error(`Not on screen at ${width}`);
@@ -227,7 +230,7 @@ describe('with others played by the test', () => {
         await page.keyboard.press('Escape');
         await dialog('Connection').waitFor({ state: 'detached' });
         expect(await page.evaluate(() => document.activeElement?.getAttribute('aria-label'))).toMatch(
-          /^Live with 2/,
+          /^3 online/,
         );
       }
     });
@@ -235,7 +238,7 @@ describe('with others played by the test', () => {
     test('leaves the minutes writable while it is open', async () => {
       await openMeeting({ query: '?shared', width: 1440 });
       await live();
-      await button(/^Live with 2/).click();
+      await button(/^3 online/).click();
       const minutes = page.getByRole('textbox', { name: /^Minutes/ });
       await minutes.click({ position: { x: 60, y: 12 } });
       await page.keyboard.type('Written beside the panel. ');
@@ -257,7 +260,7 @@ describe('with others played by the test', () => {
           counters: { strikes: 3 },
         });
       }, RELAY);
-      await button('Live with 1 · somebody was dropped').click();
+      await button('2 online · somebody was dropped').click();
       const panel = dialog('Connection');
       await panel.getByText('Somebody sends what cannot be read.').waitFor();
       await panel.getByText('through the relay, no direct way, catching up').waitFor();
@@ -287,7 +290,7 @@ describe('with others played by the test', () => {
     expect(await here.locator('svg').count()).toBe(1);
     expect(await here.textContent()).not.toContain('?');
     await page.getByRole('region', { name: 'Here now' }).getByText('Somebody', { exact: true }).waitFor();
-    await page.getByRole('button', { name: /^Live with 2/ }).click();
+    await page.getByRole('button', { name: /^3 online/ }).click();
     await dialog('Connection').getByText('Somebody', { exact: true }).waitFor();
   });
 
@@ -346,7 +349,7 @@ describe('with others played by the test', () => {
     test('does not tell of being offline by choice', async () => {
       await openMeeting({ query: '?shared' });
       await live();
-      await button(/^Live/).click();
+      await button(/^\d online/).click();
       await page.locator('label').filter({ hasText: 'Work offline' }).click();
       await cut();
       await button(/^Offline/).waitFor();
@@ -380,7 +383,7 @@ describe('with others played by the test', () => {
       await openMeeting({ query: '?shared' });
       await live();
       await page.evaluate(() => window.fake.merge({ worthAStrip: false }));
-      await button(/^Live/).click();
+      await button(/^\d online/).click();
       await page.getByText('4 changes from Mara Okafor and Tomo Kimura').waitFor();
       expect(await page.getByText('Back online.', { exact: true }).count()).toBe(0);
     });
@@ -405,7 +408,7 @@ describe('with others played by the test', () => {
       };
       await page.getByText('Back online.', { exact: true }).waitFor();
       await check('merged strip');
-      await button(/^Live with 1/).click();
+      await button(/^2 online/).click();
       await dialog('Connection').getByText('Details', { exact: true }).click();
       await check('connection');
       await button('Show changes').click();
@@ -413,10 +416,11 @@ describe('with others played by the test', () => {
       await page.keyboard.press(']');
       await check('merged');
       await button('Share').click();
+      await page.getByText('QR code').click();
       await page.getByRole('img', { name: /invite link/ }).waitFor();
       await check('share');
-      await button('New invite...').click();
-      await page.getByText('Move to a new invite?').waitFor();
+      await button('Reset links...').click();
+      await page.getByText('Reset invite links?').waitFor();
       await check('question');
       await button('Cancel').click();
       await page.keyboard.press('Escape');
@@ -528,7 +532,7 @@ describe('joining', () => {
     await page.keyboard.type('share this');
     await page.keyboard.press('Enter');
     const link = page.getByRole('textbox', { name: 'Invite link' });
-    expect(await link.inputValue()).toContain('#/join/v1.');
+    expect(await link.inputValue()).toContain('#/join/v2.');
     await page.keyboard.press('Escape');
     await dialog('Share this meeting').waitFor({ state: 'detached' });
     await page.keyboard.press('ControlOrMeta+k');

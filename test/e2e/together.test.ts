@@ -73,7 +73,7 @@ async function accept(page: Page, invite: string, item: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Your name' }).fill('Ines Maur');
   const titles = await noteTitles(page);
   await page.getByRole('button', { name: 'Join' }).click();
-  await chip(page, /^Live with 1/).waitFor();
+  await chip(page, /^2 online/).waitFor();
   // Straight to the view of its day: no other is made on the way.
   const views = (await titles()).flatMap((title) => /, (\w+) - Quorum$/.exec(title)?.slice(1) ?? []);
   expect([...new Set(views)]).toHaveLength(1);
@@ -88,21 +88,21 @@ test('two people write one meeting, and know of each other what is true', async 
   const invite = await share(host);
   const { hash } = new URL(host.url());
   await accept(guest, invite, hash);
-  await chip(host, /^Live with 1/).waitFor();
+  await chip(host, /^2 online/).waitFor();
 
   await write(host, 'From the host. ');
   await minutesOf(guest).getByText('From the host.').waitFor();
   await write(guest, 'From the guest. ');
   await minutesOf(host).getByText('From the guest.').waitFor();
-  await chip(host, /^Live with 1.*all confirmed/).waitFor();
-  await chip(guest, /^Live with 1.*all confirmed/).waitFor();
+  await chip(host, /^2 online.*Synced/).waitFor();
+  await chip(guest, /^2 online.*Synced/).waitFor();
   await expect.poll(() => peopleOf(host).count()).toBe(1);
 
   // A reload is the same person, once, and at once.
   await guest.reload();
   await minutesOf(guest).getByText('From the host.').waitFor();
-  await chip(guest, /^Live with 1/).waitFor();
-  await chip(host, /^Live with 1/).waitFor();
+  await chip(guest, /^2 online/).waitFor();
+  await chip(host, /^2 online/).waitFor();
   await expect.poll(() => peopleOf(host).count()).toBe(1);
 
   // Both write while they hear nothing of each other.
@@ -116,7 +116,7 @@ test('two people write one meeting, and know of each other what is true', async 
   await minutesOf(host).getByText('While alone, guest.').waitFor();
   await minutesOf(guest).getByText('While alone, host.').waitFor();
   expect(await minutesOf(guest).textContent()).toBe(await minutesOf(host).textContent());
-  await chip(guest, /^Live with 1.*all confirmed/).waitFor();
+  await chip(guest, /^2 online.*Synced/).waitFor();
 
   await guest.close();
   await chip(host, /^Nobody else here/).waitFor({ timeout: 4_000 });

@@ -58,6 +58,18 @@ describe('closing the window', () => {
     await app.ended;
   });
 
+  test('with unsent changes warns, and closes only if the user says so', async () => {
+    const page = await app.page();
+    await answerQuestions(app, 0);
+    await page.evaluate(() => window.desktop?.setUnsent(true));
+    await quit();
+    await expect.poll(() => questionsAsked(app), SOON).toEqual(['Some changes haven’t synced yet.']);
+    expect(await windows()).toBe(1);
+    await answerQuestions(app, 1);
+    await quit().catch(() => undefined);
+    await app.ended;
+  });
+
   test('what the page stored is there at the next start, and the window where it was', async () => {
     const page = await app.page();
     await page.evaluate(

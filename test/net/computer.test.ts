@@ -47,7 +47,7 @@ labTest(
     console.log(`awake: equal after ${at - wokeAt} ms`);
     expect(at - wokeAt).toBeLessThan(5_000);
     await until('both are live', 5_000, async () =>
-      (await Promise.all([a.status(), b.status()])).every((words) => words.startsWith('Live with 1')),
+      (await Promise.all([a.status(), b.status()])).every((words) => words.startsWith('2 online')),
     );
     await b.type(2);
     expect(await findFaults(peers)).toEqual([]);

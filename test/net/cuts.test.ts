@@ -26,29 +26,48 @@ async function leave(): Promise<void> {
   meeting = null;
   await left?.close();
 }
-afterAll(leave);
 
-describe('two who write while the network is gone have one text when it is back', () => {
-  for (const [kind, seconds] of FULL ? ALL : QUICK) {
-    labTest(`${kind} for ${seconds} s`, 90_000 + seconds * 1_000, async ({ onTestFailed }) => {
-      onTestFailed(leave);
-      meeting ??= await openMeeting('lab', ['A', 'B']);
-      const { peers } = meeting;
-      for (const peer of peers) {
-        await until(`${peer.name} is live`, 10_000, async () =>
-          (await peer.status()).startsWith('Live with 1'),
+/** The other kinds cut only UDP. */
+const RELAY_CUTS: readonly CutKind[] = ['off the net', 'adapter down', 'only the relay'];
+const CASES = FULL ? ALL : QUICK;
+const SETUPS = [
+  { network: 'an open network', blocked: undefined, cases: CASES },
+  {
+    network: 'WebRTC blocked',
+    blocked: 'webrtc',
+    cases: CASES.filter(([kind, seconds]) => RELAY_CUTS.includes(kind) && (FULL || seconds <= 10)),
+  },
+] as const;
+
+describe.each(SETUPS)(
+  'with $network, two who write through a cut have one text after it',
+  ({ blocked, cases }) => {
+    afterAll(leave);
+    for (const [kind, seconds] of cases) {
+      labTest(`${kind} for ${seconds} s`, 90_000 + seconds * 1_000, async ({ onTestFailed }) => {
+        onTestFailed(leave);
+        meeting ??= await openMeeting('lab', ['A', 'B'], 0, blocked);
+        const { peers } = meeting;
+        for (const peer of peers) {
+          await until(`${peer.name} is live`, 10_000, async () =>
+            (await peer.status()).startsWith('2 online'),
+          );
+        }
+
+        const { noticedMs, equalMs } = await cutAndHeal(meeting, kind, seconds);
+
+        console.log(
+          `${kind} for ${seconds} s: noticed ${noticedMs.map(String)} ms, equal after ${equalMs} ms`,
         );
-      }
-
-      const { noticedMs, equalMs } = await cutAndHeal(meeting, kind, seconds);
-
-      console.log(`${kind} for ${seconds} s: noticed ${noticedMs.map(String)} ms, equal after ${equalMs} ms`);
-      expect(equalMs).toBeLessThan(EQUAL_MS);
-      if (kind === 'only the relay') expect(noticedMs).toEqual([null, null]);
-      else if (seconds > 4) {
-        for (const time of noticedMs) expect(time ?? Number.POSITIVE_INFINITY).toBeLessThan(NOTICE_MS);
-      }
-      expect(await findFaults(peers)).toEqual([]);
-    });
-  }
-});
+        expect(equalMs).toBeLessThan(EQUAL_MS);
+        const isCutOff = blocked || kind === 'off the net' || kind === 'adapter down';
+        // Either transport alone keeps the meeting going.
+        if (!isCutOff) expect(noticedMs).toEqual([null, null]);
+        else if (seconds > 4) {
+          for (const time of noticedMs) expect(time ?? Number.POSITIVE_INFINITY).toBeLessThan(NOTICE_MS);
+        }
+        expect(await findFaults(peers)).toEqual([]);
+      });
+    }
+  },
+);

@@ -26,7 +26,7 @@ const isKept = (peer: Peer, file: TestFile) =>
 test('a file that one attaches another fetches, and a cut in the middle only delays it', {
   timeout: 120_000,
 }, async () => {
-  const { peers } = await open('loopback', ['A', 'B']);
+  const { peers } = await open('loopback', ['A', 'B'], 0, 'relay-log');
   const [a, b] = peers as [Peer, Peer];
   const file = testFile(30);
   await attach(a, file);
@@ -54,7 +54,7 @@ function tellLies(): void {
 }
 
 labTest('50 MB from two who have them, cut twice, while a third sends something else', 400_000, async () => {
-  const { peers, lab } = await open('lab', ['A', 'B', 'C', 'D']);
+  const { peers, lab } = await open('lab', ['A', 'B', 'C', 'D'], 0, 'relay-log');
   const [a, b, c, d] = peers as [Peer, Peer, Peer, Peer];
   const file = testFile(50);
   for (const peer of [a, b, c]) await attach(peer, file);

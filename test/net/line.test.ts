@@ -15,7 +15,7 @@ const open = closedAfterEach(openMeeting);
 
 const isLiveWith = (peer: Peer, count: number): Promise<unknown> =>
   until(`${peer.name} is live with ${count}`, 15_000, async () =>
-    (await peer.status()).startsWith(`Live with ${count}`),
+    (await peer.status()).startsWith(`${count + 1} online`),
   );
 
 labTest('three go on writing while the line of one flaps', 400_000, async () => {
@@ -48,7 +48,7 @@ describe('over 40 ms of line', () => {
       if (loss <= 0.05) {
         for (const { page } of peers) {
           const statuses = await page.evaluate(() => window.inPage.statuses);
-          expect(statuses.filter(({ at, words }) => at > from && !words.startsWith('Live'))).toEqual([]);
+          expect(statuses.filter(({ at, words }) => at > from && !words.includes(' online'))).toEqual([]);
         }
       }
       await Promise.all(peers.map((peer) => peer.type(5)));
@@ -59,10 +59,10 @@ describe('over 40 ms of line', () => {
 });
 
 labTest(
-  'two who cannot reach each other write through a third, and are told when it leaves',
+  'without a storing relay, two who cannot reach each other write through a third, and are told when it leaves',
   120_000,
   async () => {
-    const meeting = await open('lab', ['A', 'B', 'C']);
+    const meeting = await open('lab', ['A', 'B', 'C'], 0, 'relay-log');
     const { peers, lab } = meeting;
     const [a, b, c] = peers as [Peer, Peer, Peer];
     await lab?.router.set({ cuts: bothWays(1, [3], 'udp') });
@@ -74,7 +74,7 @@ labTest(
     const leftAt = Date.now();
     for (const peer of [a, c]) {
       await until(`${peer.name} is told`, 20_000, async () =>
-        (await peer.status()).startsWith('Not reaching'),
+        (await peer.status()).startsWith('Not syncing'),
       );
     }
     console.log(`told after ${Date.now() - leftAt} ms: ${await a.status()}`);

@@ -26,9 +26,15 @@ export function InvitedMeeting(props: { readonly invite: Invite; readonly copy: 
       <div>
         <p className={styles.title}>{invite.title || 'Untitled meeting'}</p>
         <p className={styles.where}>
-          Meets at{' '}
+          {invite.writeKey ? 'You can view' : 'You can edit'} · Syncs through{' '}
           {invite.relays.map((relay) => (isLoopback(relay) ? 'this computer' : relayName(relay))).join(', ')}
         </p>
+        {invite.series && (
+          <p className={styles.copy}>
+            This invite is for the series: you get each next meeting
+            {!invite.series.writeKey && ', and its members get the ones you plan'}.
+          </p>
+        )}
         {WORDS[copy] && <p className={styles.copy}>{WORDS[copy]}</p>}
         {blocked && (
           <p className={styles.warning}>

@@ -69,8 +69,8 @@ export function JoinView(props: JoinViewProps) {
         <h1>Join a meeting</h1>
         <p className={styles.lead}>
           {host.kind === 'browser'
-            ? 'Nothing to install, no account. The meeting is kept in this browser, and you write in it together.'
-            : 'You get a whole copy on this computer, and write in it together.'}
+            ? 'Nothing to install, no account. The meeting is kept in this browser.'
+            : 'You get a whole copy on this computer.'}
         </p>
         <TextField
           label="Invite"

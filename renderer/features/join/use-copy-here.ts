@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';
-import { readRoomMemory, roomKey, sameInvite } from '../../session/room/room-memory.ts';
+import { readRoomMemory, roomKey } from '../../session/room/room-memory.ts';
+import { isSameRoom } from '../../session/room/with-invite.ts';
 import { useServices } from '../../session/services.tsx';
 
 /** What of an invite's meeting is on this computer already. */
@@ -53,6 +54,7 @@ async function findCopy(
   if (entry.deletedAt !== null) return entry.waiting ? 'none' : 'deleted';
   const { room } = readRoomMemory(await kept(invite.meeting), invite.meeting);
   if (!room) return entry.waiting ? 'none' : 'unshared';
-  if (sameInvite(room.invite, invite)) return 'same-room';
+  if (isSameRoom(room.invite, invite)) return 'same-room';
+  if (room.ended) return entry.waiting ? 'none' : 'unshared';
   return entry.waiting ? 'awaited' : 'other-room';
 }

@@ -8,10 +8,12 @@ import { type ClockPhase, clockAt, formatTimer } from '../../../shared/domain/ru
 import { elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import { type Duration, type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { useServices } from '../../session/services.tsx';
+import { useSharingStates } from '../../session/sharing/use-sharing-states.ts';
 import { cx } from '../../ui/cx.ts';
 import { behindPlan } from './arrange-meetings.ts';
 import styles from './live-card.module.css';
 import type { LiveItem, MeetingSummary } from './meeting-summary.ts';
+import { SyncBadge } from './sync-badge.tsx';
 import { useClock } from './use-clock.ts';
 
 const ANOTHER_DAY = 12 * 60 * MINUTE;
@@ -36,12 +38,14 @@ export function LiveCard(props: {
           clock.remaining,
           now,
         );
+  const sharing = useSharingStates()(meeting.id);
   return (
     <section className={cx(styles.card, clock.phase === 'over' && styles.over)} aria-label="Live now">
       <div>
         <div className={styles.live}>
           <span className={styles.pulse} aria-hidden />
           Live now{meeting.dayCount > 1 && ` · day ${day} of ${meeting.dayCount}`}
+          <SyncBadge state={sharing} />
         </div>
         <h2>{meeting.title || 'Untitled meeting'}</h2>
         <p className={styles.item}>{live.item}</p>

@@ -1,6 +1,8 @@
 import { Copy, LayoutTemplate, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
+import type { RoomMemory } from '../../session/room/room-memory.ts';
 import { useServices } from '../../session/services.tsx';
+import { useSharingStates } from '../../session/sharing/use-sharing-states.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
@@ -8,6 +10,7 @@ import { Meter } from '../../ui/meter.tsx';
 import { contentsOf, dateMark, stateOf, whenOf } from './describe-meeting.ts';
 import styles from './meeting-list.module.css';
 import type { MeetingSummary } from './meeting-summary.ts';
+import { SyncBadge } from './sync-badge.tsx';
 import { useFocusBeside } from './use-focus-beside.ts';
 import type { LibraryActs } from './use-library-acts.ts';
 
@@ -24,6 +27,7 @@ export interface MeetingListProps {
 /** A titled list of meetings, one line of facts each. Nothing at all when there are none. */
 export function MeetingList(props: MeetingListProps) {
   const id = useId();
+  const sharingOf = useSharingStates();
   if (props.meetings.length === 0) return null;
   return (
     <section aria-labelledby={id} className={styles.section}>
@@ -37,6 +41,7 @@ export function MeetingList(props: MeetingListProps) {
             key={meeting.id}
             meeting={meeting}
             past={props.past}
+            sharing={sharingOf(meeting.id)}
             acts={props.acts}
             href={props.hrefOf(meeting)}
           />
@@ -50,6 +55,7 @@ function MeetingLine(props: {
   readonly meeting: MeetingSummary;
   readonly past: boolean;
   readonly acts: LibraryActs;
+  readonly sharing: RoomMemory;
   readonly href: string;
 }) {
   const { meeting, past, acts } = props;
@@ -79,6 +85,7 @@ function MeetingLine(props: {
         </div>
       </div>
       <div className={styles.state}>
+        <SyncBadge state={props.sharing} />
         {past && meeting.actionCount > 0 && (
           <>
             <Meter

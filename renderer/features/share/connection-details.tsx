@@ -61,7 +61,7 @@ function OpenDetails() {
       {details.relays.length === 0 && counters.length === 0 && (
         <p className={styles.note}>Nothing connects now.</p>
       )}
-      {details.relays.length > 0 && <h4>Meeting points</h4>}
+      {details.relays.length > 0 && <h4>Sync servers</h4>}
       <dl className={styles.table}>
         {details.relays.map((relay) => (
           <div key={relay.url} style={{ display: 'contents' }}>

@@ -1,10 +1,13 @@
-// Two acts that change with whom one works. They ask, because undo would not bring the others back.
+// Acts that change with whom one works. They ask, because undo would not bring the others back.
 
 import { type ReactNode, useState } from 'react';
+import { shownName } from '../../../shared/domain/people/peer-colour.ts';
 import { useSync, useSyncStatus } from '../../session/meeting-context.tsx';
+import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useToasts } from '../../ui/toast.tsx';
+import { failureWords } from './access-words.ts';
 import styles from './share-dialog.module.css';
 import { changes } from './sync-words.ts';
 
@@ -24,7 +27,7 @@ function Question(props: {
       await props.run();
     } catch (error) {
       setBusy(false);
-      setProblem(error instanceof Error ? error.message : String(error));
+      setProblem(failureWords(error));
     }
   };
   return (
@@ -55,26 +58,56 @@ function Question(props: {
   );
 }
 
-export function NewInviteQuestion({ onClose }: { readonly onClose: () => void }) {
+export function ResetQuestion(props: {
+  readonly remove: Member | null;
+  readonly isSeries: boolean;
+  readonly onClose: () => void;
+}) {
+  const { remove, onClose } = props;
+  const sync = useSync();
+  const { show } = useToasts();
+  const name = remove && shownName(remove.name);
+  const what = props.isSeries ? 'any meeting of this series' : 'this meeting';
+  return (
+    <Question
+      title={name ? `Remove ${name}?` : 'Reset invite links?'}
+      act={name ? 'Remove' : 'Reset links'}
+      onClose={onClose}
+      run={async () => {
+        await sync.resetLinks(remove);
+        show({ text: name ? `${name} was removed.` : 'Links reset.', tone: 'ok' });
+        onClose();
+      }}
+    >
+      {name && (
+        <p>
+          {name} is told, and keeps what they already have, but can no longer see or make changes in {what}.
+        </p>
+      )}
+      <p>Existing links to {what} stop working. Anyone who hasn’t joined yet needs a new link.</p>
+      <p>Everyone {name && 'else'} who has joined keeps their access, even if they are offline now.</p>
+    </Question>
+  );
+}
+
+export function StopQuestion({ onClose }: { readonly onClose: () => void }) {
   const sync = useSync();
   const { show } = useToasts();
   return (
     <Question
-      title="Move to a new invite?"
-      act="Make a new invite"
+      title="Stop sharing this meeting?"
+      act="Stop sharing"
       onClose={onClose}
       run={async () => {
-        await sync.newInvite();
-        show({ text: 'New invite made. Send it to everybody who is to go on.', tone: 'ok' });
-        onClose();
+        await sync.stopSharing();
+        show({ text: 'Sharing stopped. The meeting was deleted from the sync server.' });
       }}
     >
-      <p>Use this when the invite got into wrong hands.</p>
+      <p>The meeting and its attachments are deleted from the sync server, and its links stop working.</p>
       <p>
-        This copy goes on in a new room. Whoever has only the old invite keeps what they have, and stays
-        behind in the old room with it: nothing more comes to them from here, and nothing from them to you.
+        Everyone keeps the copy on their computer. Changes and attachments that haven’t reached you yet won’t
+        arrive.
       </p>
-      <p>Quorum tells nobody. You send the new invite to those who are to go on.</p>
     </Question>
   );
 }

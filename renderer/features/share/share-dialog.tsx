@@ -1,14 +1,15 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { usePeopleHere, useSync } from '../../session/meeting-context.tsx';
-import type { Room } from '../../session/sync-types.ts';
+import { useSync } from '../../session/meeting-context.tsx';
+import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { ENDED_WORDS, isOwner } from './access-words.ts';
 import { FirstShare } from './first-share.tsx';
 import { InvitePart } from './invite-part.tsx';
+import { MemberList } from './member-list.tsx';
 import { NamePart } from './name-part.tsx';
-import { PeopleRows } from './people-rows.tsx';
-import { LeaveQuestion, NewInviteQuestion } from './room-questions.tsx';
+import { LeaveQuestion, ResetQuestion, StopQuestion } from './room-questions.tsx';
 import styles from './share-dialog.module.css';
 import { useMeetingPoint } from './use-meeting-point.ts';
 import { WaysPart } from './ways-part.tsx';
@@ -24,7 +25,7 @@ export interface ShareDialogProps {
 export function ShareDialog(props: ShareDialogProps) {
   const room = useStore(useSync().room, ({ room }) => room);
   const point = useMeetingPoint();
-  const [asks, setAsks] = useState<'new-invite' | 'leave' | null>(null);
+  const [asks, setAsks] = useState<Member | 'reset' | 'stop' | 'leave' | null>(null);
   const close = () => setAsks(null);
   const { onClose } = props;
   const wasShared = useRef(room !== null);
@@ -39,55 +40,57 @@ export function ShareDialog(props: ShareDialogProps) {
     <>
       <Dialog
         title="Share this meeting"
-        size={room ? 'xl' : 'md'}
+        size="md"
         isOpen
         onOpenChange={(isOpen) => !isOpen && props.onClose()}
       >
         <div className={styles.name}>
           <NamePart onName={props.onName} />
         </div>
-        {room ? (
-          <div className={styles.columns}>
-            <div className={styles.left}>
-              <InvitePart invite={room.invite} own={point.own} />
-              <WaysPart room={room} />
-              <div className={styles.acts}>
-                <Button size="sm" onPress={() => setAsks('new-invite')}>
-                  New invite...
-                </Button>
-                <Button size="sm" onPress={() => setAsks('leave')}>
-                  Leave...
-                </Button>
-              </div>
+        {room?.ended ? (
+          <div className={styles.sections}>
+            <p>{ENDED_WORDS[room.ended]} You can keep what you have as a copy of your own, and edit that.</p>
+            <div>
+              <Button onPress={() => setAsks('leave')}>Keep as my own copy...</Button>
             </div>
-            <Copies room={room} />
+          </div>
+        ) : room ? (
+          <div className={styles.sections}>
+            <InvitePart room={room} own={point.own} />
+            <MemberList room={room} onRemove={setAsks} />
+            <details className={styles.disclosure}>
+              <summary>Network details</summary>
+              <WaysPart room={room} />
+            </details>
+            <div className={styles.acts}>
+              {isOwner(room) && (
+                <>
+                  <Button size="sm" onPress={() => setAsks('reset')}>
+                    Reset links...
+                  </Button>
+                  <Button size="sm" onPress={() => setAsks('stop')}>
+                    Stop sharing...
+                  </Button>
+                </>
+              )}
+              <Button size="sm" onPress={() => setAsks('leave')}>
+                Leave...
+              </Button>
+            </div>
           </div>
         ) : (
           <FirstShare point={point} relay={props.relay} settingsHref={props.settingsHref} />
         )}
       </Dialog>
-      {asks === 'new-invite' && <NewInviteQuestion onClose={close} />}
+      {asks !== null && asks !== 'stop' && asks !== 'leave' && (
+        <ResetQuestion
+          remove={asks === 'reset' ? null : asks}
+          isSeries={room?.invite.series !== undefined}
+          onClose={close}
+        />
+      )}
+      {asks === 'stop' && <StopQuestion onClose={close} />}
       {asks === 'leave' && <LeaveQuestion onClose={close} />}
     </>
-  );
-}
-
-/** Who has a copy, as far as they were met. */
-function Copies({ room }: { readonly room: Room }) {
-  const people = usePeopleHere();
-  return (
-    <section aria-labelledby="share-copies" className={styles.copies}>
-      <div className={styles.copiesHead}>
-        <h3 id="share-copies">People with a copy</h3>
-        <span>{people.length + 1}</span>
-      </div>
-      <PeopleRows />
-      {people.length === 0 && (
-        <p className={styles.note}>
-          {room.offline ? 'You work offline.' : 'Others appear here once they joined.'} They keep their copy
-          when they leave.
-        </p>
-      )}
-    </section>
   );
 }

@@ -31,18 +31,18 @@ export function StatusChip(props: { readonly isOpen: boolean; readonly onPress: 
 const SETTLED = 2_500;
 
 /** Speaks when the others are lost, found again or cannot be reached; all else is read on request. */
-function useAnnounced({ status, shared }: SyncFacts): void {
+function useAnnounced({ status, shared, ended }: SyncFacts): void {
   const { state, peers } = status;
   const said = useRef<string>(state);
   useEffect(() => {
-    if (!shared || state === said.current) return;
+    if (!shared || ended || state === said.current) return;
     const words =
       state === 'offline'
         ? 'You are offline. Everything is saved here.'
         : state === 'degraded'
           ? 'The connection needs a look.'
           : state === 'live'
-            ? `Live with ${peers}.`
+            ? `${peers + 1} online.`
             : '';
     if (!words) return;
     const timer = setTimeout(() => {
@@ -50,5 +50,5 @@ function useAnnounced({ status, shared }: SyncFacts): void {
       announce(words);
     }, SETTLED);
     return () => clearTimeout(timer);
-  }, [shared, state, peers]);
+  }, [shared, ended, state, peers]);
 }

@@ -2,7 +2,8 @@
 
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { clockAt, doubtWords } from '../../session/people/people-words.ts';
-import type { PersonHere, SyncHint, SyncStatus } from '../../session/sync-types.ts';
+import type { PersonHere, Room, SyncHint, SyncStatus } from '../../session/sync-types.ts';
+import { ENDED_WORDS } from './access-words.ts';
 
 /** Seen beside the words: a full dot is live, half a dot connects, a ring is alone, a dashed ring is offline. */
 export type ChipShape = 'full' | 'half' | 'ring' | 'dashed' | 'alert';
@@ -17,6 +18,7 @@ export interface ChipWords {
 /** What the chip knows beside the status. */
 export interface ChipFacts {
   readonly shared: boolean;
+  readonly ended?: Room['ended'];
   /** Own changes still on their way, as far as it has held for a moment; `null` while nothing steady can be said. */
   readonly onTheWay: number | null;
 }
@@ -31,18 +33,21 @@ const SHORT_HINT: Readonly<Record<SyncHint, string>> = {
   'some-unreached': 'somebody is not reached',
   'use-team-server': 'many at once',
   'doc-too-big': 'very large',
-  'relay-refused': 'meeting point refuses',
+  'relay-refused': 'sync server refuses',
+  'server-quota': 'over the size limit',
+  'server-full': 'sync server is full',
   'peer-dropped': 'somebody was dropped',
   'other-version': 'different versions',
   'copies-differ': 'copies differ',
 };
 
-export function chipWords(status: SyncStatus, { shared, onTheWay }: ChipFacts): ChipWords {
+export function chipWords(status: SyncStatus, { shared, onTheWay, ended }: ChipFacts): ChipWords {
+  if (ended) return { shape: 'ring', main: 'No longer shared', rest: '' };
   const { state, peers, unsent, hint } = status;
   const nobodyElse: ChipWords = {
     shape: 'ring',
     main: 'Nobody else here',
-    rest: unsent > 0 ? `${changes(unsent)} not sent yet` : '',
+    rest: unsent > 0 ? `${changes(unsent)} not sent yet` : status.lastConfirmedAt === null ? '' : 'Synced',
   };
   switch (state) {
     case 'alone':
@@ -62,15 +67,15 @@ export function chipWords(status: SyncStatus, { shared, onTheWay }: ChipFacts): 
         ...(hint && asksForAct(hint)
           ? { shape: 'alert', rest: SHORT_HINT[hint] }
           : { shape: 'full', rest: onTheWay === null ? '' : deliveryWords(onTheWay) }),
-        main: `Live with ${peers}`,
+        main: `${peers + 1} online`,
       };
     case 'degraded':
-      return { shape: 'alert', main: 'Not reaching the others', rest: hint ? SHORT_HINT[hint] : '' };
+      return { shape: 'alert', main: 'Not syncing', rest: hint ? SHORT_HINT[hint] : '' };
   }
 }
 
 function deliveryWords(count: number): string {
-  if (count === 0) return 'all confirmed';
+  if (count === 0) return 'Synced';
   return count === 1 ? '1 change on its way' : `${count} changes on their way`;
 }
 
@@ -82,8 +87,9 @@ export function changes(count: number): string {
 /** The state in a sentence, for the Connection panel. */
 export function stateSentence(
   status: SyncStatus,
-  facts: Pick<ChipFacts, 'shared'> & { readonly byChoice: boolean },
+  facts: Pick<ChipFacts, 'shared' | 'ended'> & { readonly byChoice: boolean },
 ): string {
+  if (facts.ended) return ENDED_WORDS[facts.ended];
   const { unsent, peers } = status;
   const waiting =
     unsent > 0 ? ` ${changes(unsent)} of yours ${unsent === 1 ? 'is' : 'are'} not with anyone else yet.` : '';
@@ -97,14 +103,14 @@ export function stateSentence(
       return `No connection. Keep writing: everything is saved here and merges when you are back.${waiting}`;
     case 'looking':
       if (status.nobodyElse) return `Nobody else has this meeting open.${waiting}`;
-      if (!status.relayUp) return `Connecting to the meeting point.${waiting}`;
-      return `The meeting point answers. Looking for the others.${waiting}`;
+      if (!status.relayUp) return `Connecting to the sync server.${waiting}`;
+      return `The sync server answers. Looking for the others.${waiting}`;
     case 'connecting':
       return `Somebody is there; the connection is being made.${waiting}`;
     case 'live':
       return `${people(peers)} ${peers === 1 ? 'is' : 'are'} live with you. ${unsent === 0 ? 'At least one other computer has every change of yours.' : `${changes(unsent)} of yours ${unsent === 1 ? 'is' : 'are'} on the way.`}`;
     case 'degraded':
-      return `Others are there, but this computer does not reach them. Your work is saved here.${waiting}`;
+      return `Changes are not getting through. Your work is saved here.${waiting}`;
   }
 }
 
@@ -121,11 +127,11 @@ export interface HintWords {
 export const HINTS: Readonly<Record<SyncHint, HintWords>> = {
   'needs-turn': {
     title: 'No direct way to the others.',
-    text: 'Your network lets Quorum reach the meeting point but no other computer. Try another network, such as a phone’s, or ask who runs the relay to add TURN to it. Until then everything is saved here.',
+    text: 'Your network lets Quorum reach the sync server but no other computer. Try another network, such as a phone’s, or ask who runs the relay to update it. Until then everything is saved here.',
   },
   'some-unreached': {
     title: 'Somebody else is in the room and is not reached.',
-    text: 'Their network or yours lets them reach the meeting point, but no way leads from there to this computer. Those you are live with have everything; whoever runs the relay can add TURN to it.',
+    text: 'Their network or yours lets them reach the sync server, but no way leads from there to this computer. Those you are live with have everything; whoever runs the relay can add TURN to it.',
   },
   'use-team-server': {
     title: 'Many people at once.',
@@ -136,8 +142,16 @@ export const HINTS: Readonly<Record<SyncHint, HintWords>> = {
     text: 'Past 8 MB joining takes long, and past 32 MB changes of others are no longer taken. Remove pasted text that nobody needs, or go on in a new meeting.',
   },
   'relay-refused': {
-    title: 'The meeting point refuses this computer.',
+    title: 'The sync server refuses this computer.',
     text: 'It has too many connections, or takes no more from this network. Quorum tries again by itself; ask who runs the relay if it stays.',
+  },
+  'server-quota': {
+    title: 'This meeting is over its size limit on the sync server.',
+    text: 'Your changes are saved here, and Quorum keeps trying. Ask whoever runs the server to raise the limit.',
+  },
+  'server-full': {
+    title: 'The sync server is out of space.',
+    text: 'Your changes are saved here, and Quorum keeps trying. Tell whoever runs the server.',
   },
   'peer-dropped': {
     title: 'Somebody sends what cannot be read.',
@@ -158,6 +172,7 @@ const PATHS: Readonly<Record<PersonHere['path'], string>> = {
   direct: 'direct',
   relayed: 'through the relay, no direct way',
   'through-peer': 'through somebody else',
+  server: 'through the sync server',
   unknown: 'finding a way',
 };
 

@@ -20,7 +20,14 @@ export function useSyncFacts(): SyncFacts {
   const room = useStore(sync.room, ({ room }) => room);
   const onTheWay = useSteadyCount(status.unsent);
   return useMemo(
-    () => ({ status, room, shared: room !== null, byChoice: room?.offline ?? false, onTheWay }),
+    () => ({
+      status,
+      room,
+      ended: room?.ended,
+      shared: room !== null,
+      byChoice: room?.offline ?? false,
+      onTheWay,
+    }),
     [status, room, onTheWay],
   );
 }

@@ -79,7 +79,7 @@ function watchSync(
   const isCut = () => {
     const room = sync.room.getState().room;
     const { state, waiting } = sync.status.getState();
-    return state === 'offline' && room !== null && !room.offline && !waiting;
+    return state === 'offline' && room !== null && !room.offline && !room.ended && !waiting;
   };
   const tellOffline = () => begin({ kind: 'offline', since: sync.status.getState().since });
   if (isCut()) tellOffline();

@@ -1,12 +1,13 @@
 // Connection lifecycle: connects, leaves and connects anew as the room, the person and the page ask
 // for it, one after the other.
 
-import type * as Y from 'yjs';
 import type { StoreApi } from 'zustand/vanilla';
 import { createDisposer } from '../../../shared/base/disposer.ts';
 import type { Host } from '../../platform/host.ts';
 import type { FollowedFiles } from '../files.ts';
 import type { Me } from '../services.tsx';
+import type { RelayService } from '../sharing/relay-service.ts';
+import type { ReplicaOptions } from '../sharing/replica.ts';
 import type { Caret, MeetingSync, Merge, Room } from '../sync-types.ts';
 import { whenIdle } from '../when-idle.ts';
 import type { Connection, Connector } from './connection.ts';
@@ -29,7 +30,8 @@ export interface ConnectionLifecycle
 }
 
 export interface ConnectionLifecycleOptions {
-  readonly doc: Y.Doc;
+  readonly source: Pick<ReplicaOptions, 'stored' | 'meeting'>;
+  readonly relays: RelayService | undefined;
   readonly me: Me;
   readonly session: string;
   readonly room: StoreApi<{ readonly room: Room | null }>;
@@ -50,7 +52,7 @@ export interface ConnectionLifecycleOptions {
 const AGAIN_AFTER = 5_000;
 
 export function createConnectionLifecycle(options: ConnectionLifecycleOptions): ConnectionLifecycle {
-  const { doc, session, room, host, clock, monitor } = options;
+  const { source, session, room, host, clock, monitor } = options;
   const off = createDisposer();
   let me = options.me;
   let place: Place = { view: '', item: null };
@@ -69,7 +71,9 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
 
   function wanted(): Room | null {
     const { room: current } = room.getState();
-    return started && !hidden && !paused && !closed && current && !current.offline ? current : null;
+    return started && !hidden && !paused && !closed && current && !current.offline && !current.ended
+      ? current
+      : null;
   }
 
   function settle(): void {
@@ -96,18 +100,19 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
 
   async function enter(next: Room): Promise<void> {
     const { invite } = next;
-    const [{ createConnector }] = await Promise.all([
+    const [{ createConnector }, hub] = await Promise.all([
       fetchConnection(),
+      options.relays?.hub() ?? null,
       host.allowRelays(invite.relays),
       leaving,
     ]);
     // Much may have happened meanwhile.
     if (!sameConnection(next, wanted())) return settle();
-    connector ??= createConnector(doc);
+    connector ??= createConnector(source.stored.doc);
     connectedTo = next;
     connection = connector.connect({
-      invite,
-      me,
+      hub,
+      source: { ...source, room: next, me: () => me },
       session,
       place,
       unsent: monitor.unsent(),
@@ -133,7 +138,7 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
 
   function kick(reason: 'online' | 'resume' | 'user'): void {
     if (reason === 'resume') clock.resume();
-    connection?.mesh.kick(reason);
+    connection?.kick(reason);
     if (!connection) settle();
     monitor.changed();
   }
@@ -192,7 +197,7 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
       monitor.paused(next);
       settle();
     },
-    allow: (device) => connection?.mesh.allow(device),
+    allow: (device) => connection?.mesh?.allow(device),
     close: async () => {
       closed = true;
       if (again !== null) clearTimeout(again);

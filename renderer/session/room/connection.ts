@@ -1,27 +1,25 @@
-// One stay in a room: the mesh and what stands on it. Fetched only when a meeting is in a room, with y-webrtc and all keys.
+// One connection to a room: its transports and what runs on them. Fetched only when a meeting is in a room, with y-webrtc and all keys.
 
 import { Awareness } from 'y-protocols/awareness';
 import type * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
 import { clientsOf } from '../../../shared/doc/writers.ts';
-import type { Invite } from '../../../shared/invite/invite.ts';
-import { deriveRoomKeys } from '../../../shared/invite/room-keys.ts';
 import { createExchange } from '../../sync/blobs/exchange.ts';
 import { PROTOCOL } from '../../sync/link/wire.ts';
-import { joinMesh } from '../../sync/mesh/join-mesh.ts';
-import type { Mesh } from '../../sync/mesh/mesh-types.ts';
+import type { RemotePeer } from '../../sync/transport.ts';
 import type { FollowedFiles } from '../files.ts';
-import type { Me } from '../services.tsx';
+import type { ReplicaOptions } from '../sharing/replica.ts';
+import type { SyncHub } from '../sharing/sync-hub.ts';
 import type { Merge } from '../sync-types.ts';
 import { type MergeOptions, watchMerges } from './merges.ts';
 import type { SessionHere } from './people.ts';
 import { createPresence, type Place, type Presence } from './presence.ts';
 import { type PresenceState, readPresence } from './presence-state.ts';
 import type { RoomClock } from './room-clock.ts';
+import { openTransports, type Transports } from './transports.ts';
 
-export interface Connection {
-  readonly mesh: Mesh;
+export interface Connection extends Transports {
   readonly presence: Presence;
   /** The sessions of other computers. */
   sessions(): readonly SessionHere[];
@@ -32,8 +30,8 @@ export interface Connection {
 }
 
 export interface ConnectionOptions {
-  readonly invite: Invite;
-  readonly me: Me;
+  readonly hub: SyncHub | null;
+  readonly source: ReplicaOptions;
   readonly session: string;
   readonly place: Place;
   readonly unsent: number;
@@ -69,14 +67,11 @@ export function createConnector(doc: Y.Doc): Connector {
 }
 
 function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOptions): Connection {
-  const { invite, me, session, place, unsent, clock, newId } = options;
-  const { user, device, name } = me;
+  const { hub, source, session, place, unsent, clock, newId } = options;
+  const { user, device, name } = source.me();
   const presence = createPresence(awareness, { identity: { user, device }, name, place });
-  const mesh = joinMesh({
-    doc,
+  const transports = openTransports(hub, source, {
     awareness,
-    keys: deriveRoomKeys(invite.secret),
-    relays: invite.relays,
     // Yjs may have changed the document's number since, where somebody else wrote under it; presence goes by this one.
     hello: {
       protocol: PROTOCOL,
@@ -89,17 +84,17 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
     },
     unsent,
     earlier: unsent > 0 ? clientsOf(doc, user) : undefined,
-    now: () => performance.now(),
   });
+  const { transport } = transports;
   const others = watchOthers(awareness, options.onPresence);
   const size = watchSize(doc);
-  const offClock = clock.connect(mesh);
+  const offClock = clock.connect(transport);
   const offFiles = options.files.connect((parts) =>
-    createExchange({ way: mesh.files, device, now: () => performance.now(), ...parts }),
+    createExchange({ way: transport.files, device, now: () => performance.now(), ...parts }),
   );
   const offMerges = watchMerges({
     doc,
-    mesh,
+    transport,
     user,
     newId,
     now: clock.shared.now,
@@ -107,16 +102,16 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
     beforeMerge: options.beforeMerge,
     onMerge: options.onMerge,
   });
-  const offHeard = mesh.state.subscribe(({ peers }) => presence.setHeard(peers.length > 0));
+  const offHeard = transport.state.subscribe(({ peers }) => presence.setHeard(peers.length > 0));
 
   return {
-    mesh,
+    ...transports,
     presence,
     sessions: () =>
-      mesh.state
+      transport.state
         .getState()
         .peers.filter(({ hello }) => hello.device !== device)
-        .map((peer) => ({ peer, ...others.of(peer.hello.client, peer.hello.user) })),
+        .map((peer) => ({ peer, ...others.of(peer) })),
     get docBytes() {
       return size.bytes;
     },
@@ -128,7 +123,7 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
       others.dispose();
       size.dispose();
       presence.dispose();
-      return mesh.leave();
+      return transports.leave();
     },
   };
 }
@@ -154,9 +149,9 @@ function watchOthers(awareness: Awareness, onChange: () => void) {
   onAwareness({ added: [...awareness.getStates().keys()], updated: [], removed: [] });
   return {
     /** Only what somebody says of themselves: the link has proven who they are. */
-    of: (client: number, user: string) => {
-      const said = read.get(client);
-      return said?.state?.user === user ? said : nothing;
+    of: ({ hello, presence }: RemotePeer) => {
+      const said = presence ? { ...presence, state: readPresence(presence.state) } : read.get(hello.client);
+      return said?.state?.user === hello.user ? said : nothing;
     },
     dispose: () => awareness.off('change', onAwareness),
   };

@@ -1,23 +1,25 @@
 // The room of an open meeting as the screens see it, from the first moment on. Light: all that connects (y-webrtc, keys,
 // presence) is fetched when the meeting is in a room, and not before what there is of it is on the screen.
 
-import type * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createDisposer } from '../../../shared/base/disposer.ts';
-import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { type Invite, MAX_TITLE, SECRET_LENGTH } from '../../../shared/invite/invite.ts';
+import type { StoredMeeting } from '../../storage/stored-meeting.ts';
 import { followFiles, type MeetingFiles } from '../files.ts';
 import type { Me, Services } from '../services.tsx';
+import { waitsForSeries } from '../sharing/series-link.ts';
+import { readMemory } from '../sharing/shared-meetings.ts';
+import type { SyncHub } from '../sharing/sync-hub.ts';
 import type { MeetingSync, Merge, Room } from '../sync-types.ts';
 import { createConnectionLifecycle } from './connection-lifecycle.ts';
 import { keepMemory } from './memory-keeper.ts';
 import { createRoomClock } from './room-clock.ts';
-import { type RoomMemory, sameInvite, sameRelays } from './room-memory.ts';
+import { type RoomMemory, sameInvite } from './room-memory.ts';
 import { createStatusMonitor } from './status-monitor.ts';
 import { createSyncLog, mergeWords } from './sync-log.ts';
 
-export type SyncServices = Pick<Services, 'library' | 'host' | 'now' | 'newId' | 'me'>;
+export type SyncServices = Pick<Services, 'library' | 'host' | 'now' | 'newId' | 'me' | 'relays'>;
 
 export interface SessionSync {
   readonly sync: MeetingSync;
@@ -31,8 +33,7 @@ export interface SessionSync {
 }
 
 export interface SyncOptions {
-  readonly id: MeetingId;
-  readonly doc: Y.Doc;
+  readonly stored: StoredMeeting;
   /** What was remembered when the meeting was opened. */
   readonly memory: RoomMemory;
   /** A copy of a damaged meeting to look at: it stays out of every room. */
@@ -46,10 +47,13 @@ export interface SyncOptions {
 
 const MAX_RELAYS = 8;
 const MERGES_KEPT = 20;
+const WAITS_FOR_SERIES =
+  'This meeting will be shared with its series as soon as the sync server can be reached.';
 
 export function openSync(services: SyncServices, options: SyncOptions): SessionSync {
   const { library, host, now, newId, me } = services;
-  const { id, doc, memory, wholeCopy, meeting, waiting } = options;
+  const { stored, memory, wholeCopy, meeting, waiting } = options;
+  const { id, doc } = stored;
   const off = createDisposer();
   const session = newId();
   const room = createStore<{ readonly room: Room | null }>(() => ({ room: memory.room }));
@@ -63,7 +67,8 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   off.add(files.dispose);
 
   const lifecycle = createConnectionLifecycle({
-    doc,
+    source: { stored, meeting },
+    relays: services.relays,
     me,
     session,
     room,
@@ -94,32 +99,56 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   /** Rooms on their way to the disk: what is read back meanwhile is older. */
   let keeping = 0;
 
-  async function keep(next: Room | null): Promise<void> {
+  /** Takes a function because relays change the stored room too. */
+  async function keep(change: (room: Room | null) => Room | null): Promise<void> {
     if (wholeCopy) throw new Error('The whole copy of a damaged meeting cannot be shared');
     keeping += 1;
-    enter(next);
+    enter(change(room.getState().room));
     try {
-      await keeper.change((kept) => ({ ...kept, room: next }), 'now');
+      await keeper.change((kept) => ({ ...kept, room: change(kept.room) }), 'now');
+      const kept = await readMemory(library, id);
+      if (keeping === 1) adopt(kept.room);
     } finally {
       keeping -= 1;
     }
   }
 
   async function makeRoom(relays: readonly string[]): Promise<Invite> {
+    const device = (await services.relays?.hub())?.device;
     const secret = crypto.getRandomValues(new Uint8Array(SECRET_LENGTH));
     const invite: Invite = {
       secret,
+      ...(device && { owner: device.publicKey }),
       meeting: id,
       title: meeting.getState().meta.title.slice(0, MAX_TITLE),
       relays,
     };
-    await keep({ invite, joinedAt: now(), offline: false });
+    const made: Room = { invite, joinedAt: now(), offline: false, ...(device && { self: device.id }) };
+    await keep((current) => current ?? made);
     return invite;
   }
 
-  /** What another window of this computer did: shared, left, went offline. This one does the same. */
-  function follow({ room: kept }: RoomMemory): void {
-    if (keeping === 0 && !sameRoom(kept, room.getState().room)) enter(kept);
+  function adopt(kept: Room | null): void {
+    if (JSON.stringify(kept) !== JSON.stringify(room.getState().room)) enter(kept);
+  }
+
+  /** Follows what other windows and the relays changed. */
+  function follow(kept: RoomMemory): void {
+    if (keeping === 0) adopt(kept.room);
+    if (kept.unseen) keeper.change((before) => ({ ...before, unseen: false }), 'now').catch(console.warn);
+  }
+
+  async function managing(): Promise<
+    typeof import('../sharing/manage-access.ts') & { hub: SyncHub; current: Room }
+  > {
+    const [code, hub] = await Promise.all([
+      import('../sharing/manage-access.ts'),
+      services.relays?.hub(),
+      keeper.flush(),
+    ]);
+    const { room: current } = await readMemory(library, id);
+    if (!hub || !current) throw new Error('This meeting is not shared through a sync server.');
+    return { ...code, hub, current };
   }
 
   const sync: MeetingSync = {
@@ -131,27 +160,33 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     clock: clock.shared,
     share: async (relays) => {
       const { room: current } = room.getState();
+      // A room of its own would part it from the members of its series.
+      if (!current && (await waitsForSeries(library, id))) throw new Error(WAITS_FOR_SERIES);
       if (!current) return makeRoom(relays);
       const all = [...new Set([...current.invite.relays, ...relays])].slice(0, MAX_RELAYS);
       const invite = { ...current.invite, relays: all };
-      await keep({ ...current, invite, offline: false });
+      await keep((kept) => kept && { ...kept, invite: { ...kept.invite, relays: all }, offline: false });
       return invite;
     },
-    newInvite: async () => {
-      const { room: current } = room.getState();
-      if (!current) throw new Error('A meeting without a room has no invite to renew');
-      const invite = await makeRoom(current.invite.relays);
-      log.add('New invite: this copy moved to a new room. Who has only the old invite stays in the old one.');
-      return invite;
+    inviteFor: (choice) => managing().then(({ inviteFor, hub, current }) => inviteFor(hub, current, choice)),
+    resetLinks: async (remove) => {
+      const { resetLinks, hub, current } = await managing();
+      await resetLinks(hub, current, lifecycle.me(), remove?.key ?? null);
     },
+    stopSharing: async () => {
+      const { deleteFromRelays, hub, current } = await managing();
+      await deleteFromRelays(hub, current);
+      await keep(() => null);
+    },
+    setRelays: (relays) => managing().then(({ setRelays, hub }) => setRelays(hub, id, relays, now())),
     leaveRoom: async () => {
-      await keep(null);
+      await keep(() => null);
       log.add('Left the room: this copy stays on this computer, no longer connected.');
     },
     setOffline: async (offline) => {
       const { room: current } = room.getState();
       if (!current || current.offline === offline) return;
-      await keep({ ...current, offline });
+      await keep((kept) => kept && { ...kept, offline });
       log.add(offline ? 'Working offline, as chosen' : 'Connecting again, as chosen');
     },
     tryNow: () => {
@@ -184,9 +219,4 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
       await keeper.flush().catch(console.error);
     },
   };
-}
-
-function sameRoom(a: Room | null, b: Room | null): boolean {
-  if (!a || !b) return a === b;
-  return sameInvite(a.invite, b.invite) && sameRelays(a.invite, b.invite) && a.offline === b.offline;
 }

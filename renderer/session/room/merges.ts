@@ -8,13 +8,13 @@ import { compareRecords } from '../../../shared/domain/compare/compare-records.t
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { shownName } from '../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import type { Mesh } from '../../sync/mesh/mesh-types.ts';
+import type { Transport } from '../../sync/transport.ts';
 import type { Merge } from '../sync-types.ts';
 import type { Apart } from './people-here.ts';
 
 export interface MergeOptions {
   readonly doc: Y.Doc;
-  readonly mesh: Pick<Mesh, 'onCatchUp'>;
+  readonly transport: Pick<Transport, 'onCatchUp'>;
   readonly user: string;
   readonly newId: () => string;
   readonly now: () => Instant;
@@ -40,7 +40,7 @@ interface Open {
 }
 
 export function watchMerges(options: MergeOptions): Dispose {
-  const { doc, mesh, user, newId, now, apart: apartFrom, onMerge } = options;
+  const { doc, transport, user, newId, now, apart: apartFrom, onMerge } = options;
   let open: Open | null = null;
   let timer: ReturnType<typeof setTimeout> | null = null;
 
@@ -58,7 +58,7 @@ export function watchMerges(options: MergeOptions): Dispose {
     onMerge({ id: newId(), at: now(), authors, returned: names, changes, worthAStrip });
   }
 
-  const off = mesh.onCatchUp({
+  const off = transport.onCatchUp({
     begin: ({ session, user: other, name }) => {
       const parted = apartFrom(other);
       // The first copy of a joined meeting is no merge.

@@ -2,14 +2,14 @@
 // them. Pure, time is passed in. A list changes only when something that is shown has changed.
 
 import type { Instant } from '../../../shared/domain/time.ts';
-import type { MeshPeer } from '../../sync/mesh/mesh-types.ts';
+import type { RemotePeer } from '../../sync/transport.ts';
 import type { Liveness, PersonHere } from '../sync-types.ts';
 import { cleanName, type PresenceState } from './presence-state.ts';
 import type { SeenPerson } from './room-memory.ts';
 
 /** A session of another person that is connected, directly or through others. */
 export interface SessionHere {
-  readonly peer: MeshPeer;
+  readonly peer: RemotePeer;
   /** What it says of itself; `null` before it said anything. */
   readonly state: PresenceState | null;
   /** Monotonic, when what it says last changed. */

@@ -1,17 +1,17 @@
-// The room's clock of one open meeting (clock-core.ts) on real time and a real mesh. It outlives connections: what was
+// The room's clock of one open meeting (clock-core.ts) on real time and a real transport. It outlives connections: what was
 // taken over is carried on while offline.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { Hello } from '../../sync/link/link-types.ts';
-import type { Mesh, MeshState } from '../../sync/mesh/mesh-types.ts';
+import type { Transport, TransportState } from '../../sync/transport.ts';
 import type { SharedClock } from '../sync-types.ts';
 import { createClockCore } from './clock-core.ts';
 
 export interface RoomClock {
   readonly shared: SharedClock;
-  /** Measures over this mesh until it is disposed. */
-  connect(mesh: Pick<Mesh, 'state' | 'sendDatagram' | 'onDatagram'>): Dispose;
+  /** Measures over this transport until it is disposed. */
+  connect(transport: Pick<Transport, 'state' | 'sendDatagram' | 'onDatagram'>): Dispose;
   resume(): void;
 }
 
@@ -32,13 +32,13 @@ export function createRoomClock(self: ClockMember, wall: () => Instant): RoomClo
       uncertaintyMs: core.uncertainty,
       offsetMs: core.offset,
     },
-    connect: (mesh) => {
+    connect: (transport) => {
       let timer: ReturnType<typeof setTimeout> | null = null;
       const tick = () => {
         if (timer !== null) clearTimeout(timer);
         timer = setTimeout(tick, core.tick());
       };
-      const meet = (state: MeshState) => {
+      const meet = (state: TransportState) => {
         const linked = (link: string) => link === 'open' || link === 'suspect' || link === 'restarting';
         const peers = state.peers.map(({ hello, link }) => ({
           session: hello.session,
@@ -50,14 +50,14 @@ export function createRoomClock(self: ClockMember, wall: () => Instant): RoomClo
           state.relays.some(({ state: at, members }) => at === 'up' && members === 1),
         );
       };
-      send = mesh.sendDatagram;
-      meet(mesh.state.getState());
+      send = transport.sendDatagram;
+      meet(transport.state.getState());
       tick();
-      const offState = mesh.state.subscribe((state) => {
+      const offState = transport.state.subscribe((state) => {
         meet(state);
         tick();
       });
-      const offDatagram = mesh.onDatagram((session, bytes) => core.receive(session, bytes));
+      const offDatagram = transport.onDatagram((session, bytes) => core.receive(session, bytes));
       return () => {
         offState();
         offDatagram();

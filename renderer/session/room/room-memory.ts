@@ -7,6 +7,7 @@ import type { Instant } from '../../../shared/domain/time.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';
 import { isId } from '../identity.ts';
 import type { Room } from '../sync-types.ts';
+import { fieldsOf, isInstant, readRoom, textOf } from './read-room.ts';
 
 export interface SeenPerson {
   readonly user: string;
@@ -28,6 +29,10 @@ export interface RoomMemory {
   readonly wantedFiles: readonly string[];
   /** The files of the meeting that each other device last said to have. */
   readonly fileCopies: Readonly<Record<string, readonly string[]>>;
+  /** Changes arrived in the background since the meeting was last open. */
+  readonly unseen?: boolean;
+  /** Not shared yet: waits to join the shared series of this meeting. */
+  readonly follows?: MeetingId;
 }
 
 export const NO_ROOM: RoomMemory = {
@@ -41,7 +46,6 @@ export const NO_ROOM: RoomMemory = {
 
 const MAX_PEOPLE = 30;
 const MAX_SESSIONS = 50;
-const MAX_NAME = 200;
 const MAX_FILES = 2_000;
 
 export function roomKey(meeting: MeetingId): string {
@@ -49,8 +53,10 @@ export function roomKey(meeting: MeetingId): string {
 }
 
 export function readRoomMemory(kept: unknown, meeting: MeetingId): RoomMemory {
-  const { room, unsent, confirmedAt, people, wantedFiles, fileCopies } = fieldsOf(kept);
+  const { room, unsent, confirmedAt, people, wantedFiles, fileCopies, unseen, follows } = fieldsOf(kept);
   return {
+    ...(unseen === true && { unseen }),
+    ...(!room && isId(follows) && { follows: follows as MeetingId }),
     room: readRoom(room, meeting),
     unsent: Object.fromEntries(
       Object.entries(fieldsOf(unsent))
@@ -99,7 +105,13 @@ export function rememberPeople(
   return [...byUser.values()].sort((a, b) => b.lastSeen - a.lastSeen).slice(0, MAX_PEOPLE);
 }
 
+/** Changes made here would reach nobody: the invite is view-only, or access has ended. */
+export function isReadOnly(room: Room | null): boolean {
+  return room?.invite.writeKey !== undefined || room?.ended !== undefined;
+}
+
 export function unsentIn(memory: RoomMemory): number {
+  if (isReadOnly(memory.room)) return 0;
   return Object.values(memory.unsent).reduce((sum, count) => sum + count, 0);
 }
 
@@ -111,18 +123,6 @@ export function sameRelays(a: Invite, b: Invite): boolean {
   return a.relays.length === b.relays.length && a.relays.every((relay, i) => relay === b.relays[i]);
 }
 
-function readRoom(kept: unknown, meeting: MeetingId): Room | null {
-  const { invite, joinedAt, offline } = fieldsOf(kept);
-  const { secret, title, relays } = fieldsOf(invite);
-  if (!(secret instanceof Uint8Array) || secret.length !== 32 || !Array.isArray(relays)) return null;
-  const addresses = relays.filter((relay): relay is string => typeof relay === 'string').slice(0, 8);
-  return {
-    invite: { secret, meeting, title: textOf(title), relays: addresses },
-    joinedAt: isInstant(joinedAt) ? joinedAt : (0 as Instant),
-    offline: offline === true,
-  };
-}
-
 function readPerson(kept: unknown): SeenPerson[] {
   const { user, name, lastSeen } = fieldsOf(kept);
   return isId(user) && isInstant(lastSeen) ? [{ user, name: textOf(name), lastSeen }] : [];
@@ -131,18 +131,6 @@ function readPerson(kept: unknown): SeenPerson[] {
 function readFiles(kept: unknown): readonly string[] {
   const names = Array.isArray(kept) ? kept : [];
   return names.filter((name) => typeof name === 'string' && isSha256(name)).slice(0, MAX_FILES);
-}
-
-function fieldsOf(kept: unknown): Partial<Record<string, unknown>> {
-  return typeof kept === 'object' && kept !== null ? { ...kept } : {};
-}
-
-function textOf(value: unknown): string {
-  return typeof value === 'string' ? value.slice(0, MAX_NAME) : '';
-}
-
-function isInstant(value: unknown): value is Instant {
-  return typeof value === 'number' && Number.isFinite(value) && value >= 0;
 }
 
 function isCount(value: unknown): value is number {

@@ -5,15 +5,16 @@ import type * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
-import type { MeshState } from '../../sync/mesh/mesh-types.ts';
+import { SERVER, type TransportState } from '../../sync/transport.ts';
 import type { Me } from '../services.tsx';
 import type { PersonHere, Room, SyncDetails, SyncStatus } from '../sync-types.ts';
 import type { Connection } from './connection.ts';
 import type { MemoryKeeper } from './memory-keeper.ts';
 import { type Apart, followPeople } from './people-here.ts';
 import type { RoomClock } from './room-clock.ts';
-import { type RoomMemory, rememberPeople, unsentIn } from './room-memory.ts';
+import { isReadOnly, type RoomMemory, rememberPeople, unsentIn } from './room-memory.ts';
 import { isHeard, NOT_SHARED, nextStatus, type StatusMemory } from './status.ts';
+import { detailsOf } from './sync-details.ts';
 import { meshWords, peopleWords, type SyncLog, statusWords } from './sync-log.ts';
 import { countUnsent, type Unsent } from './unsent.ts';
 
@@ -61,7 +62,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   let connection: Connection | null = null;
   let paused = false;
   let offMesh: Dispose | null = null;
-  let seenMesh: MeshState | null = null;
+  let seenMesh: TransportState | null = null;
   let state: StatusMemory = NOT_SHARED;
   let confirmedAt = memory.confirmedAt;
   const taken = new Set(Object.keys(memory.unsent));
@@ -88,8 +89,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     keeper.change(change, own > 0 ? 'now' : 'soon').catch(console.error);
   }
 
-  function confirm(): void {
-    if (!unsent || unsent.count === 0) return;
+  function confirm({ forwarded }: TransportState): void {
+    if (!unsent || (unsent.count === 0 && !forwarded)) return;
     unsent.confirm();
     noteConfirmed();
   }
@@ -102,7 +103,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   }
 
   function changed(): void {
-    const mesh = connection?.mesh.state.getState() ?? null;
+    const mesh = connection?.transport.state.getState() ?? null;
     const at = performance.now();
     const { room: current } = room.getState();
     const before = state.status;
@@ -116,7 +117,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       device: me.device,
       schema: SCHEMA_VERSION,
       docBytes: connection?.docBytes ?? 0,
-      unsent: unsent?.count ?? 0,
+      unsent: isReadOnly(current) ? 0 : (unsent?.count ?? 0),
       confirmedAt,
       waiting: options.waiting(),
       at,
@@ -137,8 +138,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     offMesh = null;
     connection = next;
     if (!next) return;
-    offMesh = next.mesh.state.subscribe((mesh) => {
-      if (mesh.unsent === 0) confirm();
+    offMesh = next.transport.state.subscribe((mesh) => {
+      if (mesh.unsent === 0) confirm(mesh);
       changed();
     });
   }
@@ -211,7 +212,10 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       state = { ...state, triedSince: null, unreachedSince: null };
     },
     unsent: () => unsent?.count ?? 0,
-    apart: (user) => (confirmedAt === null && !unsent?.count ? null : people.apart(user)),
+    apart: (user) => {
+      if (confirmedAt === null && !unsent?.count && (user !== SERVER.user || options.waiting())) return null;
+      return user === SERVER.user ? { since: confirmedAt, wasAway: true } : people.apart(user);
+    },
     details: () => detailsOf(connection),
     remember: async () => {
       if (room.getState().room) keepSeen();
@@ -224,14 +228,6 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       unsent?.dispose();
     },
   };
-}
-
-function detailsOf(connection: Connection | null): SyncDetails {
-  if (!connection) return { digest: '', relays: [], counters: {}, dropped: [] };
-  const { relays, dropped, digest } = connection.mesh.state.getState();
-  const { refused, ...counters } = connection.mesh.counters();
-  const refusals = Object.entries(refused).map(([what, times]) => [`refused: ${what}`, times]);
-  return { digest, relays, counters: { ...counters, ...Object.fromEntries(refusals) }, dropped };
 }
 
 /** Whether the lists differ in nothing that is remembered: carets and round trips are not. */

@@ -2,13 +2,13 @@
 // nobody is called live before something was exchanged, nor after nothing was heard for a few seconds.
 
 import type { Instant } from '../../../shared/domain/time.ts';
-import type { MeshPeer, MeshState } from '../../sync/mesh/mesh-types.ts';
+import type { RemotePeer, TransportState } from '../../sync/transport.ts';
 import type { Room, SyncHint, SyncState, SyncStatus } from '../sync-types.ts';
 
 export interface StatusFacts {
   readonly room: Room | null;
   /** `null` while nothing connects: by choice, or not loaded yet. */
-  readonly mesh: MeshState | null;
+  readonly mesh: TransportState | null;
   /** The document is spoilt and not to be sent on. */
   readonly paused: boolean;
   /** What the computer says of its network. It may be wrong in both directions: a peer that is heard outweighs it. */
@@ -100,9 +100,9 @@ export function nextStatus(before: StatusMemory, facts: StatusFacts): StatusMemo
 }
 
 interface Around {
-  readonly others: readonly MeshPeer[];
-  readonly reached: readonly MeshPeer[];
-  readonly live: readonly MeshPeer[];
+  readonly others: readonly RemotePeer[];
+  readonly reached: readonly RemotePeer[];
+  readonly live: readonly RemotePeer[];
   /** Other connections in the room, as the relays count; `null`: none says so. */
   readonly around: number | null;
 }
@@ -118,12 +118,12 @@ function judge(
   { others, reached, live, around }: Around,
 ): Judged {
   const { room, mesh, at } = facts;
-  if (room?.offline || facts.paused) return { state: 'offline', hint: null };
+  if (room?.offline || room?.ended || facts.paused) return { state: 'offline', hint: null };
   if (!mesh) return { state: facts.online ? 'looking' : 'offline', hint: null };
   const isUnreached = unreachedSince !== null && at - unreachedSince >= UNREACHED_AFTER;
   const hint = troubles(facts, mesh, { reached, around, isUnreached });
   if (reached.length > 0) return { state: live.length > 0 ? 'live' : 'connecting', hint };
-  if (hint === 'peer-dropped') return { state: 'degraded', hint };
+  if (hint === 'peer-dropped' || mesh.problem) return { state: 'degraded', hint };
   if (!relayUp(mesh)) {
     const refused = mesh.relays.length > 0 && mesh.relays.every(({ state }) => state === 'refused');
     if (refused) return { state: 'degraded', hint: 'relay-refused' };
@@ -131,42 +131,43 @@ function judge(
     return { state: starting ? 'looking' : 'offline', hint: null };
   }
   if (!facts.online) return { state: 'offline', hint: null };
-  if (isUnreached) return { state: 'degraded', hint: 'needs-turn' };
+  if (isUnreached && !mesh.forwarded) return { state: 'degraded', hint: 'needs-turn' };
   return { state: others.length > 0 || (around ?? 0) > 0 ? 'connecting' : 'looking', hint: null };
 }
 
 /** What is wrong although somebody may be reached. */
 function troubles(
   { schema, docBytes }: StatusFacts,
-  { dropped }: MeshState,
+  { dropped, problem, forwarded }: TransportState,
   { reached, around, isUnreached }: Pick<Around, 'reached' | 'around'> & { readonly isUnreached: boolean },
 ): SyncHint | null {
+  if (problem) return problem;
   if (dropped.length > 0) return 'peer-dropped';
   if (reached.some(({ hello }) => hello.schema !== schema)) return 'other-version';
   if (reached.some(({ differs }) => differs)) return 'copies-differ';
   if (isUnreached) return 'some-unreached';
   const devices = new Set(reached.map(({ hello }) => hello.device)).size;
-  if (Math.max(devices, around ?? 0) + 1 > MAX_DEVICES) return 'use-team-server';
+  if (!forwarded && Math.max(devices, around ?? 0) + 1 > MAX_DEVICES) return 'use-team-server';
   return docBytes > MAX_DOC ? 'doc-too-big' : null;
 }
 
-export function isHeard({ link, lastHeard }: MeshPeer, at: number): boolean {
+export function isHeard({ link, lastHeard }: RemotePeer, at: number): boolean {
   if (link === 'none') return at - lastHeard < HEARD.through;
   return link === 'open' && at - lastHeard < HEARD.direct;
 }
 
-function keepExchanged(known: ReadonlySet<string>, others: readonly MeshPeer[]): ReadonlySet<string> {
+function keepExchanged(known: ReadonlySet<string>, others: readonly RemotePeer[]): ReadonlySet<string> {
   const now = others.filter((peer) => peer.equal || peer.differs || known.has(peer.hello.session));
   if (now.length === known.size && now.every(({ hello }) => known.has(hello.session))) return known;
   return new Set(now.map(({ hello }) => hello.session));
 }
 
-function relayUp(mesh: MeshState | null): boolean {
+function relayUp(mesh: TransportState | null): boolean {
   return mesh?.relays.some(({ state }) => state === 'up') ?? false;
 }
 
 /** Not counting the windows of this computer. */
-function othersInRoom(mesh: MeshState | null, device: string): number | null {
+function othersInRoom(mesh: TransportState | null, device: string): number | null {
   if (!mesh) return null;
   const counts = mesh.relays.flatMap(({ state, members }) =>
     state === 'up' && members !== null ? [members] : [],

@@ -4,7 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shownName } from '../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { relayName } from '../../platform/relay-places.ts';
-import type { DroppedPeer, MeshState, RelayView } from '../../sync/mesh/mesh-types.ts';
+import type { DroppedPeer, RelayView, TransportState } from '../../sync/transport.ts';
 import { nameList } from '../people/people-words.ts';
 import type { LogLine, Merge, PersonHere, SyncStatus } from '../sync-types.ts';
 import { cleanName } from './presence-state.ts';
@@ -49,7 +49,9 @@ const HINTS: Readonly<Record<NonNullable<SyncStatus['hint']>, string>> = {
   'needs-turn': 'Others are in the room, but there is no way to them',
   'use-team-server': 'More computers in the room than work well directly',
   'doc-too-big': 'The meeting is larger than works well',
-  'relay-refused': 'The meeting point does not let this computer in',
+  'relay-refused': 'The sync server does not let this computer in',
+  'server-quota': 'The meeting is over its size limit on the sync server',
+  'server-full': 'The sync server is out of space',
   'peer-dropped': 'Somebody is not listened to any more',
   'other-version': 'Somebody has another version of Quorum',
   'copies-differ': 'A copy of somebody else stays different from this one',
@@ -66,7 +68,7 @@ export function peopleWords(before: readonly PersonHere[], after: readonly Perso
   });
 }
 
-export function meshWords(before: MeshState | null, after: MeshState): readonly string[] {
+export function meshWords(before: TransportState | null, after: TransportState): readonly string[] {
   if (before?.relays === after.relays && before.dropped === after.dropped) return [];
   const known = new Map(before?.relays.map(({ url, state }) => [url, state]));
   const relays = after.relays.flatMap((relay) => relayWords(known.get(relay.url), relay));
@@ -78,9 +80,9 @@ export function meshWords(before: MeshState | null, after: MeshState): readonly 
 function relayWords(before: RelayView['state'] | undefined, { url, state }: RelayView): readonly string[] {
   if (before === state) return [];
   const name = relayName(url);
-  if (state === 'up') return [`Connected to the meeting point ${name}`];
-  if (state === 'refused') return [`The meeting point ${name} refuses this computer`];
-  return before === 'up' ? [`Lost the meeting point ${name}`] : [];
+  if (state === 'up') return [`Connected to the sync server ${name}`];
+  if (state === 'refused') return [`The sync server ${name} refuses this computer`];
+  return before === 'up' ? [`Lost the sync server ${name}`] : [];
 }
 
 function dropWords({ name, reason }: DroppedPeer): string {

@@ -27,6 +27,7 @@ import type { Library } from '../../storage/library.ts';
 import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { type EditMeeting, type EditServices, editStored } from '../edit-stored.ts';
 import type { Services } from '../services.tsx';
+import { inheritSeries } from '../sharing/series-link.ts';
 import { neighboursOf, spanOf } from './neighbours.ts';
 import { defaultChoices, type NextChoices } from './next-defaults.ts';
 import { rememberPlanned } from './planned.ts';
@@ -73,6 +74,7 @@ export async function planNext(
     remarks: choices.topics ? left.remarks : [],
   });
   await library.create((doc) => seedRecord(doc, made), { id, from: from.id });
+  await inheritSeries(library, from.id, id);
   await rememberPlanned(library, from.id, id, record);
   // Exports show the series and the next meetings, and published minutes must read as published.
   if (record.publications.length === 0) await announce(from, id, choices);

@@ -6,7 +6,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { type LibraryDb, type MeetingRow, rowsAfter, snapshotsFrom } from '../library-db.ts';
 import { loadMeeting } from '../load-meeting.ts';
-import { ROOMS, roomKey } from '../meeting-rows.ts';
+import { CHECKPOINTS, ROOMS, roomKey } from '../meeting-rows.ts';
 import type { CopyFolder } from './copy-folder.ts';
 import { encodeCopy } from './copy-format.ts';
 
@@ -37,7 +37,7 @@ async function copyMeeting(db: LibraryDb, folder: CopyFolder, meeting: MeetingRo
   const at = rows.at(-1)?.at ?? base?.at ?? meeting.createdAt;
   const room = roomKey(meeting.id);
   const settings = await db.settings
-    .filter(({ key }) => key === room || !(key.startsWith(ROOMS) || key.startsWith(OWN)))
+    .filter(({ key }) => key === room || ![ROOMS, CHECKPOINTS, OWN].some((prefix) => key.startsWith(prefix)))
     .toArray();
   const update = through > 0 ? new Uint8Array(Y.encodeStateAsUpdate(doc)) : null;
   doc.destroy();

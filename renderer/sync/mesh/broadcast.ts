@@ -8,7 +8,7 @@ import type * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { LOADED } from '../../../shared/doc/origins.ts';
 import type { Hello } from '../link/link-types.ts';
-import { PeerChange } from '../validation/peer-change.ts';
+import { PeerChange, RelayChange } from '../validation/peer-change.ts';
 import type { Outbox } from './outbox.ts';
 import { onwards, type Wire } from './wire.ts';
 
@@ -44,6 +44,8 @@ export function createBroadcast(options: BroadcastOptions): Broadcast {
   let confirmed = 0;
 
   const onUpdate = (update: Uint8Array, origin: unknown, _: Y.Doc, transaction: Y.Transaction) => {
+    // Peers get it from the relay too. One that cannot reach the relay sees our digest differ, and resyncs.
+    if (origin instanceof RelayChange) return onChange();
     const open = [...wires].filter((wire) => wire.open);
     if (origin instanceof PeerChange) {
       wroteAt.set(origin.from.session, now());

@@ -2,16 +2,14 @@
 
 import * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { CatchUpListener } from '../transport.ts';
 import type { PeerChange } from '../validation/peer-change.ts';
-import type { Mesh } from './mesh-types.ts';
-
-type Listener = Parameters<Mesh['onCatchUp']>[0];
 
 /** Without a change for so long, it is over even where others write on. */
 const QUIET_MS = 3_000;
 
 export interface CatchUps {
-  listen(listener: Listener): Dispose;
+  listen(listener: CatchUpListener): Dispose;
   opened(change: PeerChange): void;
   /** A change is about to get into the document. */
   changing(change: PeerChange): void;
@@ -22,7 +20,7 @@ export interface CatchUps {
 }
 
 export function createCatchUps(doc: Y.Doc, now: () => number): CatchUps {
-  const listeners = new Set<Listener>();
+  const listeners = new Set<CatchUpListener>();
   const open = new Map<PeerChange, { before: Uint8Array | null; last: number }>();
 
   const settled = (change: PeerChange) => {

@@ -5,7 +5,8 @@ import type { BanList } from '../validation/ban-list.ts';
 import type { Broadcast } from './broadcast.ts';
 import type { CatchUps } from './catch-up.ts';
 import type { Digest } from './digest.ts';
-import { readBeat, writeBeat } from './heartbeat-message.ts';
+import { type Beat, readBeat, writeBeat } from './heartbeat-message.ts';
+import type { MeshOptions } from './mesh-types.ts';
 import type { PresenceGossip } from './presence-gossip.ts';
 import type { Resync } from './resync.ts';
 import { GONE_MS, type Roster, type RosterEntry } from './roster.ts';
@@ -13,6 +14,9 @@ import type { Wire } from './wire.ts';
 
 /** Names that one end gives, of whom it lists 128 at most at a time. The oldest make room. */
 const MAX_NAMES = 512;
+const NO_ACK = { epoch: 0, seq: 0 } as const;
+
+type Progress = Pick<Beat, 'digest' | 'ack'>;
 
 export interface Heartbeats {
   /** What goes with the next heartbeat of this link. */
@@ -37,12 +41,14 @@ interface HeartbeatsOptions {
   readonly catchUps: CatchUps;
   readonly now: () => number;
   readonly broadcast: Broadcast;
+  readonly whenDurable: MeshOptions['whenDurable'];
   /** Somebody new, somebody gone, or something confirmed. */
   readonly onChange: () => void;
 }
 
 export function createHeartbeats(options: HeartbeatsOptions): Heartbeats {
   const { wires, roster, digest, sync, presence, banList, catchUps, now, broadcast, onChange } = options;
+  const awaitingDisk = new WeakSet<Wire>();
   let written = 0;
 
   const wireOf = (client: number) => [...wires].find(({ open }) => open?.hello.client === client);
@@ -58,7 +64,22 @@ export function createHeartbeats(options: HeartbeatsOptions): Heartbeats {
     return { client, age: Math.max(0, now() - heard), direct, equal: wire ? wire.sync.equal : equal };
   };
 
-  const write = (wire: Wire) => {
+  /** While changes are only in memory the acknowledgement is withheld. An extra heartbeat brings it once they are saved. */
+  const progressOf = (wire: Wire): Progress => {
+    const progress = { digest: digest.bytes(), ack: wire.acks.ack };
+    const saving = options.whenDurable?.();
+    if (!saving) return progress;
+    if (!awaitingDisk.has(wire)) {
+      awaitingDisk.add(wire);
+      void saving.then(() => {
+        awaitingDisk.delete(wire);
+        if (wire.open) wire.link?.send('beat', write(wire, progress));
+      });
+    }
+    return { ...progress, ack: NO_ACK };
+  };
+
+  const write = (wire: Wire, progress: Progress = progressOf(wire)): Uint8Array => {
     refresh();
     written += 1;
     const guests = [...roster.guests.values()].filter(
@@ -69,8 +90,7 @@ export function createHeartbeats(options: HeartbeatsOptions): Heartbeats {
     // Who comes back is introduced again.
     for (const client of wire.introduced) if (!roster.guests.has(client)) wire.introduced.delete(client);
     return writeBeat({
-      digest: digest.bytes(),
-      ack: wire.acks.ack,
+      ...progress,
       queued: wire.link?.queuedBytes ?? 0,
       introduced: strangers.map(({ hello }) => hello),
       known: guests.map(describe),
@@ -94,7 +114,7 @@ export function createHeartbeats(options: HeartbeatsOptions): Heartbeats {
     const equal = sync.compare(wire, beat.digest, beat.queued);
     wire.acks.acknowledge(beat.ack);
     if (equal) {
-      wire.acks.settle(broadcast.version);
+      if (beat.ack.epoch !== NO_ACK.epoch) wire.acks.settle(broadcast.version);
       catchUps.settled(wire.open.change);
     }
     broadcast.confirm(wire);

@@ -3,12 +3,13 @@
 import { createStore } from 'zustand/vanilla';
 import { createLink } from '../link/link.ts';
 import { kickSockets } from '../signal/signal-rooms.ts';
+import type { TransportState } from '../transport.ts';
 import { createLinkHandler } from './link-handler.ts';
 import { createLinkManager } from './link-manager.ts';
 import { createMaintenance } from './maintenance.ts';
 import { createMeshProtocol } from './mesh-protocol.ts';
 import { readState } from './mesh-state.ts';
-import type { Mesh, MeshOptions, MeshState } from './mesh-types.ts';
+import type { Mesh, MeshOptions } from './mesh-types.ts';
 import { createSignaling } from './signaling.ts';
 
 /** Throttles state updates caused by edits. Peers coming and going are published at once. */
@@ -36,12 +37,13 @@ export function joinMesh(options: MeshOptions): Mesh {
       proofKey: options.keys.proofKey,
       createLink: options.createLink ?? createLink,
       iceServers: signaling.iceServers,
+      beforeSignal: options.beforeSignal,
       wires,
       banList,
     },
     handler,
   );
-  const state = createStore<MeshState>(() => readState(protocol, signaling.relays()));
+  const state = createStore<TransportState>(() => readState(protocol, signaling.relays()));
   const stopMaintenance = createMaintenance(protocol, { links, signaling, onTick: publish });
 
   function publish(): void {

@@ -7,6 +7,7 @@ import type { BanList } from '../validation/ban-list.ts';
 import type { Peer, PeerEnd, PeerHost } from '../y-webrtc/peer.ts';
 import { createConnectionLimit } from './connection-limit.ts';
 import type { LinkHandler } from './link-handler.ts';
+import type { MeshOptions } from './mesh-types.ts';
 import type { Wire } from './wire.ts';
 
 /** Links that have not proven yet whose they are. */
@@ -14,7 +15,7 @@ const MAX_UNPROVEN = 16;
 /** y-webrtc is left in the belief of a connection, so that it does not make one anew at once. */
 const MUTE_MS = 30_000;
 
-export interface LinkManagerOptions {
+export interface LinkManagerOptions extends Pick<MeshOptions, 'beforeSignal'> {
   readonly self: Hello;
   readonly proofKey: Uint8Array;
   readonly createLink: CreateLink;
@@ -141,7 +142,11 @@ export function createLinkManager(options: LinkManagerOptions, handler: LinkHand
       },
     });
     return {
-      signal: (message) => wire.link?.signal(message),
+      signal: (message) => {
+        const wait = options.beforeSignal?.();
+        if (wait) void wait.then(() => wire.link?.signal(message));
+        else wire.link?.signal(message);
+      },
       send: (message) => handler.outgoing(wire, message),
       close: () => {
         clearTimeout(muted.get(peer));

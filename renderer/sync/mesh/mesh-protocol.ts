@@ -69,6 +69,7 @@ export function createMeshProtocol(
   });
   const presence = createPresenceGossip({ awareness, wires, roster, banList, outbox });
   const beats = createHeartbeats({
+    whenDurable: options.whenDurable,
     wires,
     roster,
     digest,

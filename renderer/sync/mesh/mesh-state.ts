@@ -1,8 +1,8 @@
 // The room as screens see it, put together anew from what the mesh knows.
 
+import type { RelayView, RemotePeer, TransportState } from '../transport.ts';
 import { toHex } from './digest.ts';
 import type { MeshProtocol } from './mesh-protocol.ts';
-import type { MeshPeer, MeshState, RelayView } from './mesh-types.ts';
 import type { RosterEntry } from './roster.ts';
 
 /** Asked for so often in vain, the documents will not become equal. */
@@ -11,9 +11,9 @@ const MAX_FAILED_RESYNCS = 4;
 export function readState(
   { wires, roster, banList, broadcast, digest }: MeshProtocol,
   relays: readonly RelayView[],
-): MeshState {
+): TransportState {
   const wireOf = new Map([...wires].map((wire) => [wire.open?.hello.client, wire]));
-  const describe = (guest: RosterEntry): MeshPeer => {
+  const describe = (guest: RosterEntry): RemotePeer => {
     const wire = wireOf.get(guest.hello.client);
     const link = wire?.link;
     const shared = { hello: guest.hello, lastHeard: Math.max(guest.heard, link?.lastHeard ?? 0) };

@@ -3,8 +3,9 @@
 import { WebrtcProvider } from 'y-webrtc';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { announceAgain, registerSignalRoom } from '../signal/signal-rooms.ts';
+import type { RelayView } from '../transport.ts';
 import type { PeerHost } from '../y-webrtc/peer.ts';
-import type { MeshOptions, RelayView } from './mesh-types.ts';
+import type { MeshOptions } from './mesh-types.ts';
 
 export interface Signaling {
   start(host: PeerHost): void;

@@ -1,6 +1,6 @@
 // Between y-webrtc and one relay: seals what goes out, opens and checks what comes in, and lets through nothing else.
 
-import type { SignallingState } from '../mesh/mesh-types.ts';
+import type { SignallingState } from '../transport.ts';
 import { type AnnounceTimer, createAnnounceTimer } from './announces.ts';
 import { readPeerMessage, subjectOf, type YMessage } from './peer-message.ts';
 import { type RelayMessage, readRelayMessage } from './relay-message.ts';

@@ -2,7 +2,7 @@
 // so both find each other here, in a module's own state, as y-webrtc has it.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import type { SignallingState } from '../mesh/mesh-types.ts';
+import type { SignallingState } from '../transport.ts';
 import { type AnnounceGate, createAnnounceGate } from './announces.ts';
 import { createSeal, type Seal } from './seal.ts';
 

@@ -1,7 +1,7 @@
 // One WebSocket that is always there again: notices silence itself, leaves a dead connection without waiting for it, and
 // tries anew soon. Knows texts, not what they say.
 
-import type { SignallingState } from '../mesh/mesh-types.ts';
+import type { SignallingState } from '../transport.ts';
 import { takeSocket, tryWebSocket } from './ready-sockets.ts';
 
 export interface SocketTuning {

@@ -2,7 +2,7 @@
 // allows it again.
 
 import type { Hello } from '../link/link-types.ts';
-import type { DroppedPeer } from '../mesh/mesh-types.ts';
+import type { DroppedPeer } from '../transport.ts';
 
 const STRIKES = 3;
 /** A fault that long ago says nothing of a device that stays for days. */

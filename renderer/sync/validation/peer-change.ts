@@ -8,3 +8,6 @@ export class PeerChange {
     this.from = from;
   }
 }
+
+/** The Yjs origin of what came from a relay's log. */
+export class RelayChange extends PeerChange {}

@@ -149,7 +149,10 @@ export function isReady({ store }: Y.Doc, { runs, deletes, needs }: UpdateFacts)
 }
 
 /** Something of it is not in the document yet. */
-export function bringsNews({ store }: Y.Doc, { runs, deletes }: UpdateFacts): boolean {
+export function bringsNews(
+  { store }: Y.Doc,
+  { runs, deletes }: Pick<UpdateFacts, 'runs' | 'deletes'>,
+): boolean {
   if (runs.some(({ client, to }) => to > Y.getState(store, client))) return true;
   return deletes.some(({ client, from, to }) => {
     const structs = store.clients.get(client);

@@ -13,7 +13,7 @@ import { bringsNews, isReady, readUpdate, type UpdateFacts } from './read-update
 const MB = 1024 * 1024;
 /** Of one change, unless it answers our asking for all. */
 export const MAX_UPDATE = 4 * MB;
-const MAX_DOCUMENT = 32 * MB;
+export const MAX_DOCUMENT = 32 * MB;
 const MAX_WAITING = MB;
 /** So much may come before the whole document is measured, which costs as much as sending it. */
 const UNMEASURED = MB;

@@ -80,7 +80,9 @@ export async function cutAndHeal(
   const noticedMs = await Promise.all(
     peers.map(async ({ page }) => {
       const statuses = await page.evaluate(() => window.inPage.statuses);
-      const lost = statuses.find(({ at, words }) => at > cutAt && at < healedAt && !words.startsWith('Live'));
+      const lost = statuses.find(
+        ({ at, words }) => at > cutAt && at < healedAt && !words.includes(' online'),
+      );
       return lost ? lost.at - cutAt : null;
     }),
   );

@@ -27,30 +27,30 @@ export function makeFile(name: string, size: number): TestFile {
   return { name, size, path, checksum: sum(bytes), remove: () => rmSync(folder, { recursive: true }) };
 }
 
-const files = ({ page }: Peer) => page.getByRole('region', { name: 'Files', exact: true });
+const files = ({ page }: Pick<Peer, 'page'>) => page.getByRole('region', { name: 'Files', exact: true });
 
-export async function attach(peer: Peer, { path, name }: TestFile): Promise<void> {
+export async function attach(peer: Pick<Peer, 'page'>, { path, name }: TestFile): Promise<void> {
   const chosen = peer.page.waitForEvent('filechooser');
   await peer.page.getByRole('button', { name: /^Attach( files)?$/ }).click();
   await (await chosen).setFiles(path);
   await files(peer).getByRole('button', { name, exact: true }).waitFor();
 }
 
-export async function pressFetch(peer: Peer, { name }: TestFile): Promise<void> {
+export async function pressFetch(peer: Pick<Peer, 'page'>, { name }: TestFile): Promise<void> {
   await files(peer)
     .getByRole('button', { name: `Fetch ${name}` })
     .click();
 }
 
 /** Bytes that have come, as the screen says; `null` while it is not being fetched. */
-export async function cameOf(peer: Peer, { name }: TestFile): Promise<number | null> {
+export async function cameOf(peer: Pick<Peer, 'page'>, { name }: TestFile): Promise<number | null> {
   const meter = files(peer).getByRole('meter', { name: `${name} has come` });
   const value = (await meter.count()) === 0 ? null : await meter.getAttribute('aria-valuenow');
   return value === null ? null : Number(value);
 }
 
 /** Of the bytes that are kept; `null`: there are none of that size. */
-export function keptChecksum(peer: Peer, { size }: TestFile): Promise<number | null> {
+export function keptChecksum(peer: Pick<Peer, 'page'>, { size }: TestFile): Promise<number | null> {
   return peer.page.evaluate(readKept, size);
 }
 

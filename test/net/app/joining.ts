@@ -48,6 +48,6 @@ export async function joinLarge(
   ]);
   const pressed = await guest.page.evaluate(() => window.inPage.pressedAt('Join'));
   if (at === null || pressed === null) throw new Error(`Not all there after ${patience} ms`);
-  await until('the guest is live', 10_000, async () => (await guest.status()).startsWith('Live'));
+  await until('the guest is live', 10_000, async () => (await guest.status()).includes(' online'));
   return at - pressed;
 }

@@ -4,6 +4,7 @@
 import { join } from 'node:path';
 import type { BrowserContext, Locator, Page } from 'playwright-core';
 import { ROOT } from '../../../build/scripts/project.ts';
+import { type BlockedTransport, blockTransport } from '../../e2e/support/block-transport.ts';
 import { importPage } from '../../e2e/support/import-page.ts';
 import type { Computer } from '../lab/lab.ts';
 import { installInPage } from './in-page.ts';
@@ -66,13 +67,21 @@ export interface PeerOptions {
   readonly start: () => Promise<BrowserContext>;
   /** What this computer's clock is ahead, milliseconds. */
   readonly clockAhead?: number;
+  readonly blocked?: BlockedTransport | undefined;
 }
 
 /** Chromium's own words for what the scenarios do to its network, and for a page that came over plain http. */
 const NETWORK_WORDS =
   /WebSocket connection to|net::ERR_|Failed to load resource|Cross-Origin-Opener-Policy header has been ignored/;
 
-export async function openPeer({ name, computer, url, start, clockAhead = 0 }: PeerOptions): Promise<Peer> {
+export async function openPeer({
+  name,
+  computer,
+  url,
+  start,
+  clockAhead = 0,
+  blocked,
+}: PeerOptions): Promise<Peer> {
   const random = createRandom(name);
   const problems: string[] = [];
   const words: string[] = [];
@@ -82,6 +91,7 @@ export async function openPeer({ name, computer, url, start, clockAhead = 0 }: P
   async function enter(): Promise<BrowserContext> {
     const entered = await start();
     await entered.addInitScript(installInPage);
+    if (blocked) await entered.addInitScript(blockTransport, blocked);
     if (clockAhead !== 0) await entered.addInitScript(setClockAhead, clockAhead);
     entered.on('weberror', (error) => problems.push(`${name}: ${String(error.error())}`));
     entered.on('console', (message) => {

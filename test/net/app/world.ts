@@ -26,6 +26,7 @@ export async function openWorld(
   place: 'lab' | 'loopback',
   names: readonly string[],
   spare = 0,
+  blocked?: PeerOptions['blocked'],
 ): Promise<World> {
   const closing: (() => unknown)[] = [];
   const close = async (): Promise<void> => {
@@ -45,7 +46,7 @@ export async function openWorld(
       const profile: Profile | null = shared ? null : createProfile(computer);
       if (profile) closing.push(profile.forget);
       const start = profile ? profile.start : () => newContext();
-      const peer = await openPeer({ ...more, name, computer, url: relay.url, start });
+      const peer = await openPeer({ ...more, blocked, name, computer, url: relay.url, start });
       closing.push(peer.close);
       peers.push(peer);
       return peer;
@@ -81,8 +82,9 @@ export async function openMeeting(
   place: 'lab' | 'loopback',
   names: readonly string[],
   spare = 0,
+  blocked?: PeerOptions['blocked'],
 ): Promise<Meeting> {
-  const world = await openWorld(place, names, spare);
+  const world = await openWorld(place, names, spare, blocked);
   try {
     const [host, ...guests] = world.peers;
     if (!host) throw new Error('A meeting needs somebody');

@@ -55,6 +55,7 @@ export function testHost(): TestHost {
     told,
     closing: async () => (await Promise.all([...stores].map((store) => store()))).every(Boolean),
     setUnsaved: (unsaved) => told.push(unsaved),
+    setUnsent: () => {},
     onClosing: (store) => {
       stores.add(store);
       return () => stores.delete(store);

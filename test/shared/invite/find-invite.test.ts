@@ -76,7 +76,7 @@ describe('an invite', () => {
     expect(problemOf('https://quorum.example/#/join/v1.ARo_')).toBe('cut-off');
     expect(problemOf(LINK.slice(0, -5))).toBe('cut-off');
     expect(problemOf(`${LINK.slice(0, -5)}x${LINK.slice(-4)}`)).toBe('damaged');
-    expect(problemOf(ofVersion(2))).toBe('newer-version');
+    expect(problemOf(ofVersion(3))).toBe('newer-version');
     expect(problemOf(`Hello\n${wrapped(ofVersion(23), 50, '\n')}\nRegards`)).toBe('newer-version');
     expect(problemOf(`v2.${CODE.slice(3)}`)).toBe('damaged');
     const damaged = decodeInvite(`v2.${CODE.slice(3)}`);

@@ -29,10 +29,10 @@ describe('the chip', () => {
   });
 
   test('says confirmed only of what is confirmed, and nothing while it changes', () => {
-    expect(chip({ state: 'live', peers: 3 })).toBe('Live with 3 · all confirmed');
-    expect(chip({ state: 'live', peers: 3, unsent: 1 }, 1)).toBe('Live with 3 · 1 change on its way');
-    expect(chip({ state: 'live', peers: 1, unsent: 2 }, 2)).toBe('Live with 1 · 2 changes on their way');
-    expect(chip({ state: 'live', peers: 3, unsent: 2 }, null)).toBe('Live with 3');
+    expect(chip({ state: 'live', peers: 3 })).toBe('4 online · Synced');
+    expect(chip({ state: 'live', peers: 3, unsent: 1 }, 1)).toBe('4 online · 1 change on its way');
+    expect(chip({ state: 'live', peers: 1, unsent: 2 }, 2)).toBe('2 online · 2 changes on their way');
+    expect(chip({ state: 'live', peers: 3, unsent: 2 }, null)).toBe('4 online');
   });
 
   test('counts what nobody else has while offline', () => {
@@ -43,17 +43,17 @@ describe('the chip', () => {
 
   test('never says live before a first exchange', () => {
     for (const state of ['alone', 'offline', 'looking', 'connecting'] as const)
-      expect(chip({ state, peers: 2 })).not.toContain('Live');
-    expect(chip({ state: 'degraded', hint: 'needs-turn' })).toBe('Not reaching the others · no direct way');
+      expect(chip({ state, peers: 2 })).not.toContain('online');
+    expect(chip({ state: 'degraded', hint: 'needs-turn' })).toBe('Not syncing · no direct way');
   });
 
   test('changes its shape where a hint asks somebody to do something, and else leaves it to the panel', () => {
     const live = (hint: SyncStatus['hint']) =>
       chipWords({ ...ALONE, state: 'live', peers: 3, hint }, { shared: true, onTheWay: 0 });
-    expect(live('some-unreached')).toEqual({ shape: 'full', main: 'Live with 3', rest: 'all confirmed' });
+    expect(live('some-unreached')).toEqual({ shape: 'full', main: '4 online', rest: 'Synced' });
     expect(live('peer-dropped')).toEqual({
       shape: 'alert',
-      main: 'Live with 3',
+      main: '4 online',
       rest: 'somebody was dropped',
     });
   });
@@ -76,11 +76,11 @@ describe('the sentence', () => {
   });
 });
 
-test('a meeting point answers only once it does', () => {
+test('a sync server answers only once it does', () => {
   const facts = { shared: true, byChoice: false };
-  expect(stateSentence({ ...ALONE, state: 'looking' }, facts)).toMatch(/^Connecting to the meeting point/);
+  expect(stateSentence({ ...ALONE, state: 'looking' }, facts)).toMatch(/^Connecting to the sync server/);
   expect(stateSentence({ ...ALONE, state: 'looking', relayUp: true }, facts)).toMatch(
-    /^The meeting point answers/,
+    /^The sync server answers/,
   );
 });
 

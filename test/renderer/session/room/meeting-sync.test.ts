@@ -127,27 +127,14 @@ describe('sharing', () => {
     expect(next.options.hello.client).not.toBe(mesh.options.hello.client);
   });
 
-  test('anew moves this copy to another room, and the log says what that means', async () => {
-    const { openShared } = await start();
-    const { open, mesh } = await openShared();
-    mesh.set({ unsent: 0 });
-    await open.sync.newInvite();
-    const next = await nextMesh(1);
-    expect(next.options.keys.topic).not.toBe(mesh.options.keys.topic);
-    expect(status(open).unsent).toBe(1);
-    expect(lines(open).at(-1)).toContain('stays in the old one');
-  });
-
-  test('anew takes nobody along, nor what they had confirmed', async () => {
-    const { openShared } = await start();
-    const { open, mesh } = await openShared();
+  test('in another room takes nobody along, nor what they had confirmed', async () => {
+    const session = await start();
+    const { open, mesh } = await session.openShared();
     mesh.set({ unsent: 0, peers: [here('ines')] });
     await until(() => open.sync.people.getState().people.length === 1);
-    const moving = open.sync.newInvite();
-    // The old connection still has its say until it has been left.
+    await joinByInvite(session, { secret: new Uint8Array(32), meeting: open.id, title: '', relays: [RELAY] });
+    expect((await nextMesh(1)).options.keys.topic).not.toBe(mesh.options.keys.topic);
     mesh.set({ unsent: 0, peers: [here('ines')] });
-    await moving;
-    await nextMesh(1);
     expect(open.sync.people.getState().people).toEqual([]);
     expect(status(open)).toMatchObject({ unsent: 1, peers: 0 });
   });

@@ -2,17 +2,12 @@
 
 import { createStore } from 'zustand/vanilla';
 import type { FileChannel } from '../../../../renderer/sync/mesh/file-channel.ts';
-import type {
-  CaughtUp,
-  Mesh,
-  MeshOptions,
-  MeshPeer,
-  MeshState,
-} from '../../../../renderer/sync/mesh/mesh-types.ts';
+import type { Mesh, MeshOptions } from '../../../../renderer/sync/mesh/mesh-types.ts';
+import type { CaughtUp, RemotePeer, TransportState } from '../../../../renderer/sync/transport.ts';
 
 export const RELAY = 'wss://relay.example/signal';
 
-export function meshState(parts: Partial<MeshState> = {}): MeshState {
+export function meshState(parts: Partial<TransportState> = {}): TransportState {
   return {
     relays: [{ url: RELAY, state: 'up', members: 1 }],
     peers: [],
@@ -26,8 +21,8 @@ export function meshState(parts: Partial<MeshState> = {}): MeshState {
 /** Another computer, named by its person. */
 export function peer(
   user: string,
-  parts: Partial<Omit<MeshPeer, 'hello'>> & { hello?: object } = {},
-): MeshPeer {
+  parts: Partial<Omit<RemotePeer, 'hello'>> & { hello?: object } = {},
+): RemotePeer {
   const { hello, ...rest } = parts;
   return {
     hello: {
@@ -56,16 +51,16 @@ const NO_FILES: FileChannel = { listen: () => () => {}, send: () => false, strik
 
 export interface FakeMesh extends Mesh {
   readonly options: MeshOptions;
-  readonly set: (parts: Partial<MeshState>) => void;
-  readonly catchUp: { begin: (from: MeshPeer) => void; end: (from: MeshPeer) => void };
-  readonly datagram: (from: MeshPeer, bytes: Uint8Array) => void;
+  readonly set: (parts: Partial<TransportState>) => void;
+  readonly catchUp: { begin: (from: RemotePeer) => void; end: (from: RemotePeer) => void };
+  readonly datagram: (from: RemotePeer, bytes: Uint8Array) => void;
   readonly kicks: string[];
   readonly left: boolean;
 }
 
 /** `files`: by which way it reaches others' files; nobody's where there is none. */
 export function fakeMesh(options: MeshOptions, files: FileChannel = NO_FILES): FakeMesh {
-  const state = createStore<MeshState>(() => meshState({ unsent: options.unsent }));
+  const state = createStore<TransportState>(() => meshState({ unsent: options.unsent }));
   const listeners = new Set<Parameters<Mesh['onCatchUp']>[0]>();
   const datagrams = new Set<(session: string, bytes: Uint8Array) => void>();
   const kicks: string[] = [];

@@ -6,7 +6,7 @@ import {
   type StatusMemory,
 } from '../../../../renderer/session/room/status.ts';
 import type { Room } from '../../../../renderer/session/sync-types.ts';
-import type { MeshState } from '../../../../renderer/sync/mesh/mesh-types.ts';
+import type { TransportState } from '../../../../renderer/sync/transport.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { meshState, peer, RELAY } from './mesh-facts.ts';
@@ -38,7 +38,7 @@ function story() {
   };
   return (
     at: number,
-    parts: Partial<Omit<StatusFacts, 'mesh'>> & { mesh?: Partial<MeshState> | null } = {},
+    parts: Partial<Omit<StatusFacts, 'mesh'>> & { mesh?: Partial<TransportState> | null } = {},
   ) => {
     const { mesh, ...rest } = parts;
     facts = { ...facts, ...rest };

@@ -23,13 +23,13 @@ describe('the log', () => {
     expect(statusWords(live, is({ state: 'offline' }), [])).toEqual(['Offline']);
   });
 
-  test('names a meeting point by its host, not by its address', () => {
+  test('names a sync server by its host, not by its address', () => {
     const at = (state: 'up' | 'down' | 'refused') =>
       meshState({ relays: [{ url: 'wss://relay.example:4718/signal', state, members: null }] });
-    expect(meshWords(null, at('up'))).toEqual(['Connected to the meeting point relay.example:4718']);
-    expect(meshWords(at('up'), at('down'))).toEqual(['Lost the meeting point relay.example:4718']);
+    expect(meshWords(null, at('up'))).toEqual(['Connected to the sync server relay.example:4718']);
+    expect(meshWords(at('up'), at('down'))).toEqual(['Lost the sync server relay.example:4718']);
     expect(meshWords(at('down'), at('refused'))).toEqual([
-      'The meeting point relay.example:4718 refuses this computer',
+      'The sync server relay.example:4718 refuses this computer',
     ]);
   });
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import * as Y from 'yjs';
-import type { CaughtUp } from '../../../../renderer/sync/mesh/mesh-types.ts';
+import type { CaughtUp } from '../../../../renderer/sync/transport.ts';
 import { LOADED } from '../../../../shared/doc/origins.ts';
 import { hub } from '../../../doubles/signal-hub.ts';
 import { createWorld, expectEqual, pass, type TestPeer } from './mesh-world.ts';

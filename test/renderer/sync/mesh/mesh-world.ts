@@ -62,7 +62,7 @@ export function createWorld(options: Partial<WiresOptions> = {}): World {
       const mesh = joinMesh({
         doc,
         awareness,
-        keys: { topic, signalKey: key, proofKey: key, blobKey: key },
+        keys: { topic, signalKey: key, proofKey: key },
         relays: [`fake://${topic}`],
         hello: {
           protocol: 1,

@@ -1,7 +1,6 @@
 // The socket as y-webrtc has it: over a relay in the test's hand, and over the real one.
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { startRelay } from '../../../../electron/relay/server.ts';
-import type { SignallingState } from '../../../../renderer/sync/mesh/mesh-types.ts';
 import { createSeal } from '../../../../renderer/sync/signal/seal.ts';
 import {
   announceAgain,
@@ -9,6 +8,7 @@ import {
   registerSignalRoom,
   signalCounters,
 } from '../../../../renderer/sync/signal/signal-rooms.ts';
+import type { SignallingState } from '../../../../renderer/sync/transport.ts';
 import { WebsocketClient } from '../../../../renderer/sync/y-webrtc/websocket.ts';
 import { FakeWebSocket } from '../../../doubles/fake-web-socket.ts';
 

@@ -53,9 +53,15 @@ export function fakeSync(meeting: MeetingId, now: () => Instant): FakeSync {
       const { room: current } = room.getState();
       return enter([...(current?.invite.relays ?? []), ...relays], 1);
     },
-    newInvite: async () => {
-      asked.push('new invite');
-      return enter(room.getState().room?.invite.relays ?? [], 9);
+    inviteFor: () => Promise.reject(Object.assign(new Error(), { code: 'forbidden' })),
+    resetLinks: async () => {
+      asked.push('reset links');
+      enter(room.getState().room?.invite.relays ?? [], 9);
+    },
+    stopSharing: () => Promise.reject(Object.assign(new Error(), { code: 'offline' })),
+    setRelays: async (relays) => {
+      asked.push(`relays ${relays.join(' ')}`);
+      enter(relays, 1);
     },
     leaveRoom: async () => {
       asked.push('leave');

@@ -3,7 +3,8 @@ import { Awareness } from 'y-protocols/awareness';
 import * as Y from 'yjs';
 import { PROTOCOL } from '../../../../../renderer/sync/link/wire.ts';
 import { joinMesh } from '../../../../../renderer/sync/mesh/join-mesh.ts';
-import type { Mesh, MeshCounters, MeshState } from '../../../../../renderer/sync/mesh/mesh-types.ts';
+import type { Mesh, MeshCounters } from '../../../../../renderer/sync/mesh/mesh-types.ts';
+import type { TransportState } from '../../../../../renderer/sync/transport.ts';
 import { deriveRoomKeys } from '../../../../../shared/invite/room-keys.ts';
 import type {} from '../../../../net/app/documents.ts';
 
@@ -12,7 +13,7 @@ export interface MeshPage {
   /** Types one mark; all marks of all peers are numbered. */
   type(mark: string): void;
   text(): string;
-  state(): MeshState;
+  state(): TransportState;
   counters(): MeshCounters;
   /** Milliseconds since the epoch at which each mark was first seen here. */
   seen(): Record<string, number>;

@@ -1,0 +1,70 @@
+import { shownName } from '../../../shared/domain/people/peer-colour.ts';
+import { roleOf } from '../../../shared/invite/invite.ts';
+import { usePeopleHere } from '../../session/meeting-context.tsx';
+import { markOf } from '../../session/people/use-people.ts';
+import { useServices } from '../../session/services.tsx';
+import type { Member, Room } from '../../session/sync-types.ts';
+import { Avatar } from '../../ui/avatar.tsx';
+import { Button } from '../../ui/button.tsx';
+import { isOwner, ownerKey, ROLE_WORDS } from './access-words.ts';
+import row from './person-row.module.css';
+import styles from './share-dialog.module.css';
+
+/** Everyone who has joined, online or not: one row per device. */
+export function MemberList({
+  room,
+  onRemove,
+}: {
+  readonly room: Room;
+  readonly onRemove: (member: Member) => void;
+}) {
+  const { me } = useServices();
+  const here = usePeopleHere();
+  const self: Member = { key: room.self ?? '', user: me.user, name: me.name, role: roleOf(room.invite) };
+  const listed = (room.members ?? []).filter(({ key }) => key !== room.self);
+  // Connected directly but in no member list: an older app, or a relay that stores nothing.
+  const unlisted = here
+    .filter(
+      ({ user, liveness, path }) =>
+        liveness === 'live' && path !== 'server' && !listed.some((member) => member.user === user),
+    )
+    .map(({ user, name }): Member => ({ key: user, user, name, role: 'edit' }));
+  return (
+    <section aria-labelledby="share-members">
+      <h3 id="share-members">People with access</h3>
+      <ul className={styles.members}>
+        {[self, ...listed, ...unlisted].map((member) => {
+          const name = member === self ? me.name || 'You' : shownName(member.name);
+          const isOnline = here.some(({ user, liveness }) => user === member.user && liveness === 'live');
+          return (
+            <li key={member.key} className={styles.member}>
+              <Avatar name={member.name} {...(member !== self && { mark: markOf(here, member.user) })} />
+              <span className={row.who}>
+                <span className={row.name}>{name}</span>
+                <span className={row.how}>
+                  {member === self ? 'This computer' : isOnline ? 'Here now' : 'Not here now'}
+                </span>
+              </span>
+              {isOwner(room) && listed.includes(member) && (
+                <Button
+                  size="sm"
+                  variant="quiet"
+                  aria-label={`Remove ${name}`}
+                  onPress={() => onRemove(member)}
+                >
+                  Remove
+                </Button>
+              )}
+              <span className={styles.role}>
+                {member.key === ownerKey(room) ? 'Owner' : ROLE_WORDS[member.role]}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+      {listed.length + unlisted.length === 0 && (
+        <p className={styles.note}>People appear here when they join.</p>
+      )}
+    </section>
+  );
+}

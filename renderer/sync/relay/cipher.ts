@@ -1,0 +1,31 @@
+// Authenticated encryption of everything a relay sees: XChaCha20-Poly1305, with the random nonce in front.
+
+import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+
+const NONCE_BYTES = 24;
+
+/** `context` is authenticated too, so that a ciphertext made for one purpose is useless for another. */
+export function encrypt(key: Uint8Array, context: string, plain: Uint8Array): Uint8Array {
+  const nonce = randomBytes(NONCE_BYTES);
+  return concatBytes(nonce, xchacha20poly1305(key, nonce, utf8ToBytes(context)).encrypt(plain));
+}
+
+/** `null` unless it was made with this key and context. */
+export function decrypt(key: Uint8Array, context: string, sealed: Uint8Array): Uint8Array | null {
+  return orNull(() =>
+    xchacha20poly1305(key, sealed.subarray(0, NONCE_BYTES), utf8ToBytes(context)).decrypt(
+      sealed.subarray(NONCE_BYTES),
+    ),
+  );
+}
+
+/** The noble libraries and JSON.parse report bad input only by throwing. */
+export function orNull<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof Error) return null;
+    throw error;
+  }
+}

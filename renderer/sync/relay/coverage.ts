@@ -1,0 +1,88 @@
+// Which parts of a document a relay's log holds: a state vector plus a delete set, since deleting advances no clock.
+// What to upload is always the document minus this, so there is no durable outbox that could disagree with the document.
+
+import * as Y from 'yjs';
+import { bringsNews, type Run, type UpdateFacts } from '../validation/read-update.ts';
+
+export type Changes = Pick<UpdateFacts, 'runs' | 'deletes'>;
+
+export interface Coverage {
+  add(changes: Changes): void;
+  has(changes: Changes): boolean;
+  /** An update with all of the document that is not covered; `null` when there is nothing. */
+  missing(doc: Y.Doc): Uint8Array | null;
+  toChanges(): Changes;
+}
+
+/** `null` when it names changes that the document has lost since: then the log must be read again. */
+export function restoreCoverage(changes: Changes, doc: Y.Doc): Coverage | null {
+  if (bringsNews(doc, changes)) return null;
+  const coverage = createCoverage();
+  coverage.add(changes);
+  return coverage;
+}
+
+export function createCoverage(): Coverage {
+  const [written, deleted] = [createRangeSet(), createRangeSet()];
+  const has = ({ runs, deletes }: Changes): boolean => runs.every(written.has) && deletes.every(deleted.has);
+  return {
+    has,
+    add: ({ runs, deletes }) => {
+      runs.forEach(written.add);
+      deletes.forEach(deleted.add);
+    },
+    missing: (doc) => {
+      if (has(changesOf(doc))) return null;
+      const prefixes = written.all().filter(({ from }) => from === 0);
+      const vector = new Map(prefixes.map(({ client, to }) => [client, to]));
+      return Y.encodeStateAsUpdate(doc, Y.encodeStateVector(vector));
+    },
+    toChanges: () => ({ runs: written.all(), deletes: deleted.all() }),
+  };
+}
+
+function changesOf(doc: Y.Doc): Changes {
+  const { sv, ds } = Y.snapshot(doc);
+  return {
+    runs: [...sv].map(([client, to]) => ({ client, from: 0, to })),
+    deletes: [...ds.clients].flatMap(([client, items]) =>
+      items.map(({ clock, len }) => ({ client, from: clock, to: clock + len })),
+    ),
+  };
+}
+
+/** Per client, sorted ranges that neither overlap nor touch. */
+function createRangeSet(): { add(run: Run): void; has(run: Run): boolean; all(): Run[] } {
+  const byClient = new Map<number, Run[]>();
+  return {
+    add: ({ client, from, to }) => {
+      const runs = byClient.get(client) ?? [];
+      byClient.set(client, runs);
+      const start = firstReaching(runs, from);
+      const merged = { client, from, to };
+      let end = start;
+      for (let run = runs[end]; run && run.from <= to; run = runs[++end]) {
+        merged.from = Math.min(merged.from, run.from);
+        merged.to = Math.max(merged.to, run.to);
+      }
+      runs.splice(start, end - start, merged);
+    },
+    has: ({ client, from, to }) => {
+      const runs = byClient.get(client) ?? [];
+      const run = runs[firstReaching(runs, to)];
+      return run !== undefined && run.from <= from;
+    },
+    all: () => [...byClient.values()].flat(),
+  };
+}
+
+/** Binary search for the first range that ends at `clock` or later. */
+function firstReaching(runs: readonly Run[], clock: number): number {
+  let [low, high] = [0, runs.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((runs[middle]?.to ?? 0) < clock) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -1,0 +1,69 @@
+// The keys of a room on a relay, derived from an invite, and the key pair of this device. See docs/sync-protocol.md.
+
+import { equalBytes } from '@noble/ciphers/utils.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { encodeAccess } from '../../../shared/invite/access-code.ts';
+import type { RoomAccess } from '../../../shared/invite/invite.ts';
+import { deriveKey, readSecretOf } from '../../../shared/invite/room-keys.ts';
+import type { Policy, RoomId } from '../../../shared/relay/protocol.ts';
+import { createSigner, initialPolicy, roomIdOf, type Signer } from '../../../shared/relay/signing.ts';
+
+export interface RelayKeys {
+  readonly room: RoomId;
+  readonly policy: Policy;
+  readonly contentKey: Uint8Array;
+  readonly canWrite: boolean;
+  /** The write key of an editor, or the read key of a viewer. */
+  readonly signer: Signer;
+  /** What a view-only invite holds. */
+  readonly viewAccess: Required<RoomAccess>;
+}
+
+export interface DeviceKey extends Signer {
+  readonly seed: Uint8Array;
+  /** The public key in hexadecimal, as member lists have it. */
+  readonly id: string;
+}
+
+export function createDeviceKey(seed: Uint8Array): DeviceKey {
+  const signer = createSigner(seed);
+  return { ...signer, seed, id: bytesToHex(signer.publicKey) };
+}
+
+/** Deriving takes two or three curve multiplications. */
+const cache = new Map<string, RelayKeys>();
+
+export function relayKeysOf(access: RoomAccess): RelayKeys {
+  const name = bytesToHex(encodeAccess(access));
+  const keys = cache.get(name) ?? derive(access);
+  cache.set(name, keys);
+  return keys;
+}
+
+function derive(access: RoomAccess): RelayKeys {
+  const secret = readSecretOf(access);
+  const reader = createSigner(deriveKey(secret, 'reader'));
+  const signer = access.writeKey ? reader : createSigner(deriveKey(access.secret, 'writer'));
+  const writeKey = access.writeKey ?? signer.publicKey;
+  const owner = access.owner ?? sharedOwner(access).publicKey;
+  const policy = initialPolicy({ owner, writers: [writeKey], readers: [reader.publicKey] });
+  return {
+    room: roomIdOf(policy),
+    policy,
+    contentKey: deriveKey(secret, 'content'),
+    canWrite: !access.writeKey,
+    signer,
+    viewAccess: { secret, owner, writeKey },
+  };
+}
+
+/** `null` when this device does not own the room. */
+export function ownerSigner(access: RoomAccess, device: DeviceKey): Signer | null {
+  if (!access.owner) return sharedOwner(access);
+  return equalBytes(access.owner, device.publicKey) ? device : null;
+}
+
+/** Version 1 invites name no owner, so all editors share one. */
+function sharedOwner({ secret }: RoomAccess): Signer {
+  return createSigner(deriveKey(secret, 'owner'));
+}

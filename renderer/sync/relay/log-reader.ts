@@ -1,0 +1,93 @@
+// Applies a relay's log to the document, through the same validation as updates from a peer, and tracks what the log holds.
+
+import type * as Y from 'yjs';
+import type { Cursor } from '../../../shared/relay/protocol.ts';
+import { createCatchUps } from '../mesh/catch-up.ts';
+import { SERVER, type Transport } from '../transport.ts';
+import { RelayChange } from '../validation/peer-change.ts';
+import { readUpdate } from '../validation/read-update.ts';
+import { createUpdateValidator } from '../validation/update-validator.ts';
+import { type Coverage, createCoverage } from './coverage.ts';
+import type { LogEntry } from './records.ts';
+import type { RoomLog } from './room-log.ts';
+
+export interface LogReader {
+  readonly coverage: Coverage;
+  /** Everything valid up to here is in the document. */
+  readonly cursor: Cursor | null;
+  readonly sinceSnapshot: number;
+  /** A valid update did not fit into the document. The cursor stays before it. */
+  readonly overflowed: boolean;
+  readonly onCatchUp: Transport['onCatchUp'];
+}
+
+export function readLog(
+  doc: Y.Doc,
+  log: RoomLog,
+  start: Pick<LogReader, 'coverage' | 'cursor'>,
+  earlier?: ReadonlySet<number>,
+): LogReader {
+  const now = (): number => performance.now();
+  const catchUps = createCatchUps(doc, now);
+  const reader = { ...start, sinceSnapshot: 0, overflowed: false, onCatchUp: catchUps.listen };
+  const origin = new RelayChange(SERVER);
+  const validator = createUpdateValidator({
+    doc,
+    now,
+    earlier,
+    onChange: catchUps.changing,
+    banList: {
+      // Editors share one signing key, so there is nobody to ban. An invalid update is skipped.
+      strike: () => {},
+      refuse: (reason) => {
+        reader.overflowed ||= reason === 'document full';
+      },
+    },
+  });
+
+  function apply(entry: Extract<LogEntry, { update: Uint8Array }>): boolean {
+    const { update } = entry;
+    const isReturn = entry.type === 'state' && log.live;
+    const change = isReturn ? new RelayChange({ ...SERVER, user: entry.user, name: entry.name }) : origin;
+    let applied = false;
+    const done = (): void => {
+      applied = true;
+      const facts = readUpdate(update);
+      if (facts) reader.coverage.add(facts);
+    };
+    if (isReturn) catchUps.opened(change);
+    validator.take({ change, update, asked: entry.type === 'state', done });
+    if (isReturn) catchUps.settled(change);
+    return applied;
+  }
+
+  function take(entry: LogEntry): void {
+    const applied = 'update' in entry && apply(entry);
+    if (entry.kind === 'update') reader.sinceSnapshot += 1;
+    if (entry.kind !== 'snapshot') return;
+    reader.sinceSnapshot = 0;
+    if (!applied) log.readHistory();
+  }
+
+  catchUps.opened(origin);
+  log.listen({
+    onReset: () => {
+      reader.coverage = createCoverage();
+      reader.cursor = null;
+    },
+    onEntries: (entries, cursor) => {
+      entries.forEach(take);
+      if (!reader.overflowed) reader.cursor = cursor;
+    },
+    onLive: (cursor, sinceSnapshot) => {
+      if (!reader.overflowed) reader.cursor = cursor;
+      reader.sinceSnapshot = sinceSnapshot;
+      catchUps.settled(origin);
+    },
+    onInterrupted: () => {
+      catchUps.settled(origin);
+      catchUps.opened(origin);
+    },
+  });
+  return reader;
+}

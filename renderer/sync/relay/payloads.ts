@@ -1,0 +1,72 @@
+// What is inside the encrypted records and messages. Variants are numbered by position: add new ones at the end.
+
+import { MAX_ACCESS_BYTES } from '../../../shared/invite/access-code.ts';
+import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
+import { MAX_RELAY_LENGTH } from '../../../shared/invite/relay-address.ts';
+import {
+  bytes,
+  type Codec,
+  type Decoded,
+  identifier,
+  list,
+  oneOf,
+  struct,
+  uint,
+  union,
+} from '../../../shared/relay/codec.ts';
+import { MAX_POLICY_KEYS, MAX_RECORD_BYTES } from '../../../shared/relay/protocol.ts';
+
+/** UTF-8, cut to `max` UTF-16 code units. */
+function text(max: number): Codec<string> {
+  const raw = bytes(0, 3 * max);
+  return {
+    write: (value, output) => raw.write(new TextEncoder().encode(value.slice(0, max)), output),
+    read: (input) => new TextDecoder().decode(raw.read(input)).slice(0, max),
+  };
+}
+
+const id = identifier(1, 64);
+const name = text(120);
+const update = bytes(0, MAX_RECORD_BYTES);
+const encryptedAccess = bytes(0, MAX_ACCESS_BYTES + 40);
+
+/** The body of an `update` or `snapshot` record. Only editors can sign one. */
+export const PAYLOAD = union({
+  /** A Yjs update made while connected. */
+  update: { update },
+  /** All that the log lacked of the sender's document: edits made apart, or a whole copy. */
+  state: { update, user: id, name },
+  /** An attachment has been uploaded. */
+  files: {},
+  /** The meeting now uses these relays. The highest revision wins. */
+  relays: { relays: list(text(MAX_RELAY_LENGTH), MAX_RELAYS), revision: uint },
+  /** In the log of a series: one of its meetings. */
+  meeting: { meeting: id, title: name, view: bytes(MAX_ACCESS_BYTES), edit: encryptedAccess },
+});
+export type Payload = Decoded<typeof PAYLOAD>;
+
+export const MEMBER = struct({ key: bytes(32), user: id, name, role: oneOf(['edit', 'view']) });
+/** The body of a `member` record. */
+export const SIGNED_MEMBER = struct({ member: MEMBER, signature: bytes(64) });
+
+/** The data of a policy that seals a room: the next room's keys, encrypted for each remaining device. */
+export const ROTATION = struct({
+  ephemeralKey: bytes(32),
+  /** In the order of the policy's readers. */
+  envelopes: list(encryptedAccess, MAX_POLICY_KEYS),
+});
+
+/** Forwarded by the relay and never stored. */
+export const EPHEMERAL = union({
+  heartbeat: {
+    hello: struct({ protocol: uint, schema: uint, user: id, device: id, session: id, client: uint, name }),
+    /** JSON. */
+    presence: text(4_096),
+    /** How far the sender has the log on its disk. */
+    savedSeq: uint,
+  },
+  datagram: { bytes: bytes(0, 1_000) },
+  /** The meeting was closed. The connection may stay subscribed for background sync. */
+  goodbye: {},
+});
+export type Ephemeral = Decoded<typeof EPHEMERAL>;

@@ -1,0 +1,95 @@
+// Writes and checks the records of a room. The relay is not trusted: every reader verifies author and signature again.
+
+import { equalBytes } from '@noble/ciphers/utils.js';
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { MemberRole } from '../../../shared/invite/invite.ts';
+import { type Decoded, decode, encode } from '../../../shared/relay/codec.ts';
+import type { Cursor, RecordKind, SignedRecord } from '../../../shared/relay/protocol.ts';
+import {
+  digestOf,
+  mayAppend,
+  roleOf,
+  type Signer,
+  signRecord,
+  verifyRecord,
+} from '../../../shared/relay/signing.ts';
+import { decrypt, encrypt } from './cipher.ts';
+import type { RelayKeys } from './keys.ts';
+import { MEMBER, PAYLOAD, type Payload, SIGNED_MEMBER } from './payloads.ts';
+
+/** One device that has joined. */
+export interface Member {
+  /** Its public key in hexadecimal. */
+  readonly key: string;
+  readonly user: string;
+  readonly name: string;
+  readonly role: MemberRole;
+}
+
+export type LogEntry = { readonly kind: RecordKind } & (
+  | Payload
+  | { readonly type: 'member'; readonly member: Member }
+  | { readonly type: 'invalid' }
+);
+
+export function writeRecord(keys: RelayKeys, payload: Payload, covers?: Cursor): SignedRecord {
+  const body = encrypt(keys.contentKey, 'record', encode(PAYLOAD, payload));
+  return signRecord(
+    keys.signer,
+    keys.room,
+    covers ? { kind: 'snapshot', body, covers } : { kind: 'update', body },
+  );
+}
+
+/** `device` is the member's own, or the owner's, which carries members over to a new room. */
+export function writeMemberRecord(keys: RelayKeys, device: Signer, { key, ...rest }: Member): SignedRecord {
+  const member = { ...rest, key: hexToBytes(key) };
+  const signature = device.sign(memberStatement(keys, member));
+  const body = encrypt(keys.contentKey, 'member', encode(SIGNED_MEMBER, { member, signature }));
+  const author = equalBytes(device.publicKey, keys.policy.owner) ? device : keys.signer;
+  return signRecord(author, keys.room, { kind: 'member', body });
+}
+
+export async function readRecord(keys: RelayKeys, record: SignedRecord): Promise<LogEntry> {
+  const { kind } = record;
+  const invalid = { kind, type: 'invalid' } as const;
+  if (!mayAppend(keys.policy, record) || !(await verify(keys, record))) return invalid;
+  const plain = decrypt(keys.contentKey, kind === 'member' ? 'member' : 'record', record.body);
+  if (!plain) return invalid;
+  if (kind !== 'member') return { kind, ...(decode(PAYLOAD, plain) ?? invalid) };
+  const member = readMember(keys, record.author, plain);
+  return member ? { kind, type: 'member', member } : invalid;
+}
+
+function readMember(keys: RelayKeys, author: Uint8Array, plain: Uint8Array): Member | null {
+  const signed = decode(SIGNED_MEMBER, plain);
+  if (!signed) return null;
+  const { member, signature } = signed;
+  if (member.role === 'edit' && roleOf(keys.policy, author) !== 'writer') return null;
+  const signer = equalBytes(author, keys.policy.owner) ? author : member.key;
+  if (!ed25519.verify(signature, memberStatement(keys, member), signer, { zip215: false })) return null;
+  return { ...member, key: bytesToHex(member.key) };
+}
+
+function memberStatement({ room }: RelayKeys, member: Decoded<typeof MEMBER>): Uint8Array {
+  return concatBytes(utf8ToBytes(`quorum/member/v1/${room}`), encode(MEMBER, member));
+}
+
+/** The latest name counts. An editor stays one, so that replaying an older record demotes nobody. */
+export function mergeMembers(members: readonly Member[]): readonly Member[] {
+  const byKey = new Map<string, Member>();
+  for (const member of members)
+    byKey.set(member.key, byKey.get(member.key)?.role === 'edit' ? { ...member, role: 'edit' } : member);
+  return [...byKey.values()];
+}
+
+/** Off the main thread where WebCrypto has Ed25519. Plain HTTP pages and older browsers do not. */
+async function verify({ room }: RelayKeys, record: SignedRecord): Promise<boolean> {
+  const key = await crypto.subtle
+    ?.importKey('raw', record.author.slice(), 'Ed25519', false, ['verify'])
+    .catch(() => null);
+  if (!key) return verifyRecord(room, record);
+  const digest = digestOf({ ...record, type: 'record', room });
+  return crypto.subtle.verify('Ed25519', key, record.signature.slice(), digest.slice());
+}

@@ -1,0 +1,180 @@
+// A relay as a transport of an open meeting: adds presence and clock datagrams to the replication of its log.
+
+import type { Awareness } from 'y-protocols/awareness';
+import { createStore } from 'zustand/vanilla';
+import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { Hello } from '../link/link-types.ts';
+import { GONE_MS } from '../mesh/roster.ts';
+import type { DatagramListener, RemotePeer, StoreProblem, Transport, TransportState } from '../transport.ts';
+import { orNull } from './cipher.ts';
+import type { Ephemeral } from './payloads.ts';
+import type { RoomLog } from './room-log.ts';
+
+/** A document that is being kept equal to one relay's log. */
+export interface Replica extends Pick<Transport, 'files' | 'onCatchUp'> {
+  readonly address: string;
+  readonly log: RoomLog;
+  /** The relay writes to a disk, and not to this computer's. */
+  readonly isOtherDisk: boolean;
+  /** The log position that includes all of this device's changes and files; `null` while some are unsent. */
+  sentSeq(): number | null;
+  /** How far the log is on this device's disk. */
+  savedSeq(): number;
+  problem(): StoreProblem | null;
+}
+
+export interface RelayTransportOptions {
+  readonly hello: Hello;
+  readonly awareness: Awareness;
+  /** Someone depends on the relay for our presence, so changes do not wait for the next heartbeat. */
+  readonly isUrgent: () => boolean;
+}
+
+type Heartbeat = Extract<Ephemeral, { type: 'heartbeat' }>;
+type Subscriber = Heartbeat & {
+  readonly lastHeard: number;
+  readonly activeAt: number;
+  readonly state: unknown;
+};
+
+const TICK_MS = 500;
+const PUBLISH_MS = 100;
+/** Every heartbeat goes to everyone, so large meetings send fewer. */
+const HEARTBEAT_MS = { small: 900, large: 2_400 } as const;
+const LARGE = 12;
+const MAX_PEERS = 500;
+
+export function createRelayTransport(
+  replica: Replica,
+  { hello, awareness, isUrgent }: RelayTransportOptions,
+): Transport & { readonly dispose: Dispose } {
+  const { log } = replica;
+  /** By the relay's connection id. */
+  const peers = new Map<string, Subscriber>();
+  const datagramListeners = new Set<DatagramListener>();
+  let sentAt = 0;
+  /** As of the last time that nothing was unsent, so that peers do not appear to fall behind with every key. */
+  let sentSeq = Number.POSITIVE_INFINITY;
+  let publishing: ReturnType<typeof setTimeout> | undefined;
+  const state = createStore<TransportState>(read);
+
+  function describe({ hello, lastHeard, savedSeq, state, activeAt }: Subscriber): RemotePeer {
+    const equal = savedSeq >= sentSeq;
+    return {
+      hello,
+      lastHeard,
+      equal,
+      link: 'open',
+      path: 'server',
+      presence: { state, activeAt },
+      rttMs: null,
+      differs: false,
+      unconfirmed: equal ? 0 : 1,
+      queuedBytes: 0,
+    };
+  }
+
+  function read(): TransportState {
+    const sent = replica.sentSeq();
+    sentSeq = sent ?? sentSeq;
+    const others = [...peers.values()].map(describe);
+    const isElsewhere =
+      replica.isOtherDisk || others.some((peer) => peer.equal && peer.hello.device !== hello.device);
+    return {
+      relays: log.live ? [{ url: replica.address, state: 'up', members: peers.size + 1 }] : [],
+      peers: others,
+      dropped: [],
+      unsent: sent !== null && isElsewhere ? 0 : 1,
+      digest: '',
+      forwarded: log.live,
+      problem: replica.problem(),
+    };
+  }
+
+  function publishSoon(): void {
+    publishing ??= setTimeout(() => {
+      publishing = undefined;
+      state.setState(read());
+    }, PUBLISH_MS);
+  }
+
+  function sendHeartbeat(to?: string): void {
+    if (to === undefined) sentAt = performance.now();
+    const presence = JSON.stringify(awareness.getLocalState());
+    log.send({ type: 'heartbeat', hello, presence, savedSeq: replica.savedSeq() }, to);
+  }
+
+  function sendIfDue(): void {
+    if (performance.now() - sentAt >= HEARTBEAT_MS[peers.size > LARGE ? 'large' : 'small']) sendHeartbeat();
+  }
+
+  function receive(heartbeat: Heartbeat, from: string): void {
+    const known = peers.get(from);
+    const { session } = heartbeat.hello;
+    if (session === hello.session || (!known && peers.size >= MAX_PEERS)) return;
+    const lastHeard = performance.now();
+    const changed = known?.presence !== heartbeat.presence;
+    if (!known) {
+      // A session that reconnected replaces its old connection.
+      for (const [id, other] of peers) if (other.hello.session === session) peers.delete(id);
+      sendHeartbeat(from);
+    }
+    const { state, activeAt } =
+      known && !changed
+        ? known
+        : { state: orNull((): unknown => JSON.parse(heartbeat.presence)), activeAt: lastHeard };
+    peers.set(from, { ...heartbeat, lastHeard, state, activeAt });
+    if (changed) publishSoon();
+    // Browsers throttle the timers of hidden tabs, but not their messages.
+    sendIfDue();
+  }
+
+  function remove(peer: string): void {
+    if (peers.delete(peer)) publishSoon();
+  }
+
+  function onAwareness({ updated }: { readonly updated: readonly number[] }): void {
+    if (updated.includes(awareness.clientID) && isUrgent()) sendHeartbeat();
+  }
+
+  const timer = setInterval(() => {
+    for (const [id, { lastHeard }] of peers) if (performance.now() - lastHeard > GONE_MS) peers.delete(id);
+    sendIfDue();
+    state.setState(read());
+  }, TICK_MS);
+  awareness.on('change', onAwareness);
+  log.listen({
+    onLive: () => {
+      sendHeartbeat();
+      state.setState(read());
+    },
+    onEphemeral: (message, from) => {
+      if (message.type === 'heartbeat') return receive(message, from);
+      if (message.type === 'goodbye') return remove(from);
+      const session = peers.get(from)?.hello.session;
+      if (session) for (const listener of datagramListeners) listener(session, message.bytes.slice());
+    },
+    onPeerLeft: remove,
+  });
+
+  return {
+    state,
+    files: replica.files,
+    onCatchUp: replica.onCatchUp,
+    sendDatagram: (session, bytes) => {
+      const [to] = [...peers].find(([, peer]) => peer.hello.session === session) ?? [];
+      if (to !== undefined) log.send({ type: 'datagram', bytes }, to);
+      return to !== undefined;
+    },
+    onDatagram: (listener) => {
+      datagramListeners.add(listener);
+      return () => datagramListeners.delete(listener);
+    },
+    dispose: () => {
+      log.send({ type: 'goodbye' });
+      clearInterval(timer);
+      clearTimeout(publishing);
+      awareness.off('change', onAwareness);
+    },
+  };
+}

@@ -1,0 +1,176 @@
+// A subscription to a room that delivers only verified, decrypted entries, in order, up to the room's end.
+
+import type { RoomAccess } from '../../../shared/invite/invite.ts';
+import type { RelayClient, Reply, Subscription } from '../../../shared/relay/client-types.ts';
+import { decode, encode } from '../../../shared/relay/codec.ts';
+import type { Cursor, Policy, Refusal, SignedRecord } from '../../../shared/relay/protocol.ts';
+import { decrypt, encrypt } from './cipher.ts';
+import type { DeviceKey, RelayKeys } from './keys.ts';
+import { EPHEMERAL, type Ephemeral } from './payloads.ts';
+import { type LogEntry, readRecord } from './records.ts';
+import { openSeal } from './seal-policy.ts';
+
+export interface RoomTarget {
+  readonly client: RelayClient;
+  readonly keys: RelayKeys;
+  readonly device: DeviceKey;
+}
+
+export type RoomEnd =
+  | { readonly kind: 'rotated'; readonly next: RoomAccess; readonly seal: Policy }
+  /** Sealed, with no keys for this device. */
+  | { readonly kind: 'excluded' }
+  | { readonly kind: 'deleted' };
+
+export interface RoomListener {
+  /** The log is not the one that the cursor was of, and is read from its start. */
+  onReset?(): void;
+  onEntries?(entries: readonly LogEntry[], cursor: Cursor): void;
+  onLive?(cursor: Cursor, sinceSnapshot: number): void;
+  onInterrupted?(reason: Refusal | 'offline'): void;
+  /** The room's keys are no longer current. Comes at once, ahead of queued entries. */
+  onSealed?(): void;
+  /** For `rotated`, after the room's last entry. */
+  onEnd?(end: RoomEnd): void;
+  onEphemeral?(message: Ephemeral, peer: string): void;
+  onPeerLeft?(peer: string): void;
+}
+
+export interface RoomLog {
+  readonly keys: RelayKeys;
+  /** Caught up, and listeners know it. */
+  readonly live: boolean;
+  readonly requests: Pick<Subscription, 'putBlob' | 'getBlob' | 'listBlobs' | 'setPolicy'>;
+  /** Call in the task that opened the log, to miss nothing. */
+  listen(listener: RoomListener): void;
+  /** Succeeds after the record is committed and has passed `onEntries`. */
+  append(record: SignedRecord): Reply<void>;
+  send(message: Ephemeral, to?: string): void;
+  /** Reads again from the start, with the records that snapshots replaced. Works once. */
+  readHistory(): void;
+  close(): void;
+}
+
+/** Verifying a backlog in JavaScript yields to the page after this long. */
+const SLICE_MS = 30;
+
+export function openRoomLog({ client, keys, device }: RoomTarget, from: Cursor | null): RoomLog {
+  const listeners = new Set<RoomListener>();
+  let queue: Promise<void> = Promise.resolve();
+  let cursor = from;
+  let live = false;
+  let history = false;
+  let rotated: Extract<RoomEnd, { kind: 'rotated' }> | null = null;
+  let subscription = subscribe();
+
+  function enqueue(task: () => void | Promise<void>): void {
+    queue = queue.then(task).catch((error: unknown) => {
+      // Going on would move the cursor past entries that were not applied.
+      console.error(error);
+      close();
+    });
+  }
+
+  function emit(isLive: boolean, call: (listener: RoomListener) => void): void {
+    const source = subscription;
+    enqueue(() => {
+      if (source !== subscription) return;
+      live = isLive;
+      listeners.forEach(call);
+    });
+  }
+
+  async function deliver(records: readonly SignedRecord[], through: Cursor): Promise<void> {
+    const entries: LogEntry[] = [];
+    let sliceStart = performance.now();
+    for (const record of records) {
+      if (listeners.size === 0) return;
+      if (performance.now() - sliceStart > SLICE_MS) {
+        await new Promise((resolve) => setTimeout(resolve));
+        sliceStart = performance.now();
+      }
+      entries.push(await readRecord(keys, record));
+    }
+    for (const listener of listeners) listener.onEntries?.(entries, through);
+  }
+
+  function end(how: RoomEnd): void {
+    subscription.close();
+    emit(false, (listener) => listener.onEnd?.(how));
+  }
+
+  function resubscribe(): void {
+    live = false;
+    subscription.close();
+    subscription = subscribe();
+  }
+
+  function onPolicy(seal: Policy): void {
+    for (const listener of listeners) listener.onSealed?.();
+    const next = seal.deleted ? null : openSeal(seal, device);
+    rotated = next && { kind: 'rotated', next, seal };
+    // A sealed room admits remaining members by their device keys, to read what they have missed.
+    if (rotated) resubscribe();
+    else end({ kind: seal.deleted ? 'deleted' : 'excluded' });
+  }
+
+  function subscribe(): Subscription {
+    return client.subscribe({
+      room: keys.room,
+      signer: rotated ? device : keys.signer,
+      policy: rotated?.seal ?? keys.policy,
+      cursor,
+      history,
+      onPolicy,
+      onReset: () => emit(false, (listener) => listener.onReset?.()),
+      onRecords: (records, through) => {
+        cursor = through;
+        enqueue(() => deliver(records, through));
+      },
+      onLive: (state) =>
+        rotated
+          ? end(rotated)
+          : emit(true, (listener) => listener.onLive?.(state.cursor, state.sinceSnapshot)),
+      onOffline: () => emit(false, (listener) => listener.onInterrupted?.('offline')),
+      onRefused: (reason) => emit(false, (listener) => listener.onInterrupted?.(reason)),
+      onEphemeral: (body, { peer }) => {
+        const plain = decrypt(keys.contentKey, 'ephemeral', body);
+        const message = plain && decode(EPHEMERAL, plain);
+        if (message) for (const listener of listeners) listener.onEphemeral?.(message, peer);
+      },
+      onPeerLeft: (peer) => {
+        for (const listener of listeners) listener.onPeerLeft?.(peer);
+      },
+    });
+  }
+
+  function close(): void {
+    listeners.clear();
+    subscription.close();
+  }
+
+  return {
+    keys,
+    get live() {
+      return live && subscription.live;
+    },
+    get requests() {
+      return subscription;
+    },
+    listen: (listener) => void listeners.add(listener),
+    append: async (record) => {
+      const reply = await subscription.append(record);
+      await queue;
+      return reply;
+    },
+    send: (message, to) =>
+      subscription.sendEphemeral(encrypt(keys.contentKey, 'ephemeral', encode(EPHEMERAL, message)), to),
+    readHistory: () => {
+      if (history) return;
+      history = true;
+      cursor = null;
+      resubscribe();
+    },
+    close,
+  };
+}

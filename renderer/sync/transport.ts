@@ -1,0 +1,95 @@
+// What a session needs from a way of syncing its document. The WebRTC mesh (mesh/) and each relay (relay/) provide it, and
+// transport-group.ts makes one of several.
+
+import type { StoreApi } from 'zustand/vanilla';
+import type { Dispose } from '../../shared/base/disposer.ts';
+import type { Hello, LinkPath, LinkState } from './link/link-types.ts';
+import type { FileChannel } from './mesh/file-channel.ts';
+
+export interface Transport {
+  readonly state: StoreApi<TransportState>;
+  /** A session's datagram channel, for the shared clock. False: no open link to it. */
+  sendDatagram(session: string, bytes: Uint8Array): boolean;
+  onDatagram(listener: (session: string, bytes: Uint8Array) => void): Dispose;
+  readonly files: FileChannel;
+  /** Just before the first change of a catch-up gets into the document, and once both ends are equal. */
+  onCatchUp(listener: { begin?: (from: Hello) => void; end?: (caught: CaughtUp) => void }): Dispose;
+}
+
+export type DatagramListener = Parameters<Transport['onDatagram']>[0];
+export type CatchUpListener = Parameters<Transport['onCatchUp']>[0];
+
+/** Stands for a relay where a sender is expected. No real user or device has these ids. */
+export const SERVER: Hello = {
+  protocol: 0,
+  schema: 0,
+  user: 'server',
+  device: 'server',
+  session: 'server',
+  client: 0,
+  name: 'Sync server',
+};
+
+/** Why changes are not being stored on a relay that is reachable. */
+export type StoreProblem = 'server-quota' | 'server-full' | 'relay-refused' | 'doc-too-big';
+
+/** `refused`: the relay answered, but does not let us in (limits, version). */
+export type SignallingState = 'up' | 'trying' | 'down' | 'refused';
+
+export interface RelayView {
+  readonly url: string;
+  readonly state: SignallingState;
+  /** Connections in the room as the relay counts them, this one included; `null` while not known. */
+  readonly members: number | null;
+}
+
+/** One other device. Two windows of one profile are two sessions of one device. */
+export interface RemotePeer {
+  readonly hello: Hello;
+  /** `none`: known only through others. */
+  readonly link: LinkState | 'none';
+  readonly path: LinkPath | 'through-peer' | 'server';
+  /** Unvalidated presence that came through a relay. The mesh delivers presence through Yjs awareness instead. */
+  readonly presence?: { readonly state: unknown; readonly activeAt: number };
+  /** `performance.now()` when it was last known to be alive, heard directly or through neighbours. */
+  readonly lastHeard: number;
+  readonly rttMs: number | null;
+  /** Its document equals ours as of its last heartbeat. */
+  readonly equal: boolean;
+  /** It stays unequal whatever is exchanged: one end refuses what the other has, or a copy is damaged. */
+  readonly differs: boolean;
+  /** Our own changes that it has not confirmed. */
+  readonly unconfirmed: number;
+  readonly queuedBytes: number;
+}
+
+/** Somebody we stopped listening to, for this session or until allowed again. */
+export interface DroppedPeer {
+  readonly device: string;
+  readonly name: string;
+  /** For the user: "sent data that is not valid". */
+  readonly reason: string;
+  /** `performance.now()`. */
+  readonly at: number;
+}
+
+/** What came in over one link between its opening and the moment both ends were equal again. */
+export interface CaughtUp {
+  readonly from: Hello;
+  /** Yjs state vectors before and after: the clients whose clocks moved are the authors. */
+  readonly before: Uint8Array;
+  readonly after: Uint8Array;
+}
+
+export interface TransportState {
+  readonly relays: readonly RelayView[];
+  readonly peers: readonly RemotePeer[];
+  readonly dropped: readonly DroppedPeer[];
+  /** Own changes that no other device has confirmed, those of earlier sessions included. */
+  readonly unsent: number;
+  /** A relay is storing and forwarding changes. */
+  readonly forwarded?: boolean;
+  readonly problem?: StoreProblem | null;
+  /** Digest of the document as the heartbeats carry it, hexadecimal. */
+  readonly digest: string;
+}
