@@ -9,7 +9,7 @@ import { crc32 } from './checksum.ts';
 import { dayOf } from './compaction.ts';
 import type { Compactor } from './compactor.ts';
 import { type Derived, putDerived } from './derived.ts';
-import { keepBeforeMerge, keepVersions } from './kept-versions.ts';
+import { backUpBeforeUpgrade, keepBeforeMerge, keepVersions } from './kept-versions.ts';
 import { loadLastGood } from './last-good.ts';
 import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
 import { type Damage, isVerified, type LoadedMeeting } from './load-meeting.ts';
@@ -79,6 +79,7 @@ export function openStoredMeeting(
   const { doc } = loaded;
   const log = createUpdateLog({ write, now, ...(retryEvery === undefined ? {} : { retryEvery }) });
   const channel = new BroadcastChannel(`quorum:log:${db.name}:${id}`);
+  const storeBackup = backUpBeforeUpgrade(db, id, doc, now);
   const own = new Set<number>();
   let seen = loaded.through;
   let sinceCompaction = loaded.rows.length;
@@ -90,6 +91,7 @@ export function openStoredMeeting(
 
   async function write(bytes: Uint8Array): Promise<void> {
     if (!db.isOpen()) await db.open();
+    await storeBackup();
     const at = now();
     const put = (update: Uint8Array) =>
       db.updates.add({ meeting: id, at, bytes: update, crc: crc32(update) });
