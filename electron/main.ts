@@ -19,6 +19,7 @@ import {
   shell,
   utilityProcess,
 } from 'electron';
+import { backupHandlers } from './ipc/backup-handlers.ts';
 import { exportHandlers } from './ipc/export-handlers.ts';
 import { MEETING_EXTENSIONS } from './ipc/file-filters.ts';
 import { type FileHost, fileHandlers } from './ipc/file-handlers.ts';
@@ -60,6 +61,12 @@ const HERE = import.meta.dirname;
 if (app.requestSingleInstanceLock())
   boot().catch((error: unknown) => tellStartFailure(error, { dialog, app }));
 else app.quit();
+
+/** A second profile must not rotate the backups of the first. */
+function defaultBackupFolder(): string {
+  const hasOwnProfile = process.argv.some((argument) => argument.startsWith('--user-data-dir'));
+  return join(app.getPath(hasOwnProfile ? 'userData' : 'documents'), 'Quorum Backups');
+}
 
 async function boot(): Promise<void> {
   setSwitches(app.commandLine);
@@ -155,6 +162,7 @@ async function boot(): Promise<void> {
     ipcMain,
     {
       ...fileHandlers(files),
+      ...backupHandlers(files, settings, defaultBackupFolder),
       ...exportHandlers(
         files,
         createMakePdf({

@@ -15,18 +15,27 @@ import { now } from './platform/clock.ts';
 import { createHost } from './platform/create-host.ts';
 import { newId } from './platform/ids.ts';
 import { keepAppInBrowser } from './platform/keep-app.ts';
+import { type Backups, createBackups } from './session/backups.ts';
 import { loadIdentity } from './session/identity.ts';
 import { createRelayService } from './session/sharing/relay-service.ts';
 import { startBackgroundSync } from './session/sharing/start-background.ts';
 import { leaveOldLog } from './storage/leave-old-log.ts';
 import { openLibrary } from './storage/library.ts';
+import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
+import { libraryName, setLibraryName } from './storage/library-name.ts';
 import { saveProblem } from './storage/save-problem.ts';
+
+const host = createHost();
+
+function backupsOf(name: string): Backups | undefined {
+  return host.backupFolder && createBackups(new LibraryDb({ name }), host.backupFolder, now, newId);
+}
 
 async function start(root: HTMLElement): Promise<void> {
   // browser-check.js has put its message on the page.
   if (document.documentElement.hasAttribute('data-unsupported')) return;
-  const host = createHost();
-  const library = await openLibrary({ newId, now });
+  const name = host.backupFolder ? libraryName() : DATABASE_NAME;
+  const library = await openLibrary({ name, newId, now });
   const [preferences, identity] = await Promise.all([
     loadPreferences(library.settings, console.error),
     loadIdentity(library.settings, newId),
@@ -40,7 +49,7 @@ async function start(root: HTMLElement): Promise<void> {
   const services = { library, relays, host, newId, now, ownZone: computerZone(), me, suggests: true };
   createRoot(root).render(
     <StrictMode>
-      <App services={services} preferences={preferences} />
+      <App services={{ ...services, backups: backupsOf(name) }} preferences={preferences} />
     </StrictMode>,
   );
   // The first screen is read from the same storage, and goes first.
@@ -55,9 +64,19 @@ async function start(root: HTMLElement): Promise<void> {
 
 const root = document.getElementById('root');
 if (!root) throw new Error('The page has no #root');
-start(root).catch((error: unknown) => {
+start(root).catch(async (error: unknown) => {
   console.error(error);
-  const { advice, detail } = saveProblem(error);
+  const { code, advice, detail } = saveProblem(error);
+  const name = `${DATABASE_NAME}-${now()}`;
+  const backups = code === 'storage-broken' && backupsOf(name);
+  if (backups) {
+    const { SafeMode } = await import('./app/safe-mode.tsx');
+    const openRestored = (): void => {
+      setLibraryName(name);
+      location.reload();
+    };
+    return createRoot(root).render(<SafeMode detail={detail} backups={backups} onRestored={openRestored} />);
+  }
   createRoot(root).render(
     <Failure
       title="Quorum cannot open its storage."

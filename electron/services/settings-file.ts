@@ -28,6 +28,8 @@ const settingsCheck = v.object({
   lastDisplay: v.nullable(v.string()),
   /** Where each timer was, by its kind and the displays that were there. */
   timers: v.optional(v.record(v.string(), timerCheck), {}),
+  backupFolder: v.exactOptional(v.string()),
+  backupsOff: v.exactOptional(v.boolean()),
   /** The port of this computer's own relay: invites name it. */
   lanPort: v.optional(v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))), null),
 });
@@ -38,6 +40,8 @@ export interface Settings {
   readonly windows: Readonly<Record<string, WindowBounds>>;
   readonly lastDisplay: string | null;
   readonly timers: Readonly<Record<string, TimerPlace>>;
+  readonly backupFolder?: string;
+  readonly backupsOff?: boolean;
   readonly lanPort: number | null;
 }
 

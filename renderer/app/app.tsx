@@ -24,6 +24,7 @@ import { ErrorBoundary } from './error-boundary.tsx';
 import { dayPath, HOME, IMPORT, JOIN, MEETINGS, meetingPath, readMeetingPath, TEMPLATES } from './paths.ts';
 import { Places, preloadMeeting } from './places.tsx';
 import { TimerPlace } from './timer-place.tsx';
+import { useAutomaticBackups } from './use-automatic-backups.ts';
 import { useCommands } from './use-commands.ts';
 import { useFocusKept } from './use-focus-kept.ts';
 import { useFollowUp } from './use-follow-up.ts';
@@ -89,6 +90,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const [path, go] = useHashLocation();
   const { host } = useServices();
   useWhenIdle(preload);
+  useAutomaticBackups();
   const [over, setOver] = useState<'palette' | 'shortcuts' | null>(null);
   const [source, setSource] = useState<OpenedFile | null>(null);
   const [pdfWished, setPdfWished] = useState(false);

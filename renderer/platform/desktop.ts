@@ -55,6 +55,14 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       };
     },
     allowRelays: async (relays) => void unwrap(await desktop.allowRelays(relays)),
+    backupFolder: {
+      settings: async (payload) => unwrap(await desktop.backupSettings(payload)),
+      choose: async (payload) => unwrap(await desktop.chooseBackupFolder(payload)),
+      list: async (payload) => unwrap(await desktop.listBackups(payload)),
+      read: async (payload) => unwrap(await desktop.readBackup(payload)),
+      write: async (payload) => unwrap(await desktop.writeBackup(payload)),
+      remove: async (payload) => unwrap(await desktop.removeBackups(payload)),
+    },
     lan: {
       start: async () => unwrap(await desktop.startLan()),
       stop: async () => unwrap(await desktop.stopLan()),

@@ -2,6 +2,7 @@
 // bytes and pages as HTML, nothing of meetings.
 
 import type { Dispose } from '../../shared/base/disposer.ts';
+import type { BackupFolder } from '../../shared/ipc/backups.ts';
 import type {
   FileToSave,
   LanState,
@@ -53,6 +54,8 @@ export interface Host {
   allowRelays(relays: readonly string[]): Promise<void>;
   /** The relay on this computer's own network; `null`: a browser cannot run one. */
   readonly lan: LanHost | null;
+  /** Only the desktop app has one. */
+  readonly backupFolder?: BackupFolder;
 }
 
 /** All reject with a HostError. */

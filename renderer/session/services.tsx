@@ -6,6 +6,7 @@ import type { NewId } from '../../shared/domain/ids.ts';
 import type { Instant, TimeZone } from '../../shared/domain/time.ts';
 import type { Host } from '../platform/host.ts';
 import type { Library } from '../storage/library.ts';
+import type { Backups } from './backups.ts';
 import type { Identity } from './identity.ts';
 import type { RelayService } from './sharing/relay-service.ts';
 
@@ -17,6 +18,8 @@ export interface Me extends Identity {
 export interface Services {
   readonly library: Library;
   readonly host: Host;
+  /** Only in the desktop app. */
+  readonly backups?: Backups | undefined;
   /** Without it, meetings sync over direct links only. */
   readonly relays?: RelayService | undefined;
   readonly newId: NewId;

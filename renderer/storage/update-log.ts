@@ -1,6 +1,6 @@
 // Puts the updates of one document down in the order they came, without ever making the writer of text wait. While one
 // write is in flight, further updates collect; they go down merged as one row. (A row per keystroke backs up for tens
-// of seconds in a burst; design/editor-storage.md.) Knows nothing of databases: `write` resolves once it is durable.
+// of seconds in a burst.) Knows nothing of databases: `write` resolves once it is durable.
 
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { Instant } from '../../shared/domain/time.ts';

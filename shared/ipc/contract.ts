@@ -3,12 +3,13 @@
 // Knows nothing of meetings: files are bytes with a name, a PDF is a page of HTML.
 
 import type { Result } from '../base/result.ts';
+import type { BackupRequests } from './backups.ts';
 import type { IpcError } from './errors.ts';
 import type { MenuCommand } from './menu-command.ts';
 import type { TimerWindow } from './timer-window.ts';
 
 /** A window asks, the main process answers. `null` stands for nothing. */
-export interface Requests {
+export interface Requests extends BackupRequests {
   /** Shows the open dialog; `null` when the user cancels. */
   'file:open': { payload: null; answer: OpenedFile | null };
   /** Gives the next file that the system handed over (double click, second start); `null` when there is none. */

@@ -1,5 +1,5 @@
 import type { Dispose } from '../base/disposer.ts';
-import type { Answer, Events, FileToSave, PdfJob, Progress } from './contract.ts';
+import type { Answer, Events, FileToSave, Payload, PdfJob, Progress } from './contract.ts';
 import type { TimerWindow } from './timer-window.ts';
 
 /**
@@ -27,6 +27,12 @@ export interface DesktopApi {
   startLan(): Promise<Answer<'lan:start'>>;
   stopLan(): Promise<Answer<'lan:stop'>>;
   lanState(): Promise<Answer<'lan:state'>>;
+  backupSettings(payload: Payload<'backup:settings'>): Promise<Answer<'backup:settings'>>;
+  chooseBackupFolder(payload: Payload<'backup:choose'>): Promise<Answer<'backup:choose'>>;
+  listBackups(payload: Payload<'backup:list'>): Promise<Answer<'backup:list'>>;
+  readBackup(payload: Payload<'backup:read'>): Promise<Answer<'backup:read'>>;
+  writeBackup(payload: Payload<'backup:write'>): Promise<Answer<'backup:write'>>;
+  removeBackups(payload: Payload<'backup:remove'>): Promise<Answer<'backup:remove'>>;
   onMenuChosen(listener: (command: Events['menu:chosen']) => void): Dispose;
   onFileArrived(listener: () => void): Dispose;
   onClosing(listener: () => void): Dispose;

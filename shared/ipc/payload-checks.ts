@@ -1,6 +1,7 @@
 // What the main process accepts from a window, channel by channel. A window is not trusted: it shows text from outside.
 
 import * as v from 'valibot';
+import { BACKUP_CHECKS } from './backups.ts';
 import type { Payload, RequestChannel } from './contract.ts';
 import { MAX_FILE_BYTES, MAX_HTML_LENGTH, MAX_LINK_LENGTH, MAX_NAME_LENGTH, MAX_RELAYS } from './limits.ts';
 import { TIMER_KINDS } from './timer-window.ts';
@@ -31,6 +32,7 @@ const fileToSave = v.strictObject({ ...begun, bytes });
 const relay = v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH), v.regex(/^wss?:\/\//));
 
 export const PAYLOAD_CHECKS = {
+  ...BACKUP_CHECKS,
   'file:open': nothing,
   'file:take': nothing,
   'file:save': fileToSave,

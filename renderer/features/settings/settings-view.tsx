@@ -1,12 +1,23 @@
 // What the person chooses for this computer. Every change applies at once and is kept; there is no Save button.
 
-import { Bell, ChevronLeft, FileText, Globe, Monitor, PenLine, Radio, UsersRound } from 'lucide-react';
+import {
+  Archive,
+  Bell,
+  ChevronLeft,
+  FileText,
+  Globe,
+  Monitor,
+  PenLine,
+  Radio,
+  UsersRound,
+} from 'lucide-react';
 import { useStore } from 'zustand';
 import { useServices } from '../../session/services.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { Switch } from '../../ui/switch.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { ZoneBox } from '../../ui/zone-box.tsx';
+import { BackupsGroup } from './backups/backups-group.tsx';
 import { computerZone } from './computer-zone.ts';
 import { ConnectionGroup } from './connection-group.tsx';
 import { NoticesGroup } from './notices-group.tsx';
@@ -32,7 +43,7 @@ const version = String(import.meta.env.QUORUM_VERSION);
 export function SettingsView(props: { readonly preferences: PreferencesStore; readonly homeHref: string }) {
   const { preferences } = props;
   const chosen = useStore(preferences);
-  const { host, now } = useServices();
+  const { backups, host, now } = useServices();
   return (
     <div className={styles.page}>
       <header className={styles.bar}>
@@ -48,6 +59,7 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
         <GroupLink to="writing" icon={<PenLine />} name="Writing" />
         <GroupLink to="notices" icon={<Bell />} name="Timer and notifications" />
         <GroupLink to="connection" icon={<Radio />} name="Connection" />
+        {backups && <GroupLink to="backups" icon={<Archive />} name="Backups" />}
         <GroupLink to="about" icon={<FileText />} name="About" />
       </nav>
       <main className={styles.main}>
@@ -113,6 +125,7 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
           </Group>
           <NoticesGroup preferences={preferences} />
           <ConnectionGroup preferences={preferences} />
+          {backups && <BackupsGroup backups={backups} />}
           <Group id="about" name="About">
             <Row label={`Quorum ${version}`} hint="Plan, run, minute and publish meetings. MIT licence.">
               <span className={styles.hint}>{host.kind === 'desktop' ? 'Desktop app' : 'In a browser'}</span>

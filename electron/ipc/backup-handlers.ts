@@ -1,0 +1,63 @@
+import { existsSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
+import { fail, ok, type Result } from '../../shared/base/result.ts';
+import type { BackupChannel, BackupTarget } from '../../shared/ipc/backups.ts';
+import type { IpcError } from '../../shared/ipc/errors.ts';
+import { listBackups, readBackup, removeBackups, writeBackup } from '../backups/backup-files.ts';
+import { fileProblem } from '../services/file-problems.ts';
+import type { SettingsFile } from '../services/settings-file.ts';
+import type { FileHost } from './file-handlers.ts';
+import type { Handlers } from './handle.ts';
+
+/** The page never names a path: folders come from the system's dialog only. */
+export function backupHandlers(
+  host: Pick<FileHost, 'dialog' | 'windowOf' | 'saveFile'>,
+  settings: SettingsFile,
+  defaultFolder: () => string,
+): Pick<Handlers, BackupChannel> {
+  let exportFolder: string | undefined;
+  const backupFolder = (): string => settings.current.backupFolder ?? defaultFolder();
+
+  async function inFolder<T>(
+    target: BackupTarget,
+    act: 'read' | 'written',
+    work: (root: string) => Promise<Result<T, IpcError>>,
+  ): Promise<Result<T, IpcError>> {
+    const root = target === 'export' ? exportFolder : backupFolder();
+    if (!root) return fail({ code: 'refused', message: 'Choose a folder first.' });
+    try {
+      if (target === 'backups' && !settings.current.backupFolder) await mkdir(root, { recursive: true });
+      if (!existsSync(root))
+        return fail({ code: 'folder-missing', message: `The folder ${root} is missing.` });
+      return await work(root);
+    } catch (error) {
+      return fail(fileProblem(error, (error as NodeJS.ErrnoException).path ?? root, act));
+    }
+  }
+
+  return {
+    'backup:settings': async (enabled) => {
+      const saved = enabled === null ? ok(null) : await settings.change({ backupsOff: !enabled });
+      return saved.ok ? ok({ folder: backupFolder(), enabled: !settings.current.backupsOff }) : saved;
+    },
+    'backup:choose': async (target, sender) => {
+      const window = host.windowOf(sender);
+      if (!window) return ok(false);
+      const { canceled, filePaths } = await host.dialog.showOpenDialog(window, {
+        title: target === 'export' ? 'Export everything to' : 'Backup folder',
+        properties: ['openDirectory', 'createDirectory'],
+      });
+      const [folder] = filePaths;
+      if (canceled || !folder) return ok(false);
+      if (target === 'export') exportFolder = folder;
+      const saved = target === 'export' ? ok(null) : await settings.change({ backupFolder: folder });
+      return saved.ok ? ok(true) : saved;
+    },
+    'backup:list': (target) => inFolder(target, 'read', async (root) => ok(await listBackups(root))),
+    'backup:read': (entry) => inFolder('backups', 'read', (root) => readBackup(root, entry)),
+    'backup:write': (entry) =>
+      inFolder(entry.target, 'written', (root) => writeBackup(root, entry, host.saveFile)),
+    'backup:remove': (meeting) =>
+      inFolder('backups', 'written', (root) => removeBackups(root, meeting).then(() => ok(null))),
+  };
+}

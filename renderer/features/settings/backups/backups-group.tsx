@@ -1,0 +1,80 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import type { BackupSettings } from '../../../../shared/ipc/backups.ts';
+import type { Backups } from '../../../session/backups.ts';
+import { Button } from '../../../ui/button.tsx';
+import { Switch } from '../../../ui/switch.tsx';
+import { Group, Row } from '../settings-rows.tsx';
+import { backupTime } from './backup-row.tsx';
+import styles from './backups.module.css';
+import { RestoreDialog } from './restore-dialog.tsx';
+import { useTask } from './use-task.ts';
+
+export function BackupsGroup({ backups }: { readonly backups: Backups }) {
+  const { folder } = backups;
+  const { doneAt, problem } = useStore(backups.status);
+  const [settings, setSettings] = useState<BackupSettings | null>(null);
+  const [isRestoring, setRestoring] = useState(false);
+  const task = useTask();
+  useEffect(() => {
+    if (!isRestoring) folder.settings(null).then(setSettings, console.error);
+  }, [folder, isRestoring]);
+  const change = (work: () => Promise<unknown>): void =>
+    void task.run(async () => {
+      await work();
+      setSettings(await folder.settings(null));
+      return '';
+    });
+  const chooseFolder = async (): Promise<void> => {
+    if (await folder.choose('backups')) backups.status.setState({ doneAt: null, problem: null });
+  };
+  const exportAll = async (): Promise<string> => {
+    if (!(await folder.choose('export'))) return '';
+    await backups.run('export');
+    return 'Exported. To open it on another computer, choose that folder under Restore.';
+  };
+  const lastRun = doneAt ? `Up to date as of ${backupTime(doneAt)}` : 'Not checked yet';
+  return (
+    <Group id="backups" name="Backups">
+      <Row
+        label="Automatic backups"
+        hint="Every five minutes, with attachments and history. Backups are not encrypted and include your invite keys."
+      >
+        <Switch
+          label="Automatic backups"
+          hideLabel
+          checked={settings?.enabled ?? true}
+          onChange={(on) => change(() => folder.settings(on))}
+        />
+      </Row>
+      <Row label="Folder" hint={<span className={styles.title}>{settings?.folder}</span>}>
+        <Button isPending={task.busy} onPress={() => change(chooseFolder)}>
+          Change folder…
+        </Button>
+      </Row>
+      <Row
+        label={problem ? 'Backup failed' : 'Status'}
+        hint={<span role="status">{task.message || problem || lastRun}</span>}
+      >
+        <Button isPending={task.busy} onPress={() => change(() => backups.run('backups'))}>
+          Back up now
+        </Button>
+      </Row>
+      <Row label="Restore or move your meetings">
+        <div className={styles.buttons}>
+          <Button isPending={task.busy} onPress={() => void task.run(exportAll)}>
+            Export everything…
+          </Button>
+          <Button onPress={() => setRestoring(true)}>Restore…</Button>
+        </div>
+      </Row>
+      {isRestoring && (
+        // A restore may have brought back this user's identity, which is read at start.
+        <RestoreDialog
+          backups={backups}
+          onClose={(restored) => (restored ? location.reload() : setRestoring(false))}
+        />
+      )}
+    </Group>
+  );
+}

@@ -1,0 +1,17 @@
+import { useCallback, useState } from 'react';
+
+export interface Task {
+  readonly busy: boolean;
+  /** What the last piece of work reported, or why it failed. */
+  readonly message: string;
+  run(work: () => Promise<string>): Promise<void>;
+}
+
+export function useTask(): Task {
+  const [state, setState] = useState({ busy: false, message: '' });
+  const run = useCallback(async (work: () => Promise<string>) => {
+    setState({ busy: true, message: 'Working…' });
+    setState({ busy: false, message: await work().catch((error: Error) => error.message) });
+  }, []);
+  return { ...state, run };
+}

@@ -1,0 +1,81 @@
+// The desktop app's backups: when they run, and how the last run went. The work is loaded on demand.
+import { createStore, type StoreApi } from 'zustand';
+import type { MeetingId, NewId } from '../../shared/domain/ids.ts';
+import type { BackupFolder, BackupTarget, MeetingBackups } from '../../shared/ipc/backups.ts';
+import type { Restored } from '../storage/backups/restore.ts';
+import { updateIndex } from '../storage/indexer.ts';
+import type { LibraryDb } from '../storage/library-db.ts';
+
+export interface BackupEntry extends MeetingBackups {
+  readonly inLibrary: boolean;
+}
+
+interface BackupStatus {
+  readonly doneAt: number | null;
+  readonly problem: string | null;
+}
+
+export interface Backups {
+  readonly folder: BackupFolder;
+  readonly status: StoreApi<BackupStatus>;
+  run(target: BackupTarget): Promise<void>;
+  /** Newest first. */
+  list(): Promise<readonly BackupEntry[]>;
+  restore(meeting: string, time: number): Promise<Restored>;
+}
+
+const FIRST_AFTER_MS = 30_000;
+const EVERY_MS = 5 * 60_000;
+
+export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => number, newId: NewId): Backups {
+  const status = createStore<BackupStatus>(() => ({ doneAt: null, problem: null }));
+  let queue: Promise<unknown> = Promise.resolve();
+  const enqueue = <T>(work: () => Promise<T>): Promise<T> => {
+    const result = queue.then(work, work);
+    queue = result;
+    return result;
+  };
+  return {
+    folder,
+    status,
+    run: (target) =>
+      enqueue(async () => {
+        try {
+          const { backUpLibrary } = await import('../storage/backups/back-up.ts');
+          await backUpLibrary(db, folder, target, now());
+          if (target === 'backups') status.setState({ doneAt: now(), problem: null });
+        } catch (error) {
+          if (target === 'backups') status.setState({ problem: (error as Error).message });
+          throw error;
+        }
+      }),
+    list: async () => {
+      const present = new Set<string>(await db.meetings.toCollection().primaryKeys());
+      return (await folder.list('backups'))
+        .map((entry) => ({ ...entry, inLibrary: present.has(entry.meeting) }))
+        .sort((a, b) => (b.times[0] ?? 0) - (a.times[0] ?? 0));
+    },
+    restore: (meeting, time) =>
+      enqueue(async () => {
+        const { restoreMeeting } = await import('../storage/backups/restore.ts');
+        const restored = await restoreMeeting(db, folder, meeting as MeetingId, time, newId);
+        await updateIndex(db);
+        return restored;
+      }),
+  };
+}
+
+/** Runs automatic backups until the returned function is called. A failure is reported once, not at every attempt. */
+export function scheduleBackups(backups: Backups, onProblem: (message: string) => void): () => void {
+  const tick = async (): Promise<void> => {
+    timer = setTimeout(tick, EVERY_MS);
+    const wasFailing = backups.status.getState().problem !== null;
+    try {
+      if ((await backups.folder.settings(null)).enabled) await backups.run('backups');
+    } catch (error) {
+      if (!wasFailing) onProblem((error as Error).message);
+    }
+  };
+  let timer = setTimeout(tick, FIRST_AFTER_MS);
+  return () => clearTimeout(timer);
+}

@@ -1,0 +1,69 @@
+// The backup folder, as the shell offers it to the page. The page decides what goes in; the shell checksums, verifies
+// and rotates. The layout is described in docs/desktop.md.
+import * as v from 'valibot';
+
+export const MAX_BACKUP_BYTES = 256 * 1024 * 1024;
+/** `TIME.backup` holds a meeting with its history; `SHA256.INDEX.part` holds a part of an attachment. */
+export const BACKUP_NAME = /^(?:\d{1,15}\.backup|[0-9a-f]{64}\.\d{1,5}\.part)$/;
+
+const meeting = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
+const name = v.pipe(v.string(), v.regex(BACKUP_NAME));
+const target = v.picklist(['backups', 'export']);
+const text = v.pipe(v.string(), v.maxLength(200));
+/** What a list shows without reading the whole backup. `state` changes whenever the meeting does. */
+export const BACKUP_LABEL = v.object({ title: text, state: text, deleted: v.boolean() });
+
+export const BACKUP_CHECKS = {
+  'backup:settings': v.nullable(v.boolean()),
+  'backup:choose': target,
+  'backup:list': target,
+  'backup:read': v.strictObject({ meeting, name }),
+  'backup:remove': meeting,
+  'backup:write': v.strictObject({
+    target,
+    meeting,
+    name,
+    label: v.nullable(BACKUP_LABEL),
+    bytes: v.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array && bytes.length <= MAX_BACKUP_BYTES),
+  }),
+};
+
+export type BackupTarget = v.InferOutput<typeof target>;
+export type BackupLabel = v.InferOutput<typeof BACKUP_LABEL>;
+
+export interface BackupSettings {
+  readonly folder: string;
+  readonly enabled: boolean;
+}
+
+export interface MeetingBackups {
+  readonly meeting: string;
+  /** Of the newest backup; `null` when that cannot be read. */
+  readonly label: BackupLabel | null;
+  /** Newest first. */
+  readonly times: readonly number[];
+  readonly names: readonly string[];
+}
+
+interface Answers {
+  /** A boolean payload first switches automatic backups on or off. */
+  'backup:settings': BackupSettings;
+  /** Asks the user for the target's folder; false when they cancel. */
+  'backup:choose': boolean;
+  'backup:list': readonly MeetingBackups[];
+  'backup:read': Uint8Array;
+  'backup:remove': null;
+  'backup:write': null;
+}
+
+export type BackupChannel = keyof Answers;
+export type BackupRequests = {
+  [C in BackupChannel]: { payload: v.InferOutput<(typeof BACKUP_CHECKS)[C]>; answer: Answers[C] };
+};
+
+/** One function per channel. Each rejects with a message for the user. */
+export type BackupFolder = {
+  readonly [C in BackupChannel as C extends `backup:${infer Name}` ? Name : never]: (
+    payload: BackupRequests[C]['payload'],
+  ) => Promise<Answers[C]>;
+};

@@ -1,0 +1,85 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import type { Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { ROOT } from '../../build/scripts/project.ts';
+import { type LaunchedApp, launchApp } from '../doubles/launch-app.ts';
+import { answerOpenDialog, answerSaveDialog } from '../doubles/shell-answers.ts';
+import { openView } from '../e2e/support/meeting.ts';
+
+const renderer = join(ROOT, 'dist', 'renderer');
+const folder = mkdtempSync(join(tmpdir(), 'quorum backups '));
+let app: LaunchedApp;
+
+const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click();
+const go = (page: Page, route: string): Promise<void> =>
+  page.evaluate((hash) => location.assign(hash), route);
+
+beforeAll(async () => {
+  app = await launchApp({ renderer, args: [join(ROOT, 'test/fixtures/released-4f8ff74/meeting.quorum')] });
+  try {
+    const page = await app.page();
+    await press(page, 'Import this meeting');
+    await page.waitForURL(/#\/m\//);
+    await go(page, '#/settings');
+    await press(page, 'Back up now');
+    await page.getByText('Up to date as of').waitFor();
+    await answerOpenDialog(app, folder);
+    await press(page, 'Export everything');
+    await page.getByText('Exported.').waitFor();
+  } finally {
+    await app.dispose();
+  }
+});
+afterEach(() => app.dispose());
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function restoreAndOpen(page: Page): Promise<void> {
+  await press(page, 'Restore…');
+  await page.getByText('There are no backups in this folder.').waitFor();
+  await answerOpenDialog(app, folder);
+  await press(page, 'Change backup folder');
+  await press(page, 'Restore all missing (1)');
+  await page.getByText('Restored 1 of 1.', { exact: true }).waitFor();
+  await Promise.all([page.waitForEvent('load'), press(page, 'Done')]);
+  await go(page, '#/meetings');
+  await page.getByRole('link', { name: 'Platform leads, spring review' }).first().click();
+}
+
+test('after the profile is deleted, a restore brings back the minutes and the attachment', async () => {
+  app = await launchApp({ renderer });
+  const page = await app.page();
+  await go(page, '#/settings');
+  await restoreAndOpen(page);
+  const bundle = join(folder, 'restored.quorum');
+  await answerSaveDialog(app, bundle);
+  await openView(page, 'Publish');
+  await page.getByRole('radio', { name: /^Quorum file/ }).click();
+  await press(page, 'Save Quorum file');
+  await expect.poll(() => existsSync(bundle)).toBe(true);
+  const content = Object.values(unzipSync(readFileSync(bundle)))
+    .map((bytes) => strFromU8(bytes))
+    .join();
+  expect(content).toContain('Frozen minutes: Ærøskøbing');
+  expect(content).toContain('North shelf: 42 boxes.');
+});
+
+test('a database that does not open leads to safe mode, which restores beside it', async () => {
+  app = await launchApp({ renderer });
+  const page = await app.page();
+  await page.getByRole('heading', { level: 1 }).waitFor();
+  await page.addInitScript(() => {
+    const open = indexedDB.open.bind(indexedDB);
+    indexedDB.open = (name, version) => {
+      if (name === 'quorum') throw new DOMException('Internal error', 'UnknownError');
+      return open(name, version);
+    };
+  });
+  await page.reload();
+  await restoreAndOpen(page);
+  expect(await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name))).toContain(
+    'quorum',
+  );
+});

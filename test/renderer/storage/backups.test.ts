@@ -1,0 +1,164 @@
+// Backups from a real library, through the shell's handlers, to real files and back.
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { expiredBackups } from '../../../electron/backups/rotation.ts';
+import { backupHandlers } from '../../../electron/ipc/backup-handlers.ts';
+import { diskWriter, saveFile } from '../../../electron/services/save-file.ts';
+import { openSettings } from '../../../electron/services/settings-file.ts';
+import { type Backups, createBackups, scheduleBackups } from '../../../renderer/session/backups.ts';
+import { PART_BYTES } from '../../../renderer/storage/backups/archive.ts';
+import { getBlob, putBlob } from '../../../renderer/storage/blobs.ts';
+import { compact } from '../../../renderer/storage/compaction.ts';
+import type { LibraryDb } from '../../../renderer/storage/library-db.ts';
+import { loadMeeting } from '../../../renderer/storage/load-meeting.ts';
+import { listVersions, readVersion } from '../../../renderer/storage/versions.ts';
+import type { BackupChannel, BackupFolder } from '../../../shared/ipc/backups.ts';
+import { checkPayload } from '../../../shared/ipc/payload-checks.ts';
+import { flipBit, MEETING, openTestDb, storedText, testClock, writeRows } from './test-db.ts';
+
+const { now } = testClock();
+
+async function setUp() {
+  const root = mkdtempSync(join(tmpdir(), 'quorum backups '));
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  const settings = await openSettings(join(root, 'settings.json'), saveFile);
+  await settings.change({ backupFolder: root });
+  const writer = { ...diskWriter };
+  const handlers = backupHandlers(
+    { dialog: {} as never, windowOf: () => null, saveFile: (path, bytes) => saveFile(path, bytes, writer) },
+    settings,
+    () => root,
+  );
+  const folder = Object.fromEntries(
+    Object.entries(handlers).map(([channel, handler]) => [
+      channel.replace('backup:', ''),
+      async (payload: unknown) => {
+        const answer = await handler(
+          checkPayload(channel as BackupChannel, payload)?.payload as never,
+          {} as never,
+        );
+        if (!answer.ok) throw new Error(answer.error.message);
+        return answer.value;
+      },
+    ]),
+  ) as unknown as BackupFolder;
+  const backupsOf = (db: LibraryDb): Backups => createBackups(db, folder, now, () => 'copy');
+  const [db, fresh] = [await openTestDb(), await openTestDb()];
+  await db.meetings.add({ id: MEETING, createdAt: now(), deletedAt: null });
+  const doc = await writeRows(db, ['a', 'b'], now);
+  const files = (ending: string): string[] =>
+    globSync(`*/*.${ending}`, { cwd: root }).map((name) => join(root, name));
+  return { root, writer, db, fresh, doc, files, backups: backupsOf(db), restorer: backupsOf(fresh) };
+}
+
+test('an empty library gets back text, versions, attachments and keys, and can be written on', async () => {
+  const { db, fresh, doc, backups, restorer } = await setUp();
+  for (const name of ['First', 'Second', 'Third']) {
+    await compact(db, MEETING, { minRows: 1, keep: { why: 'named', name, by: 'Ines' } });
+    await writeRows(db, [name, '.'], now, doc);
+  }
+  const content = new Uint8Array(PART_BYTES + 3).fill(7, PART_BYTES - 1);
+  const { sha256 } = await putBlob(db, MEETING, content, 'image/png');
+  const keys = [
+    { key: `room:${MEETING}`, value: { room: { invite: { secret: new Uint8Array(32).fill(1) } } } },
+    { key: 'identity.key', value: new Uint8Array(32).fill(2) },
+  ];
+  await db.settings.bulkPut(keys);
+  await backups.run('backups');
+
+  expect(await restorer.restore(MEETING, now())).toEqual({ id: MEETING, lostFiles: 0 });
+  await writeRows(fresh, ['later'], now, doc);
+  expect(await storedText(fresh)).toBe('abFirst.Second.Third.later');
+  expect((await loadMeeting(fresh, MEETING))?.damage).toBeNull();
+  const named = (await listVersions(fresh, MEETING)).filter(({ why }) => why === 'named');
+  expect(named.map(({ name }) => name)).toEqual(['Third', 'Second', 'First']);
+  expect(String((await readVersion(fresh, named[1]?.id ?? '')).getText('t'))).toBe('abFirst.');
+  expect(await getBlob(fresh, sha256)).toMatchObject({ size: content.length });
+  expect(await fresh.settings.bulkGet(keys.map(({ key }) => key))).toEqual(keys);
+});
+
+test('a meeting that is still here is restored as an unshared copy', async () => {
+  const { db, doc, backups } = await setUp();
+  await db.settings.put({ key: `room:${MEETING}`, value: { room: {} } });
+  await backups.run('backups');
+  await writeRows(db, ['c'], now, doc);
+  const { id } = await backups.restore(MEETING, now());
+  expect([await storedText(db), await storedText(db, id)]).toEqual(['abc', 'ab']);
+  expect(await db.settings.get(`room:${id}`)).toBeUndefined();
+});
+
+test('only a change makes a new backup, and old ones rotate', async () => {
+  const { db, doc, backups, files } = await setUp();
+  await Promise.all([backups.run('backups'), backups.run('backups')]);
+  expect(files('backup')).toHaveLength(1);
+  for (const letter of 'cdef') {
+    await writeRows(db, [letter], now, doc);
+    await backups.run('backups');
+  }
+  expect((await backups.list())[0]?.times).toEqual([now() + 4, now() + 3, now() + 2]);
+});
+
+test('rotation keeps the newest three and at most sixteen, and is stable', () => {
+  fc.assert(
+    fc.property(fc.uniqueArray(fc.nat(20_000), { maxLength: 200, size: 'max' }), (hours) => {
+      const times = hours.map((hour) => hour * 3_600_000).sort((a, b) => b - a);
+      const expired = expiredBackups(times);
+      const kept = times.filter((time) => !expired.includes(time));
+      expect(kept.slice(0, 3)).toEqual(times.slice(0, 3));
+      expect(kept.length).toBeLessThanOrEqual(16);
+      expect(expiredBackups(kept)).toEqual([]);
+    }),
+    { seed: 1 },
+  );
+});
+
+test('a full disk, a bad write, a damaged meeting and a missing folder are reported', async () => {
+  const { root, writer, db, doc, backups, files } = await setUp();
+  await backups.run('backups');
+  const good = files('backup');
+  await writeRows(db, ['c'], now, doc);
+  writer.writeNew = () => Promise.reject(Object.assign(new Error(), { code: 'ENOSPC' }));
+  await expect(backups.run('backups')).rejects.toThrow('the disk is full');
+  writer.writeNew = (path, bytes, mode) => diskWriter.writeNew(path, flipBit(bytes as Uint8Array), mode);
+  await expect(backups.run('backups')).rejects.toThrow('backup file is damaged');
+  await db.updates.update(1, { crc: 0 });
+  await expect(backups.run('backups')).rejects.toThrow('Its data is damaged');
+  expect(files('backup')).toEqual(good);
+  rmSync(root, { recursive: true });
+  await expect(backups.run('backups')).rejects.toThrow('is missing');
+});
+
+test('a damaged backup adds nothing; a lost attachment is counted', async () => {
+  const { db, fresh, backups, restorer, files } = await setUp();
+  await putBlob(db, MEETING, new Uint8Array(5), 'image/png');
+  await backups.run('backups');
+  const [path = ''] = files('backup');
+  const whole = new Uint8Array(readFileSync(path));
+  for (let at = 0; at < whole.length; at += 23) {
+    for (const bytes of [flipBit(whole, at), whole.subarray(0, at)]) {
+      writeFileSync(path, bytes);
+      expect(await restorer.list()).toMatchObject([{ inLibrary: false }]);
+      await expect(restorer.restore(MEETING, now())).rejects.toThrow('damaged');
+    }
+  }
+  writeFileSync(path, whole);
+  rmSync(files('part')[0] ?? '');
+  expect(await restorer.restore(MEETING, now())).toMatchObject({ lostFiles: 1 });
+  expect(await storedText(fresh)).toBe('ab');
+});
+
+test('automatic backups are on by default and can be switched off', async () => {
+  const { backups } = await setUp();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const run = vi.fn(async () => {});
+  const stop = scheduleBackups({ ...backups, run }, expect.unreachable);
+  await vi.advanceTimersByTimeAsync(6 * 60_000);
+  await backups.folder.settings(false);
+  await vi.advanceTimersByTimeAsync(60 * 60_000);
+  stop();
+  expect(run).toHaveBeenCalledTimes(2);
+});
