@@ -53,7 +53,8 @@ async function startBrowser(profile: string, url: string): Promise<Browser> {
 async function kill(child: ChildProcess): Promise<void> {
   running.delete(child);
   const ended = once(child, 'exit');
-  if (child.pid) process.kill(-child.pid, 'SIGKILL');
+  if (process.platform === 'win32') spawn('taskkill', ['/pid', String(child.pid), '/t', '/f']);
+  else if (child.pid) process.kill(-child.pid, 'SIGKILL');
   await ended;
 }
 

@@ -67,7 +67,7 @@ describe('the relay as a program', () => {
     expect(run('--no-app', '--port', String(relay.port))).toMatchObject({ status: 3 });
   });
 
-  test.each(['SIGTERM', 'SIGINT'] as const)(
+  test.skipIf(process.platform === 'win32').each(['SIGTERM', 'SIGINT'] as const)(
     'ends with 0 within three seconds of %s, clients or not',
     async (signal) => {
       relay = await spawnRelay(['--no-app']);
@@ -83,28 +83,31 @@ describe('the relay as a program', () => {
     },
   );
 
-  test('speaks TLS, and takes a new certificate at SIGHUP without losing anybody', async () => {
-    const [cert, key] = [join(folder, 'relay.crt'), join(folder, 'relay.key')];
-    const install = (name: string) => {
-      cpSync(join(CERTIFICATES, `${name}.crt`), cert);
-      cpSync(join(CERTIFICATES, `${name}.key`), key);
-    };
-    install('before');
-    relay = await spawnRelay(['--no-app', '--tls-cert', cert, '--tls-key', key]);
-    const url = `wss://127.0.0.1:${relay.port}/signal`;
-    const early = await connectClient(url, { rejectUnauthorized: false });
-    expect(await nameOf(relay.port)).toBe('before');
-    install('after');
-    relay.child.kill('SIGHUP');
-    await expect.poll(() => nameOf(relay?.port ?? 0)).toBe('after');
-    file('relay.key', 'broken');
-    relay.child.kill('SIGHUP');
-    await expect.poll(() => relay?.said()).toContain('stays as it was');
-    expect(await nameOf(relay.port)).toBe('after');
-    early.send({ type: 'ping' });
-    await early.next('pong');
-    early.socket.terminate();
-  });
+  test.skipIf(process.platform === 'win32')(
+    'speaks TLS, and takes a new certificate at SIGHUP without losing anybody',
+    async () => {
+      const [cert, key] = [join(folder, 'relay.crt'), join(folder, 'relay.key')];
+      const install = (name: string) => {
+        cpSync(join(CERTIFICATES, `${name}.crt`), cert);
+        cpSync(join(CERTIFICATES, `${name}.key`), key);
+      };
+      install('before');
+      relay = await spawnRelay(['--no-app', '--tls-cert', cert, '--tls-key', key]);
+      const url = `wss://127.0.0.1:${relay.port}/signal`;
+      const early = await connectClient(url, { rejectUnauthorized: false });
+      expect(await nameOf(relay.port)).toBe('before');
+      install('after');
+      relay.child.kill('SIGHUP');
+      await expect.poll(() => nameOf(relay?.port ?? 0)).toBe('after');
+      file('relay.key', 'broken');
+      relay.child.kill('SIGHUP');
+      await expect.poll(() => relay?.said()).toContain('stays as it was');
+      expect(await nameOf(relay.port)).toBe('after');
+      early.send({ type: 'ping' });
+      await early.next('pong');
+      early.socket.terminate();
+    },
+  );
 
   test.each(['::', '0.0.0.0'])('names addresses that others can open, also with --host %s', async (host) => {
     relay = await spawnRelay(['--no-app', '--host', host]);

@@ -37,7 +37,7 @@ describe('opening a file', () => {
     });
   });
 
-  test('reads no folder and no device', async () => {
+  test.skipIf(process.platform === 'win32')('reads no folder and no device', async () => {
     expect(await openFile(folder)).toMatchObject({ ok: false, error: { code: 'failed' } });
     expect(await openFile('/dev/zero')).toMatchObject({ ok: false, error: { code: 'failed' } });
   });

@@ -44,7 +44,7 @@ describe('saving a file', () => {
     expect(await readdir(folder)).toEqual([name]);
   });
 
-  test('over an old one keeps its permissions', async () => {
+  test.skipIf(process.platform === 'win32')('over an old one keeps its permissions', async () => {
     const path = join(folder, 'minutes.md');
     await writeFile(path, 'old');
     await chmod(path, 0o640);
@@ -53,7 +53,7 @@ describe('saving a file', () => {
     expect((await stat(path)).mode & 0o777).toBe(0o640);
   });
 
-  test('through a link changes what it points to', async () => {
+  test.skipIf(process.platform === 'win32')('through a link changes what it points to', async () => {
     await mkdir(join(folder, 'real'));
     await writeFile(join(folder, 'real', 'a.md'), 'old');
     await symlink(join(folder, 'real', 'a.md'), join(folder, 'link.md'));

@@ -1,0 +1,57 @@
+// A guest in another engine joins a meeting hosted in Chromium, types and reloads.
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { ROOT } from '../../build/scripts/project.ts';
+import { optionalTool } from '../../build/scripts/tools.ts';
+import { startApp } from './support/app.ts';
+import { PEER_FLAGS } from './support/bundled-page.ts';
+import { startFirefox, startWebKit } from './support/guest-browsers.ts';
+import { importPage } from './support/import-page.ts';
+import { appendToMinutes, inviteLink, minutesOf, openView } from './support/meeting.ts';
+
+const BROWSERS = [
+  {
+    name: 'Firefox',
+    program: optionalTool(['firefox-esr', 'firefox'], ['firefox-esr']),
+    start: startFirefox,
+  },
+  {
+    name: 'WebKitGTK',
+    program:
+      optionalTool(['xvfb-run'], ['xvfb', 'xauth']) &&
+      optionalTool(['WebKitWebDriver'], ['webkit2gtk-driver']),
+    start: startWebKit,
+  },
+];
+
+test.for(BROWSERS)(
+  'a guest joins, types and reloads in $name',
+  { timeout: 180_000 },
+  async (browser, { skip }) => {
+    if (!browser.program) return skip(`${browser.name} is not installed`);
+    const app = await startApp({ flags: PEER_FLAGS });
+    onTestFinished(() => app.close());
+    const host = await app.open();
+    await importPage(host, join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md'));
+    await openView(host, 'Run');
+    await appendToMinutes(host, ' written by the host');
+
+    const guest = await browser.start(browser.program);
+    const expectShown = (text: string) =>
+      expect.poll(() => guest.evaluate('document.body.innerText')).toContain(text);
+    await guest.goto(await inviteLink(host));
+    await guest.click('//label[contains(., "Your name")]');
+    await guest.type('ines');
+    await guest.click('//button[normalize-space() = "Join"]');
+    await guest.click('//nav//a[contains(., "Run")]');
+    await expectShown('written by the host');
+    await guest.click('//*[@role = "textbox"]//*[text()[contains(., "written by the host")]]');
+    await guest.type('typed by a guest');
+    await minutesOf(host).getByText('typed by a guest').waitFor();
+    await expectShown('Saved on this computer');
+
+    await host.close();
+    await guest.reload();
+    await expectShown('typed by a guest');
+  },
+);
