@@ -4,10 +4,10 @@ import type { AnyExtension } from '@tiptap/core';
 import { Dropcursor, Gapcursor, Placeholder } from '@tiptap/extensions';
 import type { NewId } from '../../shared/domain/ids.ts';
 import type { TextImages } from '../ui/text-images.tsx';
+import { Composing } from './binding/composing.ts';
 import { CaretKeys } from './caret-keys.ts';
 import type { CaretSource } from './carets/caret-source.ts';
 import { Carets } from './carets/carets.ts';
-import { Composing } from './composing.ts';
 import styles from './editor.module.css';
 import { KeepLine } from './keep-line.ts';
 import { Keys } from './keys.ts';
@@ -16,6 +16,7 @@ import { MoveLines } from './move/move-lines.ts';
 import type { ActionHost } from './nodes/action-view.ts';
 import { PasteAsText } from './paste.ts';
 import type { PeopleSource } from './people-source.ts';
+import { ReviewMarks } from './review/review-marks.ts';
 import { schemaExtensions } from './schema.ts';
 import { Speakers } from './speakers/speakers.ts';
 import { Suggestions } from './suggest/suggestions.ts';
@@ -68,6 +69,7 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
     Carets.configure({ source: host.carets }),
     Composing,
     KeepLine,
+    ReviewMarks,
     Tidy.configure({ newId: host.newId }),
     Gapcursor,
     Dropcursor.configure({ color: false, class: styles.dropcursor ?? '' }),

@@ -2,10 +2,9 @@
 // screen when others write above it, when something above the text grows, and when a strip pushes the whole view down.
 
 import { Extension } from '@tiptap/core';
-import { Plugin, type Transaction } from '@tiptap/pm/state';
+import { Plugin } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
-import { ySyncPluginKey } from '@tiptap/y-tiptap';
-import { isForeign } from './carets/caret-positions.ts';
+import { isRemote } from './binding/sync-state.ts';
 import { scrollerOf } from './scroller.ts';
 
 export const KeepLine = Extension.create({
@@ -22,12 +21,10 @@ function keepLine(): Plugin {
   return new Plugin({
     // Asked before a change is applied: the last moment to see where the line is.
     filterTransaction: (tr) => {
-      if (tr.docChanged && comesFromOthers(tr)) keeper?.note();
+      if (tr.docChanged && isRemote(tr)) keeper?.note();
       return true;
     },
     props: {
-      // The binding scrolls to the caret after each change from outside.
-      handleScrollToSelection: (view) => isForeign(view.state),
       // What one does oneself may move the line; so what others moved is put right before.
       handleDOMEvents: { keydown: settle, beforeinput: settle, compositionstart: settle, mousedown: settle },
     },
@@ -42,12 +39,6 @@ function keepLine(): Plugin {
       };
     },
   });
-}
-
-function comesFromOthers(tr: Transaction): boolean {
-  const change: { isChangeOrigin?: boolean; isUndoRedoOperation?: boolean } | undefined =
-    tr.getMeta(ySyncPluginKey);
-  return change?.isChangeOrigin === true && change.isUndoRedoOperation !== true;
 }
 
 interface Keeper {

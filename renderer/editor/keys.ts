@@ -3,7 +3,6 @@
 import { Extension } from '@tiptap/core';
 import { type EditorState, Plugin, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
-import { ySyncPluginKey } from '@tiptap/y-tiptap';
 import { leaveEmptyBullet, liftBullet } from './lift-bullet.ts';
 import { lineAt } from './line-nodes.ts';
 import { cellAt } from './table/place.ts';
@@ -23,7 +22,7 @@ export const Keys = Extension.create({
       Enter: () => leaveEmptyBullet(this.editor),
     };
   },
-  addProseMirrorPlugins: () => [wayOut(), lineBelow(), leaveEmptied()],
+  addProseMirrorPlugins: () => [wayOut(), lineBelow()],
 });
 
 /** In code a Tab is a character. */
@@ -103,19 +102,6 @@ function lineBelow(): Plugin {
         const atEnd = empty && view.state.doc.content.size - $head.pos <= $head.depth;
         return event.key === 'ArrowDown' && atEnd && open(view);
       },
-    },
-  });
-}
-
-/**
- * Who selects all and deletes it gets a plain line from Tiptap. When others emptied the text under the selection that would be
- * a line of which the document knows nothing.
- */
-function leaveEmptied(): Plugin {
-  return new Plugin({
-    filterTransaction: (tr) => {
-      if (tr.getMeta(ySyncPluginKey)?.isChangeOrigin) tr.setMeta('preventClearDocument', true);
-      return true;
     },
   });
 }

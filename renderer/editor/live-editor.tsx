@@ -5,20 +5,20 @@ import type { Editor } from '@tiptap/core';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useTextImages } from '../ui/text-images.tsx';
 import { ActionDetails, type OpenDetails } from './action-details.tsx';
-import type { Obstacle } from './binding-check.ts';
 import styles from './editor.module.css';
 import { buildExtensions } from './extensions.ts';
 import { LinkCard } from './link-card.tsx';
+import type { Obstacle } from './mount.ts';
 import { mountEditor } from './mount.ts';
 import { LineHandle } from './move/line-handle.tsx';
 import { createPeopleSource } from './people-source.ts';
+import { Review } from './review/review.tsx';
 import { StaticText } from './static-text.tsx';
 import type { TextEditorProps } from './text-editor-props.ts';
 import { Toolbar } from './toolbar.tsx';
 
-const REASONS: Readonly<Record<Obstacle | 'removed', string>> = {
+const REASONS: Readonly<Record<Obstacle, string>> = {
   unknown: 'This text holds parts of a newer Quorum. You can read it; update to edit.',
-  broken: 'This text has a part that cannot be edited here. You can read it; nothing of it is lost.',
   removed: 'This text was removed with its item.',
 };
 
@@ -29,7 +29,7 @@ export function LiveEditor(props: TextEditorProps) {
   const place = useRef<HTMLDivElement>(null);
   const [source] = useState(() => createPeopleSource(people));
   const [editor, setEditor] = useState<Editor | null>(null);
-  const [obstacle, setObstacle] = useState<Obstacle | 'removed' | null>(null);
+  const [obstacle, setObstacle] = useState<Obstacle | null>(null);
   const [details, setDetails] = useState<OpenDetails | null>(null);
   const newId = useEffectEvent(() => props.newId());
   const openLink = useEffectEvent((url: string) => props.openLink(url));
@@ -109,6 +109,7 @@ export function LiveEditor(props: TextEditorProps) {
       )}
       {editor && props.toolbar && <LineHandle editor={editor} frame={frame} newId={props.newId} />}
       <div ref={place} className={styles.place} />
+      {editor && <Review editor={editor} text={text} />}
       {editor && (
         <LinkCard editor={editor} frame={frame} openLink={props.openLink} readTitle={props.readTitle} />
       )}

@@ -1,28 +1,24 @@
-// Binds an editor to a text of the Y.Doc: the one place where both meet. Keeps the rule that what the binding does not know
-// is never destroyed: it is let near only after `findObstacle`, and taken away before it could see a change that brings
-// unknown content. Knows nothing of React.
+// Puts an editor on a shared text. Text that holds something of a newer version is never edited, so none of that is lost:
+// the editor is refused, or taken away when it arrives. Knows nothing of React.
 
 import { type AnyExtension, Editor } from '@tiptap/core';
-import { Collaboration } from '@tiptap/extension-collaboration';
-import type { Schema } from '@tiptap/pm/model';
 import { Selection } from '@tiptap/pm/state';
-import { initProseMirrorDoc, ySyncPluginKey } from '@tiptap/y-tiptap';
-import * as Y from 'yjs';
 import type { Dispose } from '../../shared/base/disposer.ts';
-import { findObstacle, findObstacleInWords, type Obstacle } from './binding-check.ts';
-import { takeWordsAlone } from './foreign-words.ts';
-import { takeGoneLinesFirst } from './gone-lines.ts';
-import { readyNewLines } from './new-lines.ts';
-import { repairStructure } from './repair.ts';
-import { forgetOldCaret, leaveUndo, undoManagerOf } from './undo.ts';
+import type { SharedText } from '../../shared/text/crdt/model.ts';
+import { layoutOf } from '../../shared/text/crdt/read/text-index.ts';
+import { toEditorDoc } from './binding/render.ts';
+import { syncWith } from './binding/sync.ts';
+import { syncKey } from './binding/sync-state.ts';
+
+export type Obstacle = 'unknown' | 'removed';
 
 export interface MountOptions {
-  readonly text: Y.XmlFragment;
+  readonly text: SharedText;
   readonly element: HTMLElement;
   readonly extensions: readonly AnyExtension[];
   readonly attributes: Readonly<Record<string, string>>;
   /** The text now holds what the editor cannot keep: the editor is gone, show the text another way. */
-  readonly onObstacle: (obstacle: Obstacle | 'removed') => void;
+  readonly onObstacle: (obstacle: Obstacle) => void;
 }
 
 export type Mounted =
@@ -33,85 +29,34 @@ export function mountEditor(options: MountOptions): Mounted {
   const { text, element } = options;
   const { doc } = text;
   if (!doc) throw new Error('A text is edited only as part of its document');
-  const mapping: Shown['mapping'] = new Map();
+  const obstacle = findObstacle(text);
+  if (obstacle) return { ok: false, obstacle };
   const editor = new Editor({
     element: null,
     injectCSS: false,
-    extensions: [
-      ...options.extensions,
-      Collaboration.configure({
-        fragment: text,
-        ySyncOptions: { mapping },
-        yUndoOptions: { undoManager: undoManagerOf(text) },
-      }),
-    ],
+    extensions: [...options.extensions, syncWith(text)],
     editorProps: { attributes: { ...options.attributes } },
   });
-  const obstacle = clear(text, editor.schema);
-  if (obstacle) {
-    editor.destroy();
-    return { ok: false, obstacle };
-  }
-
-  const dispose = () => {
-    doc.off('beforeObserverCalls', guard);
-    leaveUndo(text);
+  const dispose = (): void => {
+    doc.off('afterTransaction', guard);
     editor.destroy();
   };
-  // This event comes after a change is in the document and before any observer, the binding's among them, has seen it.
-  const guard = (transaction: Y.Transaction) => {
-    if (transaction.origin === ySyncPluginKey) {
-      readyNewLines(text, transaction, editor.schema);
-      return;
-    }
-    const found = text._item?.deleted ? 'removed' : findNewObstacle(text, transaction, editor.schema);
+  const guard = (): void => {
+    const found = findObstacle(text);
     if (!found) return;
     dispose();
     options.onObstacle(found);
   };
-  doc.on('beforeObserverCalls', guard);
-  showText(editor, text, mapping);
+  doc.on('afterTransaction', guard);
+  // Before there is a view, so that mounting renders once.
+  const { tr } = editor.state;
+  tr.replaceWith(0, tr.doc.content.size, toEditorDoc(layoutOf(text), editor.schema).content);
+  editor.view.dispatch(tr.setSelection(Selection.atStart(tr.doc)).setMeta(syncKey, 'remote'));
   editor.mount(element);
-  takeWordsAlone(editor.state);
-  takeGoneLinesFirst(editor.state);
-  forgetOldCaret(editor.state);
   return { ok: true, editor, dispose };
 }
 
-type Shown = ReturnType<typeof initProseMirrorDoc>;
-
-/** Reads the text into the editor before there is a view, so that mounting has nothing to render again and to select. */
-function showText(editor: Editor, text: Y.XmlFragment, mapping: Shown['mapping']): void {
-  const shown = initProseMirrorDoc(text, editor.schema);
-  for (const [type, node] of shown.mapping) mapping.set(type, node);
-  if (shown.doc.childCount === 0) return;
-  const { tr } = editor.state;
-  tr.replaceWith(0, tr.doc.content.size, shown.doc.content).setMeta('addToHistory', false);
-  editor.view.dispatch(
-    tr.setSelection(Selection.atStart(tr.doc)).setMeta(ySyncPluginKey, { isChangeOrigin: true }),
-  );
-}
-
-function clear(text: Y.XmlFragment, schema: Schema): Obstacle | null {
-  const obstacle = findObstacle(text, schema);
-  if (obstacle !== 'broken') return obstacle;
-  repairStructure(text, schema);
-  return findObstacle(text, schema);
-}
-
-/** Letters are what comes most often by far: for these alone not the whole text is read. */
-function findNewObstacle(text: Y.XmlFragment, transaction: Y.Transaction, schema: Schema): Obstacle | null {
-  const changed = changedParts(transaction, text);
-  const runs = changed.filter((part) => part instanceof Y.XmlText);
-  if (runs.length < changed.length) return clear(text, schema);
-  return runs.map(findObstacleInWords).find((found) => found !== null) ?? null;
-}
-
-/** The text and the parts of it that a transaction changed. (`changedParentTypes` is filled only by the observers.) */
-function changedParts(transaction: Y.Transaction, text: Y.XmlFragment): readonly unknown[] {
-  return [...transaction.changed.keys()].filter((changed) => {
-    let type: unknown = changed;
-    while (type instanceof Y.AbstractType && type !== text) type = type._item?.parent;
-    return type === text;
-  });
+function findObstacle(text: SharedText): Obstacle | null {
+  if (text._item?.deleted) return 'removed';
+  return layoutOf(text).unknown.some((name) => !name.startsWith('content of ')) ? 'unknown' : null;
 }

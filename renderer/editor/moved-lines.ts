@@ -4,9 +4,9 @@
 import { type Fragment, type Node, Slice } from '@tiptap/pm/model';
 import { TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
-import { ySyncPluginKey } from '@tiptap/y-tiptap';
 import type * as Y from 'yjs';
 import { hasLine } from '../../shared/doc/line-ids.ts';
+import { sharedTextOf } from './binding/sync-state.ts';
 import { lineAt } from './line-nodes.ts';
 
 const cut = new WeakMap<Y.Doc, ReadonlySet<string>>();
@@ -58,6 +58,5 @@ export function isMoved(view: EditorView, { attrs }: Node): boolean {
 }
 
 function docOf(view: EditorView): Y.Doc | null {
-  const sync: { readonly doc?: Y.Doc } | undefined = ySyncPluginKey.getState(view.state);
-  return sync?.doc ?? null;
+  return sharedTextOf(view.state)?.doc ?? null;
 }

@@ -84,10 +84,7 @@ function isPoured({ content, openStart }: Slice, { state }: EditorView): boolean
   return openStart > 0 && isInLine && onlyWords(content) !== null;
 }
 
-/**
- * Lines that are pasted over go first. In one step with it the binding would make a pasted line out of one of them, and who
- * takes that one away at the same moment would take the new one.
- */
+/** Lines that are pasted over go first, so that what is pasted has a caret to go to. */
 function clearLines(view: EditorView): void {
   const { selection, tr } = view.state;
   if (!selection.$from.sameParent(selection.$to) || !selection.$from.parent.isTextblock)
@@ -106,7 +103,6 @@ function pasteAtLine(view: EditorView, slice: Slice): boolean {
   const words = slice.openStart > 0 ? onlyWords(slice.content) : null;
   if (words) tr.replaceSelection(new Slice(words, 0, 0));
   else if (line.node.textContent === '') {
-    // First a plain line, for the reason that `clearLines` has.
     const { nodes } = buildLine(tr.doc.type.schema, line.node, 'paragraph', { id: '', status: 'open' });
     tr.replaceWith(line.pos, line.pos + line.node.nodeSize, nodes);
     view.dispatch(tr.setSelection(TextSelection.create(tr.doc, line.pos + 1)));

@@ -1,5 +1,5 @@
 // The editor's schema and typing habits. Nodes, marks and attributes are those of shared/text/rich-text-check.ts, no
-// more and no less (a test holds both against each other): whatever the binding does not know, it would destroy.
+// more and no less (a test holds both against each other).
 
 import type { AnyExtension } from '@tiptap/core';
 import { Blockquote } from '@tiptap/extension-blockquote';

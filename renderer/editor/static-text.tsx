@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type * as Y from 'yjs';
-import { readRichText } from '../../shared/doc/read-rich-text.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
+import { readRichText } from '../../shared/text/crdt/read/read-rich-text.ts';
 import { RichTextView } from '../ui/rich-text-view.tsx';
 import styles from './editor.module.css';
 import { createSpeakerMarks } from './speakers/speaker-marks.ts';

@@ -4,8 +4,8 @@
 import { Extension } from '@tiptap/core';
 import { type EditorState, Plugin, type Transaction } from '@tiptap/pm/state';
 import { ReplaceStep, type Step } from '@tiptap/pm/transform';
-import { ySyncPluginKey } from '@tiptap/y-tiptap';
 import type { NewId } from '../../shared/domain/ids.ts';
+import { isFromDocument } from './binding/sync-state.ts';
 
 export const Tidy = Extension.create<{ readonly newId: NewId }>({
   name: 'tidy',
@@ -19,7 +19,7 @@ export const Tidy = Extension.create<{ readonly newId: NewId }>({
     return [
       new Plugin({
         appendTransaction: (transactions, before, { doc, tr }) => {
-          const isOwn = transactions.every((one) => !one.getMeta(ySyncPluginKey)?.isChangeOrigin);
+          const isOwn = transactions.every((one) => !isFromDocument(one));
           // Comparing a long line costs as much as all else that the editor does with a letter.
           const isTyping = transactions.every(({ steps }) => steps.every(isOfWords));
           return isOwn && !isTyping && doc !== before.doc && tidy(tr, before, newId) ? tr : null;

@@ -4,7 +4,7 @@
 import { Extension } from '@tiptap/core';
 import { type EditorState, Plugin, type Transaction } from '@tiptap/pm/state';
 import { ReplaceStep } from '@tiptap/pm/transform';
-import { ySyncPluginKey } from '@tiptap/y-tiptap';
+import { isFromDocument } from './binding/sync-state.ts';
 import { isOfWords } from './tidy.ts';
 import { beginStep } from './undo.ts';
 
@@ -17,7 +17,7 @@ type Change = 'letters' | 'deletion' | 'new line' | 'act';
 
 export const UndoSteps = Extension.create({
   name: 'undoSteps',
-  // Its keys come before those of the binding, and it sees Enter before anything takes it.
+  // It sees Enter before anything takes it.
   priority: 1001,
   addKeyboardShortcuts() {
     // The keys are for this also when nothing is left: Shift with a small "z" would go on to undo, and others to the browser.
@@ -49,7 +49,7 @@ function undoSteps(take: (way: 'undo' | 'redo') => void): Plugin {
   return new Plugin({
     // Asked before a change is applied, and so before it is in the document.
     filterTransaction: (tr, before) => {
-      if (tr.getMeta(ySyncPluginKey)?.isChangeOrigin) return true;
+      if (isFromDocument(tr)) return true;
       if (!tr.docChanged) {
         if (!tr.selection.eq(before.selection)) last = null;
         return true;

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type * as Y from 'yjs';
-import { readRichText } from '../../shared/doc/read-rich-text.ts';
 import { plainText } from '../../shared/domain/registers/registers.ts';
+import { readRichText } from '../../shared/text/crdt/read/read-rich-text.ts';
 
 /** Follows whether a text has no word in it, and renders only when that changes. */
 export function useIsEmpty(text: Y.XmlFragment): boolean {

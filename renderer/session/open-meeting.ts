@@ -5,6 +5,7 @@ import type * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createDisposer, type Dispose } from '../../shared/base/disposer.ts';
 import { ok, type Result } from '../../shared/base/result.ts';
+import { purgeDeletedText } from '../../shared/doc/purge.ts';
 import { watchMeeting } from '../../shared/doc/read-meeting.ts';
 import { repairDocument } from '../../shared/doc/repair-document.ts';
 import type { EventId, MeetingId } from '../../shared/domain/ids.ts';
@@ -15,6 +16,7 @@ import type { OpenError } from '../storage/open-error.ts';
 import type { StoredMeeting } from '../storage/stored-meeting.ts';
 import { type Access, type Spoilt, watchAccess } from './access.ts';
 import { followSaving, type SaveState } from './calm-saving.ts';
+import { purgeExpired } from './deleted-text.ts';
 import type { MeetingFiles } from './files.ts';
 import { type Health, watchHealth } from './health.ts';
 import { noteOwnWriting } from './note-writer.ts';
@@ -68,6 +70,8 @@ export async function openMeeting(
   const release = services.relays?.claim(id);
   let spoilt: Spoilt | null = null;
   const access = watchAccess(doc, { wholeCopy, room: () => joined, spoilt: () => spoilt });
+  let isClosed = false;
+  const mayEdit = (): boolean => !isClosed && access.store.getState().kind === 'edit';
   const guard = guardUnsaved(host, stored);
   const session = startSession(stored, now, (presses) => {
     const open = { doc, meeting: session.parts.meeting, sync };
@@ -84,6 +88,8 @@ export async function openMeeting(
     waiting: () => access.store.getState().kind === 'waiting',
   });
   const offRoom = sync.room.subscribe(({ room }) => {
+    // What was deleted before anyone was invited is none of their business.
+    if (room && !joined && mayEdit()) purgeDeletedText(doc);
     joined = room;
     access.check();
   });
@@ -107,7 +113,10 @@ export async function openMeeting(
   });
   const offNewer = keepBeforeNewer(access.store, versions);
   const offWriting = noteOwnWriting(doc, me);
-  const offLines = keepLinesApart(doc, () => access.store.getState().kind === 'edit');
+  const offLines = keepLinesApart(doc, mayEdit);
+  const purging = purgeExpired(library.settings, { id, doc, mayEdit }, now()).catch((error: unknown) =>
+    console.warn('Deleted text was not purged', error),
+  );
   return ok({
     id,
     doc,
@@ -118,6 +127,7 @@ export async function openMeeting(
     files,
     repair: () => repair(doc, versions, health),
     dispose: async () => {
+      isClosed = true;
       health.dispose();
       offNewer();
       versions.dispose();
@@ -125,6 +135,7 @@ export async function openMeeting(
       offLines();
       offRoom();
       await close();
+      await purging;
       access.dispose();
       await session.finish();
       await stored.close();

@@ -18,7 +18,11 @@ export function keepLinesApart(doc: Y.Doc, mayEdit: () => boolean): Dispose {
   const onTransaction = ({ changed }: Y.Transaction): void => {
     if (timer !== null) return;
     for (const [type, keys] of changed) {
-      if (!(type instanceof Y.XmlFragment) || !keys.has(null)) continue;
+      const isOfLines =
+        type instanceof Y.Text
+          ? [...keys].some((key) => key && /\b(?:id|type|state|join)$/.test(key))
+          : type instanceof Y.XmlFragment;
+      if (!isOfLines) continue;
       timer = setTimeout(look, CALM);
       return;
     }

@@ -6,6 +6,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { LOCAL } from '../../shared/doc/origins.ts';
 import { createUndoManager } from '../../shared/doc/undo.ts';
 import type { EventId } from '../../shared/domain/ids.ts';
+import { takeStep } from '../../shared/text/crdt/write/undo.ts';
 import { isOwnEdit } from './room/unsent.ts';
 
 export interface UndoState {
@@ -55,18 +56,10 @@ export function openUndo(doc: Y.Doc, takeBack: (presses: readonly EventId[]) => 
     const last = state.getState();
     if (next.canUndo !== last.canUndo || next.canRedo !== last.canRedo) state.setState(next);
   };
-  /**
-   * With its step alone on the stack: Yjs lets one write over what the others there wrote, and goes on to the next where one
-   * changes nothing, such as a press.
-   */
   const take = (way: 'undo' | 'redo', step: UndoStep): Outcome => {
-    const stack = `${way}Stack` as const;
-    const steps = manager[stack];
-    if (!steps.includes(step)) return 'nothing';
-    manager[stack] = [step];
+    if (!manager[`${way}Stack`].includes(step)) return 'nothing';
     pressed = 'nothing';
-    const isDone = manager[way]() !== null;
-    manager[stack] = steps.filter((other) => other !== step);
+    const isDone = takeStep(manager, way, step);
     tell();
     const outcome = isDone ? 'done' : pressed;
     if (outcome === 'done') step.meta.get(THEN)?.();

@@ -68,7 +68,12 @@ export async function purgeMeeting(db: LibraryDb, id: MeetingId): Promise<void> 
     await Promise.all([
       deleteDerived(db, id),
       meetings.delete(id),
-      settings.bulkDelete([roomKey(id), CHECKPOINTS + id]),
+      settings.bulkDelete([roomKey(id), purgeKey(id), CHECKPOINTS + id]),
     ]);
   });
+}
+
+/** The setting that says which of a meeting's deletions are next to be purged. */
+export function purgeKey(id: MeetingId): string {
+  return `purge.${id}`;
 }

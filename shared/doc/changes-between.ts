@@ -4,11 +4,11 @@ import type * as Y from 'yjs';
 import { compareParts, type PartChanges, type TextChanges } from '../domain/compare/compare-records.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { shownName } from '../domain/people/peer-colour.ts';
-import { NODES_WITH_ID } from '../text/nodes-with-id.ts';
+import { linesWithId } from '../text/crdt/lines.ts';
 import { entityOf, metaOf, rootOf } from './schema.ts';
-import { elementsOf, fragment } from './texts.ts';
+import { fragment } from './texts.ts';
 import type { Writer } from './writers.ts';
-import { type Clocks, clocksOf, fieldClients, lineClients } from './written-since.ts';
+import { attributeClients, type Clocks, clocksOf, fieldClients, lineClients } from './written-since.ts';
 
 export interface State {
   readonly doc: Y.Doc;
@@ -43,14 +43,12 @@ export function changesBetween(
     texts: part.texts.map(({ field, place, lines, after }) => {
       const text = part.id === null ? null : textOf(to.doc, part, field);
       const words = text ? lineClients(text, after, since) : new Map<object, ReadonlySet<number>>();
-      const marks = new Map(
-        (text ? elementsOf(text, NODES_WITH_ID) : []).map((line) => [line.getAttribute('id'), line]),
-      );
+      const marks = new Map((text ? linesWithId(text) : []).map((line) => [line.id, line]));
       const byOf = ({ after: line }: Line) => {
-        const marked = marks.get(line?.id?.split(' ')[1]);
+        const marked = marks.get(line?.id?.split(' ')[1] ?? '');
         return names([
           ...((line?.source && words.get(line.source)) ?? []),
-          ...(marked ? fieldClients(marked, since) : []),
+          ...(marked ? attributeClients(marked, since) : []),
         ]);
       };
       return { field, place, lines: lines.map((line) => ({ ...line, by: byOf(line) })) };

@@ -133,7 +133,7 @@ export function lettersOf(text: Y.XmlFragment): number {
   let letters = 0;
   const stack: unknown[] = [text];
   for (let part = stack.pop(); part && letters <= MAX_TEXT; part = stack.pop()) {
-    if (part instanceof Y.XmlText) letters += part.length;
+    if (part instanceof Y.Text) letters += part.length + part._map.size;
     else if (part instanceof Y.XmlFragment) {
       letters += part.length;
       if (letters <= MAX_TEXT) for (const child of part.toArray()) stack.push(child);

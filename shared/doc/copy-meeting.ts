@@ -1,6 +1,7 @@
 import * as Y from 'yjs';
 import type { Instant } from '../domain/time.ts';
 import { IMPORTED } from './origins.ts';
+import { purgeDeletedText } from './purge.ts';
 import { metaOf, rootOf, runOf } from './schema.ts';
 
 /**
@@ -12,6 +13,7 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
   if (meta.size > 0) throw new Error('copyMeeting needs an empty document');
   Y.applyUpdate(to, Y.encodeStateAsUpdate(from), IMPORTED);
   to.transact(() => {
+    purgeDeletedText(to);
     const title = meta.get('title');
     meta.set('title', `${typeof title === 'string' ? title : ''} (copy)`.trim());
     meta.set('createdAt', createdAt);

@@ -1,40 +1,45 @@
-import type * as Y from 'yjs';
 import type { NewId } from '../domain/ids.ts';
-import { NODES_WITH_ID } from '../text/nodes-with-id.ts';
-import { elementsOf, setAttr } from './texts.ts';
+import type { SharedText } from '../text/crdt/model.ts';
+import { readRichText } from '../text/crdt/read/read-rich-text.ts';
+import { replaceText } from '../text/crdt/write/write-rich-text.ts';
+import { mapBlocks } from '../text/map-blocks.ts';
+import type { RichBlock, RichDoc } from '../text/rich-text.ts';
 
-/**
- * Puts a copy of one text into another, in place of what is there. Content this version does not know is copied as it
- * is; decisions, action items and remarks of the copy are new ones, so they get ids of their own.
- */
-export function copyText(from: Y.XmlFragment, to: Y.XmlFragment, newId: NewId): void {
-  const copies = from.toArray().map((child) => child.clone() as Part);
-  if (to.length > 0) to.delete(0, to.length);
-  to.insert(0, copies);
-  for (const element of elementsOf(to, NODES_WITH_ID)) setAttr(element, 'id', newId());
+/** Puts a copy of one text into another, in place of what is there. Its decisions, actions and remarks get ids of their own. */
+export function copyText(from: SharedText, to: SharedText, newId: NewId): void {
+  replaceText(to, withNewIds(readRichText(from).doc.content, newId));
 }
 
 /** Puts below a text what another says beyond it. Nothing that is there is touched: somebody may be writing in it. */
-export function addText(from: Y.XmlFragment, to: Y.XmlFragment, newId: NewId): void {
-  if (to.toArray().every(isBlank)) {
+export function addText(from: SharedText, to: SharedText, newId: NewId): void {
+  const { content } = readRichText(to).doc;
+  if (content.every(isBlank)) {
     copyText(from, to, newId);
     return;
   }
-  const said = new Set(to.toArray().map(wordsOf));
-  const copies = from.toArray().filter((part) => !isBlank(part) && !said.has(wordsOf(part)));
-  const known = new Set(elementsOf(to, NODES_WITH_ID));
-  to.push(copies.map((part) => part.clone() as Part));
-  for (const element of elementsOf(to, NODES_WITH_ID))
-    if (!known.has(element)) setAttr(element, 'id', newId());
+  const said = new Set(content.map(wordsOf));
+  const added = readRichText(from).doc.content.filter(
+    (block) => !isBlank(block) && !said.has(wordsOf(block)),
+  );
+  replaceText(to, { type: 'doc', content: [...content, ...withNewIds(added, newId).content] });
 }
 
-type Part = Y.XmlElement | Y.XmlText;
+function withNewIds(content: readonly RichBlock[], newId: NewId): RichDoc {
+  return mapBlocks({ type: 'doc', content }, (block) =>
+    'attrs' in block && 'id' in block.attrs
+      ? ({ ...block, attrs: { ...block.attrs, id: newId() } } as RichBlock)
+      : block,
+  );
+}
 
 /** A copy has other ids and says the same. */
-function wordsOf(part: unknown): string {
-  return String(part).replace(/ id="[^"]*"/g, '');
+function wordsOf(block: RichBlock): string {
+  return JSON.stringify(withNewIds([block], () => ''));
 }
 
-function isBlank(part: unknown): boolean {
-  return /^<paragraph>\s*<\/paragraph>$/.test(String(part));
+function isBlank(block: RichBlock): boolean {
+  return (
+    block.type === 'paragraph' &&
+    (block.content ?? []).every((node) => node.type === 'text' && node.text.trim() === '')
+  );
 }

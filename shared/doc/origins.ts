@@ -12,3 +12,5 @@ export const UPGRADE = Symbol('upgrade');
 export const REPAIR = Symbol('repair');
 /** A session saying who writes in it (writers.ts). */
 export const WRITER = Symbol('writer');
+/** Hidden text erased for good (purge.ts). */
+export const PURGE = Symbol('purge');

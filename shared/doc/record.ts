@@ -3,9 +3,9 @@
 
 import * as Y from 'yjs';
 import type { AgendaItem, MeetingRecord, Proposal, RecordItem, RecordProposal } from '../domain/meeting.ts';
+import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
 import { addEntity, setMembers } from './entity.ts';
-import { readKnownText } from './known-texts.ts';
 import { keysFor } from './order-key.ts';
 import { IMPORTED } from './origins.ts';
 import { readMeeting } from './read-meeting.ts';
@@ -14,7 +14,8 @@ import { itemText, proposalNotes, writeRichText } from './texts.ts';
 
 export function readRecord(doc: Y.Doc): MeetingRecord {
   const meeting = readMeeting(doc);
-  const textOf = (text: Y.XmlFragment | null): RichDoc => (text ? readKnownText(text) : EMPTY_RICH_DOC);
+  const textOf = (text: Y.XmlFragment | null): RichDoc =>
+    text?.length ? readRichText(text).doc : EMPTY_RICH_DOC;
   const withTexts = (item: AgendaItem): RecordItem => ({
     ...item,
     slots: item.slots.map(withTexts),

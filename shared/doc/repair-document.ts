@@ -3,6 +3,7 @@
 // a good state goes back to what reading shows for it. The broken state is kept by the storage before this runs.
 
 import * as Y from 'yjs';
+import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import {
   checkDocument,
   type DocProblem,
@@ -14,7 +15,6 @@ import {
 } from './check-document.ts';
 import { addEntity, emptyText } from './entity.ts';
 import { REPAIR } from './origins.ts';
-import { readRichText } from './read-rich-text.ts';
 import { isRemoved } from './removal.ts';
 import {
   type Entity,

@@ -7,14 +7,14 @@ import type { MeetingRecord } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { collectRegisters } from '../domain/registers/registers.ts';
 import { deriveRun } from '../domain/run/run-state.ts';
-import { NODES_WITH_ID } from '../text/nodes-with-id.ts';
+import { linesWithId, setLineAttrs } from '../text/crdt/lines.ts';
+import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { VALUE_FIELDS } from './check-document.ts';
 import { addEntity, command } from './entity.ts';
 import { findItem, itemsOf } from './locate.ts';
 import { readMeeting } from './read-meeting.ts';
 import { readRecord } from './record.ts';
 import { isRemoved, markRemoved } from './removal.ts';
-import { restoreText } from './restore-text.ts';
 import {
   type Entity,
   type EntityRoot,
@@ -25,7 +25,7 @@ import {
   SET_FIELDS,
   TEXT_FIELDS,
 } from './schema.ts';
-import { elementsOf, fragment, setAttr } from './texts.ts';
+import { allTexts, fragment, writeRichText } from './texts.ts';
 
 const RESTORED = [
   ...['logistics', 'people', 'days', 'blocks', 'items', 'proposals', 'attachments', 'next'],
@@ -124,7 +124,7 @@ function restoreEntity(
   }
   const texts = TEXT_FIELDS[root].flatMap((field) => {
     const [text, then] = [fragment(entity.get(field)), fragment(source.get(field))];
-    if (text && then) restoreText(text, then);
+    if (text && then) writeRichText(text, readRichText(then).doc);
     return text ?? [];
   });
   if (wasRemoved && !isRemoved(source)) entity.set(REMOVED, false);
@@ -142,17 +142,11 @@ function restoreValues(map: Y.Map<unknown>, source: Y.Map<unknown>, fields: read
 
 /** What has moved to another text since stays one thing there: here it is a copy. */
 function renewIds(doc: Y.Doc, restored: readonly Y.XmlFragment[], newId: NewId): void {
-  const taken = new Set<unknown>();
   const own = new Set(restored);
-  for (const id of rootOf(doc, 'items').keys()) {
-    const entity = entityOf(doc, 'items', id);
-    if (!entity || isRemoved(entity)) continue;
-    for (const field of TEXT_FIELDS.items) {
-      const text = fragment(entity.get(field));
-      if (text && !own.has(text))
-        for (const part of elementsOf(text, NODES_WITH_ID)) taken.add(part.getAttribute('id'));
-    }
-  }
-  for (const part of restored.flatMap((text) => elementsOf(text, NODES_WITH_ID)))
-    if (taken.has(part.getAttribute('id'))) setAttr(part, 'id', newId());
+  const others = allTexts(doc).filter(
+    ({ root, entity, text }) => root === 'items' && !own.has(text) && !isRemoved(entity),
+  );
+  const taken = new Set(others.flatMap(({ text }) => linesWithId(text).map(({ id }) => id)));
+  for (const line of restored.flatMap(linesWithId))
+    if (taken.has(line.id)) setLineAttrs(line, { id: newId() });
 }

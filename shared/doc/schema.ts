@@ -4,7 +4,7 @@
 
 import * as Y from 'yjs';
 
-export const SCHEMA_VERSION = 1;
+export const SCHEMA_VERSION = 2;
 
 export const ENTITY_ROOTS = [
   'logistics',

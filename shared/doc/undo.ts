@@ -4,7 +4,9 @@
 
 import * as Y from 'yjs';
 import type { EventId } from '../domain/ids.ts';
+import { undoInsertion } from '../text/crdt/write/undo.ts';
 import { LOCAL } from './origins.ts';
+import { endUndoAtPurge } from './purge.ts';
 import { markTakenBack, renewMark } from './removal.ts';
 import { ENTITY_ROOTS, type Entity, metaOf, REMOVED, rootOf, runOf } from './schema.ts';
 
@@ -36,14 +38,17 @@ export function createUndoManager(
         if (isMark) markTakenBack(part.entity);
         return isMark;
       }
-      if (isMark) renewMark(part.entity);
-      return true;
+      const mayDelete = !step || undoInsertion(item, step);
+      // Undo in a text writes, and that must not bring back an entity that is removed.
+      if (isMark || !mayDelete) renewMark(part.entity);
+      return mayDelete;
     },
   });
   const onStart = (transaction: Y.Transaction): void => {
     if (transaction.origin === undo) steps = [...(undo.undoing ? undo.undoStack : undo.redoStack)];
   };
   doc.on('beforeTransaction', onStart);
+  endUndoAtPurge(undo);
   const destroy = undo.destroy.bind(undo);
   undo.destroy = () => {
     doc.off('beforeTransaction', onStart);

@@ -12,14 +12,17 @@ export type VersionState = 'current' | 'older' | 'newer' | 'empty' | 'broken';
 export interface UpgradeStep {
   /** The version this step makes of the one before. */
   readonly to: number;
-  readonly run: (doc: Y.Doc) => void;
+  readonly run?: (doc: Y.Doc) => void;
 }
 
 /** More versions there will not be: a higher number is nonsense, and can be repaired. */
 const LAST_VERSION = 9_999;
 
 /** In order, one for each version after the first. */
-export const UPGRADES: readonly UpgradeStep[] = [];
+export const UPGRADES: readonly UpgradeStep[] = [
+  // Texts are written as strands. Old lines are read where they stand; the number alone keeps old apps from editing.
+  { to: 2 },
+];
 
 export function checkVersion(doc: Y.Doc, current: number = SCHEMA_VERSION): VersionState {
   const version = versionOf(doc);
@@ -35,7 +38,7 @@ export function upgrade(doc: Y.Doc, steps: readonly UpgradeStep[] = UPGRADES): b
   const target = due.at(-1)?.to;
   if (target === undefined) return false;
   doc.transact(() => {
-    for (const { run } of due) run(doc);
+    for (const { run } of due) run?.(doc);
     metaOf(doc).set('schema', target);
   }, UPGRADE);
   return true;

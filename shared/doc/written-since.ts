@@ -2,7 +2,11 @@
 // in, never who took something out. Clients become names by writers.ts.
 
 import * as Y from 'yjs';
+import { fieldWriter, lineAttrs, type TextLineRef } from '../text/crdt/lines.ts';
+import { charsOf } from '../text/crdt/model.ts';
+import { layoutOf } from '../text/crdt/read/text-index.ts';
 import type { RichDoc } from '../text/rich-text.ts';
+import { toInline } from '../text/runs.ts';
 
 /** For each client the clock up to which its writing was known. */
 export type Clocks = ReadonlyMap<number, number>;
@@ -21,7 +25,7 @@ export function clientsBetween(from: Clocks, to: Clocks): readonly number[] {
   return [...to].filter(([client, clock]) => clock > (from.get(client) ?? 0)).map(([client]) => client);
 }
 
-/** Clients that set something since: fields and sets of an entity or a root, attributes of a line; no words. */
+/** Clients that set something since: fields and sets of an entity or a root; no words. */
 export function fieldClients(map: Pick<Y.Map<unknown>, '_map'>, since: Clocks): ReadonlySet<number> {
   const clients = new Set<number>();
   for (const part of map._map.values()) {
@@ -61,17 +65,19 @@ export function lineClients(
 
 /** For each letter the client that wrote it; 0 where it was there before. */
 function letterClients(text: Y.XmlFragment, since: Clocks): readonly number[] {
-  const letters: number[] = [];
-  const visit = (part: unknown): void => {
-    if (part instanceof Y.XmlText) {
-      for (let item = part._start; item; item = item.right) {
-        if (item.deleted || !(item.content instanceof Y.ContentString)) continue;
-        const { client, clock } = item.id;
-        const old = (since.get(client) ?? 0) - clock;
-        for (let i = 0; i < item.length; i += 1) letters.push(i < old ? 0 : client);
-      }
-    } else if (part instanceof Y.XmlFragment) part.toArray().forEach(visit);
-  };
-  visit(text);
-  return letters;
+  return layoutOf(text).lines.flatMap(({ spans, fields }) =>
+    charsOf(spans)
+      .filter(
+        (char) => char.text !== '\n' || toInline([char], fields.type === 'codeBlock')[0]?.type === 'text',
+      )
+      .map(({ client, clock }) => (clock < (since.get(client) ?? 0) ? 0 : client)),
+  );
+}
+
+/** Clients that set an attribute of a line since. */
+export function attributeClients(ref: TextLineRef, since: Clocks): readonly number[] {
+  return ['type', ...Object.keys(lineAttrs(ref.line))].flatMap((name) => {
+    const id = fieldWriter(ref, name);
+    return id && id.clock >= (since.get(id.client) ?? 0) ? id.client : [];
+  });
 }

@@ -1,5 +1,5 @@
 // The text of preparation notes, minutes and proposals as plain data: the same shape as ProseMirror's JSON, so the
-// editor, the Y.Doc (one Y.XmlElement a node), the importers and the exporters speak of the same nodes by the same names.
+// editor, the text model, the importers and the exporters speak of the same nodes by the same names.
 // This file is types only. What is allowed where is checked by shared/text/rich-text-check.ts.
 
 import type { ActionId, AttachmentId, DecisionId, PersonId, RemarkId } from '../domain/ids.ts';

@@ -53,10 +53,8 @@ function writeMinutes(doc: Y.Doc, item: ItemId, characters: number, random: () =
   fragment.delete(0, fragment.length);
   for (let written = 0; written < characters; written += PARAGRAPH) {
     doc.clientID = WRITERS[Math.floor(random() * WRITERS.length)] ?? 1;
-    const text = new Y.XmlText();
-    const paragraph = new Y.XmlElement('paragraph');
-    paragraph.insert(0, [text]);
-    fragment.push([paragraph]);
+    const text = new Y.Text();
+    fragment.push([text as Y.XmlText]);
     for (let index = 0; index < PARAGRAPH; index += 1) {
       doc.clientID = WRITERS[Math.floor(random() * WRITERS.length)] ?? 1;
       const at = random() < 0.1 ? Math.floor(random() * text.length) : text.length;

@@ -1,13 +1,16 @@
 // Typing while others write into the same paragraph, in the built app in a real Chromium: 36 items of 5,000 characters, 200
 // action items, history on. What the others write comes in as from another window: through the log, as all that is stored.
+
 import type { Page } from 'playwright-core';
 import * as Y from 'yjs';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { crc32 } from '../../renderer/storage/checksum.ts';
-import { itemText, setAttr } from '../../shared/doc/texts.ts';
+import { itemText } from '../../shared/doc/texts.ts';
 import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { passTime } from '../net/app/until.ts';
+import { action } from '../shared/publish/sample-record.ts';
+import { addBlocks } from '../shared/text/edit.ts';
 import { buildBigMeeting } from './big-meeting.ts';
 import { measurePresses, workOf } from './press-times.ts';
 import { putMeeting } from './put-meeting.ts';
@@ -56,13 +59,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
 }
 
 function addAction(text: Y.XmlFragment, id: string): void {
-  const action = new Y.XmlElement('actionItem');
-  const line = new Y.XmlElement('paragraph');
-  line.insert(0, [new Y.XmlText(`Ask where the box has gone, ${id}`)]);
-  for (const [name, value] of Object.entries({ id, assignees: [], helpers: [], status: 'open' }))
-    setAttr(action, name, value);
-  action.insert(0, [line]);
-  text.push([action]);
+  addBlocks(text, action(id, `Ask where the box has gone, ${id}`));
 }
 
 async function press(page: Page): Promise<readonly number[]> {
@@ -84,7 +81,7 @@ function updatesOf(doc: Y.Doc, item: Parameters<typeof itemText>[1]): readonly U
     Y.applyUpdate(writer, state);
     writer.on('update', (update: Uint8Array) => updates.push(update));
     const line = itemText(writer, item, 'minutes')?.get(0);
-    return (line instanceof Y.XmlElement ? line.get(0) : fail()) as Y.XmlText;
+    return line instanceof Y.Text ? line : fail();
   });
   for (let letter = 0; letter < 1_000; letter += 1) {
     const words = writers[letter % WRITERS] ?? fail();

@@ -1,7 +1,6 @@
 // Everything a person can do to a meeting, chosen by numbers: the same numbers on the same document do the same.
 
-import * as Y from 'yjs';
-import { repairStructure } from '../../renderer/editor/repair.ts';
+import type * as Y from 'yjs';
 import { editAction } from '../../shared/doc/commands/actions.ts';
 import { addAttachment, editAttachment, removeAttachment } from '../../shared/doc/commands/attachments.ts';
 import { recordAttendance } from '../../shared/doc/commands/attendance.ts';
@@ -24,14 +23,15 @@ import * as proposals from '../../shared/doc/commands/proposals.ts';
 import { appendRunEvent } from '../../shared/doc/commands/run.ts';
 import { itemsOf } from '../../shared/doc/locate.ts';
 import { readMeeting } from '../../shared/doc/read-meeting.ts';
-import { elementsOf, itemText, proposalNotes, writeRichText } from '../../shared/doc/texts.ts';
+import { itemText, proposalNotes } from '../../shared/doc/texts.ts';
 import { type Presence, readAttendance } from '../../shared/domain/attendance/attendance.ts';
 import { arrive, leave } from '../../shared/domain/attendance/attendance-ticks.ts';
 import type { ActionId, EventId, ItemId, NewId } from '../../shared/domain/ids.ts';
 import type { Meeting } from '../../shared/domain/meeting.ts';
 import type { CalendarDate, Instant, TimeOfDay } from '../../shared/domain/time.ts';
+import { linesWithId } from '../../shared/text/crdt/lines.ts';
 import type { RichDoc } from '../../shared/text/rich-text.ts';
-import { SCHEMA } from '../shared/doc/rich-docs.ts';
+import { addBlocks, splice, wordsOf } from '../shared/text/edit.ts';
 
 /** Numbers that choose; each is read modulo what there is to choose from. */
 export type Picks = readonly [number, number, number, number];
@@ -96,44 +96,34 @@ function withText(scope: Scope, edit: (text: Y.XmlFragment) => void): void {
   if (text) edit(text);
 }
 
-function linesOf(scope: Scope): Y.XmlElement[] {
-  const text = anyText(scope);
-  return text ? elementsOf(text, ['paragraph']) : [];
+function withLine(scope: Scope, edit: (text: Y.XmlFragment, line: number) => void): void {
+  withText(scope, (text) => edit(text, scope.picks[2] % wordsOf(text).length));
 }
 
 function writeAction(scope: Scope): void {
-  const written = new Y.Doc().getXmlFragment('text');
-  writeRichText(written, actionDoc(scope));
-  const parts = written.toArray().map((part) => part.clone() as Y.XmlElement);
-  withText(scope, (text) => text.insert(text.length, parts));
+  withText(scope, (text) => addBlocks(text, ...actionDoc(scope).content));
 }
 
 /** Writes a word at the start or end of a line that is there. */
 function typeInLine(scope: Scope): void {
-  const lines = linesOf(scope);
-  const line = pick(lines, scope.picks[2]);
-  const text = line?.length ? line.get(0) : null;
-  if (text instanceof Y.XmlText) text.insert(scope.picks[3] % 2 ? text.length : 0, ` ${scope.word} `);
-  else line?.insert(0, [new Y.XmlText(scope.word)]);
+  withLine(scope, (text, line) =>
+    splice(text, line, scope.picks[3] % 2 ? Infinity : 0, 0, ` ${scope.word} `),
+  );
 }
 
 /** Takes all words out of a line. */
 function clearLine(scope: Scope): void {
-  const line = pick(linesOf(scope), scope.picks[2]);
-  for (const text of line?.toArray() ?? []) if (text instanceof Y.XmlText) text.delete(0, text.length);
+  withLine(scope, (text, line) => splice(text, line, 0, Infinity));
 }
 
 function typeParagraph(scope: Scope): void {
-  const text = anyText(scope);
-  const line = new Y.XmlElement('paragraph');
-  line.insert(0, [new Y.XmlText(scope.word)]);
-  text?.insert(scope.picks[2] % (text.length + 1), [line]);
+  withText(scope, (text) =>
+    addBlocks(text, { type: 'paragraph', content: [{ type: 'text', text: scope.word }] }),
+  );
 }
 
 function markLine(scope: Scope): void {
-  const line = pick(linesOf(scope), scope.picks[2]);
-  const text = line?.length ? line.get(0) : null;
-  if (text instanceof Y.XmlText && text.length > 0) text.format(0, text.length, { bold: {} });
+  withLine(scope, (text, line) => splice(text, line, 0, 0, ` ${scope.word} `, { bold: {} }));
 }
 
 function attend(scope: Scope, change: (there: readonly Presence[]) => readonly Presence[]): void {
@@ -149,7 +139,6 @@ export const ACTIONS: readonly Action[] = [
   clearLine,
   markLine,
   writeAction,
-  (s) => withText(s, (text) => repairStructure(text, SCHEMA)),
   (s) => editMeta(s.doc, { title: s.word, series: 'Leads' }),
   (s) => addDay(s.doc, s.newId, { date: `2026-03-1${s.picks[0] % 9}` as CalendarDate }),
   (s) => editDay(s.doc, day(s), { date: `2026-03-1${s.picks[1] % 9}` as CalendarDate, title: s.word }),
@@ -227,8 +216,8 @@ export const ACTIONS: readonly Action[] = [
   },
   (s) => {
     const minutes = itemText(s.doc, item(s), 'minutes');
-    const action = pick(minutes ? elementsOf(minutes, ['actionItem']) : [], s.picks[1]);
-    const id = String(action?.getAttribute('id')) as ActionId;
+    const action = pick(minutes ? linesWithId(minutes) : [], s.picks[1]);
+    const id = String(action?.id) as ActionId;
     return editAction(s.doc, item(s), id, { status: 'done', assignees: some(s.meeting.people, s.picks[2]) });
   },
 ];

@@ -135,7 +135,7 @@ describe('another person’s caret', () => {
     await put('Tomo', 0, 5);
     expect(await around('Tomo')).toBe('one t|wo');
     await page.evaluate((at) => {
-      const words = (window.pair.sides.ruya.text.get(0) as import('yjs').XmlElement).get(0);
+      const words = window.pair.sides.ruya.text.get(0);
       (words as import('yjs').XmlText).insert(at, '++');
     }, index);
     await settled();
@@ -146,7 +146,7 @@ describe('another person’s caret', () => {
     await fill('one two three', 'four', 'five');
     await put('Tomo', 0, 7);
     await remotely((text) => {
-      const words = (text.get(0) as import('yjs').XmlElement).get(0) as import('yjs').XmlText;
+      const words = text.get(0) as import('yjs').XmlText;
       words.delete(4, 5);
     });
     expect(await around('Tomo')).toBe('one |hree');
@@ -263,7 +263,7 @@ test('nine carets are drawn once a frame, in little of it', async () => {
   for (let key = 0; key < 60; key += 1) {
     await type('abcdefg'[key % 7] ?? 'a');
     await page.evaluate((at) => {
-      const words = (window.pair.sides.ruya.text.get(25) as import('yjs').XmlElement).get(0);
+      const words = window.pair.sides.ruya.text.get(25);
       (words as import('yjs').XmlText).insert(at % 3, 'x');
     }, key);
   }
@@ -399,7 +399,7 @@ describe('a composition', () => {
     await press('End');
     await compose('ほ');
     await page.evaluate((at) => {
-      const words = (window.pair.sides.ruya.text.get(at) as import('yjs').XmlElement).get(0);
+      const words = window.pair.sides.ruya.text.get(at);
       (words as import('yjs').XmlText).insert(0, 'X');
     }, line);
     await settled();

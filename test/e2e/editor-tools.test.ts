@@ -44,9 +44,9 @@ const settled = () =>
 async function outline(): Promise<readonly string[]> {
   const [mine, theirs] = await page.evaluate(() => {
     const { sides } = window.pair;
-    const read = (part: { toString(): string }) =>
-      part
-        .toString()
+    const read = (text: typeof sides.mara.text) =>
+      window.pair
+        .toXml(text)
         .replace(/ (?:assignees|helpers|id|status|start|href)="[^"]*"/g, '')
         .replace(/<bulletlist>/g, '[')
         .replace(/<\/bulletlist>/g, ']')
@@ -74,8 +74,7 @@ describe('moving lines', () => {
     await type(' mine');
     await page.evaluate(() => {
       const { sides } = window.pair;
-      const item = (sides.ruya.text.get(0) as import('yjs').XmlElement).get(1) as import('yjs').XmlElement;
-      ((item.get(0) as import('yjs').XmlElement).get(0) as import('yjs').XmlText).insert(0, 'theirs ');
+      window.pair.splice(sides.ruya.text, 1, 0, 0, 'theirs ');
       window.pair.join();
     });
     const moved = ['[- theirs two long enough to stay where it is mine', '[- below', ']', '- one', ']'];
@@ -218,8 +217,7 @@ describe('composing while others write into the same line', () => {
   const write = async (place: number, words: string) => {
     await page.evaluate(
       ([at, text]) => {
-        const line = window.pair.sides.ruya.text.get(0) as import('yjs').XmlElement;
-        (line.get(0) as import('yjs').XmlText).insert(at, text);
+        window.pair.splice(window.pair.sides.ruya.text, 0, at, 0, text);
       },
       [place, words] as const,
     );
@@ -240,9 +238,7 @@ describe('composing while others write into the same line', () => {
     await write(4 + 5, ', they');
     await compose('にほん');
     await page.evaluate(() => {
-      const line = window.pair.sides.ruya.text.get(0) as import('yjs').XmlElement;
-      const words = line.get(0) as import('yjs').XmlText;
-      words.insert(words.length, ' too');
+      window.pair.splice(window.pair.sides.ruya.text, 0, Infinity, 0, ' too');
     });
     await compose('日本');
     await client.send('Input.insertText', { text: '日本' });
@@ -250,6 +246,22 @@ describe('composing while others write into the same line', () => {
     expect(await outline()).toEqual(['new start, they 日本 end too']);
     await press('ControlOrMeta+z');
     expect(await outline()).toEqual(['new start, they  end too']);
+  });
+
+  test.each([
+    ['a bullet', { list: 'B' }, ['[- new start 日本! end', ']']],
+    ['a decision', { type: 'decision', id: 'd' }, ['<decision>new start 日本! end</decision>']],
+  ])('while a colleague makes the line %s', async (_, fields, merged) => {
+    await compose('にほ');
+    await page.evaluate((set) => {
+      const line = window.pair.sides.ruya.text.toArray().at(-1) as import('yjs').Text;
+      for (const [name, value] of Object.entries(set)) line.setAttribute(name, value);
+    }, fields);
+    await write(0, 'new ');
+    await compose('にほん');
+    await client.send('Input.insertText', { text: '日本' });
+    await type('!');
+    await expect.poll(outline).toEqual(merged);
   });
 
   test('a dead key and its letter', async () => {

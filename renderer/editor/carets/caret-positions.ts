@@ -2,31 +2,20 @@
 // does not lead to a place in this very text is nowhere.
 
 import type { EditorState } from '@tiptap/pm/state';
-import {
-  absolutePositionToRelativePosition,
-  relativePositionToAbsolutePosition,
-  ySyncPluginKey,
-} from '@tiptap/y-tiptap';
 import * as Y from 'yjs';
+import type { SharedText } from '../../../shared/text/crdt/model.ts';
+import { fromRelative, toRelative } from '../../../shared/text/crdt/positions.ts';
+import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
+import { toPlace, toPosition } from '../binding/shown.ts';
+import { sharedTextOf, syncKey } from '../binding/sync-state.ts';
 import type { CaretEnds } from './caret-source.ts';
 
 /** Encoded positions are a dozen bytes; what is much longer is no position. */
 const MOST_BYTES = 64;
 
-interface Bound {
-  readonly type: Y.XmlFragment;
-  readonly doc: Y.Doc;
-  readonly binding: { readonly mapping: Parameters<typeof absolutePositionToRelativePosition>[2] };
-}
-
-function boundOf(state: EditorState): Bound {
-  return ySyncPluginKey.getState(state) as Bound;
-}
-
 /** Whether the last change of the editor came from outside; undo is one's own, though it comes through the document. */
 export function isForeign(state: EditorState): boolean {
-  const sync = ySyncPluginKey.getState(state);
-  return sync.isChangeOrigin === true && sync.isUndoRedoOperation !== true;
+  return syncKey.getState(state)?.source === 'remote';
 }
 
 export function readEnds(state: EditorState): CaretEnds {
@@ -40,31 +29,33 @@ export function readEnds(state: EditorState): CaretEnds {
  * typing alone is no news to anybody.
  */
 function encode(state: EditorState, pos: number): Uint8Array {
-  const { type, doc, binding } = boundOf(state);
-  const tiedLeft = absolutePositionToRelativePosition(pos, type, binding.mapping);
-  return Y.encodeRelativePosition(retie(tiedLeft, doc, 0) ?? tiedLeft);
+  const text = sharedTextOf(state);
+  if (!text) throw new Error('Carets need an editor that is bound to a text');
+  const layout = layoutOf(text);
+  const place = toPlace({ layout, doc: state.doc }, pos);
+  return Y.encodeRelativePosition((place && toRelative(layout, place, 0)) ?? inPlaceholder(text));
+}
+
+/** An empty text has no line to tie a position to. */
+function inPlaceholder(text: SharedText): Y.RelativePosition {
+  return Y.createRelativePositionFromTypeIndex(text, 0, -1);
 }
 
 /** The place of an encoded position in the editor, or `null`. */
 export function findPlace(state: EditorState, encoded: Uint8Array): number | null {
-  const { type, doc, binding } = boundOf(state);
-  const position = decode(encoded);
-  // A name of a root that is not there would be made by looking it up.
-  if (!position || (position.tname !== null && !doc.share.has(position.tname))) return null;
-  try {
-    // The binding takes positions tied to the right at the very start of a text for errors.
-    const tiedLeft = retie(position, doc, -1);
-    const pos = tiedLeft && relativePositionToAbsolutePosition(doc, type, tiedLeft, binding.mapping);
-    return pos !== null && pos >= 0 && pos <= state.doc.content.size ? pos : null;
-  } catch {
-    // Well-formed, yet of no document: numbers that no store of Yjs takes.
-    return null;
-  }
-}
-
-function retie(position: Y.RelativePosition, doc: Y.Doc, assoc: number): Y.RelativePosition | null {
-  const found = Y.createAbsolutePositionFromRelativePosition(position, doc);
-  return found && Y.createRelativePositionFromTypeIndex(found.type, found.index, assoc);
+  const [text, position] = [sharedTextOf(state), decode(encoded)];
+  if (!text || !position) return null;
+  const layout = layoutOf(text);
+  const place = Y.compareRelativePositions(position, inPlaceholder(text))
+    ? {
+        line: Math.max(
+          0,
+          layout.lines.findIndex(({ segments }) => segments.length === 0),
+        ),
+        offset: 0,
+      }
+    : fromRelative(indexOf(text), position);
+  return place && toPosition({ layout, doc: state.doc }, place);
 }
 
 const decoded = new WeakMap<Uint8Array, { readonly position: Y.RelativePosition | null }>();

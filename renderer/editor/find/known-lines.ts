@@ -1,7 +1,7 @@
 import type * as Y from 'yjs';
-import { readRichText } from '../../../shared/doc/read-rich-text.ts';
-import { elementsOf } from '../../../shared/doc/texts.ts';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
+import { lineAttrs, linesWithId } from '../../../shared/text/crdt/lines.ts';
+import { readRichText } from '../../../shared/text/crdt/read/read-rich-text.ts';
 
 /**
  * Reads the lines of texts, each once, and again after it has changed. `names` are those of people by their ids. `forget`
@@ -33,9 +33,9 @@ export function knownLines(names: ReadonlyMap<string, string>) {
 
 /** As they are seen: whoever an action item is given to stands beside its words. */
 function linesOf(text: Y.XmlFragment, names: ReadonlyMap<string, string>): readonly string[] {
-  const who = elementsOf(text, ['actionItem']).flatMap((action) =>
+  const who = linesWithId(text).flatMap(({ line }) =>
     ['assignees', 'helpers'].flatMap((field) => {
-      const ids: unknown = action.getAttribute(field);
+      const ids: unknown = lineAttrs(line)[field];
       return Array.isArray(ids) ? ids.map((id) => names.get(String(id)) ?? '') : [];
     }),
   );

@@ -1,13 +1,7 @@
-// Moves lines with all that is nested below them. Done in the document and not through the editor: the editor's binding
-// compares before and after, and may take a moved line for another one that was rewritten.
-//
-// What holds while others write: a text CRDT knows no moving, so that something is always deleted here and written again
-// there, and what a peer writes into it at that very moment goes with what was deleted. Of a line and the neighbour that it
-// changes places with, the one with less in it is carried. The other one stays the same, and so does every word that others
-// write into it meanwhile.
+// Where lines go when they are moved with all that is nested below them, and what becomes of the lists around them.
 
-import type * as Y from 'yjs';
 import {
+  type Block,
   beside,
   childrenOf,
   copies,
@@ -22,15 +16,14 @@ import {
   type Side,
   setStart,
   startOf,
-  weigh,
 } from './tree.ts';
 
 /** Lines beside each other, in their order: items of one list, or other blocks. At least one. */
-export type Branch = readonly Y.XmlElement[];
+export type Branch = readonly Block[];
 
 /** Beside a line, or (`within`) as the first or last of what is nested below an item. */
 export interface Place {
-  readonly anchor: Y.XmlElement;
+  readonly anchor: Block;
   readonly side: Side;
   readonly within?: boolean;
 }
@@ -45,7 +38,7 @@ export function nextPlace(branch: Branch, side: Side): Place | null {
     return { anchor: (isList(next) && edgeOf(next, side < 0 ? 1 : -1)) || next, side };
   }
   if (next) return { anchor: next, side };
-  const list = holderOf(edge) as Y.XmlElement;
+  const list = holderOf(edge);
   const above = holderOf(list);
   const block = blockBeside(list, side);
   if (isItem(above) && !block) {
@@ -57,17 +50,17 @@ export function nextPlace(branch: Branch, side: Side): Place | null {
 }
 
 /** The first line of an item is the item's own, and nothing goes before it. */
-function blockBeside(block: Y.XmlElement, side: Side): Y.XmlElement | null {
+function blockBeside(block: Block, side: Side): Block | null {
   const next = beside(block, side);
   return next && isItem(holderOf(next)) && !beside(next, -1) ? null : next;
 }
 
-function leaveHolder(line: Y.XmlElement, side: Side): Place | null {
+function leaveHolder(line: Block, side: Side): Place | null {
   const holder = holderOf(line);
   return isQuote(holder) || isItem(holder) ? { anchor: holder, side } : null;
 }
 
-/** Puts a branch there, and gives it back as it stands now. To be called in a transaction. */
+/** Puts a branch there, and gives it back as it stands now. */
 export function putBranch(branch: Branch, place: Place): Branch {
   const { anchor, side } = place;
   const [first] = branch;
@@ -76,7 +69,7 @@ export function putBranch(branch: Branch, place: Place): Branch {
   if (!place.within) {
     const isThere = beside(side < 0 ? last : first, side < 0 ? 1 : -1) === anchor;
     if (isThere) return branch;
-    if (beside(side < 0 ? first : last, side) === anchor) return swap(branch, anchor, side);
+    if (beside(side < 0 ? first : last, side) === anchor) return carry(branch, anchor, side);
   }
   if (isItem(first)) return place.within ? nest(branch, anchor, side) : putItems(branch, anchor, side);
   return isItem(anchor) ? putIntoList(branch, anchor, side) : carry(branch, anchor, side);
@@ -90,27 +83,22 @@ function carryTo(branch: Branch, insert: (carried: Branch) => void): Branch {
   return carried;
 }
 
-function carry(branch: Branch, anchor: Y.XmlElement, side: Side): Branch {
+function carry(branch: Branch, anchor: Block, side: Side): Branch {
   return carryTo(branch, (carried) => insertBeside(anchor, side, carried));
 }
 
-function swap(branch: Branch, neighbour: Y.XmlElement, side: Side): Branch {
-  if (weigh(branch) < weigh([neighbour])) return carry(branch, neighbour, side);
-  const far = branch.at(side < 0 ? -1 : 0);
-  if (far) carry([neighbour], far, side < 0 ? 1 : -1);
-  return branch;
-}
-
 /** As the first or last of what is nested below `parent`. */
-function nest(branch: Branch, parent: Y.XmlElement, side: Side): Branch {
+function nest(branch: Branch, parent: Block, side: Side): Branch {
   const nested = childrenOf(parent).filter(isList);
   const list = nested.at(side < 0 ? 0 : -1);
   const end = list && edgeOf(list, side);
   if (end) return carry(branch, end, side);
-  return carryTo(branch, (carried) => parent.push([listOf(listAround(branch), carried)]));
+  return carryTo(branch, (carried) =>
+    insertBeside(edgeOf(parent, 1) as Block, 1, [listOf(listAround(branch), carried)]),
+  );
 }
 
-function putItems(branch: Branch, anchor: Y.XmlElement, side: Side): Branch {
+function putItems(branch: Branch, anchor: Block, side: Side): Branch {
   if (isItem(anchor)) return carry(branch, anchor, side);
   const list = listAround(branch);
   const far = beside(anchor, side);
@@ -118,15 +106,15 @@ function putItems(branch: Branch, anchor: Y.XmlElement, side: Side): Branch {
   if (end) return carry(branch, end, side < 0 ? 1 : -1);
   // All of a list that stands beside the line: both change places.
   if (childrenOf(list).length === branch.length && beside(list, side) === anchor) {
-    const [moved] = swap([list], anchor, side);
+    const [moved] = carry([list], anchor, side);
     return moved ? childrenOf(moved) : branch;
   }
   return carryTo(branch, (carried) => insertBeside(anchor, side, [listOf(list, carried)]));
 }
 
 /** Lines that are no items go between those of a list: one side of it becomes a list of its own, or joins the next one. */
-function putIntoList(branch: Branch, item: Y.XmlElement, side: Side): Branch {
-  const list = holderOf(item) as Y.XmlElement;
+function putIntoList(branch: Branch, item: Block, side: Side): Branch {
+  const list = holderOf(item);
   const isAbove = beside(list, -1) === branch.at(-1);
   const isBelow = beside(list, 1) === branch[0];
   const placed = isAbove || isBelow ? branch : carry(branch, list, 1);
@@ -138,15 +126,15 @@ function putIntoList(branch: Branch, item: Y.XmlElement, side: Side): Branch {
 }
 
 /** Carries the first or last items of a list to the other side of the line that stands beside it. */
-function passItems(items: Branch, line: Y.XmlElement | undefined, side: Side): void {
+function passItems(items: Branch, line: Block | undefined, side: Side): void {
   const [first] = items;
   if (!first || !line) return;
-  const list = holderOf(first) as Y.XmlElement;
+  const list = holderOf(first);
   const far = beside(line, side);
-  const end = isList(far) && far.nodeName === list.nodeName ? edgeOf(far, side < 0 ? 1 : -1) : null;
+  const end = far?.node.type === list.node.type ? edgeOf(far, side < 0 ? 1 : -1) : null;
   // Numbers go on behind the line that stands among them.
   if (end) {
-    shiftStart(side < 0 ? list : (far as Y.XmlElement), side < 0 ? items.length : -items.length);
+    shiftStart(side < 0 ? list : (far as Block), side < 0 ? items.length : -items.length);
     carry(items, end, side < 0 ? 1 : -1);
     return;
   }
@@ -156,11 +144,11 @@ function passItems(items: Branch, line: Y.XmlElement | undefined, side: Side): v
   carryTo(items, (carried) => insertBeside(line, side, [listOf(list, carried, side < 0 ? start : next)]));
 }
 
-function listAround([first]: Branch): Y.XmlElement {
-  return holderOf(first as Y.XmlElement) as Y.XmlElement;
+function listAround([first]: Branch): Block {
+  return holderOf(first as Block);
 }
 
 /** Of a list that goes on from the one above. */
-function shiftStart(list: Y.XmlElement, by: number): void {
+function shiftStart(list: Block, by: number): void {
   if (startOf(list) > 1) setStart(list, Math.max(1, startOf(list) + by));
 }

@@ -1,11 +1,8 @@
-// Which lines a selection means, as elements of the document, and where elements of the document are in the editor.
+// Which lines a selection means, as blocks, and where blocks are in the editor.
 
-import type { Editor } from '@tiptap/core';
 import type { Node, ResolvedPos } from '@tiptap/pm/model';
-import { ySyncPluginKey } from '@tiptap/y-tiptap';
-import type * as Y from 'yjs';
 import type { Branch } from './branches.ts';
-import { childrenOf, type Holder, holderOf } from './tree.ts';
+import { type Block, childrenOf, toNode } from './tree.ts';
 
 /** What lines stand in side by side. So they do below the first one of an item, which is the item's own. */
 const HOLDERS: readonly string[] = ['doc', 'bulletList', 'orderedList', 'blockquote'];
@@ -38,35 +35,16 @@ export function linesAt($from: ResolvedPos, $to: ResolvedPos): ChosenLines | nul
   return { from, to, path: Array.from({ length: depth }, (_, at) => $from.index(at)), first, end };
 }
 
-/** The text of the document that an editor shows. */
-export function textOf({ state }: Editor): Y.XmlFragment {
-  return ySyncPluginKey.getState(state).type;
-}
-
-export function branchOf(text: Y.XmlFragment, { path, first, end }: ChosenLines): Branch {
-  let holder: Holder = text;
+export function branchOf(root: Block, { path, first, end }: ChosenLines): Branch {
+  let holder = root;
   for (const index of path) holder = childrenOf(holder)[index] ?? holder;
   return childrenOf(holder).slice(first, end);
 }
 
-/** Before the element's node in the editor, which shows the text as it is now. */
-export function positionOf(element: Y.XmlElement, doc: Node): number {
-  const path: number[] = [];
-  let holder = holderOf(element);
-  for (let at = element; ; at = holder, holder = holderOf(at)) {
-    path.unshift(childrenOf(holder).indexOf(at));
-    if (!isElement(holder)) break;
-  }
-  let pos = 0;
-  let node = doc;
-  for (const [depth, index] of path.entries()) {
-    for (let before = 0; before < index; before += 1) pos += node.child(before).nodeSize;
-    node = node.child(index);
-    if (depth < path.length - 1) pos += 1;
-  }
-  return pos;
-}
-
-function isElement(holder: Holder): holder is Y.XmlElement {
-  return 'nodeName' in holder && typeof holder.nodeName === 'string';
+/** The position before the block, in the document that its tree makes. */
+export function positionOf(block: Block): number {
+  if (!block.parent) return -1;
+  const { children } = block.parent;
+  const before = children.slice(0, children.indexOf(block));
+  return before.reduce((pos, sibling) => pos + toNode(sibling).nodeSize, positionOf(block.parent) + 1);
 }

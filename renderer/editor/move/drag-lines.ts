@@ -5,10 +5,10 @@ import type { Editor } from '@tiptap/core';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { scrollerOf } from '../scroller.ts';
 import type { Branch, Place } from './branches.ts';
-import { branchOf, positionOf, textOf } from './chosen-lines.ts';
+import { branchOf, positionOf } from './chosen-lines.ts';
 import { lineAtHeight } from './line-at-height.ts';
-import { putLines } from './move-lines.ts';
-import { childrenOf, isAlive, isItem, isList } from './tree.ts';
+import { putLines, selectedBranch } from './move-lines.ts';
+import { childrenOf, isItem, isList, rootOf } from './tree.ts';
 
 /** A press that moves less is a press, pixels. */
 const STEADY = 4;
@@ -21,8 +21,8 @@ export interface DragHost {
   readonly handle: HTMLElement;
   /** Shown where the lines would go; placed from the top left of the element it is in. */
   readonly mark: HTMLElement;
-  /** The lines that the handle stands for. */
-  readonly choose: () => Branch | null;
+  /** Selects the lines that the handle stands for; whether there are any. */
+  readonly choose: () => boolean;
 }
 
 interface Drop {
@@ -35,19 +35,17 @@ export function dragByHandle({ editor, handle, mark, choose }: DragHost): Dispos
   let stop: Dispose = () => {};
   let wasDragged = false;
 
-  const drag = (branch: Branch, start: PointerEvent) => {
+  const drag = (start: PointerEvent) => {
     const scroller = scrollerOf(editor.view.dom);
     const events = new AbortController();
     const { signal } = events;
     let y = start.clientY;
-    let drop: Drop | null = null;
     let frame = 0;
     const follow = () => {
       frame = 0;
       wasDragged ||= Math.abs(y - start.clientY) >= STEADY;
       if (!wasDragged) return;
-      drop = findDrop(editor, branch, y);
-      showMark(mark, drop);
+      showMark(mark, findDrop(editor, selectedBranch(editor), y));
       if (scroller && scrollNear(scroller, y)) frame = requestAnimationFrame(follow);
     };
     stop = () => {
@@ -62,7 +60,10 @@ export function dragByHandle({ editor, handle, mark, choose }: DragHost): Dispos
     const end = () => {
       if (frame) follow();
       stop();
-      if (wasDragged && drop && branch.every(isAlive)) putLines(editor, branch, drop.place);
+      // Others may have changed the text meanwhile; the selection has followed the lines.
+      const branch = selectedBranch(editor);
+      const drop = wasDragged && findDrop(editor, branch, y);
+      if (drop) putLines(editor, branch, drop.place);
       if (wasDragged) editor.commands.focus();
     };
     const leave = (event: KeyboardEvent) => {
@@ -78,8 +79,7 @@ export function dragByHandle({ editor, handle, mark, choose }: DragHost): Dispos
   };
   const press = (event: PointerEvent) => {
     wasDragged = false;
-    const branch = event.button === 0 && event.isPrimary ? choose() : null;
-    if (branch) drag(branch, event);
+    if (event.button === 0 && event.isPrimary && choose()) drag(event);
   };
   /** The press that ends a drag opens no menu. */
   const click = (event: MouseEvent) => {
@@ -114,11 +114,11 @@ function scrollNear(scroller: HTMLElement, y: number): boolean {
 function findDrop(editor: Editor, branch: Branch, y: number): Drop | null {
   const { view } = editor;
   const lines = lineAtHeight(view, y);
-  const [target] = lines ? branchOf(textOf(editor), lines) : [];
   const [first] = branch;
+  const [target] = lines && first ? branchOf(rootOf(first), lines) : [];
   if (!target || !first) return null;
   if (branch.some((line) => holds(line, target))) return null;
-  const dom = view.nodeDOM(positionOf(target, view.state.doc));
+  const dom = view.nodeDOM(positionOf(target));
   if (!(dom instanceof Element)) return null;
   const isHead = isItem(first) && childrenOf(target).some(isList);
   const { top, bottom, left } = (

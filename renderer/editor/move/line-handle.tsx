@@ -9,8 +9,7 @@ import { GripDots } from '../../ui/dots-icons.tsx';
 import list from '../../ui/list-box.module.css';
 import { type MenuEntry, MenuList } from '../../ui/menu.tsx';
 import { LINE_FORMS } from '../typed/line-forms.ts';
-import type { Branch } from './branches.ts';
-import { branchOf, linesAt, textOf } from './chosen-lines.ts';
+import { linesAt } from './chosen-lines.ts';
 import { dragByHandle } from './drag-lines.ts';
 import { followLines } from './handle-place.ts';
 import { deleteLines, duplicateLines } from './line-acts.ts';
@@ -97,17 +96,16 @@ export function LineHandle(props: {
   );
 }
 
-/** The lines of the selection where the handle stands beside one of them; otherwise the caret goes to the line it is at. */
-function chooseLine(editor: Editor, handle: HTMLElement): Branch | null {
+/** Keeps the selected lines where the handle stands beside one of them; otherwise the caret goes to the line it is at. */
+function chooseLine(editor: Editor, handle: HTMLElement): boolean {
   const { state, view } = editor;
   const { top, height } = handle.getBoundingClientRect();
   const line = lineAtHeight(view, top + height / 2);
-  if (!line) return null;
+  if (!line) return false;
   const { $from, $to, empty } = state.selection;
   const chosen = linesAt($from, $to);
   const isOne = chosen?.from === line.from && chosen.to === line.to;
-  if (chosen && (isOne || (!empty && chosen.from <= line.from && line.to <= chosen.to)))
-    return branchOf(textOf(editor), chosen);
+  if (chosen && (isOne || (!empty && chosen.from <= line.from && line.to <= chosen.to))) return true;
   view.dispatch(state.tr.setSelection(Selection.near(state.doc.resolve(line.from), 1)));
-  return branchOf(textOf(editor), line);
+  return true;
 }

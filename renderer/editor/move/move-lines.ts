@@ -4,10 +4,12 @@
 import { type Editor, Extension } from '@tiptap/core';
 import { NodeSelection, TextSelection } from '@tiptap/pm/state';
 import { announce } from '../../ui/live-region.tsx';
-import { asOneStep, undoManagerOf } from '../undo.ts';
+import { setMoved } from '../binding/sync-state.ts';
+import { asOneStep } from '../undo.ts';
 import { type Branch, nextPlace, type Place, putBranch } from './branches.ts';
-import { branchOf, linesAt, positionOf, textOf } from './chosen-lines.ts';
+import { branchOf, linesAt, positionOf } from './chosen-lines.ts';
 import type { Side } from './tree.ts';
+import { rootOf, toBlock, toNode } from './tree.ts';
 
 export const MoveLines = Extension.create({
   name: 'moveLines',
@@ -21,38 +23,34 @@ export const MoveLines = Extension.create({
 
 /** Always true: at the end of the text the keys do nothing else. */
 export function moveLines(editor: Editor, side: Side): boolean {
-  const { $from, $to } = editor.state.selection;
-  const lines = linesAt($from, $to);
-  const branch = lines ? branchOf(textOf(editor), lines) : [];
+  const branch = selectedBranch(editor);
   const place = nextPlace(branch, side);
   if (place) putLines(editor, branch, place);
   announce(place ? whereWords(editor, side) : `Already the ${side < 0 ? 'first' : 'last'} line.`);
   return true;
 }
 
-/** Puts the lines elsewhere in their text. A selection in them goes along. */
+/** The lines of the selection, in a tree of their own. */
+export function selectedBranch({ state: { selection, doc } }: Editor): Branch {
+  const lines = linesAt(selection.$from, selection.$to);
+  return lines ? branchOf(toBlock(doc), lines) : [];
+}
+
+/** Puts the selected lines at a place in the same tree. The selection goes along. */
 export function putLines(editor: Editor, branch: Branch, place: Place): void {
   const { state, view } = editor;
   const [first] = branch;
   if (!first) return;
-  const text = textOf(editor);
-  const from = positionOf(first, state.doc);
-  let placed = branch;
-  // The change comes to the editor through the document. With this origin it passes for one's own, as undo does.
-  const origin = undoManagerOf(text);
-  asOneStep(state, () => {
-    text.doc?.transact(() => {
-      placed = putBranch(branch, place);
-    }, origin);
-  });
-  const { tr } = editor.state;
-  const by = placed[0] ? positionOf(placed[0], tr.doc) - from : 0;
-  const { selection } = state;
+  const [root, from] = [rootOf(first), positionOf(first)];
+  const [placed = first] = putBranch(branch, place);
+  const by = positionOf(placed) - from;
+  const { selection, tr } = state;
+  setMoved(tr.replaceWith(0, tr.doc.content.size, toNode(root).content), branch.map(toNode));
   const moved =
     selection instanceof NodeSelection
       ? NodeSelection.create(tr.doc, selection.from + by)
       : TextSelection.create(tr.doc, selection.anchor + by, selection.head + by);
-  view.dispatch(tr.setSelection(moved).scrollIntoView());
+  asOneStep(state, () => view.dispatch(tr.setSelection(moved).scrollIntoView()));
 }
 
 /** For those who do not see it: what the lines now stand above (moved up) or below. */

@@ -1,86 +1,98 @@
-// The elements of a text as a tree: who stands beside whom, and how parts are carried from one place to another. Yjs only.
+// The editor's blocks as a tree that can be rearranged in place and turned back into nodes.
 
-import * as Y from 'yjs';
-import { setAttr } from '../../../shared/doc/texts.ts';
+import { Fragment, type Node } from '@tiptap/pm/model';
 
 /** Before (-1) or after (1). */
 export type Side = -1 | 1;
 
-export type Holder = Y.XmlFragment | Y.XmlElement;
-
-export function childrenOf(holder: Holder): readonly Y.XmlElement[] {
-  return holder.toArray().filter((child) => child instanceof Y.XmlElement);
+export interface Block {
+  /** Gives the type and attributes; and the text, where there are no children. */
+  node: Node;
+  parent: Block | null;
+  readonly children: Block[];
 }
 
-export function holderOf(element: Y.XmlElement): Holder {
-  if (element.parent instanceof Y.XmlFragment) return element.parent;
-  throw new Error(`<${element.nodeName}> stands in no text`);
+export function toBlock(node: Node, parent: Block | null = null): Block {
+  const block: Block = { node, parent, children: [] };
+  if (!node.isTextblock) for (const child of node.children) block.children.push(toBlock(child, block));
+  return block;
 }
 
-export function beside(element: Y.XmlElement, side: Side): Y.XmlElement | null {
-  const siblings = childrenOf(holderOf(element));
-  return siblings[siblings.indexOf(element) + side] ?? null;
+/** Lines stay the nodes that they were, which is how the binding knows them again. */
+export function toNode({ node, children }: Block): Node {
+  const nodes = children.map(toNode);
+  const isSame = nodes.length === node.childCount && nodes.every((child, i) => child === node.child(i));
+  return node.isTextblock || isSame ? node : node.copy(Fragment.from(nodes));
 }
 
-/** Whether it still stands in its text. */
-export function isAlive(element: Y.XmlElement): boolean {
-  return element._item?.deleted === false;
+export function rootOf(block: Block): Block {
+  return block.parent ? rootOf(block.parent) : block;
 }
 
-export function isList(element: unknown): element is Y.XmlElement {
-  return element instanceof Y.XmlElement && /^(?:bullet|ordered)List$/.test(element.nodeName);
+export function childrenOf(holder: Block): readonly Block[] {
+  return [...holder.children];
 }
 
-export function isItem(element: unknown): element is Y.XmlElement {
-  return element instanceof Y.XmlElement && element.nodeName === 'listItem';
+export function holderOf({ parent, node }: Block): Block {
+  if (!parent) throw new Error(`<${node.type.name}> stands in no text`);
+  return parent;
 }
 
-export function isQuote(element: unknown): element is Y.XmlElement {
-  return element instanceof Y.XmlElement && element.nodeName === 'blockquote';
+export function beside(block: Block, side: Side): Block | null {
+  const { children } = holderOf(block);
+  return children[children.indexOf(block) + side] ?? null;
+}
+
+export function isList(block: Block | null): boolean {
+  return /^(?:bullet|ordered)List$/.test(block?.node.type.name ?? '');
+}
+
+export function isItem(block: Block): boolean {
+  return block.node.type.name === 'listItem';
+}
+
+export function isQuote(block: Block): boolean {
+  return block.node.type.name === 'blockquote';
 }
 
 /** The first (-1) or last (1) child. */
-export function edgeOf(holder: Holder, side: Side): Y.XmlElement | null {
-  return childrenOf(holder).at(side < 0 ? 0 : -1) ?? null;
+export function edgeOf(holder: Block | null, side: Side): Block | null {
+  return holder?.children.at(side < 0 ? 0 : -1) ?? null;
 }
 
-/** How much is written in it: what somebody may be writing on. */
-export function weigh(elements: readonly Y.XmlElement[]): number {
-  return elements.reduce((sum, element) => sum + element.toString().length, 0);
-}
-
-export function insertBeside(anchor: Y.XmlElement, side: Side, elements: readonly Y.XmlElement[]): void {
+export function insertBeside(anchor: Block, side: Side, blocks: readonly Block[]): void {
   const holder = holderOf(anchor);
-  const at = holder.toArray().indexOf(anchor);
-  holder.insert(side < 0 ? at : at + 1, [...elements]);
+  holder.children.splice(holder.children.indexOf(anchor) + (side < 0 ? 0 : 1), 0, ...blocks);
+  for (const block of blocks) block.parent = holder;
 }
 
-/** Deletes the elements, and the list or quotation that nothing is left in. */
-export function remove(elements: readonly Y.XmlElement[]): void {
-  const [first] = elements;
+/** Takes the blocks out, and the list or quotation that nothing is left in. */
+export function remove(blocks: readonly Block[]): void {
+  const [first] = blocks;
   if (!first) return;
   const holder = holderOf(first);
-  for (const element of elements) holder.delete(holder.toArray().indexOf(element), 1);
-  if ((isList(holder) || isQuote(holder)) && childrenOf(holder).length === 0) remove([holder]);
+  for (const block of blocks) holder.children.splice(holder.children.indexOf(block), 1);
+  if ((isList(holder) || isQuote(holder)) && holder.children.length === 0) remove([holder]);
 }
 
-export function copies(elements: readonly Y.XmlElement[]): readonly Y.XmlElement[] {
-  return elements.map((element) => element.clone());
+export function copies(blocks: readonly Block[]): readonly Block[] {
+  return blocks.map((block) => toBlock(toNode(block)));
 }
 
 /** A list like `like` that holds `items`, its numbers going on from `start`. */
-export function listOf(like: Y.XmlElement, items: readonly Y.XmlElement[], start = 1): Y.XmlElement {
-  const list = new Y.XmlElement(like.nodeName);
+export function listOf(like: Block, items: readonly Block[], start = 1): Block {
+  const list: Block = { node: like.node, parent: null, children: [...items] };
+  for (const item of items) item.parent = list;
   setStart(list, start);
-  list.insert(0, [...items]);
   return list;
 }
 
 /** The number of a list's first item; 1 for bullets. */
-export function startOf(list: Y.XmlElement): number {
-  return Number(list.getAttribute('start') ?? 1);
+export function startOf(list: Block): number {
+  return Number(list.node.attrs.start ?? 1);
 }
 
-export function setStart(list: Y.XmlElement, start: number): void {
-  if (list.nodeName === 'orderedList') setAttr(list, 'start', start);
+export function setStart(list: Block, start: number): void {
+  const { type, content } = list.node;
+  if (type.name === 'orderedList') list.node = type.create({ start }, content);
 }

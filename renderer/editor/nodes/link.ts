@@ -3,8 +3,8 @@
 
 import { Link } from '@tiptap/extension-link';
 import { Plugin } from '@tiptap/pm/state';
-import { ySyncPluginKey } from '@tiptap/y-tiptap';
 import { safeHref } from '../../../shared/text/safe-href.ts';
+import { isFromDocument } from '../binding/sync-state.ts';
 
 const isSafe = (url: string): boolean => safeHref(url) !== null;
 
@@ -43,7 +43,7 @@ function ownEditsOnly(plugin: Plugin): Plugin {
   return new Plugin({
     ...plugin.spec,
     appendTransaction: (transactions, before, after) =>
-      transactions.some((tr) => tr.getMeta(ySyncPluginKey))
+      transactions.some((tr) => isFromDocument(tr))
         ? null
         : appendTransaction.call(plugin, transactions, before, after),
   });

@@ -8,13 +8,14 @@ import { tasksAsActions } from './tasks.ts';
 import { wordLists } from './word-lists.ts';
 
 const GONE =
-  'script, style, template, noscript, img, picture, video, audio, canvas, svg, object, embed, iframe, o\\:p, br.Apple-interchange-newline';
+  'script, style, template, noscript, img, picture, video, audio, canvas, svg, object, embed, iframe, br.Apple-interchange-newline';
 
 /** `people`: those of the meeting, whom a task may name. */
 export function plainHtml(html: string, people: readonly Person[]): string {
   const page = new DOMParser().parseFromString(disarmed(html), 'text/html');
   for (const image of page.querySelectorAll('img')) image.replaceWith(emojiOf(image));
   for (const element of page.querySelectorAll(`${GONE}, [${LABEL}]`)) element.remove();
+  for (const element of [...page.getElementsByTagName('o:p')]) element.remove();
   for (const element of page.querySelectorAll('[style]')) element.removeAttribute('style');
   for (const element of page.querySelectorAll('[data-style]')) if (isHidden(element)) element.remove();
   // What comes from an editor like ours is as it is meant.

@@ -3,7 +3,7 @@
 import { type Editor, Extension, InputRule, type Range } from '@tiptap/core';
 import { PluginKey, type Transaction } from '@tiptap/pm/state';
 import { Suggestion, type SuggestionProps } from '@tiptap/suggestion';
-import { ySyncPluginKey } from '@tiptap/y-tiptap';
+import { isFromDocument } from '../binding/sync-state.ts';
 import { readAction } from '../nodes/action-words.ts';
 import { actionAt } from './action-at.ts';
 import { AutoConvert, undoableByBackspace } from './auto-convert.ts';
@@ -60,8 +60,7 @@ function choices(
 ) {
   const pluginKey = new PluginKey<{ readonly active: boolean }>(`typed ${char}`);
   /** A caret that is moved there opens nothing, nor does what others write; what is open stays so. */
-  const isOwn = (transaction: Transaction) =>
-    transaction.docChanged && transaction.getMeta(ySyncPluginKey)?.isChangeOrigin !== true;
+  const isOwn = (transaction: Transaction) => transaction.docChanged && !isFromDocument(transaction);
   return Suggestion<Choice, Taken>({
     editor,
     char,

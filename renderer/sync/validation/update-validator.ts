@@ -3,8 +3,6 @@
 // such changes cost 10 s), and would send it on with everything.
 
 import * as Y from 'yjs';
-import { holdOwnLines } from '../../../shared/doc/stranded-lines.ts';
-import { holdOwnWords } from '../../../shared/doc/stranded-words.ts';
 import type { BanList } from './ban-list.ts';
 import { isTooDeep } from './nesting.ts';
 import type { PeerChange } from './peer-change.ts';
@@ -55,7 +53,7 @@ interface Waiting extends Delivery {
 }
 
 export function createUpdateValidator(options: UpdateValidatorOptions): UpdateValidator {
-  const { doc, banList, now, onChange, earlier = new Set() } = options;
+  const { doc, banList, now, onChange } = options;
   let waiting: Waiting[] = [];
   let suppressed = 0;
   let measured: number | null = null;
@@ -80,8 +78,6 @@ export function createUpdateValidator(options: UpdateValidatorOptions): UpdateVa
     const { store } = doc;
     const { pendingStructs, pendingDs } = store;
     let failed = false;
-    const isOwn = (client: number) => client === doc.clientID || earlier.has(client);
-    const putBack = [holdOwnLines, holdOwnWords].map((hold) => hold(doc, facts.deletes, isOwn));
     try {
       doc.transact(() => {
         try {
@@ -100,7 +96,6 @@ export function createUpdateValidator(options: UpdateValidatorOptions): UpdateVa
         throw error;
       });
     }
-    for (const act of putBack) act();
     since += update.byteLength;
     // A copy that was read from a damaged disk answers with gaps, honestly. Otherwise everything was there to build on.
     const left = (pendingStructs === null && store.pendingStructs) || (pendingDs === null && store.pendingDs);

@@ -9,7 +9,6 @@ import { addBlock } from '../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../shared/doc/commands/items.ts';
 import { createMeeting } from '../../../shared/doc/commands/meeting.ts';
-import { emptyLine } from '../../../shared/doc/entity.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
 import type { ItemId, MeetingId, NewId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
@@ -89,7 +88,7 @@ async function write(
 ): Promise<void> {
   const own = doc.clientID;
   const clients = [own, 1 + Math.floor(random() * 4e9), 1 + Math.floor(random() * 4e9)];
-  const lines = new Map<number, Y.XmlText>();
+  const lines = new Map<number, Y.Text>();
   for (let letter = 0; letter < letters; letter += 1) {
     clock.at += (minutes * MINUTE) / letters;
     const client = clients[Math.floor(random() * 3)] ?? own;
@@ -108,13 +107,11 @@ async function write(
   await settled();
 }
 
-function newLine(doc: Y.Doc, item: ItemId | undefined): Y.XmlText {
+function newLine(doc: Y.Doc, item: ItemId | undefined): Y.Text {
   const text = item && itemText(doc, item, 'minutes');
-  const line = emptyLine('paragraph');
-  text?.push([line]);
-  const run = line.get(0);
-  if (!(run instanceof Y.XmlText)) throw new Error('A line without its run');
-  return run;
+  const strand = new Y.Text();
+  text?.push([strand as Y.XmlText]);
+  return strand;
 }
 
 /** Lets the disk begin, as it can between the keys of people. */

@@ -13,6 +13,7 @@ import type { ActionId, ItemId, MeetingId } from '../../../shared/domain/ids.ts'
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { date, present } from '../../shared/doc/peers.ts';
 import { action, doc as text } from '../../shared/publish/sample-record.ts';
+import { toXml } from '../../shared/text/to-xml.ts';
 import { refuseWrites } from '../storage/test-db.ts';
 import { ME, newId, startTestSession, type TestSession, testPage } from './test-session.ts';
 
@@ -50,7 +51,7 @@ describe('an action item of a meeting that is not open', () => {
     expect(await finish(session, session.item)).toEqual({ ok: true, value: { shared: false } });
     await vi.waitUntil(() => session.status() === 'done');
     const { doc } = await session.open();
-    expect(String(itemText(doc, session.item, 'minutes'))).toContain('status="done"');
+    expect(toXml(itemText(doc, session.item, 'minutes'))).toContain('status="done"');
     expect([...readWriters(doc).values()]).toContainEqual({ user: ME.user, name: ME.name });
   });
 
@@ -59,7 +60,7 @@ describe('an action item of a meeting that is not open', () => {
     const other = await session.open();
     editMeta(other.doc, { title: 'Written meanwhile' });
     await finish(session, session.item);
-    const minutes = () => String(itemText(other.doc, session.item, 'minutes'));
+    const minutes = () => toXml(itemText(other.doc, session.item, 'minutes'));
     await vi.waitUntil(() => minutes().includes('status="done"'));
     await other.dispose();
     expect((await session.open()).meeting.getState().meta.title).toBe('Written meanwhile');
@@ -92,6 +93,6 @@ describe('an action item of a meeting that is not open', () => {
     expect(await finish(session, session.item)).toMatchObject({ error: /disk is full/ });
     allow();
     const { doc } = await session.open();
-    expect(String(itemText(doc, session.item, 'minutes'))).toContain('status="done"');
+    expect(toXml(itemText(doc, session.item, 'minutes'))).toContain('status="done"');
   });
 });

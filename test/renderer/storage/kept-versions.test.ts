@@ -8,6 +8,7 @@ import { checkDocument, problemWords } from '../../../shared/doc/check-document.
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { repairDocument } from '../../../shared/doc/repair-document.ts';
+import { SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
@@ -102,7 +103,7 @@ describe('versions that are kept', () => {
 
   test('say so when they are gone, damaged or of a newer version', async () => {
     const { library, db, stored, id } = await openMeeting();
-    stored.doc.getMap('meta').set('schema', 2);
+    stored.doc.getMap('meta').set('schema', SCHEMA_VERSION + 1);
     await repair(stored);
     const [newer, good] = await repairs(library, id);
     await expect(library.copyOfVersion(newer?.id ?? '')).rejects.toThrow(/update Quorum/);

@@ -8,6 +8,7 @@ import { isVerified } from '../../../renderer/storage/load-meeting.ts';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { repairDocument } from '../../../shared/doc/repair-document.ts';
+import { SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { startOfMeeting } from '../../shared/doc/hostile.ts';
 import { flipBit, MEETING, openTestDb } from './test-db.ts';
@@ -95,7 +96,7 @@ describe('the last good state', () => {
     const { db, doc, edit } = await openLogged();
     expect(await loadLastGood(await openTestDb(), MEETING)).toBeNull();
     expect(isGood(new Y.Doc())).toBe(false);
-    await edit(() => void doc.getMap('meta').set('schema', 2));
+    await edit(() => void doc.getMap('meta').set('schema', SCHEMA_VERSION + 1));
     expect(isGood(doc)).toBe(false);
     expect(await title(db)).toBe('Start');
   });

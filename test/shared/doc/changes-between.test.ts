@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import * as Y from 'yjs';
+import type * as Y from 'yjs';
 import { type AuthoredChanges, changesBetween } from '../../../shared/doc/changes-between.ts';
 import { editAction } from '../../../shared/doc/commands/actions.ts';
 import { editItem, moveItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
-import { elementsOf, itemText, writeRichText } from '../../../shared/doc/texts.ts';
+import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import { noteWriter, readWriters } from '../../../shared/doc/writers.ts';
 import type { ActionId } from '../../../shared/domain/ids.ts';
+import { append, splice } from '../text/edit.ts';
 import { createScene, fork, meet, present, type } from './peers.ts';
 
 const stateOf = (doc: Y.Doc) => ({ doc, record: readRecord(doc) });
@@ -28,8 +29,7 @@ function told(changes: readonly AuthoredChanges[]): string[] {
 }
 
 function writeInto(doc: Y.Doc, item: Parameters<typeof itemText>[1], line: number, words: string): void {
-  const text = elementsOf(present(itemText(doc, item, 'minutes')), ['paragraph'])[line]?.get(0);
-  if (text instanceof Y.XmlText) text.insert(text.length, words);
+  append(present(itemText(doc, item, 'minutes')), line, words);
 }
 
 describe('what changed between two states', () => {
@@ -44,9 +44,9 @@ describe('what changed between two states', () => {
     const peer = fork(doc);
     noteWriter(peer, peer.clientID, { user: 'tomo', name: 'Tomo' });
     const stranger = fork(doc);
-    writeInto(doc, budget, 1, ' and agreed');
-    writeInto(peer, budget, 1, ' 👍');
-    writeInto(peer, budget, 2, ' today');
+    writeInto(doc, budget, 0, ' and agreed');
+    writeInto(peer, budget, 0, ' 👍');
+    writeInto(peer, budget, 1, ' today');
     type(itemText(stranger, roof, 'minutes'), 'It leaks');
     editItem(peer, budget, { duration: '30' });
     moveItem(doc, roof, { block: scene.block, index: 0 });
@@ -94,7 +94,7 @@ describe('what changed between two states', () => {
     const from = fork(doc);
     const peer = fork(doc);
     noteWriter(peer, peer.clientID, { user: 'tomo', name: 'Tomo' });
-    present(itemText(peer, a, 'minutes')).delete(1, 1);
+    splice(present(itemText(peer, a, 'minutes')), 0, 0, Infinity);
     removeItem(peer, b);
     const changes = changesBetween(stateOf(from), stateOf(peer), readWriters(peer));
     expect(told(changes)).toEqual([

@@ -13,7 +13,7 @@ import {
 import { duplicateItem } from '../../../shared/doc/commands/duplicate-item.ts';
 import { removeItem } from '../../../shared/doc/commands/items.ts';
 import { readMeta, readRow } from '../../../shared/doc/rows.ts';
-import { ENTITY_ROOTS, type Entity, SET_FIELDS } from '../../../shared/doc/schema.ts';
+import { ENTITY_ROOTS, type Entity, SCHEMA_VERSION, SET_FIELDS } from '../../../shared/doc/schema.ts';
 import { noteWriter } from '../../../shared/doc/writers.ts';
 import { buildBigMeeting } from '../../bench/big-meeting.ts';
 import { startOfMeeting } from './hostile.ts';
@@ -142,7 +142,7 @@ describe('checking a document', () => {
     ).toEqual([]);
     expect(
       problemsAfter((doc) => {
-        doc.getMap('meta').set('schema', 2);
+        doc.getMap('meta').set('schema', SCHEMA_VERSION + 1);
         doc.getMap('items').set('e-3', 'another kind of item');
       }),
     ).toEqual([]);

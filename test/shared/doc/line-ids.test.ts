@@ -3,9 +3,10 @@ import type * as Y from 'yjs';
 import { removeItem } from '../../../shared/doc/commands/items.ts';
 import { hasLine, partLines } from '../../../shared/doc/line-ids.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
-import { elementsOf, itemText, writeRichText } from '../../../shared/doc/texts.ts';
+import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
+import { linesWithId, setLineAttrs } from '../../../shared/text/crdt/lines.ts';
 import { withAction } from './action-doc.ts';
 import { createScene, fork, meet, present } from './peers.ts';
 
@@ -49,7 +50,7 @@ test('D52: a line that lost its id gets one, the same on all peers', () => {
   const { doc, item } = createScene();
   const id = item();
   writeRichText(minutes(doc, id), withAction);
-  elementsOf(minutes(doc, id), ['actionItem'])[0]?.removeAttribute('id');
+  for (const line of linesWithId(minutes(doc, id))) setLineAttrs(line, { id: '' });
   const peer = fork(doc);
   expect([partLines(doc), partLines(peer)]).toEqual([1, 1]);
   expect(idsOf(doc)).toEqual(idsOf(peer));

@@ -10,6 +10,7 @@ import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import type { BlockId, DayId, ItemId, NewId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
+import { addBlocks } from '../text/edit.ts';
 
 let count = 0;
 export const newId: NewId = () => `id-${String(count++).padStart(6, '0')}`;
@@ -70,9 +71,7 @@ export function itemOf(doc: Y.Doc, id: ItemId): AgendaItem {
 
 /** Types a paragraph at the end of a text, as an editor would. */
 export function type(text: Y.XmlFragment | null, words: string): void {
-  const paragraph = new Y.XmlElement('paragraph');
-  paragraph.insert(0, [new Y.XmlText(words)]);
-  present(text).push([paragraph]);
+  addBlocks(present(text), { type: 'paragraph', content: [{ type: 'text', text: words }] });
 }
 
 /** Counts the updates a document gives off while something is done to it. */

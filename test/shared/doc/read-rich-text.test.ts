@@ -1,10 +1,11 @@
 import { Node } from '@tiptap/pm/model';
-import { initProseMirrorDoc } from '@tiptap/y-tiptap';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { readRichText } from '../../../shared/doc/read-rich-text.ts';
+import { toEditorDoc } from '../../../renderer/editor/binding/render.ts';
 import { writeRichText } from '../../../shared/doc/texts.ts';
+import { readRichText } from '../../../shared/text/crdt/read/read-rich-text.ts';
+import { layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { checkRichDoc } from '../../../shared/text/rich-text-check.ts';
 import { element, emptyText, richDoc, SCHEMA } from './rich-docs.ts';
 
@@ -104,7 +105,7 @@ describe('reading a text', () => {
     ]);
   });
 
-  test('D62: what it lets through, the binding shows without deleting anything', () => {
+  test('D62: whatever it reads, the editor can show', () => {
     const text = fc.oneof(
       richDoc.map((content) => (target: Y.XmlFragment) => writeRichText(target, content)),
       fc.constantFrom(...strange).map(([, content]) => (target: Y.XmlFragment) => {
@@ -119,9 +120,8 @@ describe('reading a text', () => {
       fc.property(text, (fill) => {
         const target = emptyText();
         fill(target);
-        const { doc, unknown } = readRichText(target);
-        if (unknown.length > 0) return;
-        const { doc: shown } = initProseMirrorDoc(target, SCHEMA);
+        const { doc } = readRichText(target);
+        const shown = toEditorDoc(layoutOf(target), SCHEMA);
         expect(shown.toJSON()).toEqual(Node.fromJSON(SCHEMA, doc).toJSON());
       }),
     );
@@ -169,9 +169,13 @@ describe('reading a text', () => {
 
   test('D62: nesting without end is read as words, not as a crash', () => {
     const text = emptyText();
-    let inner = element('blockquote', {}, element('paragraph', {}, new Y.XmlText('deep')));
-    for (let i = 0; i < 1000; i += 1) inner = element('blockquote', {}, inner);
-    text.insert(0, [inner]);
+    // From the outside in: Yjs integrates a finished tree by recursion, and would overflow the stack itself.
+    let inner = text;
+    for (let i = 0; i < 1000; i += 1) {
+      inner.push([element('blockquote')]);
+      inner = inner.get(0) as Y.XmlElement;
+    }
+    inner.push([element('paragraph', {}, new Y.XmlText('deep'))]);
     const { doc, unknown } = readRichText(text);
     expect(unknown).toContain('depth');
     expect(JSON.stringify(doc)).toContain('deep');

@@ -9,6 +9,7 @@ import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { isRemoved } from '../../../shared/doc/removal.ts';
 import { entityOf, rootOf } from '../../../shared/doc/schema.ts';
 import { itemText, proposalNotes } from '../../../shared/doc/texts.ts';
+import { append } from '../text/edit.ts';
 import { createScene, date, fork, itemOf, meet, newId, outline, present, type } from './peers.ts';
 
 describe('a removal', () => {
@@ -31,8 +32,7 @@ describe('a removal', () => {
     [
       'typed inside a paragraph',
       (doc, id) => {
-        const paragraph = itemText(doc, id, 'prep')?.get(0);
-        if (paragraph instanceof Y.XmlElement) paragraph.insert(0, [new Y.XmlText('x')]);
+        append(present(itemText(doc, id, 'prep')), 0, 'x');
       },
     ],
     ['gave it a title', (doc, id) => editItem(doc, id, { title: 'A' })],

@@ -5,7 +5,7 @@ import { addItem, editItem } from '../../../shared/doc/commands/items.ts';
 import { REPAIR } from '../../../shared/doc/origins.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { repairDocument } from '../../../shared/doc/repair-document.ts';
-import { ENTITY_ROOTS, type Entity } from '../../../shared/doc/schema.ts';
+import { ENTITY_ROOTS, type Entity, SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
 import type { BlockId, ItemId } from '../../../shared/domain/ids.ts';
@@ -110,7 +110,7 @@ describe('repairing a document', () => {
   test('D92: leaves a newer document alone', () => {
     const doc = start();
     const good = fork(doc);
-    doc.getMap('meta').set('schema', 2);
+    doc.getMap('meta').set('schema', SCHEMA_VERSION + 1);
     doc.getMap('items').set(ITEM, 'another kind');
     const before = Y.encodeStateAsUpdate(doc);
     expect(repairDocument(doc, good)).toEqual([]);

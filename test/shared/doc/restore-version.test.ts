@@ -21,6 +21,7 @@ import type { RichDoc } from '../../../shared/text/rich-text.ts';
 import { ACTIONS, act, type Picks } from '../../convergence/actions.ts';
 import { expectValid, textsOf } from '../../convergence/validity.ts';
 import { action, doc as richText } from '../publish/sample-record.ts';
+import { splice } from '../text/edit.ts';
 import { createScene, fork, itemOf, meet, newId, outline, present, type Scene, type } from './peers.ts';
 import { richDoc } from './rich-docs.ts';
 
@@ -181,7 +182,7 @@ describe('restoring a version', () => {
     editItem(doc, a, { title: 'Alpha' });
     editItem(doc, b, { title: 'Beta' });
     moveItem(doc, a, { block: scene.block });
-    minutesOf(scene, a).delete(0, 2);
+    splice(minutesOf(scene, a), 0, 0, Infinity);
     expect(restoreItemOf(doc, version, a, newId)).toBe(true);
     expect(outline(doc)).toEqual(['Morning: Beta, A']);
     expect(JSON.stringify(readRecord(doc))).toContain('Agreed');

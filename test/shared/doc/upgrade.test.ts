@@ -3,7 +3,7 @@ import * as Y from 'yjs';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { UPGRADE } from '../../../shared/doc/origins.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
-import { metaOf, rootOf } from '../../../shared/doc/schema.ts';
+import { metaOf, rootOf, SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
 import { checkVersion, UPGRADES, type UpgradeStep, upgrade } from '../../../shared/doc/upgrade.ts';
 import { createScene, fork, meet, updatesOf } from './peers.ts';
 
@@ -23,8 +23,8 @@ describe('the version of a document', () => {
   test('D90: is told apart', () => {
     const { doc } = createScene();
     expect(checkVersion(doc)).toBe('current');
-    expect(checkVersion(doc, 2)).toBe('older');
-    metaOf(doc).set('schema', 2);
+    expect(checkVersion(doc, SCHEMA_VERSION + 1)).toBe('older');
+    metaOf(doc).set('schema', SCHEMA_VERSION + 1);
     expect(checkVersion(doc)).toBe('newer');
     expect(checkVersion(new Y.Doc())).toBe('empty');
     for (const version of ['1', 0, -1, 1.5, 10_000, 1e300, null, {}]) {

@@ -5,6 +5,7 @@ import { copyMeeting } from '../../../shared/doc/copy-meeting.ts';
 import { WRITER } from '../../../shared/doc/origins.ts';
 import { watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
+import { SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import { noteWriter, readWriters } from '../../../shared/doc/writers.ts';
@@ -69,7 +70,7 @@ describe('the writers of a document', () => {
 
   test('D92: are not noted in a document of a newer version', () => {
     const { doc } = createScene();
-    doc.getMap('meta').set('schema', 2);
+    doc.getMap('meta').set('schema', SCHEMA_VERSION + 1);
     expect(updatesOf(doc, () => noteWriter(doc, doc.clientID, ANNA))).toBe(0);
   });
 

@@ -2,9 +2,9 @@
 // listens to the text itself.
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { readRichText } from '../../../../shared/doc/read-rich-text.ts';
 import { proposalNotes } from '../../../../shared/doc/texts.ts';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
+import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
 import type { RichDoc } from '../../../../shared/text/rich-text.ts';
 import { Button } from '../../../ui/button.tsx';
 import { cx } from '../../../ui/cx.ts';

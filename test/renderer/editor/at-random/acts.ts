@@ -1,17 +1,15 @@
 // What people do to a text, each with what may be gone after it: whatever else goes is a fault.
+
 import type { Editor } from '@tiptap/core';
-import * as Y from 'yjs';
 import { createFinder } from '../../../../renderer/editor/find/find-words.ts';
 import { findHits } from '../../../../renderer/editor/find/hits.ts';
 import { replaceHits } from '../../../../renderer/editor/find/replace-hits.ts';
-import { branchOf, linesAt, textOf } from '../../../../renderer/editor/move/chosen-lines.ts';
 import { deleteLines, duplicateLines } from '../../../../renderer/editor/move/line-acts.ts';
-import { putLines } from '../../../../renderer/editor/move/move-lines.ts';
-import { holderOf, isItem, isList } from '../../../../renderer/editor/move/tree.ts';
+import { putLines, selectedBranch } from '../../../../renderer/editor/move/move-lines.ts';
+import { type Block, isItem, isList, rootOf } from '../../../../renderer/editor/move/tree.ts';
 import { TABLE_ACTS } from '../../../../renderer/editor/table/tables.ts';
 import { LINE_FORMS } from '../../../../renderer/editor/typed/line-forms.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
-import { elementsOf } from '../../../../shared/doc/texts.ts';
 import type { ActionId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { type Aim, type Pick, press, send, type } from './hands.ts';
@@ -145,21 +143,18 @@ export const ACTS: Readonly<Record<string, Act>> = {
 
 /** Lines are put beside others, as their handle does it. */
 function drag(editor: Editor, pick: Pick): void {
-  const { $from, $to } = editor.state.selection;
-  const text = textOf(editor);
-  const lines = linesAt($from, $to);
-  const branch = lines ? branchOf(text, lines) : [];
+  const branch = selectedBranch(editor);
   const [first] = branch;
   if (!first) return;
-  const blocks = (text.toArray() as Y.XmlElement[]).filter((block) => !isList(block));
-  const items = elementsOf(text, ['listItem']).filter((item) => isItem(first) || isOutermost(item));
-  const anchor = of([...items, ...blocks], pick);
-  if (anchor && !branch.some((line) => line === anchor || elementsOf(line, ['listItem']).includes(anchor)))
-    putLines(editor, branch, { anchor, side: pick(2) === 0 ? -1 : 1 });
+  const root = rootOf(first);
+  const outside = (block: Block): Block[] =>
+    branch.includes(block) ? [] : [block, ...block.children.flatMap(outside)];
+  const anchors = outside(root).filter((block) =>
+    isItem(block) ? isItem(first) || block.parent?.parent === root : block.parent === root && !isList(block),
+  );
+  const anchor = of(anchors, pick);
+  if (anchor) putLines(editor, branch, { anchor, side: pick(2) === 0 ? -1 : 1 });
 }
-
-const isOutermost = (item: Y.XmlElement) =>
-  holderOf(holderOf(item) as Y.XmlElement)._item?.parent instanceof Y.Map;
 
 /** Who, when and state of an action item: beside it in the text, or in the table of all. */
 function edit(editor: Editor, pick: Pick, { doc, item }: Person): void {

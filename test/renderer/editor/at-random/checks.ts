@@ -1,8 +1,6 @@
-// What must hold for one person at any time after changes came, and for all when they have met.
-import { yXmlFragmentToProseMirrorRootNode } from '@tiptap/y-tiptap';
 import * as Y from 'yjs';
-import { readRichText } from '../../../../shared/doc/read-rich-text.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
+import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
 import { checkRichDoc } from '../../../../shared/text/rich-text-check.ts';
 import { linesOf, type Person } from './person.ts';
 
@@ -20,7 +18,7 @@ export function checkPerson(person: Person): void {
     const { doc, unknown } = readRichText(text);
     if (unknown.length > 0) throw new Error(`${name} has what nobody knows: ${unknown}`);
     if (!checkRichDoc(doc).ok) throw new Error(`${name} has what is not valid: ${JSON.stringify(doc)}`);
-    const written = yXmlFragmentToProseMirrorRootNode(text, state.schema);
+    const written = state.schema.nodeFromJSON(doc);
     expectSame(`${name} sees what is not written`, state.doc.toJSON(), written.toJSON());
     state.doc.descendants((node, pos) => {
       if (!node.isTextblock) return;

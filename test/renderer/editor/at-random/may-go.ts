@@ -4,9 +4,8 @@ import type { Node } from '@tiptap/pm/model';
 import { linesAt } from '../../../../renderer/editor/move/chosen-lines.ts';
 import { cellAt } from '../../../../renderer/editor/table/place.ts';
 import type { Act } from './acts.ts';
-import { elementsWithId, type Person } from './person.ts';
 
-export function mayGo(takes: Act['takes'], editor: Editor, person: Person): ReadonlySet<string> {
+export function mayGo(takes: Act['takes'], editor: Editor): ReadonlySet<string> {
   const { doc, selection } = editor.state;
   const { $from, $to, from, to } = selection;
   const within = (start: number, end: number) => {
@@ -38,10 +37,8 @@ export function mayGo(takes: Act['takes'], editor: Editor, person: Person): Read
       const place = cellAt(selection.$head);
       return place ? within(place.pos, place.pos + place.table.nodeSize) : new Set();
     }
-    case 'own': {
-      const own = elementsWithId(person).filter(({ _item: item }) => item?.id.client === person.doc.clientID);
-      return new Set(own.map((line) => String(line.getAttribute('id'))));
-    }
+    case 'own':
+      return within(0, doc.content.size);
   }
 }
 

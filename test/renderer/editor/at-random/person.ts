@@ -1,12 +1,10 @@
 // One person with the meeting: a document, the editors of an item's two texts, and a clipboard.
+
 import type { Editor } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import * as Y from 'yjs';
-import { buildExtensions } from '../../../../renderer/editor/extensions.ts';
-import { mountEditor } from '../../../../renderer/editor/mount.ts';
-import { createPeopleSource } from '../../../../renderer/editor/people-source.ts';
-import { elementsOf, itemText, writeRichText } from '../../../../shared/doc/texts.ts';
-import type { ItemId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
+import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
+import type { ItemId, NewId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { NODES_WITH_ID } from '../../../../shared/text/nodes-with-id.ts';
 import { createScene, present } from '../../../shared/doc/peers.ts';
@@ -19,6 +17,7 @@ import {
   remark,
   doc as text,
 } from '../../../shared/publish/sample-record.ts';
+import { openEditor } from './open-editor.ts';
 
 export interface Person {
   readonly name: string;
@@ -60,7 +59,7 @@ export function openPerson(name: string, client: number, start: ReturnType<typeo
   let count = 0;
   const newId = () => `${name}${++count}`;
   const texts = (['minutes', 'prep'] as const).map((which) => present(itemText(doc, start.item, which)));
-  const mounted = texts.map((one) => open(one, newId));
+  const mounted = texts.map((one) => openEditor(one, newId));
   return {
     name,
     doc,
@@ -71,37 +70,6 @@ export function openPerson(name: string, client: number, start: ReturnType<typeo
     newId,
     dispose: () => {
       for (const one of mounted) one.dispose();
-    },
-  };
-}
-
-function open(minutes: Y.XmlFragment, newId: NewId) {
-  const element = document.createElement('div');
-  document.body.append(element);
-  const extensions = buildExtensions({
-    newId,
-    people: createPeopleSource([]),
-    placeholder: '',
-    now: () => ({ date: '2026-12-17' as CalendarDate, time: '11:31' }),
-    addPerson: () => '' as PersonId,
-    here: () => [],
-    openLink: () => {},
-    openDetails: () => {},
-    findLater: async () => null,
-    suggests: () => false,
-    carets: null,
-  });
-  const fail = (obstacle: string) => {
-    throw new Error(`The text cannot be edited any more: ${obstacle}`);
-  };
-  const attributes = { 'data-findable': '' };
-  const mounted = mountEditor({ text: minutes, element, extensions, attributes, onObstacle: fail });
-  if (!mounted.ok) return fail(mounted.obstacle);
-  return {
-    editor: mounted.editor,
-    dispose: () => {
-      mounted.dispose();
-      element.remove();
     },
   };
 }
@@ -117,10 +85,6 @@ export function linesOf({ editors }: Person): readonly { readonly id: string; re
     });
     return lines;
   });
-}
-
-export function elementsWithId({ texts }: Person): readonly Y.XmlElement[] {
-  return texts.flatMap((one) => elementsOf(one, NODES_WITH_ID));
 }
 
 /** `doc(paragraph"start" actionItem:a1(paragraph"book the room"))` */

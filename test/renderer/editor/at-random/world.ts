@@ -12,16 +12,13 @@
 
 import * as Y from 'yjs';
 import { undoManagerOf } from '../../../../renderer/editor/undo.ts';
-import { readUpdate } from '../../../../renderer/sync/validation/read-update.ts';
 import { partLines } from '../../../../shared/doc/line-ids.ts';
-import { holdOwnLines } from '../../../../shared/doc/stranded-lines.ts';
-import { holdOwnWords } from '../../../../shared/doc/stranded-words.ts';
 import { ACTS } from './acts.ts';
 import { checkPerson, checkSame } from './checks.ts';
 import { aim, picker } from './hands.ts';
 import { mayGo } from './may-go.ts';
 import { connect } from './network.ts';
-import { createStart, describe, elementsWithId, linesOf, openPerson, type Person } from './person.ts';
+import { createStart, describe, linesOf, openPerson, type Person } from './person.ts';
 
 /** Everything about it follows from these numbers and what was done before. */
 export interface Step {
@@ -40,21 +37,7 @@ export function createWorld() {
   const known = new Set(people.flatMap((person) => linesOf(person).map(({ id }) => id)));
   /** Whom somebody took away and did not bring back. */
   const taken = new Map(people.map((person) => [person, new Set<string>()]));
-  /** What others took away, or what it stood in. */
-  const away = new Map<Y.XmlElement, string>();
-  const network = connect(people, (to, update, origin) => {
-    const before = elementsWithId(to).map((line) => [String(line.getAttribute('id')), line] as const);
-    // As the door of the document does it (renderer/sync/mesh/intake.ts).
-    const deletes = readUpdate(update)?.deletes ?? [];
-    const isOwn = (client: number) => client === to.doc.clientID;
-    const putBack = [holdOwnLines, holdOwnWords].map((hold) => hold(to.doc, deletes, isOwn));
-    Y.applyUpdate(to.doc, Y.diffUpdate(update, Y.encodeStateVector(to.doc)), origin);
-    for (const act of putBack) act();
-    for (const [id, line] of before) if (line._item?.deleted) away.set(line, id);
-  });
-  /** Those that went with what they stood in. */
-  const wentAlong = () => [...away].flatMap(([line, id]) => (isGone(line.parent) ? [id] : []));
-
+  const network = connect(people, (to, update, origin) => Y.applyUpdate(to.doc, update, origin));
   const meet = () => {
     network.settle();
     for (const { doc } of people) partLines(doc);
@@ -62,12 +45,11 @@ export function createWorld() {
     for (const person of people) checkPerson(person);
     checkSame(people);
     const ids = new Set(linesOf(people[0] as Person).map(({ id }) => id));
-    const excused = new Set([...wentAlong(), ...[...taken.values()].flatMap((one) => [...one])]);
+    const excused = new Set([...taken.values()].flatMap((one) => [...one]));
     const lost = [...known].filter((id) => !ids.has(id) && !excused.has(id));
     if (lost.length > 0) throw new Error(`Nobody took it away: ${lost}`);
     known.clear();
     for (const id of ids) known.add(id);
-    away.clear();
     for (const one of taken.values()) one.clear();
   };
 
@@ -83,7 +65,7 @@ export function createWorld() {
     const before = linesOf(person).map(({ id }) => id);
     const words = lettersOf(person);
     const { doc, selection } = editor.state;
-    const allowed = mayGo(what.takes, editor, person);
+    const allowed = mayGo(what.takes, editor);
     what.run(editor, pick, person);
     const after = linesOf(person).map(({ id }) => id);
     const gone = before.filter((id) => !after.includes(id));
@@ -131,8 +113,4 @@ function hasTwice(ids: readonly string[]): boolean {
 function lettersOf({ editors }: Person): string {
   const words = editors.map(({ state }) => state.doc.textContent).join('');
   return [...words.replace(/\s/g, '')].sort().join('');
-}
-
-function isGone(holder: unknown): boolean {
-  return holder instanceof Y.XmlElement && (holder._item?.deleted === true || isGone(holder.parent));
 }

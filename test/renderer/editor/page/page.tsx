@@ -1,4 +1,5 @@
 // A page with one editor on one Y.Doc, for tests that play the other peer: `window.peer` reaches the document.
+import { toXml } from '../../../shared/text/to-xml.ts';
 import '../../../../renderer/ui/tokens.css';
 import '../../../../renderer/ui/base.css';
 import { StrictMode, useState } from 'react';
@@ -13,14 +14,19 @@ import type { CalendarDate } from '../../../../shared/domain/time.ts';
 const doc = new Y.Doc();
 const text = doc.getXmlFragment('minutes');
 const other = doc.getXmlFragment('other');
-for (const fragment of [text, other]) fragment.insert(0, [new Y.XmlElement('paragraph')]);
-
 const opened: string[] = [];
 let count = 0;
 
 declare global {
   interface Window {
-    peer: { doc: Y.Doc; text: Y.XmlFragment; Y: typeof Y; opened: string[]; show: (which: Shown) => void };
+    peer: {
+      doc: Y.Doc;
+      text: Y.XmlFragment;
+      Y: typeof Y;
+      toXml: typeof toXml;
+      opened: string[];
+      show: (which: Shown) => void;
+    };
   }
 }
 type Shown = 'minutes' | 'other' | 'read-only' | 'nothing';
@@ -36,7 +42,7 @@ const PEOPLE = [person('p1', 'Mara Okafor'), person('p2', 'Jonas Lindqvist')];
 function Page() {
   const [shown, setShown] = useState<Shown>('minutes');
   const [people, setPeople] = useState(PEOPLE);
-  window.peer = { doc, text, Y, opened, show: setShown };
+  window.peer = { doc, text, Y, toXml, opened, show: setShown };
   if (shown === 'nothing') return null;
   return (
     <TextEditor

@@ -2,17 +2,18 @@
 
 import { getSchema } from '@tiptap/core';
 import { EditorState, Selection, TextSelection, type Transaction } from '@tiptap/pm/state';
-import { initProseMirrorDoc, updateYFragment } from '@tiptap/y-tiptap';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { findObstacle } from '../../../../renderer/editor/binding-check.ts';
-import { repairStructure } from '../../../../renderer/editor/repair.ts';
+import { toEditorDoc } from '../../../../renderer/editor/binding/render.ts';
+import { EditWriter } from '../../../../renderer/editor/binding/writer.ts';
 import { schemaExtensions } from '../../../../renderer/editor/schema.ts';
 import * as change from '../../../../renderer/editor/table/change-table.ts';
 import { type CellPlace, cellAt } from '../../../../renderer/editor/table/place.ts';
-import { readRichText } from '../../../../shared/doc/read-rich-text.ts';
+import { writeRichText } from '../../../../shared/doc/texts.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
+import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
+import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import { checkRichDoc } from '../../../../shared/text/rich-text-check.ts';
 
 const schema = getSchema([...schemaExtensions({ actions: null, openLink: () => {} })]);
@@ -22,7 +23,8 @@ type Act = (tr: Transaction, place: CellPlace) => unknown;
 /** Does something to the table with the caret in the `n`th cell, as an editor that is bound to the text would. */
 function edit(doc: Y.Doc, n: number, act: Act): void {
   const text = doc.getXmlFragment('text');
-  const { doc: content, meta } = initProseMirrorDoc(text, schema);
+  const layout = layoutOf(text);
+  const content = toEditorDoc(layout, schema);
   const cells: number[] = [];
   content.descendants((node, pos) => {
     if (node.type.name === 'tableCell') cells.push(pos);
@@ -33,7 +35,8 @@ function edit(doc: Y.Doc, n: number, act: Act): void {
   if (!place) return;
   act(tr, place);
   tr.doc.check();
-  doc.transact(() => updateYFragment(doc, text, tr.doc, meta), 'editor');
+  doc.transact(() => new EditWriter(text).write({ layout, doc: content }, tr.doc, [tr]));
+  expect(readRichText(text).doc).toEqual(tr.doc.toJSON());
 }
 
 const type =
@@ -53,9 +56,8 @@ const REMOVING: readonly Act[] = [change.removeRow, change.removeColumn];
 function startTogether(): readonly [Y.Doc, Y.Doc] {
   const [one, other] = [new Y.Doc(), new Y.Doc()];
   const text = one.getXmlFragment('text');
-  const { meta } = initProseMirrorDoc(text, schema);
   const table = schema.node('doc', null, [change.newTable(schema, 2, 2), schema.node('paragraph')]);
-  one.transact(() => updateYFragment(one, text, table, meta));
+  writeRichText(text, table.toJSON());
   Y.applyUpdate(other, Y.encodeStateAsUpdate(one));
   return [one, other];
 }
@@ -64,11 +66,6 @@ function merge(one: Y.Doc, other: Y.Doc): void {
   const [here, there] = [Y.encodeStateAsUpdate(one), Y.encodeStateAsUpdate(other)];
   Y.applyUpdate(one, there);
   Y.applyUpdate(other, here);
-  for (const doc of [one, other]) {
-    const text = doc.getXmlFragment('text');
-    if (findObstacle(text, schema) === 'broken') repairStructure(text, schema);
-    expect(findObstacle(text, schema)).toBeNull();
-  }
 }
 
 const acts = (count: number) =>

@@ -2,13 +2,13 @@ import { expect, test, vi } from 'vitest';
 import * as Y from 'yjs';
 import { PeerChange } from '../../../../renderer/sync/validation/peer-change.ts';
 import { createUpdateValidator } from '../../../../renderer/sync/validation/update-validator.ts';
-import { emptyLine } from '../../../../shared/doc/entity.ts';
 import { fork } from '../../../shared/doc/peers.ts';
+import { element } from '../../../shared/doc/rich-docs.ts';
 
 test('takes in what somebody goes on writing in a line that was deleted here, also when half of it is known', () => {
   const runOf = (doc: Y.Doc) => (doc.getXmlFragment('text').get(0) as Y.XmlElement).get(0) as Y.XmlText;
   const start = new Y.Doc();
-  start.getXmlFragment('text').insert(0, [emptyLine('paragraph')]);
+  start.getXmlFragment('text').insert(0, [element('paragraph', {}, new Y.XmlText())]);
   runOf(start).insert(0, 'one');
   const [mine, theirs, third] = [fork(start), fork(start), fork(start)];
   // What one can undo, Yjs keeps; of what others deleted it keeps only that it was there.

@@ -20,11 +20,12 @@ describe('actions', () => {
     const { doc, item } = createScene();
     const id = item();
     writeRichText(present(itemText(doc, id, 'minutes')), withAction);
-    const action = (itemText(doc, id, 'minutes') as Y.XmlFragment).get(0) as Y.XmlElement;
+    const action = (itemText(doc, id, 'minutes') as Y.XmlFragment).get(0) as Y.Text;
     action.setAttribute('colour', 'red');
     const patch = { status: 'done', due: date('2026-04-01'), helpers: ['ben' as PersonId] } as const;
     expect(editAction(doc, id, 'action' as ActionId, patch)).toBe(true);
     expect(action.getAttributes()).toEqual({
+      type: 'actionItem',
       id: 'action',
       assignees: ['anna'],
       helpers: ['ben'],
@@ -35,7 +36,7 @@ describe('actions', () => {
     });
     expect(updatesOf(doc, () => editAction(doc, id, 'action' as ActionId, patch))).toBe(0);
     editAction(doc, id, 'action' as ActionId, { due: null });
-    expect(Object.hasOwn(action.getAttributes(), 'due')).toBe(false);
+    expect(action.getAttribute('due')).toBeNull();
     expect(String(action)).toContain('Book the room');
   });
 

@@ -29,6 +29,7 @@ import * as proposals from '../../../../shared/doc/commands/proposals.ts';
 import { appendRunEvent } from '../../../../shared/doc/commands/run.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
+import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
 import type { EventId } from '../../../../shared/domain/ids.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { createScene, date, newId, present, updatesOf } from '../peers.ts';
@@ -56,7 +57,7 @@ describe('any command', () => {
   test('D92: refuses to write into a meeting of a newer version', () => {
     const { doc, block, item } = createScene();
     const id = item({ title: 'A' });
-    doc.getMap('meta').set('schema', 2);
+    doc.getMap('meta').set('schema', SCHEMA_VERSION + 1);
     const press = { id: 'e' as EventId, at: 1 as Instant, by: '', type: 'start', item: id } as const;
     const commands = [
       () => editMeta(doc, { title: 'B' }),

@@ -4,6 +4,7 @@ import * as items from '../../../../shared/doc/commands/items.ts';
 import { entityOf } from '../../../../shared/doc/schema.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
+import { toXml } from '../../text/to-xml.ts';
 import { withAction } from '../action-doc.ts';
 import { createScene, itemOf, newId, outline, present } from '../peers.ts';
 
@@ -24,9 +25,9 @@ describe('duplicating', () => {
     const copy = present(duplicateItem(doc, newId, id));
     expect(outline(doc)).toEqual(['Morning: A, A, B']);
     expect(itemOf(doc, copy)).toMatchObject({ start: null, duration: '30', tickets: ['T'], cancelled: null });
-    expect(String(itemText(doc, copy, 'prep'))).toContain('Book the room');
-    expect(String(itemText(doc, copy, 'prep'))).not.toContain('id="action"');
-    expect(String(itemText(doc, copy, 'minutes'))).toBe('<paragraph></paragraph>');
+    expect(toXml(itemText(doc, copy, 'prep'))).toContain('Book the room');
+    expect(toXml(itemText(doc, copy, 'prep'))).not.toContain('id="action"');
+    expect(toXml(itemText(doc, copy, 'minutes'))).toBe('<paragraph></paragraph>');
   });
 
   test('D42: a round with its slots, and a slot within its round', () => {

@@ -6,6 +6,7 @@ import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { itemText, proposalNotes } from '../../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
+import { toXml } from '../../text/to-xml.ts';
 import { createScene, date, itemOf, newId, outline, present, type } from '../peers.ts';
 
 describe('an item that its day has no time for', () => {
@@ -43,11 +44,7 @@ describe('an item that its day has no time for', () => {
     type(notes, 'Ines knows.');
     type(itemText(doc, item, 'prep'), 'All but two.');
     returnToProposals(doc, newId, item);
-    expect(notes?.toString().match(/[A-Z][^<]*/g)).toEqual([
-      'Which libraries?',
-      'Ines knows.',
-      'All but two.',
-    ]);
+    expect(toXml(notes).match(/[A-Z][^<]*/g)).toEqual(['Which libraries?', 'Ines knows.', 'All but two.']);
   });
 
   test('D44: becomes a proposal where it never was one, and undo brings it back in one step', () => {

@@ -4,10 +4,10 @@ import * as items from '../../../../shared/doc/commands/items.ts';
 import * as people from '../../../../shared/doc/commands/people.ts';
 import * as proposals from '../../../../shared/doc/commands/proposals.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
-import { readRichText } from '../../../../shared/doc/read-rich-text.ts';
 import { itemText, proposalNotes, writeRichText } from '../../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
+import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
 import { withAction } from '../action-doc.ts';
 import { createScene, fork, itemOf, meet, newId, outline, present } from '../peers.ts';
 

@@ -1,5 +1,9 @@
 // Two editors on two Y.Docs that are joined in the page: Mara's, which is tested, and Rüya's, the other peer. Mara's is in
 // a sheet that scrolls as the Run view's does; `window.pair` reaches both, and lets the test put carets of more people in.
+import { toRelative } from '../../../../../shared/text/crdt/positions.ts';
+import { layoutOf } from '../../../../../shared/text/crdt/read/text-index.ts';
+import { splice } from '../../../../shared/text/edit.ts';
+import { toXml } from '../../../../shared/text/to-xml.ts';
 import '../../../../../renderer/ui/tokens.css';
 import '../../../../../renderer/ui/base.css';
 import { StrictMode, useState } from 'react';
@@ -97,23 +101,22 @@ function fill(lines: readonly string[]): void {
     text.delete(0, text.length);
     text.insert(
       0,
-      lines.map((words) => {
-        const line = new Y.XmlElement('paragraph');
-        line.insert(0, words ? [new Y.XmlText(words)] : []);
-        return line;
-      }),
+      lines.map((words) => new Y.Text(words) as Y.XmlText),
     );
   });
 }
 
 /** The position before a letter of a line, as some peer would send it. */
 function position(line: number, index: number): Uint8Array {
-  const words = (sides.mara.text.get(line) as Y.XmlElement).get(0) as Y.XmlText;
-  return Y.encodeRelativePosition(Y.createRelativePositionFromTypeIndex(words, index, 0));
+  return Y.encodeRelativePosition(
+    toRelative(layoutOf(sides.mara.text), { line, offset: index }, 0) as Y.RelativePosition,
+  );
 }
 
 const pair = {
   Y,
+  toXml,
+  splice,
   sides,
   put,
   fill,

@@ -1,4 +1,5 @@
 // Other people in a meeting, as a test says: stands for the connection, so that the screens can be looked at alone.
+
 import * as Y from 'yjs';
 import { createStore } from 'zustand/vanilla';
 import { now } from '../../../../../renderer/platform/clock.ts';
@@ -16,6 +17,9 @@ import { itemText } from '../../../../../shared/doc/texts.ts';
 import { noteWriter } from '../../../../../shared/doc/writers.ts';
 import type { EventId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../../shared/domain/time.ts';
+import { toRelative } from '../../../../../shared/text/crdt/positions.ts';
+import { layoutOf } from '../../../../../shared/text/crdt/read/text-index.ts';
+import { wordsOf } from '../../../../shared/text/edit.ts';
 
 export interface Other {
   readonly user: string;
@@ -121,12 +125,12 @@ function caretOf(doc: Y.Doc, item: ItemId, { behind, selects }: Other): Caret | 
   const words = behind ?? selects;
   const text = itemText(doc, item, 'minutes');
   if (words === undefined || !text) return null;
-  for (const part of text.createTreeWalker((node) => node instanceof Y.XmlText)) {
-    const line = part as Y.XmlText;
-    const start = line.toString().indexOf(words);
+  const layout = layoutOf(text);
+  for (const [line, said] of wordsOf(text).entries()) {
+    const start = said.indexOf(words);
     if (start < 0) continue;
-    const place = (index: number) =>
-      Y.encodeRelativePosition(Y.createRelativePositionFromTypeIndex(line, index, 0));
+    const place = (offset: number) =>
+      Y.encodeRelativePosition(toRelative(layout, { line, offset }, 0) as Y.RelativePosition);
     const head = place(start + words.length);
     return { item, field: 'minutes', head, anchor: selects === undefined ? head : place(start) };
   }

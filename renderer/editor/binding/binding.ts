@@ -1,0 +1,176 @@
+// Keeps one editor view and one shared text in step, in both directions.
+
+import { type EditorState, type Selection, TextSelection, type Transaction } from '@tiptap/pm/state';
+import type { EditorView } from '@tiptap/pm/view';
+import type * as Y from 'yjs';
+import type { Layout, SharedText } from '../../../shared/text/crdt/model.ts';
+import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
+import { takeStep } from '../../../shared/text/crdt/write/undo.ts';
+import { undoManagerOf } from '../undo.ts';
+import { render } from './render.ts';
+import { restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
+import type { Shown } from './shown.ts';
+import { isFromDocument, type SyncSource, syncKey } from './sync-state.ts';
+import { EditWriter, isInline } from './writer.ts';
+
+const SELECTION = 'selection';
+
+export class Binding {
+  readonly #text: SharedText;
+  readonly #view: EditorView;
+  readonly #writer: EditWriter;
+  readonly #undo: Y.UndoManager;
+  readonly #listening = new AbortController();
+  #shown: Shown;
+  #isWriting = false;
+  /**
+   * Drawing a change would break off the text that is being composed (Japanese, a dead key). Until the composition ends,
+   * the editor stays as it is; this is the caret from before.
+   */
+  #held: { readonly head: number } | null = null;
+
+  /** The view shows the text as it is now. */
+  constructor(text: SharedText, view: EditorView) {
+    this.#text = text;
+    this.#view = view;
+    this.#writer = new EditWriter(text);
+    this.#undo = undoManagerOf(text);
+    this.#shown = { layout: layoutOf(text), doc: view.state.doc };
+    text.observeDeep(this.#onChange);
+    const listen = (type: string, listener: () => void): void =>
+      view.dom.addEventListener(type, listener, { signal: this.#listening.signal, capture: true });
+    const afterComposing = (): void => {
+      if (!view.composing) this.#release();
+    };
+    // ProseMirror reads the composed text after the event.
+    listen('compositionend', () => setTimeout(afterComposing));
+    for (const type of ['keydown', 'paste', 'mousedown']) listen(type, afterComposing);
+    listen('blur', () => {
+      this.#writer.endTyping();
+      if (this.#held) setTimeout(() => this.#release());
+    });
+  }
+
+  destroy(): void {
+    this.#text.unobserveDeep(this.#onChange);
+    this.#listening.abort();
+    this.#writeHeld();
+  }
+
+  /** While held, only the composition itself can be written later. */
+  allows(tr: Transaction): boolean {
+    if (!this.#held || !tr.docChanged || isFromDocument(tr)) return true;
+    const $caret = tr.before.resolve(this.#shown.doc.resolve(this.#held.head).start());
+    const from = tr.before.content.findDiffStart(tr.doc.content) ?? $caret.pos;
+    return tr.steps.length === 1 && isInline(tr) && from >= $caret.pos && from <= $caret.end();
+  }
+
+  update(before: EditorState): void {
+    const { state } = this.#view;
+    const sync = syncKey.getState(state);
+    const edits: Transaction[] = [];
+    for (let edit = sync?.edits; edit && !edit.isWritten; edit = edit.previous) edits.unshift(edit.tr);
+    if (sync?.edits) Object.assign(sync.edits, { isWritten: true, previous: null });
+    if (edits.length === 0 && !sync?.source && !state.selection.eq(before.selection))
+      this.#writer.endTyping();
+    if (edits.length === 0 || this.#held) return;
+
+    const shown = this.#shown;
+    const wasTyping = this.#write(() => this.#writer.write(shown, state.doc, edits));
+    const step = this.#undo.undoStack.at(-1);
+    if (step && !step.meta.has(SELECTION) && before.doc === shown.doc)
+      step.meta.set(SELECTION, saveSelection(shown, before.selection));
+    this.#shown = { layout: layoutOf(this.#text), doc: state.doc };
+    // The document has the last word: it fills in a short table row, and pasted words that a peer deleted stay deleted.
+    if (!wasTyping || this.#shown.layout.tree !== shown.layout.tree) this.#show('undo', null, null);
+  }
+
+  take(way: 'undo' | 'redo'): boolean {
+    this.#release();
+    this.#writer.endTyping();
+    const now = saveSelection(this.#shown, this.#view.state.selection);
+    const last = (which: typeof way) => this.#undo[`${which}Stack`].at(-1);
+    for (let step = last(way); step; step = last(way)) {
+      const taken = step;
+      if (!this.#quietly(() => takeStep(this.#undo, way, taken))) continue;
+      last(way === 'undo' ? 'redo' : 'undo')?.meta.set(SELECTION, now);
+      this.#undo.stopCapturing();
+      if (this.#show('undo', this.#shown.layout, step.meta.get(SELECTION) ?? now)) return true;
+    }
+    return false;
+  }
+
+  readonly #onChange = (): void => {
+    if (this.#isWriting || this.#held || layoutOf(this.#text) === this.#shown.layout) return;
+    this.#show('remote', this.#shown.layout, saveSelection(this.#shown, this.#view.state.selection));
+  };
+
+  /** Returns whether anything looks different. */
+  #show(source: SyncSource, before: Layout | null, saved: SavedSelection | null, shift = 0): boolean {
+    const { state, composing } = this.#view;
+    const { tr, storedMarks } = state;
+    const index = indexOf(this.#text);
+    const layout = index.layout();
+    render(tr, layout, before);
+    const shown = { layout, doc: tr.doc };
+    const selection = saved && restoreSelection(index, shown, saved);
+    if (
+      composing &&
+      source === 'remote' &&
+      before &&
+      before.tree !== layout.tree &&
+      !staysInPlace(tr, state.selection, selection)
+    ) {
+      this.#held = { head: state.selection.head };
+      return false;
+    }
+    this.#shown = shown;
+    if (!tr.docChanged) return false;
+    if (selection)
+      tr.setSelection(
+        shift === 0
+          ? selection
+          : TextSelection.create(tr.doc, Math.min(selection.head + shift, selection.$head.end())),
+      );
+    // Bold that was just switched on waits for one's own next letter.
+    if (storedMarks) tr.setStoredMarks(storedMarks);
+    if (source === 'undo') tr.scrollIntoView();
+    this.#view.dispatch(tr.setMeta(syncKey, source).setMeta('preventClearDocument', true));
+    return true;
+  }
+
+  #release(): void {
+    if (!this.#held) return;
+    const { doc, selection } = this.#view.state;
+    const from = this.#shown.doc.content.findDiffStart(doc.content);
+    const start = Math.min(from ?? selection.head, selection.head);
+    const saved = saveSelection(this.#shown, TextSelection.near(this.#shown.doc.resolve(start)));
+    this.#writeHeld();
+    this.#show('remote', null, saved, selection.head - start);
+  }
+
+  #writeHeld(): void {
+    if (!this.#held) return;
+    this.#held = null;
+    this.#write(() => this.#writer.writeLate(this.#shown, this.#view.state.doc));
+  }
+
+  #write<T>(write: () => T): T {
+    return this.#quietly(() => this.#undo.doc.transact(write, syncKey));
+  }
+
+  #quietly<T>(act: () => T): T {
+    this.#isWriting = true;
+    try {
+      return act();
+    } finally {
+      this.#isWriting = false;
+    }
+  }
+}
+
+/** Whether the caret's line keeps its node, and the caret stays in it. */
+function staysInPlace({ mapping }: Transaction, { $head }: Selection, after: Selection | null): boolean {
+  const { pos, deleted } = mapping.mapResult($head.start(), -1);
+  return !deleted && after?.$head.start() === pos && after.$head.parent.sameMarkup($head.parent);
+}

@@ -1,0 +1,42 @@
+// Keeps a selection with its characters while the document changes.
+
+import { NodeSelection, type Selection, TextSelection } from '@tiptap/pm/state';
+import type * as Y from 'yjs';
+import { fromRelative, toRelative } from '../../../shared/text/crdt/positions.ts';
+import type { TextIndex } from '../../../shared/text/crdt/read/text-index.ts';
+import { type Shown, toPlace, toPosition } from './shown.ts';
+
+export interface SavedSelection {
+  readonly anchor: Y.RelativePosition;
+  readonly head: Y.RelativePosition;
+  /** The type of the selected node. */
+  readonly node: string | null;
+}
+
+/** A caret is tied to its left: what others type at the same place comes after it. */
+export function saveSelection(shown: Shown, selection: Selection): SavedSelection | null {
+  const node = selection instanceof NodeSelection ? selection.node.type.name : null;
+  if (!node && !(selection instanceof TextSelection)) return null;
+  const save = (pos: number): Y.RelativePosition | null => {
+    const place = toPlace(shown, pos);
+    return place && toRelative(shown.layout, place, !node && pos < selection.to ? 0 : -1);
+  };
+  const anchor = save(selection.anchor);
+  const head = node || selection.empty ? anchor : save(selection.head);
+  return anchor && head && { anchor, head, node };
+}
+
+/** `null` if its line is gone. */
+export function restoreSelection(index: TextIndex, shown: Shown, saved: SavedSelection): Selection | null {
+  const [anchor = null, head = null] = [saved.anchor, saved.head].map((position) => {
+    const place = fromRelative(index, position);
+    return place && toPosition(shown, place);
+  });
+  if (anchor === null || head === null) return null;
+  const { doc } = shown;
+  const $anchor = doc.resolve(anchor);
+  for (let depth = $anchor.depth + 1; saved.node && depth > 0; depth -= 1)
+    if (doc.nodeAt($anchor.before(depth))?.type.name === saved.node)
+      return NodeSelection.create(doc, $anchor.before(depth));
+  return TextSelection.between($anchor, doc.resolve(head));
+}

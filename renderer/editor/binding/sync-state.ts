@@ -1,0 +1,47 @@
+// What the rest of the editor may know about the binding.
+
+import type { Node } from '@tiptap/pm/model';
+import { type EditorState, PluginKey, type Transaction } from '@tiptap/pm/state';
+import type { SharedText } from '../../../shared/text/crdt/model.ts';
+
+/** Why the binding changed the editor: for someone else's edit or a command, or for one's own undo. */
+export type SyncSource = 'remote' | 'undo';
+
+export interface SyncState {
+  readonly text: SharedText;
+  /** Of the last transaction; `null` if the user made it. */
+  readonly source: SyncSource | null;
+  /** The user's transactions, newest first. The binding cuts the list off where it has written them. */
+  readonly edits: EditList | null;
+}
+
+export interface EditList {
+  readonly tr: Transaction;
+  previous: EditList | null;
+  isWritten: boolean;
+}
+
+/** Also the origin of the Yjs transactions that the editor makes. */
+export const syncKey = new PluginKey<SyncState>('sync');
+
+/** Whether a transaction shows what the document has already. */
+export function isFromDocument(tr: Transaction): boolean {
+  return tr.getMeta(syncKey) !== undefined;
+}
+
+export function isRemote(tr: Transaction): boolean {
+  return tr.getMeta(syncKey) === 'remote';
+}
+
+export function sharedTextOf(state: EditorState): SharedText | null {
+  return syncKey.getState(state)?.text ?? null;
+}
+
+/** Says which of the lines that change places are the ones being moved. */
+export function setMoved(tr: Transaction, nodes: readonly Node[]): Transaction {
+  return tr.setMeta('movedLines', nodes);
+}
+
+export function movedBy(tr: Transaction): readonly Node[] {
+  return tr.getMeta('movedLines') ?? [];
+}

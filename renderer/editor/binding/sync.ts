@@ -1,0 +1,55 @@
+import { type Command, Extension } from '@tiptap/core';
+import { Plugin } from '@tiptap/pm/state';
+import type { SharedText } from '../../../shared/text/crdt/model.ts';
+import { undoManagerOf } from '../undo.ts';
+import { Binding } from './binding.ts';
+import { type SyncSource, type SyncState, syncKey } from './sync-state.ts';
+
+declare module '@tiptap/core' {
+  interface Commands<ReturnType> {
+    sync: {
+      /** Takes back the user's own last step in this text. */
+      undo: () => ReturnType;
+      redo: () => ReturnType;
+    };
+  }
+}
+
+/** The extension that binds an editor to `text`. */
+export function syncWith(text: SharedText): Extension {
+  let binding: Binding | null = null;
+  const plugin = new Plugin<SyncState>({
+    key: syncKey,
+    state: {
+      init: () => ({ text, source: null, edits: null }),
+      apply: (tr, { edits }) => {
+        const source: SyncSource | null = tr.getMeta(syncKey) ?? null;
+        return {
+          text,
+          source,
+          edits: tr.docChanged && !source ? { tr, previous: edits, isWritten: false } : edits,
+        };
+      },
+    },
+    filterTransaction: (tr) => binding?.allows(tr) ?? true,
+    view: (view) => {
+      const made = new Binding(text, view);
+      binding = made;
+      return { update: (_, before) => made.update(before), destroy: () => made.destroy() };
+    },
+  });
+  const command =
+    (way: 'undo' | 'redo') =>
+    (): Command =>
+    ({ tr, dispatch }) => {
+      tr.setMeta('preventDispatch', true);
+      return dispatch ? (binding?.take(way) ?? false) : undoManagerOf(text)[`${way}Stack`].length > 0;
+    };
+  return Extension.create({
+    name: 'sync',
+    // The document is written before any other plugin looks at it.
+    priority: 2000,
+    addCommands: () => ({ undo: command('undo'), redo: command('redo') }),
+    addProseMirrorPlugins: () => [plugin],
+  });
+}

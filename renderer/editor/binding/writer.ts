@@ -1,0 +1,110 @@
+// Writes the user's edits into the shared text.
+
+import type { Node } from '@tiptap/pm/model';
+import type { Transaction } from '@tiptap/pm/state';
+import { ReplaceStep } from '@tiptap/pm/transform';
+import { keyOf } from '../../../shared/text/crdt/char-ids.ts';
+import { type Char, charsOf, type SharedText } from '../../../shared/text/crdt/model.ts';
+import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
+import { findRemoved, type Removed } from '../../../shared/text/crdt/write/match.ts';
+import { reconcile, replaceInLine } from '../../../shared/text/crdt/write/reconcile.ts';
+import { addStrand, nextId } from '../../../shared/text/crdt/write/strands.ts';
+import { isPaste, runsOf, toDrafts } from './drafts.ts';
+import { findChange } from './render.ts';
+import { type Shown, toPlace } from './shown.ts';
+
+/** Backspace erases for good only this far back in what was just typed. */
+const TYPO_REACH = 32;
+
+/** Lives as long as the text: the user may look at another item between cut and paste. */
+const lastCut = new WeakMap<SharedText, readonly Removed[]>();
+
+/** Whether a transaction only replaces text within the caret's line. */
+export function isInline({ steps, docs }: Transaction): boolean {
+  return steps.every((step, i) => {
+    if (!(step instanceof ReplaceStep) || step.slice.content.firstChild?.isBlock) return false;
+    const $from = docs[i]?.resolve(step.from);
+    return $from?.parent.isTextblock && step.to <= $from.end();
+  });
+}
+
+/** Its methods are to be called in a transaction. */
+export class EditWriter {
+  readonly #text: SharedText;
+  /** The clock at which the user began to type without moving the caret. */
+  #typingSince: number | null = null;
+
+  constructor(text: SharedText) {
+    this.#text = text;
+  }
+
+  endTyping(): void {
+    this.#typingSince = null;
+  }
+
+  /** Returns whether it was plain typing, which leaves the structure as it is. */
+  write(before: Shown, doc: Node, edits: readonly Transaction[]): boolean {
+    const index = indexOf(this.#text);
+    const isCut = edits.some((tr) => tr.getMeta('uiEvent') === 'cut');
+    const isClipboard = isCut || edits.some((tr) => isPaste(tr) || tr.getMeta('uiEvent'));
+    this.#typingSince = isClipboard ? null : (this.#typingSince ?? nextId(index).clock);
+    const [step, ...others] = edits.flatMap((tr) => tr.steps);
+    if (step instanceof ReplaceStep && others.length === 0 && !isClipboard && edits.every(isInline)) {
+      const { size } = before.doc.resolve(step.from).parent.content;
+      if (step.to - step.from < size && this.#replace(before, doc, step.from, step.to)) return true;
+    }
+    const drafts = toDrafts(before, doc, edits, edits.some(isPaste) ? this.#takeCut() : []);
+    if (isCut) lastCut.set(this.#text, findRemoved(before.layout.lines, drafts));
+    reconcile(index, drafts, this.#isTypo);
+    return false;
+  }
+
+  /** Writes what was composed in one line while the document went on without the editor. */
+  writeLate(before: Shown, doc: Node): void {
+    const change = findChange(before.doc.content, doc.content);
+    if (!change || this.#replace(before, doc, change.from, change.oldTo)) return;
+    const index = indexOf(this.#text);
+    const { parent } = doc.resolve(change.from);
+    addStrand(
+      index,
+      index.layout().lines.at(-1)?.segments.at(-1) ?? null,
+      {},
+      runsOf(parent.content, parent),
+    );
+  }
+
+  #replace(before: Shown, doc: Node, from: number, to: number): boolean {
+    const place = toPlace(before, from);
+    const line = place && before.layout.lines[place.line];
+    if (!line) return false;
+    // An edit that begins or ends inside a surrogate pair takes the whole pair.
+    const isInPair = (at: number): number =>
+      Number(/[\uDC00-\uDFFF]/.test(charsOf(line.spans, at, at + 1)[0]?.text ?? ''));
+    const start = Math.max(0, place.offset - isInPair(place.offset));
+    const end = place.offset + to - from + isInPair(place.offset + to - from);
+    const { parent } = doc.resolve(from);
+    const added = parent.content.cut(start, end + doc.content.size - before.doc.content.size);
+    return replaceInLine(indexOf(this.#text), line, [start, end], runsOf(added, parent), this.#isTypo);
+  }
+
+  readonly #isTypo = (chars: readonly Char[]): boolean => {
+    const next = nextId(indexOf(this.#text));
+    const since = Math.max(this.#typingSince ?? next.clock, next.clock - TYPO_REACH);
+    return chars.every(({ client, clock }) => client === next.client && clock >= since);
+  };
+
+  /** Only the first paste is a move, and only if the cut was not undone. */
+  #takeCut(): readonly Removed[] {
+    const cut = lastCut.get(this.#text) ?? [];
+    lastCut.delete(this.#text);
+    const index = indexOf(this.#text);
+    const strands = new Set(cut.flatMap(({ line }) => line.segments.map(({ strand }) => index.find(strand))));
+    if (strands.has(null)) return [];
+    const spans = [...strands].flatMap(
+      (strand) => strand?.segments.flatMap((segment) => segment.spans) ?? [],
+    );
+    const own = spans.filter(({ hiddenBy }) => hiddenBy.some(({ client }) => client === index.doc.clientID));
+    const hidden = new Set(charsOf(own).map(keyOf));
+    return cut.filter(({ chars }) => chars.every((char) => hidden.has(keyOf(char))));
+  }
+}

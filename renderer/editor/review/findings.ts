@@ -1,0 +1,126 @@
+// What a merge left for people to decide, in words, each with its choices.
+
+import { namesOf } from '../../../shared/doc/changes-between.ts';
+import { readWriters } from '../../../shared/doc/writers.ts';
+import { keyOf } from '../../../shared/text/crdt/char-ids.ts';
+import {
+  type Conflict,
+  conflictsIn,
+  type Reading,
+  resolveConflict,
+} from '../../../shared/text/crdt/conflicts.ts';
+import {
+  combineLines,
+  type Duplicate,
+  findDuplicates,
+  keepBothLines,
+} from '../../../shared/text/crdt/duplicates.ts';
+import {
+  charsOf,
+  DELETED_BY_OLD_APP,
+  isVisible,
+  type Line,
+  type SharedText,
+} from '../../../shared/text/crdt/model.ts';
+import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
+import { textOf } from '../../../shared/text/runs.ts';
+
+export interface Choice {
+  readonly label: string;
+  /** To be called in a transaction, on a finding made just now. */
+  readonly apply: () => void;
+}
+
+export interface Version {
+  readonly name: string;
+  /** The line: before, in and after the part that differs. */
+  readonly parts: readonly [string, string, string];
+  readonly choice?: Choice;
+}
+
+export interface Finding {
+  readonly key: string;
+  readonly title: string;
+  readonly isConflict: boolean;
+  readonly line: number;
+  readonly versions: readonly Version[];
+  readonly choices: readonly Choice[];
+}
+
+type NameOf = (client: number) => string;
+
+const TITLES: Readonly<Record<Conflict['kind'], string>> = {
+  'same-words': 'Conflicting edits to the same words',
+  'deleted-line': 'This line was edited and deleted at the same time',
+  'old-app': 'This line was edited here, and moved or deleted in an older Quorum',
+};
+
+export function findFindings(text: SharedText): Finding[] {
+  const index = indexOf(text);
+  const { lines } = index.layout();
+  const writers = readWriters(index.doc);
+  const nameOf: NameOf = (client) =>
+    client === DELETED_BY_OLD_APP ? 'Older Quorum' : (namesOf([client], writers)[0] ?? 'Someone');
+  const conflicts = lines.flatMap((line, at) =>
+    conflictsIn(index.doc, line).map((conflict) => ({
+      ...ofConflict(text, line, conflict, nameOf),
+      line: at,
+    })),
+  );
+  const duplicates = findDuplicates(text).filter(
+    (duplicate) =>
+      namesOf(
+        duplicate.lines.map(({ client }) => client),
+        writers,
+      ).length === 2,
+  );
+  return [
+    ...conflicts,
+    ...duplicates.map((found) => ({
+      ...ofDuplicate(found, nameOf),
+      line: lines.indexOf(found.lines[1].line),
+    })),
+  ];
+}
+
+function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: NameOf): Omit<Finding, 'line'> {
+  const chars = charsOf(line.segments.flatMap(({ spans }) => spans));
+  const start = chars.map(keyOf).indexOf(conflict.chars.map(keyOf)[0] ?? '');
+  const before = textOf(chars.slice(0, start).filter(isVisible));
+  const after = textOf(chars.slice(start + conflict.chars.length).filter(isVisible));
+  const choose = (label: string, reading: Reading | null): Choice => ({
+    label,
+    apply: () => resolveConflict(text, conflict, reading),
+  });
+  return {
+    key: conflict.key,
+    title: TITLES[conflict.kind],
+    isConflict: true,
+    versions: conflict.readings.map((reading) => ({
+      name: nameOf(reading.client),
+      parts: [before, textOf(reading.chars), after],
+      choice: choose('Use this version', reading),
+    })),
+    choices: conflict.kind === 'old-app' ? [] : [choose('Keep as shown', null)],
+  };
+}
+
+function ofDuplicate(duplicate: Duplicate, nameOf: NameOf): Omit<Finding, 'line'> {
+  const { lines } = duplicate;
+  return {
+    key: lines.map(({ line }) => line.segments[0]?.id).join(),
+    title:
+      lines[0].line.fields.type === 'decision'
+        ? 'These decisions look the same'
+        : 'These action items look the same',
+    isConflict: false,
+    versions: lines.map(({ line, client }) => ({
+      name: nameOf(client),
+      parts: [textOf(line.spans), '', ''],
+    })),
+    choices: [
+      { label: 'Combine', apply: () => combineLines(duplicate) },
+      { label: 'Keep both', apply: () => keepBothLines(duplicate) },
+    ],
+  };
+}

@@ -1,0 +1,102 @@
+// Conflicts and likely duplicates of one text. They stand below it, so nothing moves under the caret when one appears.
+
+import type { Editor } from '@tiptap/core';
+import { type ReactNode, useEffect, useState } from 'react';
+import { writersOf } from '../../../shared/doc/schema.ts';
+import type { SharedText } from '../../../shared/text/crdt/model.ts';
+import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
+import { Button } from '../../ui/button.tsx';
+import { cx } from '../../ui/cx.ts';
+import { announce } from '../../ui/live-region.tsx';
+import { toPosition } from '../binding/shown.ts';
+import { syncKey } from '../binding/sync-state.ts';
+import { asOneStep } from '../undo.ts';
+import { type Choice, type Finding, findFindings } from './findings.ts';
+import styles from './review.module.css';
+import { markLines } from './review-marks.ts';
+
+/** Throttles the search while people type, in milliseconds. */
+const THROTTLE = 400;
+
+export function Review({ editor, text }: { readonly editor: Editor; readonly text: SharedText }): ReactNode {
+  const findings = useFindings(editor, text);
+  /** What is on screen may be a moment old. */
+  const current = ({ key }: Finding): Finding | undefined =>
+    findFindings(text).find((found) => found.key === key);
+  const choose = (choice: Choice | undefined): void => {
+    if (!choice) return;
+    asOneStep(editor.state, () => text.doc?.transact(choice.apply, syncKey));
+    editor.view.focus();
+    announce('Resolved.');
+  };
+  const showLine = (finding: Finding | undefined): void => {
+    const shown = { layout: layoutOf(text), doc: editor.state.doc };
+    if (finding) editor.commands.focus(toPosition(shown, { line: finding.line, offset: 0 }));
+  };
+  return findings.map((finding) => (
+    <fieldset key={finding.key} className={cx(styles.finding, finding.isConflict && styles.conflict)}>
+      <legend>{finding.title}</legend>
+      {finding.versions.map(({ name, parts, choice }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two versions can have the same name and text
+        <div key={i} className={styles.version}>
+          <b>{name}</b>
+          <span dir="auto">
+            {parts[0]}
+            {parts[1] && <mark>{parts[1]}</mark>}
+            {parts[2]}
+            {parts.join('') === '' && <i>Line deleted</i>}
+          </span>
+          {choice && (
+            <Button
+              size="sm"
+              aria-label={`${choice.label}: ${name}`}
+              onPress={() => choose(current(finding)?.versions[i]?.choice)}
+            >
+              {choice.label}
+            </Button>
+          )}
+        </div>
+      ))}
+      <div className={styles.choices}>
+        {finding.choices.map(({ label }, i) => (
+          <Button key={label} size="sm" onPress={() => choose(current(finding)?.choices[i])}>
+            {label}
+          </Button>
+        ))}
+        <Button size="sm" variant="quiet" onPress={() => showLine(current(finding))}>
+          Go to line
+        </Button>
+      </div>
+    </fieldset>
+  ));
+}
+
+function useFindings(editor: Editor, text: SharedText): readonly Finding[] {
+  const [findings, setFindings] = useState<readonly Finding[]>([]);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let known = 0;
+    const look = (): void => {
+      timer = undefined;
+      if (editor.isDestroyed) return;
+      const found = findFindings(text);
+      const lines = found.filter(({ isConflict }) => isConflict).map(({ line }) => line);
+      if (editor.view.composing) soon();
+      else markLines(editor, layoutOf(text), lines);
+      if (lines.length > known) announce('Conflicting edits. Choose a version below the text.');
+      known = lines.length;
+      setFindings((old) => (old.length + found.length === 0 ? old : found));
+    };
+    const soon = (): void => {
+      timer ??= setTimeout(look, THROTTLE);
+    };
+    const watched = [text, writersOf(indexOf(text).doc)];
+    for (const type of watched) type.observeDeep(soon);
+    look();
+    return () => {
+      for (const type of watched) type.unobserveDeep(soon);
+      clearTimeout(timer);
+    };
+  }, [editor, text]);
+  return findings;
+}

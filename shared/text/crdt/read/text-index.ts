@@ -1,0 +1,169 @@
+// The cache between Yjs and the layout. After a change, only the strands that it touched are read again.
+
+import * as Y from 'yjs';
+import { keyOf } from '../char-ids.ts';
+import { OVERLAY, overlayOf } from '../legacy/overlay.ts';
+import { type LegacyBlock, readLegacyBlock } from '../legacy/read-tree.ts';
+import type { Layout, SharedText, Strand, StrandSource } from '../model.ts';
+import { layOut, sameShape, withStrands } from './layout.ts';
+import { readStrand } from './strand.ts';
+
+const indexes = new WeakMap<object, TextIndex>();
+const watched = new WeakSet<Y.Doc>();
+const noted = new WeakSet<Y.Transaction>();
+
+/** Up to date with every change so far, also within a transaction. */
+export function indexOf(text: SharedText): TextIndex {
+  const index = cachedIndexOf(text);
+  for (const transaction of index.doc._transactionCleanups)
+    if (!noted.has(transaction)) noteChanges(transaction, index);
+  return index;
+}
+
+/** For many calls within one transaction: the caller invalidates what it is about to read. */
+export function cachedIndexOf(text: SharedText): TextIndex {
+  const index = indexes.get(text) ?? new TextIndex(text);
+  indexes.set(text, index);
+  if (!watched.has(index.doc)) {
+    watched.add(index.doc);
+    index.doc.on('beforeObserverCalls', (transaction: Y.Transaction) => {
+      noteChanges(transaction);
+      noted.add(transaction);
+    });
+  }
+  return index;
+}
+
+export function layoutOf(text: SharedText): Layout {
+  return indexOf(text).layout();
+}
+
+export function isStrandText(type: unknown): type is Y.Text {
+  return type instanceof Y.Text && !(type instanceof Y.XmlText) && type.parent instanceof Y.XmlFragment;
+}
+
+export function strandIdOf(text: Y.Text): string {
+  return overlayOf(text)?.line ?? (text._item ? keyOf(text._item.id) : '');
+}
+
+function noteChanges({ changed }: Y.Transaction, only?: TextIndex): void {
+  for (const [type, keys] of changed) {
+    let child: object | null = null;
+    for (let at: typeof type | null = type; at; child = at, at = at.parent) {
+      const index = indexes.get(at);
+      if (!index || (only && index !== only)) continue;
+      if (isStrandText(child)) index.invalidate(strandIdOf(child));
+      if (!isStrandText(child) || keys.has(OVERLAY)) index.invalidateList(child);
+    }
+  }
+}
+
+export class TextIndex {
+  readonly text: SharedText;
+  readonly doc: Y.Doc;
+  #sources = new Map<string, StrandSource>();
+  #strands = new Map<string, Strand>();
+  #legacy = new WeakMap<object, LegacyBlock>();
+  #unknown: readonly string[] = [];
+  /** Changed strands as the layout knows them. */
+  #stale = new Map<string, Strand | undefined>();
+  #isListed = false;
+  #isLaidOut = false;
+  #layout: Layout | null = null;
+
+  constructor(text: SharedText) {
+    if (!text.doc) throw new Error('A text is read only as part of its document');
+    this.text = text;
+    this.doc = text.doc;
+  }
+
+  invalidate(id: string): void {
+    if (!this.#stale.has(id)) this.#stale.set(id, this.#strands.get(id));
+    this.#strands.delete(id);
+  }
+
+  invalidateList(child: object | null = null): void {
+    if (child) this.#legacy.delete(child);
+    this.#isListed = this.#isLaidOut = false;
+  }
+
+  /** Makes a strand or overlay known that was written just now. */
+  register(source: StrandSource): void {
+    this.#sources.set(source.id, source);
+    this.invalidate(source.id);
+    this.invalidateList();
+  }
+
+  source(id: string): StrandSource {
+    if (!this.#sources.has(id)) this.#list();
+    const source = this.#sources.get(id);
+    if (!source) throw new Error(`The text has no strand ${id}`);
+    return source;
+  }
+
+  strand(id: string): Strand {
+    const strand = this.#strands.get(id) ?? readStrand(this.source(id));
+    this.#strands.set(id, strand);
+    return strand;
+  }
+
+  find(id: string): Strand | null {
+    this.#list();
+    return this.#sources.has(id) ? this.strand(id) : null;
+  }
+
+  strands(): Strand[] {
+    this.#list();
+    return Array.from(this.#sources.keys(), (id) => this.strand(id));
+  }
+
+  layout(): Layout {
+    const stale = [...this.#stale];
+    if (
+      !this.#layout ||
+      !this.#isLaidOut ||
+      stale.some(([id, old]) => !old || !sameShape(old, this.strand(id)))
+    )
+      this.#layout = layOut(this.strands(), this.#unknown, this.#layout);
+    else if (stale.length > 0)
+      this.#layout = withStrands(
+        this.#layout,
+        stale.map(([id]) => this.strand(id)),
+      );
+    this.#stale.clear();
+    this.#isLaidOut = true;
+    return this.#layout;
+  }
+
+  #list(): void {
+    if (this.#isListed) return;
+    const sources = new Map<string, StrandSource & { readonly texts: Y.Text[] }>();
+    const unknown = new Set<string>();
+    let above = '';
+    for (let child = this.text._start; child; child = child.right) {
+      if (child.deleted) continue;
+      const type: unknown = child.content instanceof Y.ContentType ? child.content.type : null;
+      if (type instanceof Y.XmlElement || type instanceof Y.XmlText) {
+        const name = type instanceof Y.XmlElement ? type.nodeName : '';
+        const [known, isSecond] = [this.#legacy.get(type), name === above];
+        const block = known?.isSecond === isSecond ? known : readLegacyBlock(type, isSecond);
+        above = name;
+        this.#legacy.set(type, block);
+        for (const name of block.unknown) unknown.add(name);
+        for (const legacy of block.lines) sources.set(legacy.id, { id: legacy.id, child, legacy, texts: [] });
+      } else if (isStrandText(type)) {
+        const id = strandIdOf(type);
+        if (!sources.get(id)?.texts.push(type)) sources.set(id, { id, child, legacy: null, texts: [type] });
+      } else unknown.add('hook');
+    }
+    for (const [id, { legacy, texts }] of this.#strands) {
+      const now = sources.get(id);
+      const isSame =
+        now?.legacy === legacy &&
+        now.texts.length === texts.length &&
+        texts.every((one, i) => one === now.texts[i]);
+      if (!isSame) this.#strands.delete(id);
+    }
+    [this.#sources, this.#unknown, this.#isListed] = [sources, [...unknown], true];
+  }
+}

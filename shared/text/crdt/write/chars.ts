@@ -1,0 +1,108 @@
+// Inserts, formats and erases characters, and splits a strand between two of them. Characters are named by id.
+
+import * as Y from 'yjs';
+import type { Formats, Run } from '../../runs.ts';
+import { type CharId, keyOf, sameId, toRanges } from '../char-ids.ts';
+import { storedId } from '../legacy/overlay.ts';
+import { type Char, charsOf, offsetOf, type Segment } from '../model.ts';
+import { findItem, indexInText } from '../read/spans.ts';
+import type { TextIndex } from '../read/text-index.ts';
+import { addOverlay, writableText } from './strands.ts';
+
+/** The character after which to insert, or the segment at whose start to insert. */
+export type InsertionPoint = Char | Segment;
+
+export function insertRuns(index: TextIndex, point: InsertionPoint, runs: readonly Run[]): void {
+  if (runs.length === 0) return;
+  const { segment, offset } = resolve(index, point);
+  const [next] = charsOf(segment.spans, offset, offset + 1);
+  // A replacement goes inside what it replaces, so that what others add on either side stays on that side. Nobody types
+  // after a character that someone else has hidden: conflicts.ts relies on that to tell what was concurrent.
+  const [deletion, ...others] = next?.hiddenBy ?? [];
+  const first = deletion && segment.spans.find(({ hiddenBy }) => hiddenBy.includes(deletion));
+  const replaces =
+    next && first && sameId(first, next) && others.length === 0 && deletion.client === index.doc.clientID;
+  const skipped = replaces ? (/[\uD800-\uDBFF]/.test(next.text) ? 2 : 1) : 0;
+  let { text, at } = locate(index, segment, offset + skipped);
+  for (const run of runs) {
+    text.insert(at, run.text, { ...run.formats });
+    at += run.text.length;
+  }
+}
+
+export function splitBefore(index: TextIndex, char: Char): void {
+  const { segment, offset } = resolve(index, char);
+  const taken = new Set(index.strand(char.strand).segments.map(({ marker }) => marker?.marker));
+  let split = keyOf(char);
+  for (let n = 1; taken.has(split); n += 1) split = `${keyOf(char)}+${n}`;
+  const { text, at } = locate(index, segment, offset - 1);
+  text.insertEmbed(at, { split }, { ...char.formats });
+}
+
+/** Sets or, with `null`, clears formats. `chars` are of one strand, in order. */
+export function formatChars(
+  index: TextIndex,
+  chars: readonly Char[],
+  change: Readonly<Record<string, Formats[string] | null>>,
+): void {
+  const strand = chars[0]?.strand;
+  if (strand === undefined) return;
+  const { texts, legacy } = index.source(strand);
+  if (legacy && chars.some((char) => texts.every((text) => indexInText(text, storedId(text, char)) < 0)))
+    addOverlay(index, strand);
+  for (const text of index.source(strand).texts)
+    for (const [, at, length] of stretchesIn(text, chars)) text.format(at, length, change);
+  index.invalidate(strand);
+}
+
+/** Deletes characters for good, from their strand and from the schema 1 element that they came from. */
+export function eraseChars(index: TextIndex, chars: readonly Char[]): void {
+  const holders = new Set<Y.Text | Y.XmlElement>();
+  for (const char of chars) {
+    index.invalidate(char.strand);
+    for (const text of index.source(char.strand).texts) holders.add(text);
+    const parent = findItem(index.doc, char)?.parent;
+    if (parent instanceof Y.XmlText || (parent instanceof Y.XmlElement && char.text === '\n'))
+      holders.add(parent);
+  }
+  for (const holder of holders)
+    for (const [, at, length] of stretchesIn(holder, chars).reverse()) holder.delete(at, length);
+}
+
+/** The indexes that `ids` have in `holder`, as ascending ranges. */
+function stretchesIn(holder: Y.Text | Y.XmlElement, ids: readonly CharId[]): ReturnType<typeof toRanges> {
+  const indexes = ids.map((id) => indexInText(holder, holder instanceof Y.Text ? storedId(holder, id) : id));
+  return toRanges(
+    indexes
+      .filter((at) => at >= 0)
+      .sort((a, b) => a - b)
+      .map((clock) => ({ client: 0, clock })),
+  );
+}
+
+/** The point in the strand as it is now. Offsets count hidden characters. */
+function resolve(index: TextIndex, point: InsertionPoint): { segment: Segment; offset: number } {
+  for (const segment of index.strand(point.strand).segments) {
+    if ('spans' in point) {
+      if (segment.id === point.id) return { segment, offset: 0 };
+    } else {
+      const offset = offsetOf(segment.spans, point) + 1;
+      if (offset > 0) return { segment, offset };
+    }
+  }
+  throw new Error('The insertion point is not in its strand');
+}
+
+/** Among overlays, the last one that has the preceding character: nothing is then woven in between. */
+function locate(
+  index: TextIndex,
+  { strand, spans, marker }: Segment,
+  offset: number,
+): { text: Y.Text; at: number } {
+  const previous = charsOf(spans, offset - 1, offset)[0] ?? marker;
+  const last = writableText(index, strand);
+  if (!previous) return { text: last, at: 0 };
+  const after = (text: Y.Text): number => indexInText(text, storedId(text, previous)) + 1;
+  const text = index.source(strand).texts.findLast((one) => after(one) > 0) ?? addOverlay(index, strand);
+  return { text, at: after(text) };
+}

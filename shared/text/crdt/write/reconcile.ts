@@ -1,0 +1,177 @@
+// Makes a text read as a list of drafts, without copying a character that exists already. Every structural edit comes
+// through here, whether from the editor, a command or a restore.
+
+import { type Fields, LAYOUT_FIELDS, LINE_TYPES, lineId, sameValue, typeOf } from '../../flatten.ts';
+import { nodeRule } from '../../rich-text-check.ts';
+import { type Run, sliceRuns, textOf } from '../../runs.ts';
+import { keyOf } from '../char-ids.ts';
+import {
+  type Char,
+  charsOf,
+  hidesWhenEmpty,
+  isDeleted,
+  isVisible,
+  type Line,
+  offsetOf,
+  type Segment,
+} from '../model.ts';
+import type { TextIndex } from '../read/text-index.ts';
+import { assignSegments, keptChars } from './assign-segments.ts';
+import { eraseChars, formatChars, insertRuns } from './chars.ts';
+import { hideChars, revealChars } from './deletions.ts';
+import { type Draft, rangesWhere } from './draft.ts';
+import { reorder, type Wanted } from './moves.ts';
+import { nameCells } from './name-cells.ts';
+import { addStrand, nextId, setFields } from './strands.ts';
+
+/** Whether removed characters are a slip of the finger, which is erased at once instead of being hidden. */
+export type IsTypo = (chars: readonly Char[]) => boolean;
+
+export function reconcile(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo = () => false): void {
+  const { lines } = index.layout();
+  const pasted = findHidden(index, drafts.flatMap(keptChars));
+  const pastedFrom = new Set(pasted.map(({ strand }) => strand));
+  // The line that text was cut from is split when the text is pasted.
+  for (const draft of drafts)
+    if (!draft.kept && draft.origin?.segments.some(({ strand }) => pastedFrom.has(strand)))
+      draft.kept = charsOf(draft.origin.spans);
+  const unchanged = new Set(drafts.flatMap(({ kept, origin }) => (kept ? [] : [origin])));
+  const changed = drafts.filter(({ kept }) => kept);
+
+  const { segments, dropped, removed } = assignSegments(
+    index,
+    lines.filter((line) => !unchanged.has(line)),
+    changed,
+  );
+  nameCells(drafts, nextId(index));
+  revealChars(index, pasted);
+  removeChars(index, removed, isTypo);
+  for (const { segment, line } of dropped)
+    setFields(index, segment, {
+      state: line.spans.length > 0 || lineId(line.fields) ? index.doc.clientID : 'blank',
+    });
+
+  const wanted: Wanted[] = [];
+  for (const draft of drafts) {
+    const parts =
+      segments.get(draft) ?? draft.origin?.segments.map((segment) => current(index, segment)) ?? [];
+    const [head] = parts;
+    if (!head) {
+      wanted.push({
+        segment: addStrand(index, wanted.at(-1)?.segment ?? null, draft.fields, draft.runs),
+        yields: true,
+      });
+      continue;
+    }
+    // A line of a kind that only a newer version knows reads as a paragraph, and must not become one.
+    if (LINE_TYPES.has(head.fields.type ?? 'paragraph'))
+      setFields(index, head, { ...resetFields(draft.fields), ...draft.fields, join: null });
+    if (draft.kept) {
+      writeText(index, head, draft);
+      writeJoins(index, parts);
+      keepShown(index, parts, draft);
+    }
+    for (const segment of parts)
+      wanted.push({ segment, yields: draft.moved || draft.kept !== null || segment !== head });
+  }
+  reorder(index, wanted);
+}
+
+/**
+ * The quick way for typing: replaces a stretch of one line. `line` may be from an earlier layout. Says `false`, with nothing
+ * written, if the characters around the stretch are gone.
+ */
+export function replaceInLine(
+  index: TextIndex,
+  line: Line,
+  [from, to]: readonly [number, number],
+  runs: readonly Run[],
+  isTypo: IsTypo,
+): boolean {
+  const exists = (char: Char): boolean =>
+    index.find(char.strand)?.segments.some(({ spans }) => offsetOf(spans, char) >= 0) === true;
+  const point =
+    charsOf(line.spans, from - 1, from).find(exists) ??
+    charsOf(line.spans, 0, from).findLast(exists) ??
+    line.segments[0];
+  if (!point || !index.find(point.strand)) return false;
+  removeChars(index, charsOf(line.spans, from, to).filter(exists), isTypo);
+  insertRuns(index, point, runs);
+  return true;
+}
+
+function removeChars(index: TextIndex, chars: readonly Char[], isTypo: IsTypo): void {
+  if (chars.length === 0) return;
+  if (isTypo(chars)) eraseChars(index, chars);
+  else hideChars(index, chars, true);
+}
+
+function findHidden(index: TextIndex, chars: readonly Char[]): Char[] {
+  const strands = [...new Set(chars.map(({ strand }) => strand))].map((id) => index.strand(id));
+  const spans = strands.flatMap(({ segments }) => segments.flatMap((segment) => segment.spans));
+  const hidden = new Set(charsOf(spans.filter((span) => !isVisible(span))).map(keyOf));
+  return hidden.size > 0 ? chars.filter((char) => hidden.has(keyOf(char))) : [];
+}
+
+function current(index: TextIndex, segment: Segment): Segment {
+  return index.strand(segment.strand).segments.find(({ id }) => id === segment.id) ?? segment;
+}
+
+/** Attributes of other types are left as they are: they mean nothing here, and a concurrent edit may still need them. */
+function resetFields(fields: Fields): Fields {
+  const names = [...LAYOUT_FIELDS, ...Object.keys(nodeRule(typeOf(fields))?.attrs ?? {})];
+  return Object.fromEntries(names.map((name) => [name, null]));
+}
+
+function writeText(index: TextIndex, head: Segment, { runs, kept, fields }: Draft): void {
+  let at = 0;
+  for (const { text, formats } of fields.type === 'codeBlock' ? [] : runs) {
+    const groups: Char[][] = [];
+    for (const char of kept?.slice(at, at + text.length) ?? []) {
+      if (!char || sameValue(char.formats, formats)) continue;
+      const last = groups.at(-1);
+      if (last?.[0]?.strand === char.strand && sameValue(last[0].formats, char.formats)) last.push(char);
+      else groups.push([char]);
+    }
+    for (const group of groups) {
+      const old = group[0]?.formats ?? {};
+      const names = Object.keys({ ...old, ...formats }).filter(
+        (name) => !sameValue(old[name], formats[name]),
+      );
+      formatChars(index, group, Object.fromEntries(names.map((name) => [name, formats[name] ?? null])));
+    }
+    at += text.length;
+  }
+  for (const [from, to] of rangesWhere(textOf(runs).length, (offset) => !kept?.[offset]))
+    insertRuns(index, kept?.[from - 1] ?? head, sliceRuns(runs, from, to));
+}
+
+/** The rest of a line hangs on its own first part, not on text pasted in between, which someone may move elsewhere. */
+function writeJoins(index: TextIndex, parts: readonly Segment[]): void {
+  const open: Segment[] = [];
+  for (const segment of parts) {
+    const own = open.findLastIndex(({ strand }) => strand === segment.strand);
+    if (own >= 0) open.length = own + 1;
+    const parent = open.at(-1);
+    if (parent) setFields(index, segment, { join: parent.end });
+    open.push(segment);
+  }
+}
+
+/** A deleted line that has someone else's words in it keeps its state, which marks the conflict. */
+function keepShown(index: TextIndex, parts: readonly Segment[], { runs, fields }: Draft): void {
+  for (const [i, before] of parts.entries()) {
+    const segment = current(index, before);
+    const isBack =
+      segment.isEmpty ||
+      before.isEmpty ||
+      (segment.fields.state === index.doc.clientID && countVisible(segment) > countVisible(before));
+    const needsLine = i === 0 && (runs.length === 0 || lineId(fields) !== null);
+    if (isDeleted(segment) ? isBack : needsLine && hidesWhenEmpty(segment))
+      setFields(index, segment, { state: 'line' });
+  }
+}
+
+function countVisible({ spans }: Segment): number {
+  return textOf(spans.filter(isVisible)).length;
+}

@@ -1,0 +1,58 @@
+import { type Fields, flatten, sameValue, type TreeReader } from '../../flatten.ts';
+import type { RichBlock, RichDoc, RichInline } from '../../rich-text.ts';
+import { EMPTY_RICH_DOC } from '../../rich-text.ts';
+import { toRuns } from '../../runs.ts';
+import type { Line, SharedText } from '../model.ts';
+import { readRichText } from '../read/read-rich-text.ts';
+import { indexOf } from '../read/text-index.ts';
+import { type Draft, newDraft } from './draft.ts';
+import { findRemoved, matchRemoved } from './match.ts';
+import { reconcile } from './reconcile.ts';
+
+interface PlainNode {
+  readonly type: string;
+  readonly attrs?: Fields;
+  readonly content?: readonly PlainNode[];
+}
+
+const PLAIN: TreeReader<PlainNode> = {
+  type: (node) => node.type,
+  attrs: (node) => node.attrs ?? {},
+  children: (node) => node.content ?? [],
+};
+
+export function draftsOf(blocks: readonly RichBlock[]): Draft[] {
+  return flatten<PlainNode>(blocks, PLAIN).map(({ node, fields }) =>
+    newDraft(fields, toRuns((node.content ?? []) as readonly RichInline[], fields.type === 'codeBlock')),
+  );
+}
+
+/** Makes a text say `content`. Lines and words that it has already keep their identity. */
+export function replaceText(text: SharedText, content: RichDoc): void {
+  if (sameValue(text.length > 0 ? readRichText(text).doc : EMPTY_RICH_DOC, content)) return;
+  const index = indexOf(text);
+  const { lines } = index.layout();
+  const drafts = draftsOf(content.content);
+  matchRemoved(
+    findRemoved(lines, drafts).filter(({ line }) => line.segments.length > 0),
+    drafts,
+    true,
+  );
+  matchByPlace(lines, drafts);
+  reconcile(index, drafts);
+}
+
+/** A line that was rewritten completely is still the one between its neighbours. */
+export function matchByPlace(lines: readonly Line[], drafts: readonly Draft[]): void {
+  const places = new Map<Line | null, number>(lines.map((line, i) => [line, i]));
+  const taken = new Set(drafts.map(({ origin }) => origin));
+  let next = 0;
+  for (const draft of drafts) {
+    const line = lines[next];
+    if (!draft.origin && line && !taken.has(line)) {
+      draft.origin = line;
+      taken.add(line);
+    }
+    next = (places.get(draft.origin) ?? next - 1) + 1;
+  }
+}

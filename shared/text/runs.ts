@@ -1,0 +1,89 @@
+// The text of one line as runs of equal formatting, and the conversion to and from inline nodes.
+
+import type { RichInline, RichMark } from './rich-text.ts';
+import { joinTexts, markRule, orderMarks } from './rich-text-check.ts';
+
+/** Mark name to its attributes, as Yjs formatting. */
+export type Formats = Readonly<Record<string, object>>;
+
+/** A newline is a line break, except in code and where it has the format `literal`. */
+export interface Run {
+  readonly text: string;
+  readonly formats: Formats;
+}
+
+export const NO_FORMATS: Formats = {};
+const LITERAL = 'literal';
+
+export function textOf(runs: readonly Run[]): string {
+  let text = '';
+  for (const run of runs) text += run.text;
+  return text;
+}
+
+export function sliceRuns(runs: readonly Run[], from: number, to: number): Run[] {
+  let at = 0;
+  return runs.flatMap(({ text, formats }) => {
+    const part = text.slice(Math.max(0, from - at), Math.max(0, to - at));
+    at += text.length;
+    return part === '' ? [] : { text: part, formats };
+  });
+}
+
+/** The formats of a text node that says `text`. */
+export function withLiteral(formats: Formats, text: string, isCode: boolean): Formats {
+  return !isCode && text.includes('\n') ? { ...formats, [LITERAL]: {} } : formats;
+}
+
+export function toRuns(nodes: readonly RichInline[], isCode: boolean): Run[] {
+  return nodes.map((node) => {
+    if (node.type !== 'text') return { text: '\n', formats: NO_FORMATS };
+    const marks = node.marks?.map((mark) => [mark.type, 'attrs' in mark ? { ...mark.attrs } : {}]);
+    return {
+      text: node.text,
+      formats: withLiteral(marks ? Object.fromEntries(marks) : NO_FORMATS, node.text, isCode),
+    };
+  });
+}
+
+export function toInline(runs: readonly Run[], isCode: boolean): RichInline[] {
+  const nodes: RichInline[] = [];
+  for (const { text, formats } of runs) {
+    const marks = isCode || formats === NO_FORMATS ? [] : marksOf(formats);
+    for (const [i, part] of (isCode || LITERAL in formats ? [text] : text.split('\n')).entries()) {
+      if (i > 0) nodes.push({ type: 'hardBreak' });
+      nodes.push(marks.length > 0 ? { type: 'text', text: part, marks } : { type: 'text', text: part });
+    }
+  }
+  return joinTexts(nodes);
+}
+
+function marksOf(formats: Formats): readonly RichMark[] {
+  const marks = Object.entries(formats).filter(([type]) => type !== LITERAL);
+  return orderMarks(
+    marks.map(([type, attrs]) => (Object.keys(attrs).length > 0 ? { type, attrs } : { type }) as RichMark),
+  );
+}
+
+/** Validates stored formatting. What this version does not know is named in `unknown`; an unsafe link is dropped. */
+export function readFormats(stored: ReadonlyMap<string, unknown>, unknown: Set<string>): Formats {
+  let formats = NO_FORMATS;
+  for (const [key, value] of stored) {
+    // In schema 1, a mark may carry a hash: `link--abcdefgh`.
+    const type = key.replace(/--[a-zA-Z0-9+/=]{8}$/, '');
+    const rules = type === LITERAL ? {} : markRule(type)?.attrs;
+    if (!rules) {
+      unknown.add(type);
+      continue;
+    }
+    const given: Readonly<Record<string, unknown>> = typeof value === 'object' ? { ...value } : {};
+    for (const name of Object.keys(given))
+      if (!Object.hasOwn(rules, name) && given[name] !== null) unknown.add(`${type}.${name}`);
+    if (Object.entries(rules).every(([name, { check }]) => check(given[name])))
+      formats = {
+        ...formats,
+        [type]: Object.fromEntries(Object.keys(rules).map((name) => [name, given[name]])),
+      };
+  }
+  return formats;
+}
