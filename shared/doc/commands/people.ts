@@ -5,7 +5,9 @@ import type * as Y from 'yjs';
 import type { ItemId, NewId, PersonId } from '../../domain/ids.ts';
 import type { Person } from '../../domain/meeting.ts';
 import { BLANK_PERSON } from '../../domain/people/blank-person.ts';
+import { foldName } from '../../domain/people/person-search.ts';
 import { addListed, change, editEntity, removeEntity } from '../change.ts';
+import { additionFields } from '../duplicates/copies.ts';
 import { setMembers } from '../entity.ts';
 import { findEntity } from '../locate.ts';
 import type { EntityRoot } from '../schema.ts';
@@ -22,7 +24,11 @@ export function addPerson(
   fields: PersonFields & { readonly name: string },
 ): PersonId {
   const id = newId() as PersonId;
-  addListed(doc, 'people', id, { ...EMPTY, ...fields });
+  addListed(doc, 'people', id, {
+    ...EMPTY,
+    ...fields,
+    ...additionFields(doc, 'people', foldName(fields.name)),
+  });
   return id;
 }
 
