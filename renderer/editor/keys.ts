@@ -3,6 +3,7 @@
 import { Extension } from '@tiptap/core';
 import { type EditorState, Plugin, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
+import { needsFollowUp } from '../../shared/text/line-kinds.ts';
 import { leaveEmptyBullet, liftBullet } from './lift-bullet.ts';
 import { lineAt } from './line-nodes.ts';
 import { cellAt } from './table/place.ts';
@@ -68,7 +69,7 @@ function usesTab(state: EditorState): boolean {
   const { $from } = state.selection;
   if ($from.parent.type.spec.code || cellAt($from)) return true;
   const line = lineAt($from);
-  if (line) return line.kind !== 'decision' && line.kind !== 'information';
+  if (line) return needsFollowUp(line.kind);
   return Array.from({ length: $from.depth }, (_, depth) => $from.node(depth).type.name).includes('listItem');
 }
 
