@@ -163,6 +163,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
       room: (kept, written) => room(kept, written || inMemory),
       now: now(),
     });
+    askToPersist(db, storage).catch(console.warn);
   }
 
   async function open(id: MeetingId, how: OpenMode = 'normal'): Promise<Result<StoredMeeting, OpenError>> {

@@ -47,15 +47,11 @@ export function createSettings(db: LibraryDb): Settings {
   };
 }
 
-const PERSIST_ASKED = 'storage.persist-asked';
+const asked = new WeakSet<LibraryDb>();
 
-/** Asks the browser once not to clear this library when space gets short. */
+/** Asks the browser not to clear this library when space gets short. After a refusal it asks again at the next start. */
 export async function askToPersist(db: LibraryDb, storage: StorageManager | undefined): Promise<void> {
-  if (!storage?.persist) return;
-  const isFirst = await db.transaction('rw', db.settings, async () => {
-    if (await db.settings.get(PERSIST_ASKED)) return false;
-    await db.settings.add({ key: PERSIST_ASKED, value: true });
-    return true;
-  });
-  if (isFirst) await storage.persist();
+  if (!storage?.persist || asked.has(db)) return;
+  asked.add(db);
+  await storage.persist();
 }

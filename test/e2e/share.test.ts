@@ -266,6 +266,7 @@ describe('with others played by the test', () => {
       await panel.getByText('through the relay, no direct way, catching up').waitFor();
       await panel.getByText(/^last seen \d+ s ago, trying again$/).waitFor();
       await panel.getByText('2 changes only here').waitFor();
+      await panel.getByText('This browser may clear its copy').waitFor();
       await panel.getByText('Details', { exact: true }).click();
       await panel.getByText('connected, 3 connections to this meeting').waitFor();
       expect(await panel.locator('[data-digest]').textContent()).toMatch(/^[0-9a-f]+$/);

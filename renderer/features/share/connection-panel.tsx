@@ -2,7 +2,7 @@
 // clock, what happened, and what one can do. Diagnostics behind Details.
 
 import { Check, Circle, Clock, RotateCw, TriangleAlert } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { usePeopleHere, useSync } from '../../session/meeting-context.tsx';
 import { clockAt, nameList } from '../../session/people/people-words.ts';
@@ -41,6 +41,7 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
       )}
       <ul className={styles.facts}>
         <SavedFact />
+        <EvictionFact />
         {shared && <ConfirmedFact />}
         {shared && <ClockFact />}
       </ul>
@@ -90,6 +91,23 @@ function SavedFact() {
       icon={state === 'failed' ? <TriangleAlert className={styles.bad} /> : <Check className={styles.good} />}
     >
       {words}
+    </Fact>
+  );
+}
+
+/** Shown in a browser that has not promised to keep this site's data. */
+function EvictionFact() {
+  const { host } = useServices();
+  const [atRisk, setAtRisk] = useState(false);
+  useEffect(() => {
+    if (host.kind === 'browser')
+      Promise.resolve(navigator.storage?.persisted?.()).then((kept) => setAtRisk(!kept), console.warn);
+  }, [host]);
+  if (!atRisk) return null;
+  return (
+    <Fact icon={<TriangleAlert className={styles.quiet} />}>
+      This browser may clear its copy when space runs low; Safari does after seven days without a visit. Keep
+      your invite link, or export a copy.
     </Fact>
   );
 }

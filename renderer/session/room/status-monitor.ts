@@ -80,13 +80,13 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     });
   }
 
-  /** More is written down at once, before it is shown as saved; that it is confirmed can wait. */
+  /** Written at once: Home and the warning on quitting go by what is stored. */
   function keepUnsent(own: number): void {
     const change = (kept: RoomMemory): RoomMemory => {
       const others = Object.entries(kept.unsent).filter(([key]) => key !== session && !taken.has(key));
       return { ...kept, unsent: Object.fromEntries(own > 0 ? [...others, [session, own]] : others) };
     };
-    keeper.change(change, own > 0 ? 'now' : 'soon').catch(console.error);
+    keeper.change(change, 'now').catch(console.error);
   }
 
   function confirm({ forwarded }: TransportState): void {

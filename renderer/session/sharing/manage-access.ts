@@ -15,7 +15,7 @@ import type { RelayClient } from '../../../shared/relay/client-types.ts';
 import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
 import { type Member, writeRecord } from '../../sync/relay/records.ts';
-import { deliverPolicy, post, RelayError, rotateRoom } from '../../sync/relay/room-admin.ts';
+import { deliverPolicy, post, RelayError, readEntries, rotateRoom } from '../../sync/relay/room-admin.ts';
 import { writeDeletion } from '../../sync/relay/seal-policy.ts';
 import { readSeriesEntries, writeSeriesEntry } from '../../sync/relay/series-entry.ts';
 import type { Me } from '../services.tsx';
@@ -78,16 +78,17 @@ export async function resetLinks(
   const rotation = { client: clientOf(hub, relays), device, remove, known: [self] };
   if (series && ownerSigner(series, device)) {
     const memories = await readMemories(library);
-    const others = new Map<MeetingId, RoomAccess>();
     const next = await rotateRoom(series, {
       ...rotation,
       carry: (entries, from, to) => {
         const latest = new Map(readSeriesEntries(from, entries).map((entry) => [entry.meeting, entry]));
-        for (const [id, { access }] of latest) others.set(id, access);
         return [...latest.values()].map((entry) => writeSeriesEntry(to, entry));
       },
     });
     await replaceSeries(hub, series, next?.access, next?.seal);
+    // Read after the seal, so that a meeting added a moment before it is not missed.
+    const listed = readSeriesEntries(series, await readEntries({ ...rotation, keys: relayKeysOf(series) }));
+    const others = new Map(listed.map((entry) => [entry.meeting, entry.access]));
     for (const [id, { room: other }] of memories) if (isInSeries(other, series)) others.set(id, other.invite);
     for (const [id, access] of others) {
       if (id === meeting || !ownerSigner(access, device)) continue;

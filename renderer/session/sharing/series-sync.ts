@@ -10,6 +10,7 @@ import { orThrow } from '../../sync/relay/room-admin.ts';
 import { openRoomLog } from '../../sync/relay/room-log.ts';
 import {
   accessForMeeting,
+  hasSeriesOwner,
   readSeriesEntries,
   type SeriesEntry,
   writeSeriesEntry,
@@ -135,6 +136,7 @@ export function watchSeries(
   /** Rotated keys are listed by the owner alone, who cannot be kept unaware that the series was rotated too. */
   function mayList(room: Room): boolean {
     if (!isInSeries(room, series) || room.ended || room.invite.writeKey) return false;
+    if (!hasSeriesOwner(series, room.invite)) return false;
     return !room.seals?.length || ownerSigner(series, device) !== null;
   }
 

@@ -53,6 +53,10 @@ async function withLog<T>(
   }
 }
 
+export function readEntries(target: RoomTarget): Promise<readonly LogEntry[]> {
+  return withLog(target, async (_, entries) => entries);
+}
+
 export function post(target: RoomTarget, records: readonly SignedRecord[]): Promise<void> {
   return withLog(target, async (log) => {
     for (const record of records) await orThrow(log.append(record));

@@ -1,5 +1,6 @@
 // A meeting in the log of its series. Viewers of the series can read its view keys, editors also its edit secret.
 
+import { equalBytes } from '@noble/ciphers/utils.js';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { decodeAccess, encodeAccess } from '../../../shared/invite/access-code.ts';
 import type { RoomAccess } from '../../../shared/invite/invite.ts';
@@ -27,8 +28,13 @@ export function readSeriesEntries(series: RoomAccess, entries: readonly LogEntry
     const { meeting, title, view, edit } = entry;
     const bytes = series.writeKey ? view : decrypt(deriveKey(series.secret, 'editors'), meeting, edit);
     const access = bytes && decodeAccess(bytes);
-    return access ? [{ meeting: meeting as MeetingId, title, access }] : [];
+    return access && hasSeriesOwner(series, access) ? [{ meeting: meeting as MeetingId, title, access }] : [];
   });
+}
+
+/** Otherwise the owner of the series could not remove anyone from that meeting. */
+export function hasSeriesOwner(series: RoomAccess, { owner }: RoomAccess): boolean {
+  return owner !== undefined && equalBytes(owner, relayKeysOf(series).policy.owner);
 }
 
 /** Deterministic, so that two editors who add the same meeting at the same moment share one room. */

@@ -301,3 +301,17 @@ describe('the update log', () => {
     );
   });
 });
+
+test('an update of someone else counts as durable only after a write that succeeded', async () => {
+  const write = vi.fn().mockRejectedValueOnce(new Error('refused')).mockResolvedValue(undefined);
+  const log = createUpdateLog({ write, now: () => 0 as Instant });
+  const durable = vi.fn();
+  log.append(Uint8Array.of(0, 0), true);
+  void log.whenDurable()?.then(durable);
+  await log.settled();
+  expect(durable).not.toHaveBeenCalled();
+  log.retry();
+  await log.settled();
+  expect(durable).toHaveBeenCalledOnce();
+  expect(log.whenDurable()).toBeNull();
+});

@@ -95,3 +95,19 @@ describe('the words of clocks', () => {
     for (const came of [-1, Date.UTC(3001), 8.64e15]) expect(answer(came)).toBeNull();
   });
 });
+
+test('the keys of a room survive the JSON of a safety copy', () => {
+  const key = (first: number) => new Uint8Array(32).map((_, at) => first + at);
+  const meeting = 'm' as MeetingId;
+  const invite = {
+    secret: key(1),
+    owner: key(2),
+    series: { secret: key(3) },
+    meeting,
+    title: '',
+    relays: [],
+  };
+  expect(readRoomMemory(JSON.parse(JSON.stringify({ room: { invite } })), meeting).room?.invite).toEqual(
+    invite,
+  );
+});

@@ -148,7 +148,7 @@ test('removal from a series covers all its meetings, also those that others miss
   );
 });
 
-test('a series cannot claim a private meeting by naming its id', async () => {
+test('a series cannot claim a private meeting by naming its id, nor list one that its owner does not own', async () => {
   const { ana, ben, open } = await startTeam();
   const link = await open.sync.inviteFor({ role: 'edit', scope: 'series' });
   const series = link.series as RoomAccess;
@@ -156,9 +156,17 @@ test('a series cannot claim a private meeting by naming its id', async () => {
   const entries = [other, mine].map((meeting) =>
     writeSeriesEntry(series, { meeting, title: '', access: accessForMeeting(series, meeting) }),
   );
+  const foreign = 'foreign' as MeetingId;
+  entries.push(
+    writeSeriesEntry(series, {
+      meeting: foreign,
+      title: '',
+      access: { ...series, owner: ben.hub.device.publicKey },
+    }),
+  );
   await post(await targetOf(ana, link, series), entries);
   await ben.join(link);
   // Entries are taken newest first.
   await eventually(() => ben.room(other)).not.toBeNull();
-  expect(await ben.room(mine)).toBeNull();
+  expect([await ben.room(mine), await ben.room(foreign)]).toEqual([null, null]);
 });

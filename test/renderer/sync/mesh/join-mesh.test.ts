@@ -33,6 +33,27 @@ describe('a room', () => {
     await world.end();
   });
 
+  it('confirms a change only once it is on the other’s disk', async () => {
+    const world = createWorld();
+    let finishWrite = (): void => {};
+    let writing: Promise<void> | null = null;
+    const [anna, ben] = [world.join('anna'), world.join('ben', { whenDurable: () => writing })];
+    await pass(3_000);
+    writing = new Promise((resolve) => {
+      finishWrite = resolve;
+    });
+    anna.type('words');
+    await pass(5_000);
+    expect(ben.text.toString()).toBe('words');
+    expect(anna.mesh.state.getState().unsent).toBe(1);
+    // Also when the disk is busy again at once, as it is while others type.
+    writing = new Promise(() => {});
+    finishWrite();
+    await pass(1_000);
+    expect(anna.mesh.state.getState().unsent).toBe(0);
+    await world.end();
+  });
+
   it('hears nothing of the room that somebody was in before', async () => {
     const old = createWorld();
     const anna = old.join('anna');

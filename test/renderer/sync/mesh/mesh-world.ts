@@ -28,6 +28,7 @@ export interface World {
       device?: string;
       doc?: Y.Doc;
       unsent?: number;
+      whenDurable?: () => Promise<void> | null;
       session?: string;
       awareness?: Awareness;
     },
@@ -53,7 +54,7 @@ export function createWorld(options: Partial<WiresOptions> = {}): World {
   return {
     net,
     peers,
-    join: (name, { device, doc = new Y.Doc(), unsent = 0, session, awareness: kept } = {}) => {
+    join: (name, { device, doc = new Y.Doc(), unsent = 0, session, awareness: kept, whenDurable } = {}) => {
       joined += 1;
       const topic = `${room}/${joined}`;
       const awareness = kept ?? new Awareness(doc);
@@ -74,6 +75,7 @@ export function createWorld(options: Partial<WiresOptions> = {}): World {
           name,
         },
         unsent,
+        whenDurable,
         now: () => performance.now(),
         createLink: net.createLink,
       });
