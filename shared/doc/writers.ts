@@ -36,11 +36,6 @@ export function readWriters(doc: Y.Doc): ReadonlyMap<number, Writer> {
   return read;
 }
 
-/** All Yjs clients that somebody wrote by. */
-export function clientsOf(doc: Y.Doc, user: string): ReadonlySet<number> {
-  return new Set([...readWriters(doc)].flatMap(([client, writer]) => (writer.user === user ? client : [])));
-}
-
 function asWriter(value: unknown): Writer | null {
   if (typeof value !== 'object' || value === null || value instanceof Y.AbstractType) return null;
   const { user, name } = value as { readonly user?: unknown; readonly name?: unknown };

@@ -4,7 +4,6 @@ import { Awareness } from 'y-protocols/awareness';
 import type * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
-import { clientsOf } from '../../../shared/doc/writers.ts';
 import { createExchange } from '../../sync/blobs/exchange.ts';
 import { PROTOCOL } from '../../sync/link/wire.ts';
 import type { RemotePeer } from '../../sync/transport.ts';
@@ -83,7 +82,6 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
       name,
     },
     unsent,
-    earlier: unsent > 0 ? clientsOf(doc, user) : undefined,
   });
   const { transport } = transports;
   const others = watchOthers(awareness, options.onPresence);

@@ -25,7 +25,7 @@ const KEY_CHECK_MS = 3_000;
 export function openTransports(
   hub: SyncHub | null,
   source: ReplicaOptions,
-  self: Pick<MeshOptions, 'awareness' | 'hello' | 'unsent' | 'earlier'>,
+  self: Pick<MeshOptions, 'awareness' | 'hello' | 'unsent'>,
 ): Transports {
   const { stored, room } = source;
   const { secret, relays, writeKey } = room.invite;
@@ -66,7 +66,7 @@ export function openTransports(
     hasLog = true;
     openReplica(via, relay, {
       ...source,
-      earlier: self.earlier,
+
       session: { id: self.hello.session, isUrgent },
     }).then((replica) => {
       if (stopped) return void replica.close();

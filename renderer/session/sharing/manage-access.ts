@@ -3,6 +3,7 @@
 
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { randomBytes } from '@noble/hashes/utils.js';
+import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import {
   type Invite,
@@ -55,8 +56,9 @@ async function startSeries({ library, device }: SyncHub, invite: Invite): Promis
   const { series, firstDay } = all.find(({ id }) => id === invite.meeting) ?? {};
   for (const other of all) {
     const isLater = series && firstDay && other.series === series && (other.firstDay ?? '') > firstDay;
-    if (isLater && !other.template && other.deletedAt === null)
-      await inheritSeries(library, invite.meeting, other.id);
+    if (!isLater || other.template || other.deletedAt !== null) continue;
+    if ((await readMemory(library, other.id)).room) continue;
+    if (await purgeStored(library, other.id)) await inheritSeries(library, invite.meeting, other.id);
   }
   return (await readMemory(library, invite.meeting)).room?.invite.series;
 }
@@ -132,6 +134,15 @@ export async function setRelays(
     return () => {};
   });
   setTimeout(stop, ANNOUNCE_MS);
+}
+
+/** Text deleted while a meeting was private must not travel with it. False when the meeting cannot be opened. */
+async function purgeStored(library: SyncHub['library'], id: MeetingId): Promise<boolean> {
+  const opened = await library.open(id);
+  if (!opened.ok) return false;
+  purgeDeletedText(opened.value.doc);
+  await opened.value.close();
+  return true;
 }
 
 function clientOf({ pool }: SyncHub, relays: readonly string[]): RelayClient {

@@ -41,7 +41,6 @@ export interface ReplicaOptions {
   readonly session?: { readonly id: string; readonly isUrgent: () => boolean };
   /** Only receives: the local document must not be passed on. */
   readonly quarantined?: boolean;
-  readonly earlier?: ReadonlySet<number> | undefined;
 }
 
 const TICK_MS = 250;
@@ -66,7 +65,7 @@ export async function openReplica(
   const cursor = checkpoint?.cursor ?? null;
 
   const log = openRoomLog({ client: relay.client, keys, device }, cursor);
-  const reader = readLog(doc, log, { cursor, coverage: coverage ?? createCoverage() }, options.earlier);
+  const reader = readLog(doc, log, { cursor, coverage: coverage ?? createCoverage() });
   const membership = followMembership(hub, room, log, checkpoint?.registeredAs ?? null);
   const isUrgent = session?.isUrgent ?? (() => true);
   const writer =

@@ -41,14 +41,14 @@ export function createMeshProtocol(
   onChange: () => void,
   onBan: (device: string) => void,
 ): MeshProtocol {
-  const { doc, awareness, hello, now, earlier } = options;
+  const { doc, awareness, hello, now } = options;
   const wires = new Set<Wire>();
   const digest = createDigest(doc);
   const roster = createRoster(hello, now);
   const catchUps = createCatchUps(doc, now);
   const banList = createBanList(now, onBan);
   const sync = createResync(doc, digest, wires, now);
-  const validator = createUpdateValidator({ doc, banList, now, earlier, onChange: catchUps.changing });
+  const validator = createUpdateValidator({ doc, banList, now, onChange: catchUps.changing });
   const outbox = createOutbox({
     now,
     lanes: () => [...wires].filter(({ open }) => open).length,

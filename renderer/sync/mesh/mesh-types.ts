@@ -28,8 +28,6 @@ export interface MeshOptions {
   readonly hello: Hello;
   /** Own changes that nobody had when the last session ended. */
   readonly unsent: number;
-  /** Yjs clients of the sessions of this person that may have left them. */
-  readonly earlier?: ReadonlySet<number> | undefined;
   /** Monotonic milliseconds. */
   readonly now: () => number;
   /** Resolves once the document as it is now is on disk; `null` if it already is. Peers are acknowledged only then. */

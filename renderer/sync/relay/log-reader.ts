@@ -21,12 +21,7 @@ export interface LogReader {
   readonly onCatchUp: Transport['onCatchUp'];
 }
 
-export function readLog(
-  doc: Y.Doc,
-  log: RoomLog,
-  start: Pick<LogReader, 'coverage' | 'cursor'>,
-  earlier?: ReadonlySet<number>,
-): LogReader {
+export function readLog(doc: Y.Doc, log: RoomLog, start: Pick<LogReader, 'coverage' | 'cursor'>): LogReader {
   const now = (): number => performance.now();
   const catchUps = createCatchUps(doc, now);
   const reader = { ...start, sinceSnapshot: 0, overflowed: false, onCatchUp: catchUps.listen };
@@ -34,7 +29,6 @@ export function readLog(
   const validator = createUpdateValidator({
     doc,
     now,
-    earlier,
     onChange: catchUps.changing,
     banList: {
       // Editors share one signing key, so there is nobody to ban. An invalid update is skipped.

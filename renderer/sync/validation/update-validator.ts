@@ -41,8 +41,6 @@ interface UpdateValidatorOptions {
   readonly doc: Y.Doc;
   readonly banList: Pick<BanList, 'refuse' | 'strike'>;
   readonly now: () => number;
-  /** Yjs clients of sessions of this computer that are over, where they left what nobody else has. */
-  readonly earlier?: ReadonlySet<number> | undefined;
   /** Just before a change gets into the document. */
   readonly onChange: (change: PeerChange) => void;
 }

@@ -124,14 +124,14 @@ describe('the library', () => {
     await expect(library.create(initMeeting('Planning'))).rejects.toThrow();
   });
 
-  test('asks the browser once to keep its data', async () => {
+  test('asks the browser to keep it once per start, in case it refused before', async () => {
     const { library, asked, place } = await openTestLibrary();
     await library.create(initMeeting('One'));
     await library.create(initMeeting('Two'));
     await vi.waitUntil(() => asked.length > 0);
     const { library: next, asked: askedNext } = await openTestLibrary(place);
     await next.create(initMeeting('Three'));
-    expect([asked, askedNext]).toEqual([['persist'], []]);
+    expect([asked, askedNext]).toEqual([['persist'], ['persist']]);
   });
 
   test('tells every window of changes', async () => {

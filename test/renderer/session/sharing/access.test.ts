@@ -1,12 +1,16 @@
 import { beforeEach, expect, test, vi } from 'vitest';
+import { NO_ROOM } from '../../../../renderer/session/room/room-memory.ts';
 import { inheritSeries } from '../../../../renderer/session/sharing/series-link.ts';
 import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
 import { writeRecord } from '../../../../renderer/sync/relay/records.ts';
 import { post } from '../../../../renderer/sync/relay/room-admin.ts';
 import { accessForMeeting, writeSeriesEntry } from '../../../../renderer/sync/relay/series-entry.ts';
+import { addDay } from '../../../../shared/doc/commands/days.ts';
+import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import type { Invite, RoomAccess } from '../../../../shared/invite/invite.ts';
-import { testPage } from '../test-session.ts';
+import { newId, testPage } from '../test-session.ts';
 import { type Device, eventually, startDevice, startTeam } from './team.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -169,4 +173,17 @@ test('a series cannot claim a private meeting by naming its id, nor list one tha
   // Entries are taken newest first.
   await eventually(() => ben.room(other)).not.toBeNull();
   expect([await ben.room(mine), await ben.room(foreign)]).toEqual([null, null]);
+});
+
+test('a new series takes in later meetings that are already planned, and no earlier ones', async () => {
+  const { ana, ben, id, open } = await startTeam();
+  const [earlier, later] = [await ana.create(), await ana.create()];
+  for (const [index, meeting] of [earlier, id, later].entries())
+    await ana.edit(meeting, (doc) => {
+      editMeta(doc, { series: 'Weekly' });
+      return Boolean(addDay(doc, newId, { date: `2030-01-1${index}` as CalendarDate }));
+    });
+  await ben.join(await open.sync.inviteFor({ role: 'view', scope: 'series' }));
+  await eventually(() => ben.words(later)).toBe('');
+  expect(await ana.memory(earlier)).toEqual(NO_ROOM);
 });
