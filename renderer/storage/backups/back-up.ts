@@ -48,7 +48,8 @@ export async function backUpLibrary(
     }
     const settings = await db.settings.bulkGet([roomKey(meeting), IDENTITY, SIGNING_KEY]);
     const [room, identity, signingKey] = settings.map((setting) => setting?.value);
-    const facts = [await rowKeys(db, meeting), title, deleted, attachments.length, room, room && signingKey];
+    // Only the invite counts: who was last seen changes at every sync.
+    const facts = [await rowKeys(db, meeting), title, deleted, attachments.length, Object(room).room];
     const state = String(crc32(encodeAny(facts)));
     if (state === before?.label?.state) return;
     const bytes = encodeArchive({
