@@ -6,6 +6,7 @@ import { defineConfig } from 'vite';
 import { BROWSER_TARGETS, browserCheck } from './browser-check.ts';
 import { compiledAhead } from './compiled-ahead.ts';
 import { pdfData } from './pdf-data.ts';
+import { pdfFonts } from './pdf-fonts.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -23,6 +24,7 @@ export default defineConfig({
     { ...optimizeLocales.vite({ locales: ['en-US'] }), enforce: 'pre' },
     react(),
     pdfData(`${root}node_modules/pdfjs-dist`),
+    pdfFonts(),
     compiledAhead(),
     browserCheck(),
   ],

@@ -4,6 +4,7 @@ import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import { findAppFile } from '../electron/security/app-files.ts';
+import { ON_DEMAND_ASSET } from '../renderer/platform/on-demand-assets.ts';
 import { BROWSER_TARGETS } from './browser-check.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -18,9 +19,15 @@ function listFiles() {
   return globSync('**/*.*', { cwd: page })
     .map((name) => name.replaceAll(sep, '/'))
     .filter((name) => findAppFile(page, name) && !name.endsWith('.map') && name !== WORKER)
+    .filter((name) => !ON_DEMAND_ASSET.test(name))
     .sort()
     .map((name) => ({ url: name, revision: name.startsWith('assets/') ? null : hashOf(name) }));
 }
+
+const listOnDemand = (): readonly string[] =>
+  globSync('assets/*', { cwd: page }).flatMap(
+    (name) => ON_DEMAND_ASSET.exec(name.replaceAll(sep, '/'))?.[0] ?? [],
+  );
 
 const hashOf = (name: string) =>
   createHash('sha256')
@@ -32,7 +39,10 @@ const hashOf = (name: string) =>
 export default defineConfig({
   root,
   publicDir: false,
-  define: { 'import.meta.env.QUORUM_FILES': JSON.stringify(listFiles()) },
+  define: {
+    'import.meta.env.QUORUM_FILES': JSON.stringify(listFiles()),
+    'import.meta.env.QUORUM_ON_DEMAND': JSON.stringify(listOnDemand()),
+  },
   build: {
     outDir: page,
     emptyOutDir: false,

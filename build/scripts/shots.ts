@@ -68,7 +68,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   await page.getByRole('table').waitFor();
   await shoot('actions');
   await view('Publish');
-  await page.frameLocator('iframe').locator('h1').waitFor();
+  await page.locator('[data-page] span').first().waitFor();
   await shoot('publish');
 
   await place('#/');

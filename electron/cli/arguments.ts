@@ -4,39 +4,30 @@ import { parseArgs } from 'node:util';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { isTimeZone } from '../../shared/domain/calendar/zones.ts';
 import type { TimeZone } from '../../shared/domain/time.ts';
-import type { Paper, PublishWhat } from '../../shared/publish/publish-options.ts';
 import { FORMATS, type Format, formatOf, isReadable } from './formats.ts';
+import { OUTPUT_FLAGS, type OutputArguments, readOutputArguments } from './output-arguments.ts';
 
-export interface ConvertCommand {
+export interface ConvertCommand extends OutputArguments {
   readonly kind: 'convert';
   readonly input: string;
   /** `null` is standard output. */
   readonly output: string | null;
-  readonly format: Format;
   readonly zone: TimeZone | null;
-  readonly what: PublishWhat;
-  readonly paper: Paper;
-  readonly preparation: boolean;
-  /** `null` leaves it to what is usual for minutes and agendas. */
-  readonly dialIn: boolean | null;
-  readonly status: string | null;
-  /** Numbers of days from 1; `null` is all. */
-  readonly days: readonly number[] | null;
 }
 
-export type Command = ConvertCommand | { readonly kind: 'help' } | { readonly kind: 'version' };
+export type Command =
+  | ConvertCommand
+  | { readonly kind: 'help' }
+  | { readonly kind: 'version' }
+  | { readonly kind: 'schema' };
 
 const OPTIONS = {
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },
+  schema: { type: 'boolean' },
   to: { type: 'string' },
   zone: { type: 'string' },
-  agenda: { type: 'boolean' },
-  paper: { type: 'string' },
-  preparation: { type: 'boolean' },
-  'dial-in': { type: 'boolean' },
-  status: { type: 'string' },
-  days: { type: 'string' },
+  ...OUTPUT_FLAGS,
 } as const;
 
 type Values = ReturnType<typeof parse>['values'];
@@ -53,6 +44,7 @@ export function readArguments(args: readonly string[]): Result<Command, string> 
   const { values, positionals } = parsed;
   if (values.help) return ok({ kind: 'help' });
   if (values.version) return ok({ kind: 'version' });
+  if (values.schema) return ok({ kind: 'schema' });
   const [command, input, output, ...more] = positionals;
   if (command === undefined) return fail('Nothing to do. Try: quorum convert IN OUT');
   if (command !== 'convert') return fail(`There is no command '${command}'. There is: convert`);
@@ -73,26 +65,18 @@ function readConvert(input: string, output: string, values: Values): Result<Comm
   }
   const format = readFormat(output, values.to);
   if (!format.ok) return format;
-  const { zone, paper = 'A4' } = values;
+  const { zone } = values;
   if (zone !== undefined && !isTimeZone(zone)) {
     return fail(`--zone: '${zone}' is no time zone. It takes a name like America/Phoenix.`);
   }
-  const sheet = readPaper(paper);
-  if (sheet === null) return fail(`--paper: '${paper}' is not known. It takes A4 or Letter.`);
-  const days = readDays(values.days);
-  if (!days.ok) return days;
+  const asked = readOutputArguments(format.value, values);
+  if (!asked.ok) return asked;
   return ok({
     kind: 'convert',
     input,
     output: output === '-' ? null : output,
-    format: format.value,
     zone: zone ?? null,
-    what: values.agenda ? 'agenda' : 'minutes',
-    paper: sheet,
-    preparation: values.preparation ?? true,
-    dialIn: values['dial-in'] ?? null,
-    status: values.status ?? null,
-    days: days.value,
+    ...asked.value,
   });
 }
 
@@ -108,15 +92,4 @@ function readFormat(output: string, to: string | undefined): Result<Format, stri
   return fail(
     `${output}: cannot write this kind of file. It must end in ${FORMATS.map((f) => `.${f}`).join(', ')}.`,
   );
-}
-
-function readPaper(text: string): Paper | null {
-  const name = text.toLowerCase();
-  return name === 'a4' ? 'A4' : name === 'letter' ? 'Letter' : null;
-}
-
-function readDays(text: string | undefined): Result<readonly number[] | null, string> {
-  if (text === undefined) return ok(null);
-  const numbers = text.split(',').map((part) => (/^\s*\d{1,4}\s*$/u.test(part) ? Number(part) : 0));
-  return numbers.every((n) => n > 0) ? ok(numbers) : fail(`--days: '${text}' is no list of days like 1,3.`);
 }

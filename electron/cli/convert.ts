@@ -10,6 +10,7 @@ import type { ConvertCommand } from './arguments.ts';
 import { describeImport } from './describe-import.ts';
 import { checkOutput, readInput, writeOutput } from './files.ts';
 import { type OpenedMeeting, renderOutput } from './render-output.ts';
+import { terminalLine } from './terminal-line.ts';
 
 export interface Converted {
   /** What goes to standard output; `null` when it went to a file. */
@@ -35,9 +36,12 @@ export async function convert(command: ConvertCommand, now: Instant): Promise<Re
     record: command.zone === null ? record : { ...record, meta: { ...record.meta, timeZone: command.zone } },
     attachments,
   };
-  const rendered = await renderOutput(meeting, command, now);
+  const warnings: string[] = [];
+  const rendered = await renderOutput(meeting, command, now, (message) =>
+    warnings.push(`Warning: ${terminalLine(message)}\n`),
+  );
   if (!rendered.ok) return rendered;
-  const summary = describeImport(meeting.record, report);
+  const summary = describeImport(meeting.record, report) + warnings.join('');
   if (command.output === null) return ok({ bytes: rendered.value, summary });
   const written = await writeOutput(command.output, rendered.value);
   return written.ok ? ok({ bytes: null, summary }) : written;

@@ -1,6 +1,7 @@
 import { extname } from 'node:path';
+import { FORMAT_IDS } from '../../shared/publish/export-formats.ts';
 
-export const FORMATS = ['md', 'html', 'json', 'quorum', 'pdf'] as const;
+export const FORMATS = FORMAT_IDS;
 export type Format = (typeof FORMATS)[number];
 
 const ALIASES: ReadonlyMap<string, Format> = new Map<string, Format>([
@@ -17,5 +18,5 @@ export function formatOf(path: string): Format | null {
 }
 
 export function isReadable(format: Format): boolean {
-  return format !== 'pdf';
+  return ['md', 'html', 'json', 'quorum'].includes(format);
 }

@@ -2,6 +2,7 @@
 // everything said to people goes to standard error.
 
 import { readFileSync } from 'node:fs';
+import { enableCompileCache } from 'node:module';
 import type { Instant } from '../../shared/domain/time.ts';
 import { readArguments } from './arguments.ts';
 import { terminalLine } from './terminal-line.ts';
@@ -20,7 +21,11 @@ async function run(): Promise<number> {
       return answer(USAGE);
     case 'version':
       return answer(`${readVersion()}\n`);
+    case 'schema':
+      return answer((await import('../../shared/import/formats/quorum/json-schema.ts')).meetingJsonSchema());
     case 'convert': {
+      // Stripping types and compiling take a third of a short run; Node keeps the result in the temporary folder.
+      enableCompileCache();
       // Loaded only here, so that a slip in the arguments is answered at once.
       const { convert } = await import('./convert.ts');
       const converted = await convert(command.value, readNow());

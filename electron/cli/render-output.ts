@@ -1,111 +1,122 @@
-// A meeting in the format asked for. PDF is the one that needs another program: Chromium prints it.
+// A meeting in the format asked for.
 
-import { fileURLToPath } from 'node:url';
-import { assertNever } from '../../shared/base/assert-never.ts';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { mediaType, previewOf } from '../../shared/domain/files/file-kinds.ts';
-import type { AttachmentId } from '../../shared/domain/ids.ts';
+import type { PersonId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';
-import { buildPrintable } from '../../shared/publish/build-printable.ts';
-import { defaultPublishOptions, type PublishOptions } from '../../shared/publish/publish-options.ts';
-import { renderHtml } from '../../shared/publish/render-html.ts';
-import { renderMarkdown } from '../../shared/publish/render-markdown.ts';
-import { renderWebPage } from '../../shared/publish/render-web-page.ts';
+import { type CompleteFormat, isRedacted } from '../../shared/publish/export-formats.ts';
+import { describeWarnings, ExportError } from '../../shared/publish/exported.ts';
+import { dataAddress, readPicture } from '../../shared/publish/images.ts';
+import {
+  defaultPublishOptions,
+  MAX_LOGO,
+  type PublishOptions,
+} from '../../shared/publish/publish-options.ts';
+import { withoutAccess } from '../../shared/publish/without-access.ts';
+import { countConfidential } from '../../shared/publish/without-confidential.ts';
 import { writeBundle } from '../../shared/publish/write-bundle.ts';
 import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
-import { exportPdf } from '../services/export-pdf.ts';
-import { createPrintFonts } from '../services/print-fonts.ts';
-import type { ConvertCommand } from './arguments.ts';
-import { findChromium } from './find-chromium.ts';
+import { createExportHost } from './export-host.ts';
+import { readInput } from './files.ts';
+import type { OutputArguments } from './output-arguments.ts';
 
 export interface OpenedMeeting {
   readonly record: MeetingRecord;
   readonly attachments: ReadonlyMap<string, Uint8Array>;
 }
 
-const FONTS = fileURLToPath(new URL('../../node_modules/@fontsource', import.meta.url));
+const COMPLETE_WRITERS: Readonly<Record<CompleteFormat, (meeting: OpenedMeeting) => Uint8Array>> = {
+  json: ({ record }) => new TextEncoder().encode(writeMeetingJson(record)),
+  quorum: ({ record, attachments }) => writeBundle(record, attachments),
+};
 
 export async function renderOutput(
-  { record, attachments }: OpenedMeeting,
-  command: ConvertCommand,
+  meeting: OpenedMeeting,
+  command: OutputArguments,
   now: Instant,
+  warn: (message: string) => void = () => {},
 ): Promise<Result<Uint8Array, string>> {
-  const { format } = command;
-  if (format === 'json') return ok(encode(writeMeetingJson(record)));
-  if (format === 'quorum') return ok(writeBundle(record, attachments));
-  const asked = publishOptions(record, command, now);
-  if (!asked.ok) return asked;
-  const options: PublishOptions = { ...asked.value, images: imagesOf(record, attachments) };
-  switch (format) {
-    case 'md':
-      return ok(encode(renderMarkdown(record, options)));
-    case 'html':
-      return ok(encode(renderWebPage(record, options, { fontCss: fontsFor(record, options) })));
-    case 'pdf':
-      return printDocument(
-        renderHtml(buildPrintable(record, options), { fontCss: fontsFor(record, options) }),
-        now,
-      );
-    default:
-      return assertNever(format);
+  const { format, language } = command;
+  const record = language
+    ? { ...meeting.record, meta: { ...meeting.record.meta, language } }
+    : meeting.record;
+  if (!isRedacted(format)) {
+    const secrets = privateParts(record).join(', ');
+    if (secrets) warn(`A .${format} file holds the whole meeting, including: ${secrets}.`);
+    return ok(COMPLETE_WRITERS[format]({ ...meeting, record }));
   }
-}
-
-function imagesOf({ attachments }: MeetingRecord, files: OpenedMeeting['attachments']) {
-  const images = new Map<AttachmentId, string>();
-  for (const { id, name, sha256 } of attachments) {
-    const bytes = files.get(sha256 ?? '');
-    if (!bytes || previewOf(name) !== 'image') continue;
-    images.set(id, `data:${mediaType(name)};base64,${Buffer.from(bytes).toString('base64')}`);
-  }
-  return images;
-}
-
-function publishOptions(
-  record: MeetingRecord,
-  command: ConvertCommand,
-  now: Instant,
-): Result<PublishOptions, string> {
-  const usual = defaultPublishOptions(command.what, now);
-  const beyond = command.days?.find((number) => number > record.days.length);
-  if (beyond !== undefined)
-    return fail(`--days: there is no day ${beyond}; the meeting has ${record.days.length}.`);
-  return ok({
-    ...usual,
-    paper: command.paper,
-    preparation: command.preparation,
-    dialIn: command.dialIn ?? usual.dialIn,
-    ...(command.status !== null && { status: command.status }),
-    days:
-      command.days === null
-        ? null
-        : record.days.filter((_, i) => command.days?.includes(i + 1)).map((d) => d.id),
-  });
-}
-
-function fontsFor(record: MeetingRecord, options: PublishOptions): string {
-  return createPrintFonts(FONTS).cssFor(renderHtml(buildPrintable(record, options)));
-}
-
-async function printDocument(html: string, now: Instant): Promise<Result<Uint8Array, string>> {
-  const chromium = findChromium(process.env);
-  if (chromium === null) {
-    return fail(
-      'A PDF is printed by Chromium, and none was found. Install Chromium or Chrome, or set QUORUM_CHROMIUM to its path.',
-    );
-  }
-  // Loaded only here: everything else works without it.
-  const { openPrinter } = await import('./chromium-printer.ts');
-  const printer = await openPrinter(chromium);
-  if (!printer.ok) return printer;
   try {
-    return ok(await exportPdf({ html, date: new Date(now) }, printer.value.print));
-  } finally {
-    await printer.value.close();
+    const { exportCopy } = await import('../../shared/publish/export-copy.ts');
+    const options = await publishOptions(record, command, now);
+    const { bytes, warnings } = await exportCopy(
+      format,
+      record,
+      options,
+      createExportHost(meeting.attachments),
+    );
+    for (const message of describeWarnings(warnings)) warn(message);
+    return ok(bytes);
+  } catch (error) {
+    if (error instanceof ExportError) return fail(error.message);
+    throw error;
   }
 }
 
-function encode(text: string): Uint8Array {
-  return new TextEncoder().encode(text);
+function privateParts(record: MeetingRecord): readonly string[] {
+  return [
+    countConfidential(record) > 0 && 'confidential items',
+    withoutAccess(record) !== record && 'dial-in details',
+    record.people.some(({ email }) => email !== '') && 'e-mail addresses',
+  ].filter((part) => part !== false);
+}
+
+async function publishOptions(
+  record: MeetingRecord,
+  command: OutputArguments,
+  now: Instant,
+): Promise<PublishOptions> {
+  const {
+    paper,
+    preparation,
+    days,
+    footer = '',
+    confidential = false,
+    approval = false,
+    embed = false,
+    recurring = true,
+  } = command;
+  const usual = defaultPublishOptions(command.what, now);
+  const beyond = days?.find((number) => number > record.days.length);
+  if (beyond !== undefined)
+    throw new ExportError(`--days: there is no day ${beyond}; the meeting has ${record.days.length}.`);
+  return {
+    ...usual,
+    ...{ paper, preparation, footer, confidential, approval, embed, recurring },
+    dialIn: command.dialIn ?? usual.dialIn,
+    days: days && record.days.filter((_, index) => days.includes(index + 1)).map(({ id }) => id),
+    ...(command.status !== null && { status: command.status }),
+    ...(command.person !== undefined && { person: findPerson(record, command.person) }),
+    ...(command.logo !== undefined && { logo: await readLogo(command.logo) }),
+  };
+}
+
+function findPerson({ people }: MeetingRecord, query: string): PersonId {
+  const wanted = query.trim().toLowerCase();
+  const exact = people.filter(({ name }) => name.toLowerCase() === wanted);
+  const [found, other] =
+    exact.length > 0 ? exact : people.filter(({ name }) => ` ${name.toLowerCase()}`.includes(` ${wanted}`));
+  if (!found) throw new ExportError(`--person: nobody in the meeting is called '${query}'.`);
+  if (other) throw new ExportError(`--person: '${query}' could be ${found.name} or ${other.name}.`);
+  return found.id;
+}
+
+async function readLogo(path: string): Promise<string> {
+  const file = await readInput(path);
+  if (!file.ok) throw new ExportError(`--logo: ${file.error}`);
+  const picture = file.value.length <= MAX_LOGO && readPicture(file.value);
+  if (!picture)
+    throw new ExportError(
+      `--logo: ${path} must be a PNG, JPEG, GIF or WebP picture of at most ${MAX_LOGO / 1e6} MB.`,
+    );
+  return dataAddress(`image/${picture.type}`, picture.bytes);
 }

@@ -1,22 +1,42 @@
+import { LANGUAGES } from '../../shared/domain/language.ts';
+import { FORMAT_IDS } from '../../shared/publish/export-formats.ts';
+
 export const USAGE = `Quorum on the command line.
 
-  npm run -s quorum -- convert IN OUT [options]
+  quorum [start [--browser]]         opens the app
+  quorum convert IN OUT [options]    in a checkout: npm run -s quorum -- convert IN OUT
+  quorum convert --schema            prints the JSON Schema of the json format
+  quorum relay --help                the sync server
 
-Reads a meeting from IN (.md .html .json .quorum) and writes it to OUT (.md .html .json .quorum .pdf).
+convert reads a meeting from IN (.md .html .json .quorum)
+and writes it to OUT (${FORMAT_IDS.map((id) => `.${id}`).join(' ')}).
 OUT may be - for standard output; then --to says the format.
 
-  --to FORMAT          md, html, json, quorum or pdf, whatever OUT is called
+  --to FORMAT          the format, whatever OUT is called
   --zone NAME          time zone of the meeting, e.g. America/Phoenix; it is never guessed
-  --agenda             write the agenda instead of the minutes (html, pdf, md)
-  --days 1,3           only these days (html, pdf, md)
-  --paper A4|Letter    paper of html and pdf; A4 is usual
-  --no-preparation     leave out preparation notes (html, pdf, md)
-  --dial-in            show phone numbers and access details (--no-dial-in hides them)
-  --status TEXT        e.g. "Minutes v2" instead of "Draft minutes"
+  --language CODE      of labels and dates: ${LANGUAGES.join(', ')}; otherwise the meeting's
   --help, --version
 
-What was understood and what was not goes to standard error. A PDF is printed by Chromium or Chrome; QUORUM_CHROMIUM names
-one that is in no usual place. The form of .json and .quorum is described in shared/publish/meeting-json.md.
+What to write instead of the minutes (for csv: instead of the attendance):
+  --agenda             the agenda
+  --pack               the agenda followed by its attached PDFs (pdf, eml)
+  --decisions          the decisions only
+  --actions            the action items only; with --person NAME, those of one person
+
+What the copy shows (json and quorum always hold everything, confidential items too):
+  --days 1,3           only these days
+  --no-preparation     leave out preparation notes
+  --dial-in            show phone numbers and passcodes (--no-dial-in hides them)
+  --confidential       include confidential items
+  --status TEXT        e.g. "Minutes v2" instead of "Draft minutes"
+  --paper A4|Letter    A4 unless given
+  --logo FILE          a picture above the title
+  --footer TEXT        a line at the foot of every page
+  --approval           lines for approval and signatures
+  --embed              the PDF can be reopened in Quorum
+  --no-recurring       the calendar entry of a repeating meeting covers this date only
+
+What was understood, and any warnings, go to standard error. The formats are described in docs/formats.md.
 
 Exit code: 0 done; 2 cannot be done, with one line that says why.
 `;

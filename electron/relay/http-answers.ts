@@ -64,7 +64,9 @@ export function createAnswerer(
       const headers = isTrustworthy(request) ? all : withoutOpener(all);
       const mayShrink =
         body.length > SMALL &&
-        WORTH_COMPRESSING.test(headers['Content-Type'] ?? '') &&
+        // Compressing the PDF engine takes longer than sending it to this same computer.
+        (WORTH_COMPRESSING.test(headers['Content-Type'] ?? '') ||
+          (pathname.endsWith('.wasm') && !/^(?:localhost|127\.)/.test(request.headers.host ?? ''))) &&
         /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''));
       const sent = mayShrink ? await shrink(body) : body;
       const encoding = mayShrink ? { 'Content-Encoding': 'gzip', Vary: 'Accept-Encoding' } : {};

@@ -3,7 +3,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { findAppFile, readAppFile } from './app-files.ts';
-import { contentSecurityPolicy, withNonce } from './csp.ts';
+import { contentSecurityPolicy, EXPORT_WORKER_PATH, EXPORT_WORKER_POLICY, withNonce } from './csp.ts';
 
 export interface AppAnswer {
   readonly status: number;
@@ -34,6 +34,7 @@ export async function answerForApp(
     status: 200,
     headers: {
       ...policyHeaders(nonce),
+      ...(EXPORT_WORKER_PATH.test(pathname) && { 'Content-Security-Policy': EXPORT_WORKER_POLICY }),
       'Content-Type': file.type,
       // Files under assets/ carry a hash of their content in their name.
       'Cache-Control': pathname.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache',

@@ -25,6 +25,13 @@ export function withNonce(html: string, nonce: string): string {
   return html.replace(/<head(?:\s[^>]*)?>/i, (head) => `${head}<meta property="csp-nonce" nonce="${nonce}">`);
 }
 
+/** The script of the worker that typesets PDFs. A worker has the policy that its script was served with. */
+export const EXPORT_WORKER_PATH = /^\/assets\/export-worker-[\w-]+\.js$/;
+
+/** That worker alone may compile WebAssembly. It evaluates no strings, and reaches only the app's own files. */
+export const EXPORT_WORKER_POLICY =
+  "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'";
+
 /** A page to be printed brings everything with it and runs nothing. */
 export const PRINT_POLICY = [
   "default-src 'none'",

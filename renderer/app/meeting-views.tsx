@@ -44,6 +44,7 @@ export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewPr
         <Publish
           itemPath={itemPath}
           changesHref={(version) => `#${historyPath(place.id, `now-${version}`)}`}
+          sendsMinutes={place.item === 'send'}
           pdfWished={pdfWished}
           onPdfAnswered={onPdfAnswered}
         />
@@ -65,10 +66,10 @@ function Actions() {
 }
 
 function Publish(
-  props: RecordViewProps & { readonly changesHref: (version: string) => string } & Pick<
-      MeetingViewProps,
-      'pdfWished' | 'onPdfAnswered'
-    >,
+  props: RecordViewProps & {
+    readonly changesHref: (version: string) => string;
+    readonly sendsMinutes: boolean;
+  } & Pick<MeetingViewProps, 'pdfWished' | 'onPdfAnswered'>,
 ) {
   const record = useRecord();
   return <LazyView code={VIEWS.publish} props={{ ...props, record }} waiting={<Busy />} />;

@@ -15,6 +15,19 @@ export async function copyText(text: string): Promise<boolean> {
   return copyBySelection(text);
 }
 
+/** Formatted for programs that take that, `text` for the others. Call it from a press; it also works over plain http. */
+export async function copyRichText(html: string, text: string): Promise<boolean> {
+  const fill = (event: ClipboardEvent): void => {
+    event.clipboardData?.setData('text/html', html);
+    event.clipboardData?.setData('text/plain', text);
+    event.preventDefault();
+  };
+  document.addEventListener('copy', fill, true);
+  const copied = copyBySelection(text);
+  document.removeEventListener('copy', fill, true);
+  return copied || copyText(text);
+}
+
 function copyBySelection(text: string): boolean {
   const focused = document.activeElement;
   const area = document.createElement('textarea');

@@ -3,6 +3,7 @@
 
 import { matchPrecache, type PrecacheEntry, precacheAndRoute } from 'workbox-precaching';
 import { NavigationRoute, registerRoute } from 'workbox-routing';
+import { ON_DEMAND_ASSET } from './on-demand-assets.ts';
 
 /** Every file of this build, from the build. */
 const files: PrecacheEntry[] = import.meta.env.QUORUM_FILES;
@@ -23,6 +24,25 @@ async function answerWithPage({ request }: { request: Request }): Promise<Respon
   return (await matchPrecache(PAGE)) ?? answer ?? Response.error();
 }
 
+/** One cache for each on-demand file or folder of this build. Their names change with their content. */
+const onDemand: readonly string[] = import.meta.env.QUORUM_ON_DEMAND;
+
+async function cacheFirst({ request }: { request: Request }): Promise<Response> {
+  const cache = await caches.open(ON_DEMAND_ASSET.exec(request.url)?.[0] ?? '');
+  const kept = await cache.match(request);
+  if (kept) return kept;
+  const response = await fetch(request);
+  // A full disk must not fail the export.
+  if (response.ok) await cache.put(request, response.clone()).catch(console.warn);
+  return response;
+}
+
+addEventListener('activate', async () => {
+  for (const name of await caches.keys()) {
+    if (ON_DEMAND_ASSET.test(name) && !onDemand.includes(name)) await caches.delete(name);
+  }
+});
+registerRoute(ON_DEMAND_ASSET, cacheFirst);
 // First, or the kept page would be taken for the address of the folder.
 registerRoute(new NavigationRoute(answerWithPage, { allowlist: [/\/(?:index\.html)?(?:\?|$)/] }));
 precacheAndRoute(files);

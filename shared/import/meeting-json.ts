@@ -1,4 +1,4 @@
-// Reads the written form of a whole meeting (shared/publish/meeting-json.md). Nothing in the file is trusted: what comes out has
+// Reads the written form of a whole meeting (docs/formats.md). Nothing in the file is trusted: what comes out has
 // the shape of the types, its texts pass the schema, and references to what is not there are left out.
 
 import * as v from 'valibot';

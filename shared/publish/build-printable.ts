@@ -1,95 +1,110 @@
-// From a meeting and what is asked for to the document that is printed. What must not be seen is cut from the record
-// first; everything after that works on the cut record.
+// Lays a redacted meeting out as a document.
 
-import { formatDate, wallTime } from '../domain/calendar/zones.ts';
-import type { DayId } from '../domain/ids.ts';
-import type { Day, MeetingRecord } from '../domain/meeting.ts';
-import { formatClock } from '../domain/plan/plan-times.ts';
-import type { Instant, TimeZone } from '../domain/time.ts';
-import { buildAttachments, buildClosing, buildProposals } from './build-annex.ts';
-import { createBuildContext } from './build-context.ts';
-import { buildDays } from './build-days.ts';
-import { buildFacts, buildSubtitle, meetingDates } from './build-head.ts';
-import { noteTakers } from './build-people.ts';
-import { buildTimes, TIMES_TITLE } from './build-times.ts';
-import { cutRecord } from './cut-record.ts';
-import { gatherSummary, printedItems } from './gather-summary.ts';
-import type { ContentsEntry, Printable } from './printable.ts';
-import type { PublishOptions } from './publish-options.ts';
-import { statusWords } from './published.ts';
-import { withoutConfidential } from './without-confidential.ts';
+import type { MeetingRecord } from '../domain/meeting.ts';
+import { attachmentsTable, closingLine, nextMeetings, proposalsTable, timesTable } from './layout/annex.ts';
+import { estimateLines, paragraph, spans, textOfSpans, words } from './layout/blocks.ts';
+import { type Context, createContext } from './layout/context.ts';
+import { agendaOfDay, minutesOfDay } from './layout/days.ts';
+import { approvalBlock, factsTable, noteTakerOf, subtitleOf } from './layout/head.ts';
+import type { Block, Printable } from './layout/model.ts';
+import { cancelledTable, registersOf, registerTable } from './layout/registers.ts';
+import type { PlacedLines } from './layout/rich-text.ts';
+import { meetingDates, stampWords } from './layout/times.ts';
+import { hasMinutes, isExtract, MAX_FOOTER, type PublishOptions } from './publish-options.ts';
+import { type Copy, redact } from './redact.ts';
 
-export function buildPrintable(whole: MeetingRecord, options: PublishOptions): Printable {
-  const record = options.confidential ? whole : withoutConfidential(whole);
-  const cut = cutRecord(record, options);
-  const context = createBuildContext(record, cut.record, options);
-  const dayNumbers = new Map<DayId, number>(record.days.map((day, index) => [day.id, index + 1]));
-  const numberOf = (day: Pick<Day, 'id'>) => dayNumbers.get(day.id) ?? 0;
-  const days = buildDays(cut.record, context, numberOf);
-  const title = record.meta.title.trim() || 'Untitled meeting';
-  const body = {
-    summary: options.summary && options.what === 'minutes' ? gatherSummary(days) : null,
-    days,
-    next: record.next,
-    attachments: buildAttachments(cut.record, context),
-    proposals: buildProposals(cut.record, context),
-    times: buildTimes(cut.record, context, numberOf),
-  };
+export { stampWords };
+
+/** Minutes of one day get a table of contents from about three pages on. */
+const CONTENTS_FROM_LINES = 110;
+const CONTENTS_FROM_ENTRIES = 5;
+const CHARACTERS_PER_LINE = 95;
+const LONGEST_IN_FOOTER = 50;
+
+export function buildPrintable(record: MeetingRecord, options: PublishOptions): Printable {
+  return layOut(redact(record, options));
+}
+
+export function layOut(copy: Copy): Printable {
+  const context = createContext(copy);
+  const { title, status, options, t } = context;
+  const subtitle = subtitleOf(context);
   return {
-    what: options.what,
+    language: copy.language,
     paper: options.paper,
     title,
-    series: record.meta.series,
-    status: options.status ?? statusWords(whole, options.what),
-    stamp: stampWords(options.now, context.zone),
-    subtitle: buildSubtitle(cut.record, context),
-    dates: meetingDates(cut.record),
-    authors: noteTakers(record).map((person) => person.name),
-    facts: buildFacts(cut.record, context),
-    leftOut: cut.leftOut,
-    contents: buildContents(body),
-    closing: buildClosing(cut.record, context),
-    ...body,
+    status,
+    description: words(' · ', status, subtitle),
+    authors: [noteTakerOf(context)].filter((name) => name !== ''),
+    masthead: [copy.record.meta.series, `${status}, ${stampWords(options.now, copy.zone, copy.locale)}`],
+    logo: options.logo?.startsWith('data:image/')
+      ? { type: 'image', src: options.logo, alt: t('logo'), width: null }
+      : null,
+    footer: [
+      words(
+        ' · ',
+        shorten(title, LONGEST_IN_FOOTER),
+        meetingDates(context),
+        shorten(status, LONGEST_IN_FOOTER),
+      ),
+      shorten(options.footer ?? '', MAX_FOOTER),
+    ],
+    blocks: [
+      { type: 'heading', level: 1, spans: spans(title) },
+      ...paragraph(subtitle, 'subtitle'),
+      ...bodyOf(context),
+    ],
   };
 }
 
-/** Without any zone to speak in, the date alone: in UTC it may be off by one, the hour would simply be wrong. */
-export function stampWords(now: Instant, zone: TimeZone | null): string {
-  if (zone === null) return formatDate(wallTime(now, 'UTC' as TimeZone).date, 'long');
-  const { date, minutes } = wallTime(now, zone);
-  return `${formatDate(date, 'long')} ${formatClock(minutes)}`;
+function bodyOf(context: Context): readonly Block[] {
+  const { record, options, leftOut, t } = context;
+  const head = [
+    ...factsTable(context),
+    ...paragraph(leftOut.length === 0 ? '' : t('leftOut', leftOut.join(', ')), 'small'),
+  ];
+  const annex = [...attachmentsTable(context), ...proposalsTable(context), ...timesTable(context)];
+  if (!hasMinutes(options.what)) {
+    return [
+      ...head,
+      ...record.days.flatMap((day) => agendaOfDay(day, context)),
+      ...nextMeetings(context),
+      ...annex,
+    ];
+  }
+  const lines: PlacedLines = new Map();
+  const days = record.days.flatMap((day) => minutesOfDay(day, context, lines));
+  const registers = registersOf(lines, context).flatMap((each) => registerTable(each, context));
+  if (isExtract(options.what)) return registers;
+
+  const severalDays = record.days.length > 1;
+  const body = [
+    ...(options.summary ? [...registers, ...cancelledTable(context)] : []),
+    ...days,
+    ...closingLine(context),
+    ...nextMeetings(context),
+    ...approvalBlock(context),
+    // The annex ends the last day's running head.
+    ...annex.map((block, index) => (index === 0 && severalDays ? { ...block, runningHead: '' } : block)),
+  ];
+  const isLong = severalDays || estimateLines(days, CHARACTERS_PER_LINE) >= CONTENTS_FROM_LINES;
+  return [...head, ...(isLong ? contentsOf(body, context) : []), ...body];
 }
 
-type Body = Pick<Printable, 'summary' | 'days' | 'next' | 'attachments' | 'proposals' | 'times'>;
-
-function buildContents({
-  summary,
-  days,
-  next,
-  attachments,
-  proposals,
-  times,
-}: Body): readonly ContentsEntry[] {
-  const section = (present: boolean, title: string, anchor: string): readonly ContentsEntry[] =>
-    present ? [{ level: 1, number: '', title, anchor }] : [];
+function contentsOf(body: readonly Block[], { t }: Context): readonly Block[] {
+  const entries = body.flatMap((block) =>
+    block.type === 'heading' && block.anchor
+      ? [{ level: block.level - 1, text: shorten(textOfSpans(block.spans), 120), anchor: block.anchor }]
+      : [],
+  );
+  if (entries.length < CONTENTS_FROM_ENTRIES) return [];
   return [
-    ...section((summary?.decisions.length ?? 0) > 0, 'Decisions', 'decisions'),
-    ...section((summary?.actions.length ?? 0) > 0, 'Action items', 'actions'),
-    ...section((summary?.questions.length ?? 0) > 0, 'Open questions', 'questions'),
-    ...section((summary?.topics.length ?? 0) > 0, 'Parked topics', 'topics'),
-    ...section((summary?.cancelled.length ?? 0) > 0, 'Cancelled items', 'cancelled'),
-    ...days.flatMap((day): readonly ContentsEntry[] => [
-      { level: 1, number: '', title: day.heading, anchor: day.anchor },
-      ...printedItems([day]).map(({ number, title, anchor }) => ({
-        level: 2 as const,
-        number,
-        title,
-        anchor,
-      })),
-    ]),
-    ...section(next.length > 0, 'Next meetings', 'next-meetings'),
-    ...section(attachments.length > 0, 'Attachments', 'attachments'),
-    ...section(proposals.length > 0, 'Proposals', 'proposals'),
-    ...section(times.length > 0, TIMES_TITLE, 'planned-actual'),
+    { type: 'heading', level: 2, spans: spans(t('contents')) },
+    { type: 'contents', entries },
   ];
+}
+
+function shorten(text: string, limit: number): string {
+  const characters = [...text.replace(/\s+/gu, ' ').trim()];
+  return characters.length > limit ? `${characters.slice(0, limit - 1).join('')}…` : characters.join('');
 }

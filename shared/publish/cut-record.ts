@@ -1,59 +1,61 @@
-// What a copy must not contain is taken out of the record before anything is built from it, so no writer can leak it.
+// Removes the parts that the options switch off, and what no copy prints: template hints and empty bullets. Part of redact.ts.
 
 import { isImportSource } from '../domain/files/import-source.ts';
-import type { Day, JoinWay, MeetingRecord, RecordItem } from '../domain/meeting.ts';
+import type { Day, MeetingRecord, RecordItem } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
+import { BUILT_IN_TEMPLATES } from '../domain/plan/templates.ts';
 import { plainText } from '../domain/registers/registers.ts';
-import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
-import type { PublishOptions } from './publish-options.ts';
+import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../text/rich-text.ts';
+import { type Translate, translator } from './labels/labels.ts';
+import { hasMinutes, type PublishOptions } from './publish-options.ts';
 
 export interface Cut {
   readonly record: MeetingRecord;
-  /** What was taken out by the switches, counted, in words: "preparation notes of 17 items". */
+  /** What the switches removed, in words: "preparation notes". */
   readonly leftOut: readonly string[];
 }
 
-/** The record as far as `options` lets it be seen. Minutes are no loss in an agenda, and are not counted there. */
-export function cutRecord(record: MeetingRecord, options: PublishOptions): Cut {
-  const leftOut: string[] = [];
-  const note = (count: number, words: (count: number) => string): void => {
-    if (count > 0) leftOut.push(words(count));
-  };
+const TEMPLATE_HINTS: ReadonlySet<string> = new Set(
+  BUILT_IN_TEMPLATES.flatMap(({ days }) =>
+    days.flat().flatMap(({ items }) => items.flatMap(({ prep }) => prep ?? [])),
+  ),
+);
 
+export function cutRecord(
+  record: MeetingRecord,
+  options: PublishOptions,
+  t: Translate = translator('en'),
+): Cut {
+  const minutes = hasMinutes(options.what);
   const days = record.days.filter((day) => options.days === null || options.days.includes(day.id));
-  note(record.days.length - days.length, (n) => `${n} of ${record.days.length} days`);
-
-  const kept: MeetingRecord = { ...record, days };
-  if (!options.preparation) {
-    const withPreparation = agendaItems(kept.days).filter((item) => !isEmptyText(item.prep)).length;
-    note(withPreparation, (n) => `preparation notes of ${n} ${n === 1 ? 'item' : 'items'}`);
-  }
-  const logistics = options.dialIn ? record.logistics : record.logistics.flatMap(withoutAccess);
-  if (!options.dialIn) {
-    const touched = record.logistics.filter((way) => withoutAccess(way)[0] !== way).length;
-    note(touched, () => 'dial-in details');
-  }
-  const attachments = record.attachments.filter((file) => !isImportSource(file));
-  if (!options.attachments) note(attachments.length, (n) => `${n} attachments`);
-  if (!options.proposals && options.what === 'minutes') {
-    note(record.proposals.length, (n) => `${n} proposals`);
-  }
-  if (options.proposals && !options.comments) {
-    note(record.comments.length, (n) => `${n} ${n === 1 ? 'comment' : 'comments'} on proposals`);
-  }
-
+  const items = agendaItems(days);
+  const printed = new Set(items.map(({ id }) => id));
+  const attachments = record.attachments.filter(
+    (file) =>
+      !isImportSource(file) && (file.item === null || options.days === null || printed.has(file.item)),
+  );
+  const leftOut = [
+    days.length < record.days.length && t('someDays', record.days.length - days.length, record.days.length),
+    !options.preparation &&
+      items.some(({ prep }) => !isEmptyText(withoutHints(prep))) &&
+      t('omitPreparation'),
+    !options.attachments && attachments.length > 0 && t('omitAttachments'),
+    !options.proposals && minutes && record.proposals.length > 0 && t('omitProposals'),
+    options.proposals && !options.comments && record.comments.length > 0 && t('omitComments'),
+  ];
   return {
     record: {
-      ...kept,
+      ...record,
       days: days.map((day) => cutDay(day, options)),
-      logistics,
       comments: options.proposals && options.comments ? record.comments : [],
-      attendance: options.what === 'minutes' ? record.attendance : [],
-      run: options.what === 'minutes' && options.actualTimes ? record.run : [],
+      attendance: minutes ? record.attendance : [],
+      run: minutes && options.actualTimes ? record.run : [],
       attachments: options.attachments ? attachments : [],
-      proposals: options.proposals ? record.proposals : [],
+      proposals: options.proposals
+        ? record.proposals.map((each) => ({ ...each, notes: withoutHints(each.notes) }))
+        : [],
     },
-    leftOut,
+    leftOut: leftOut.filter((words) => words !== false),
   };
 }
 
@@ -64,16 +66,30 @@ export function isEmptyText(doc: RichDoc): boolean {
 function cutDay(day: Day<RecordItem>, options: PublishOptions): Day<RecordItem> {
   const cutItem = (item: RecordItem): RecordItem => ({
     ...item,
-    prep: options.preparation ? item.prep : EMPTY_RICH_DOC,
-    minutes: options.what === 'minutes' ? item.minutes : EMPTY_RICH_DOC,
+    prep: options.preparation ? withoutHints(item.prep) : EMPTY_RICH_DOC,
+    minutes: hasMinutes(options.what) ? tidy(item.minutes.content) : EMPTY_RICH_DOC,
     slots: item.slots.map(cutItem),
   });
   return { ...day, blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(cutItem) })) };
 }
 
-/** A link stays as the place the meeting was held at, but passcodes and the like beside it go. */
-function withoutAccess(way: JoinWay): readonly JoinWay[] {
-  if (way.kind === 'phone' || way.kind === 'room') return [];
-  if (way.kind === 'link' && way.details !== '') return [{ ...way, details: '' }];
-  return [way];
+function withoutHints({ content }: RichDoc): RichDoc {
+  return tidy(content.filter((block) => block.type !== 'paragraph' || !TEMPLATE_HINTS.has(plainText(block))));
+}
+
+function tidy(blocks: readonly RichBlock[]): RichDoc {
+  const content = withoutEmptyBullets(blocks);
+  return content.length === 0 ? EMPTY_RICH_DOC : { type: 'doc', content };
+}
+
+function withoutEmptyBullets(blocks: readonly RichBlock[]): readonly RichBlock[] {
+  return blocks.flatMap((block): readonly RichBlock[] => {
+    if (block.type !== 'bulletList' && block.type !== 'orderedList') return [block];
+    const content = block.content
+      .map((item) => ({ ...item, content: withoutEmptyBullets(item.content) }))
+      .filter((item) =>
+        item.content.some((part) => part.type !== 'paragraph' || plainText(part).trim() !== ''),
+      );
+    return content.length === 0 ? [] : [{ ...block, content }];
+  });
 }

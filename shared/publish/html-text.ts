@@ -2,7 +2,7 @@
 
 // Control characters but tab and line end, and the characters that reorder or override the direction of what follows them.
 // Direction is set by `dir="auto"` and `<bdi>` instead, which cannot reach beyond their element.
-const UNPRINTABLE = /(?![\t\n])\p{Cc}|[\u202a-\u202e\u2066-\u2069\ufeff\ufff9-\ufffb]/gu;
+const UNPRINTABLE = /(?![\t\n])\p{Cc}|[\u202a-\u202e\u2066-\u2069\ufeff\ufff9-\ufffb\ufffe\uffff]/gu;
 const LONE_SURROGATE = /\p{Surrogate}/gu;
 const SPECIAL: Readonly<Record<string, string>> = {
   '&': '&amp;',

@@ -1,7 +1,19 @@
-import type { AttachmentId, DayId } from '../domain/ids.ts';
+import type { AttachmentId, DayId, PersonId } from '../domain/ids.ts';
 import type { Instant, TimeZone } from '../domain/time.ts';
 
-export type PublishWhat = 'minutes' | 'agenda';
+/** `pack` is the agenda followed by its attached PDFs. */
+export const PUBLISH_WHATS = ['minutes', 'agenda', 'actions', 'decisions', 'pack'] as const;
+export type PublishWhat = (typeof PUBLISH_WHATS)[number];
+
+/** One table taken from the minutes. */
+export const isExtract = (what: PublishWhat): boolean => what === 'actions' || what === 'decisions';
+export const hasMinutes = (what: PublishWhat): boolean => what === 'minutes' || isExtract(what);
+
+/** Characters. */
+export const MAX_FOOTER = 200;
+/** Bytes. */
+export const MAX_LOGO = 5_000_000;
+
 export type Paper = 'A4' | 'Letter';
 
 /** What a published copy contains. A part switched off is left out everywhere: contents, links and bookmarks too. */
@@ -27,6 +39,18 @@ export interface PublishOptions {
   readonly confidential: boolean;
   /** What the copy calls itself, instead of what the record says: "Draft minutes", "Minutes, version 2", "Agenda". */
   readonly status?: string;
+  /** With `actions`: only those of this person. */
+  readonly person?: PersonId | undefined;
+  /** A `data:` address, printed above the title. */
+  readonly logo?: string;
+  /** A line at the foot of every page. */
+  readonly footer?: string;
+  /** Lines for the date of approval and for signatures, at the end of the minutes. */
+  readonly approval?: boolean;
+  /** The PDF carries what it prints as data, so that Quorum can reopen it. */
+  readonly embed?: boolean;
+  /** `false`: the calendar entry of a repeating meeting covers this date only. */
+  readonly recurring?: boolean;
   readonly now: Instant;
   /** The images of the texts as `data:` addresses, by file; one that is not here is named in its place. */
   readonly images?: ReadonlyMap<AttachmentId, string>;
@@ -36,7 +60,7 @@ export interface PublishOptions {
 
 /** The usual copy: minutes without ways to dial in, an agenda with them and without what only minutes have. */
 export function defaultPublishOptions(what: PublishWhat, now: Instant): PublishOptions {
-  const minutes = what === 'minutes';
+  const minutes = hasMinutes(what);
   return {
     what,
     days: null,

@@ -5,7 +5,6 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MeetingRecord, Publication } from '../domain/meeting.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
-import type { PublishWhat } from './publish-options.ts';
 import { hiddenLines } from './without-confidential.ts';
 
 export interface Published {
@@ -22,15 +21,6 @@ export function latestPublished(record: MeetingRecord): Published | null {
   if (!publication) return null;
   const isAmended = publication.seal !== sealRecord(record);
   return { version: record.publications.length, publication, isAmended };
-}
-
-/** What a copy calls itself. */
-export function statusWords(record: MeetingRecord, what: PublishWhat): string {
-  if (what === 'agenda') return 'Agenda';
-  const published = latestPublished(record);
-  if (!published) return 'Draft minutes';
-  const { version, isAmended } = published;
-  return isAmended ? `Minutes, changed since version ${version}` : `Minutes, version ${version}`;
 }
 
 /** What is kept of the record when it is published: what it says, and which numbers its lines have. */

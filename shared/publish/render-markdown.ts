@@ -1,10 +1,9 @@
-// A meeting as Markdown to read, to keep in a wiki, and to import again; the flavour is described in meeting-json.md.
+// A meeting as Markdown to read, to keep in a wiki, and to import again; the flavour is described in docs/formats.md.
 
 import type { ItemId, ProposalId } from '../domain/ids.ts';
 import type {
   Attachment,
   Comment,
-  Day,
   JoinWay,
   JoinWayKind,
   MeetingRecord,
@@ -13,51 +12,55 @@ import type {
   PersonKind,
   RecordProposal,
 } from '../domain/meeting.ts';
-import { itemNumbers } from '../domain/registers/registers.ts';
-import { type BuildContext, createBuildContext } from './build-context.ts';
-import { stampWords } from './build-printable.ts';
-import { buildTimes, TIMES_TITLE } from './build-times.ts';
-import { cutRecord, isEmptyText } from './cut-record.ts';
-import { fieldList, joinParts, type MarkdownScene, people, renderDayMarkdown } from './markdown-days.ts';
-import { renderRichMarkdown } from './markdown-rich.ts';
-import { escapeLineStart, fieldText } from './markdown-text.ts';
-import type { PrintTimes } from './printable.ts';
+import { isEmptyText } from './cut-record.ts';
+import { timesTable } from './layout/annex.ts';
+import { textOf } from './layout/blocks.ts';
+import { type Context, createContext } from './layout/context.ts';
+import { stampWords } from './layout/times.ts';
+import {
+  fieldList,
+  joinParts,
+  type MarkdownScene,
+  people,
+  renderDayMarkdown,
+} from './markdown/markdown-days.ts';
+import { renderRichMarkdown } from './markdown/markdown-rich.ts';
+import { escapeLineStart, fieldText } from './markdown/markdown-text.ts';
 import type { PublishOptions } from './publish-options.ts';
-import { statusWords } from './published.ts';
-import { withoutConfidential } from './without-confidential.ts';
+import { type Copy, redact } from './redact.ts';
 
 export const MARKDOWN_MARK = '<!-- quorum.meeting 1 -->';
 
 interface Scene extends MarkdownScene {
   readonly numberOfItem: (id: ItemId | null) => string;
-  readonly attendanceOf: BuildContext['attendanceOf'];
+  readonly attendanceOf: Context['attendanceOf'];
 }
 
-export function renderMarkdown(known: MeetingRecord, options: PublishOptions): string {
-  const whole = options.confidential ? known : withoutConfidential(known);
-  const { record } = cutRecord(whole, options);
-  const context = createBuildContext(whole, record, options);
-  const numbers = itemNumbers(whole);
+export function renderMarkdown(record: MeetingRecord, options: PublishOptions): string {
+  return writeMarkdown(redact(record, options));
+}
+
+export function writeMarkdown(copy: Copy): string {
+  const { record, options, itemNumbers: numbers } = copy;
+  const context = createContext(copy);
   const scene: Scene = {
     nameOf: context.nameOf,
     zone: record.meta.timeZone,
     attendanceOf: context.attendanceOf,
-    decisionNumber: context.decisionNumber,
-    decisionNumberOf: context.decisionNumberOf,
-    remarkNumber: context.remarkNumber,
-    fileNameOf: context.fileNameOf,
+    lineNumber: copy.lineNumber,
+    decisionNumberOf: copy.decisionNumber,
+    fileNameOf: (id) => copy.pictures.find((file) => file.id === id)?.name ?? '',
+    isOneDay: copy.days.size === 1,
     numberOf: (item) => numbers.get(item.id) ?? '',
     numberOfItem: (id) => (id === null ? '' : (context.referTo(id)?.number ?? '')),
   };
-  const dayNumbers = new Map(whole.days.map((day, index) => [day.id, index + 1]));
-  const numberOfDay = (day: Pick<Day, 'id'>) => dayNumbers.get(day.id) ?? 0;
   const parts = [
     `${MARKDOWN_MARK}\n# ${fieldText(record.meta.title) || 'Untitled meeting'}`,
-    `*${fieldText(options.status ?? statusWords(known, options.what))}, ${stampWords(options.now, context.zone)}*`,
-    renderFacts(record),
+    `*${fieldText(copy.status)}, ${stampWords(options.now, copy.zone, copy.locale)}*`,
+    renderFacts(record, scene),
     titled('## Ways to join', record.logistics.map(renderWay)),
     renderPeople(record, scene),
-    ...record.days.map((day) => renderDayMarkdown(day, numberOfDay(day), scene)),
+    ...record.days.map((day) => renderDayMarkdown(day, copy.days.get(day.id)?.number ?? 0, scene)),
     joinParts([
       record.proposals.length === 0 ? '' : '## Proposals',
       ...record.proposals.map((proposal) => renderProposal(proposal, record, scene)),
@@ -67,7 +70,7 @@ export function renderMarkdown(known: MeetingRecord, options: PublishOptions): s
       record.attachments.map((file) => renderAttachment(file, scene)),
     ),
     titled('## Next meetings', record.next.map(renderNext)),
-    renderTimes(buildTimes(record, context, numberOfDay)),
+    renderTimes(context),
   ];
   return `${joinParts(parts)}\n`;
 }
@@ -76,14 +79,16 @@ function titled(heading: string, lines: readonly string[]): string {
   return lines.length === 0 ? '' : `${heading}\n\n${lines.join('\n')}`;
 }
 
-function renderFacts({ meta, days }: MeetingRecord): string {
+function renderFacts({ meta, days }: MeetingRecord, { isOneDay }: Scene): string {
   const dates = days.map((day) => day.date).sort();
   const [first = ''] = dates;
   const last = dates.at(-1) ?? '';
   return fieldList([
     ['Series', fieldText(meta.series)],
-    ['Dates', first === last ? first : `${first} to ${last}`],
+    ['Subtitle', isOneDay ? fieldText(days[0]?.title ?? '') : ''],
+    [isOneDay ? 'Date' : 'Dates', first === last ? first : `${first} to ${last}`],
     ['Time zone', meta.timeZone ?? ''],
+    ['Language', meta.language ?? ''],
   ]);
 }
 
@@ -126,7 +131,6 @@ function renderPerson(person: Person, scene: Scene): string {
   const attended = person.kind === 'named' ? null : scene.attendanceOf(person);
   const guestOf = person.guestOf.map(scene.numberOfItem).filter((number) => number !== '');
   return dotted(person.name, [
-    ['email', person.email],
     ['organisation', person.organisation],
     ['role', person.role],
     ['remark', person.remark],
@@ -198,19 +202,13 @@ function renderNext({ title, dates, mode, note }: NextMeeting): string {
 }
 
 /** The one table of the file: numbers are compared down a column. */
-function renderTimes(days: readonly PrintTimes[]): string {
-  const line = (...cells: readonly string[]) => `| ${cells.join(' | ')} |`;
-  const parts = days.map(({ heading, times, rows, sums }) => [
-    `### ${fieldText(heading)}`,
-    times,
-    [
-      line('Started', 'Item', 'Planned min', 'Actual min', 'Over'),
-      line('---', '---', '---:', '---:', '---:'),
-      ...rows.map(({ item, start, planned, actual, over }) =>
-        line(start, `${item.number} ${fieldText(item.title)}`.trim(), planned, actual, over),
-      ),
-      ...sums.map(({ title, planned, actual, over }) => line('', title, planned, actual, over)),
-    ].join('\n'),
-  ]);
-  return joinParts([days.length === 0 ? '' : `## ${TIMES_TITLE}`, ...parts.flat()]);
+function renderTimes(context: Context): string {
+  const table = timesTable(context).find((block) => block.type === 'table');
+  if (!table) return '';
+  const [head = '', ...rows] = table.rows.map(({ cells }) => {
+    const texts = cells.map((cell) => fieldText(textOf(cell)));
+    return `| ${(texts.length === 1 ? ['', `**${texts[0]}**`, '', '', ''] : texts).join(' | ')} |`;
+  });
+  // The heading is part of the format: the reader skips the section by it.
+  return titled('## Planned against actual', [head, '| --- | --- | ---: | ---: | ---: |', ...rows]);
 }

@@ -1,12 +1,10 @@
-// The web page that leaves: the document to read and, in its head, the same meeting as data, from which Quorum opens it as it
-// was. Both are cut by the same options, and what the document never shows is not in the data either.
+// The web page export: the document to read and, in its head, the same meeting as data that Quorum can reopen.
 
 import type { MeetingRecord } from '../domain/meeting.ts';
-import { buildPrintable } from './build-printable.ts';
-import { cutRecord } from './cut-record.ts';
-import type { PublishOptions } from './publish-options.ts';
+import { layOut } from './build-printable.ts';
+import { isExtract, type PublishOptions } from './publish-options.ts';
+import { type Copy, embeddedRecord, redact } from './redact.ts';
 import { type HtmlOptions, renderHtml } from './render-html.ts';
-import { withoutConfidential } from './without-confidential.ts';
 import { writeMeetingJson } from './write-meeting-json.ts';
 
 export function renderWebPage(
@@ -14,16 +12,11 @@ export function renderWebPage(
   options: PublishOptions,
   html: Pick<HtmlOptions, 'fontCss'> = {},
 ): string {
-  const data = writeMeetingJson(shownRecord(record, options));
-  return renderHtml(buildPrintable(record, options), { ...html, data });
+  return writeWebPage(redact(record, options), html);
 }
 
-function shownRecord(known: MeetingRecord, options: PublishOptions): MeetingRecord {
-  const whole = options.confidential ? known : withoutConfidential(known);
-  const { record } = cutRecord(whole, options);
-  const people = record.people.map((person) => ({ ...person, email: '', timeZone: null }));
-  // The run and the attendance are of all days and items.
-  const isWhole = options.days === null && whole === known;
-  const ofDays = isWhole ? {} : { run: [], attendance: [] };
-  return { ...record, people, ...ofDays };
+export function writeWebPage(copy: Copy, html: Pick<HtmlOptions, 'fontCss'> = {}): string {
+  // A list of actions or decisions is no meeting.
+  if (isExtract(copy.options.what)) return renderHtml(layOut(copy), html);
+  return renderHtml(layOut(copy), { ...html, data: writeMeetingJson(embeddedRecord(copy)) });
 }

@@ -13,7 +13,7 @@ export function attachmentEntry(sha256: string): string {
 }
 
 /**
- * A meeting with its files (`.quorum`, see meeting-json.md). `attachments` are bytes by SHA-256 in hex; those no
+ * A meeting with its files (`.quorum`, see docs/formats.md). `attachments` are bytes by SHA-256 in hex; those no
  * attachment of the meeting lists are left out.
  */
 export function writeBundle(record: MeetingRecord, attachments: ReadonlyMap<string, Uint8Array>): Uint8Array {

@@ -69,9 +69,7 @@ describe('convert', () => {
       expect(runQuorum(['convert', input, out(name)])).toMatchObject({ code: 0, stdout: '' });
     }
     expect(readFileSync(out('a.md'), 'utf8')).toMatch(/^<!-- quorum\.meeting 1 -->/u);
-    expect(readFileSync(out('a.html'), 'utf8')).toMatch(
-      /^<!doctype html>[\s\S]*@font-face[\s\S]*Search index trial/u,
-    );
+    expect(readFileSync(out('a.html'), 'utf8')).toMatch(/^<!doctype html>[\s\S]*Search index trial/u);
     expect(listed()).toEqual(['a.html', 'a.markdown', 'a.md', 'a.quorum', 'meeting.json']);
   });
 
@@ -83,8 +81,8 @@ describe('convert', () => {
     });
   });
 
-  test('prints a PDF', () => {
-    expect(runQuorum(['convert', input, out('a.pdf'), '--paper', 'letter'])).toMatchObject({
+  test('writes a PDF without a browser', () => {
+    expect(runQuorum(['convert', input, out('a.pdf'), '--paper', 'letter'], { PATH: '' })).toMatchObject({
       code: 0,
       stdout: '',
     });
@@ -192,7 +190,9 @@ describe('bad input', () => {
       /d\.docx: cannot read this kind/u,
     ],
     ['a PDF as input', () => ['convert', file('d.pdf', 'x'), out('x.json')], /cannot read this kind/u],
-    ['an unknown output', () => ['convert', input, out('x.docx')], /x\.docx: cannot write this kind/u],
+    ['an unknown output', () => ['convert', input, out('x.odt')], /x\.odt: cannot write this kind/u],
+    ['a pack as Word', () => ['convert', input, out('x.docx'), '--pack'], /cannot be written as docx/u],
+    ['an unknown person', () => ['convert', input, out('x.md'), '--person', 'Zed'], /nobody in the meeting/u],
     [
       'a directory',
       () => ['convert', folder.concat('/dir.md'), out('x.json')],
@@ -211,7 +211,7 @@ describe('bad input', () => {
       /same file/u,
     ],
     ['no format for standard output', () => ['convert', input, '-'], /--to/u],
-    ['an unknown format', () => ['convert', input, '-', '--to', 'docx'], /'docx' is not known/u],
+    ['an unknown format', () => ['convert', input, '-', '--to', 'odt'], /'odt' is not known/u],
     [
       'an unknown zone',
       () => ['convert', input, '-', '--to', 'json', '--zone', 'Mars/Olympus'],
@@ -265,20 +265,10 @@ describe('bad input', () => {
     ]);
   });
 
-  test('without Chromium a PDF is refused in one line, and other formats still work', () => {
-    const environment = { QUORUM_CHROMIUM: out('no-such-chromium') };
-    expectRefused(runQuorum(['convert', input, out('x.pdf')], environment), /Install Chromium/u, [
-      'meeting.json',
-    ]);
-    expect(runQuorum(['convert', input, out('x.html')], environment).code).toBe(0);
-  });
-
-  test('a Chromium that does not start is one line too, and keeps the file that was there', () => {
-    const broken = file('chromium', '#!/bin/sh\nexit 1\n');
-    chmodSync(broken, 0o755);
+  test('a failed export is one line too, and keeps the file that was there', () => {
     file('x.pdf', 'old');
-    const run = runQuorum(['convert', input, out('x.pdf')], { QUORUM_CHROMIUM: broken });
-    expectRefused(run, /could not be started/u, ['chromium', 'meeting.json', 'x.pdf']);
+    const run = runQuorum(['convert', input, out('x.pdf'), '--logo', input]);
+    expectRefused(run, /must be a PNG/u, ['meeting.json', 'x.pdf']);
     expect(readFileSync(out('x.pdf'), 'utf8')).toBe('old');
     expect(existsSync(input)).toBe(true);
   });

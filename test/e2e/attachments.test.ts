@@ -1,4 +1,5 @@
 // Files of a meeting as its people use them: attached in each way, looked at in the app, and taken away together.
+
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +10,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
+import { exportAs } from './support/meeting.ts';
+import { choose } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 let app: App;
@@ -145,10 +148,11 @@ test('an image pasted into the minutes is a file of the item, in print, and in t
 
   await page.getByRole('link', { name: 'Publish', exact: true }).click();
   // Before it has begun, an agenda is offered.
-  await page.getByRole('radio', { name: 'Minutes', exact: true }).click();
-  const printed = page.frameLocator('iframe').getByRole('img', { name: 'Four boxes and an arrow' });
-  await printed.waitFor();
-  expect(await printed.evaluate((img: HTMLImageElement) => img.naturalWidth)).toBeGreaterThan(100);
+  await choose(page, 'Document', 'Minutes');
+  const printed = await exportAs(page, 'PDF');
+  expect(printed.includes('/Alt (Four boxes and an arrow)') && printed.includes('/Subtype /Image')).toBe(
+    true,
+  );
   await page.getByRole('radio', { name: /^Quorum file/ }).click();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save Quorum file' }).click();

@@ -6,6 +6,8 @@ import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 import { startApp } from './support/app.ts';
 import { shortcut } from './support/keys.ts';
+import { exportAs } from './support/meeting.ts';
+import { pdfText } from './support/publish.ts';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -69,13 +71,10 @@ test('who was in the room, from the roll to the published page', async () => {
     await page.keyboard.type('Nothing is moved this year');
     await page.clock.runFor(10 * 60_000);
 
-    // The frame of the published page refuses scripts, also the one that sets the clock, and says so.
-    expect(app.problems).toEqual([]);
     await view('Publish');
-    const paper = page.frameLocator('iframe');
-    await paper.getByText('17 in the room, without Jonas Lindqvist').waitFor();
-    await paper.getByText('until 09:20').waitFor();
-    await paper.getByText('from 09:15').waitFor();
+    const paper = pdfText(await exportAs(page, 'PDF'));
+    for (const words of ['17 in the room, without Jonas Lindqvist', 'until 09:20', 'from 09:15'])
+      expect(paper).toContain(words);
     await view('Actions');
     await page.getByRole('button', { name: /^Decisions/ }).click();
     await page.getByText('17 in the room, without Jonas Lindqvist').waitFor();

@@ -1,6 +1,6 @@
 // The whole job of a meeting, done by one person through the app's own window: import, plan, run, minute, close, open
 // again, publish. On the project's own page, and on the real one where ../shared is there.
-import { execFileSync } from 'node:child_process';
+
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +10,8 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
+import { exportAs } from './support/meeting.ts';
+import { pdfText } from './support/publish.ts';
 
 const OWN = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
 const REAL = join(ROOT, '..', 'shared', 'samples', 'virtual-f2f-page.md');
@@ -65,10 +67,7 @@ describe.each(pages)('a meeting from $name', ({ file, name }) => {
     await again.getByText('Ærøskøbing votes for 3 × 5 and “quotes” it').waitFor();
     expect(await page.getByRole('button', { name: /^Next/ }).isVisible()).toBe(true);
 
-    await view(page, 'Publish');
-    const frame = page.frameLocator('iframe');
-    await frame.getByText('Ærøskøbing votes for 3 × 5 and “quotes” it').first().waitFor();
-    expect(pdfText(await printed(page))).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
+    expect(pdfText(await exportAs(page, 'PDF'))).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
     expect(app.problems).toEqual([]);
   });
 });
@@ -79,21 +78,4 @@ async function view(page: Page, name: string): Promise<void> {
 
 async function expectSaved(page: Page): Promise<void> {
   await page.getByText('Saved on this computer').first().waitFor();
-}
-
-/** The page that Publish shows, printed by Chromium as a browser's print would. */
-async function printed(page: Page): Promise<Buffer> {
-  const html = await page.locator('iframe').evaluate((frame) => frame.getAttribute('srcdoc') ?? '');
-  const paper = await app.context.newPage();
-  await paper.setContent(html);
-  const pdf = await paper.pdf({ preferCSSPageSize: true, tagged: true, outline: true });
-  await paper.close();
-  return pdf;
-}
-
-function pdfText(pdf: Buffer): string {
-  return execFileSync('pdftotext', ['-enc', 'UTF-8', '-', '-'], { input: pdf, encoding: 'utf8' }).replace(
-    /\s+/g,
-    ' ',
-  );
 }

@@ -10,6 +10,8 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { type App, startApp } from './support/app.ts';
 import { shortcut } from './support/keys.ts';
+import { exportAs } from './support/meeting.ts';
+import { pdfText } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 const build = mkdtempSync(join(tmpdir(), 'quorum-build-'));
@@ -28,6 +30,9 @@ beforeAll(async () => {
   await openSample(page);
   await page.getByText('Saved on this computer').first().waitFor();
   await page.evaluate(() => navigator.serviceWorker.ready);
+  // The PDF engine is kept from its first use on.
+  await exportAs(page, 'PDF');
+  await page.getByRole('link', { name: 'Plan', exact: true }).click();
   await server.close();
 });
 
@@ -47,6 +52,7 @@ test('without its server the app opens with its meetings, and every screen of it
   await shows('Action items');
   await page.keyboard.press(shortcut('publish'));
   await shows('Publish minutes');
+  expect(pdfText(await exportAs(page, 'PDF'))).toContain('spring review');
   expect(app.problems).toEqual([]);
 });
 

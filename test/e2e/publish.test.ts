@@ -1,8 +1,11 @@
 // Minutes become a version that people can refer to, say when they were changed since, and keep to themselves what is
 // confidential.
+
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { exportAs } from './support/meeting.ts';
+import { pdfText, previewOf } from './support/publish.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 let app: App;
@@ -24,8 +27,8 @@ const view = (name: string) =>
   page.getByRole('navigation', { name: 'Views of the meeting' }).getByRole('link', { name }).click();
 const options = () => page.getByRole('region', { name: 'What to publish' });
 /** The copy as it will be; its margins repeat what it is called. */
-const copy = () => page.frameLocator('iframe').locator('body');
-const called = (words: string) => copy().locator('.running').getByText(words).first().waitFor();
+const copy = () => previewOf(page);
+const called = (words: string) => copy().getByText(words).first().waitFor();
 
 async function write(words: string): Promise<void> {
   await view('Run');
@@ -70,9 +73,10 @@ test('an item is marked confidential while it is spoken of, and copies know noth
   await page.keyboard.press('Enter');
   await page.locator('article').getByText('Confidential', { exact: true }).waitFor();
   await view('Publish');
-  await copy().getByRole('heading', { level: 1 }).waitFor();
-  expect(await copy().textContent()).not.toContain('Nobody may read this.');
-  expect(await copy().textContent()).not.toContain(title);
+  const printed = pdfText(await exportAs(page, 'PDF'));
+  expect(printed).toContain('spring review');
+  expect(printed).not.toContain('Nobody may read this.');
+  expect(printed).not.toContain(title);
   await options().getByText('Confidential items').click();
-  await copy().getByText('Nobody may read this.').waitFor();
+  expect(pdfText(await exportAs(page, 'PDF'))).toContain('Nobody may read this.');
 });

@@ -1,6 +1,6 @@
 import { ToggleButton } from 'react-aria-components/ToggleButton';
 import { ToggleButtonGroup } from 'react-aria-components/ToggleButtonGroup';
-import { FORMATS, type FormatId } from './formats.ts';
+import { EXPORT_FORMATS, FORMAT_IDS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import styles from './publish-view.module.css';
 
 export function FormatCards(props: {
@@ -14,15 +14,15 @@ export function FormatCards(props: {
       disallowEmptySelection
       selectedKeys={[props.value]}
       onSelectionChange={(keys) => {
-        const chosen = FORMATS.find(({ id }) => keys.has(id));
-        if (chosen) props.onChange(chosen.id);
+        const chosen = FORMAT_IDS.find((id) => keys.has(id));
+        if (chosen) props.onChange(chosen);
       }}
       className={styles.formats ?? ''}
     >
-      {FORMATS.map((format) => (
-        <ToggleButton key={format.id} id={format.id} className={styles.format ?? ''}>
-          <b>{format.name}</b>
-          <span className={styles.hint}>{format.hint}</span>
+      {FORMAT_IDS.map((id) => (
+        <ToggleButton key={id} id={id} className={styles.format ?? ''}>
+          <b>{EXPORT_FORMATS[id].name}</b>
+          <span className={styles.hint}>{EXPORT_FORMATS[id].hint}</span>
         </ToggleButton>
       ))}
     </ToggleButtonGroup>

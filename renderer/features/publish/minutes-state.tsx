@@ -114,8 +114,8 @@ function PublishDialog(props: {
           <b>Minutes, version {version}</b>. They stay in history as they are now.
         </p>
         <p>
-          They can still be changed; copies then say so, until you publish the next version. Progress of
-          action items and later files are no change. Action items and decisions keep the numbers they have.
+          They can still be changed; copies then say so, until you publish the next version. Task updates and
+          attachments don't count as edits. Action items and decisions keep the numbers they have.
         </p>
       </div>
     </Dialog>

@@ -1,123 +1,196 @@
-import type { Day } from '../../../shared/domain/meeting.ts';
-import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
+// The options of a copy. Only those are shown that make a difference to the chosen format and document.
+
+import { editMeta } from '../../../shared/doc/commands/meeting.ts';
+import { LANGUAGE_NAMES, LANGUAGES } from '../../../shared/domain/language.ts';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { EXPORT_FORMATS, type RedactedFormat } from '../../../shared/publish/export-formats.ts';
+import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
+import { isExtract, type PublishOptions, type PublishWhat } from '../../../shared/publish/publish-options.ts';
+import { countConfidential } from '../../../shared/publish/without-confidential.ts';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
+import { Select } from '../../ui/select.tsx';
 import { Switch } from '../../ui/switch.tsx';
+import { type Choices, hasBegun, type Part, partsKey } from './choices.ts';
+import { LetterheadForm } from './letterhead-form.tsx';
 import styles from './publish-view.module.css';
+import type { Choose } from './use-choices.ts';
 
-const ALL = 'all';
+const ALL = '*';
 
-type Part =
-  | 'summary'
-  | 'preparation'
-  | 'actualTimes'
-  | 'timesTable'
-  | 'dialIn'
-  | 'attachments'
-  | 'proposals'
-  | 'comments'
-  | 'confidential';
+export const WHAT_NAMES: Readonly<Record<PublishWhat, string>> = {
+  minutes: 'Minutes',
+  agenda: 'Agenda',
+  actions: 'Action items',
+  decisions: 'Decisions',
+  pack: 'Meeting pack',
+};
 
-const PARTS: readonly {
-  readonly part: Part;
+const LAID_OUT: readonly RedactedFormat[] = ['pdf', 'eml', 'docx', 'html'];
+const DOCUMENTS: readonly RedactedFormat[] = [...LAID_OUT, 'md'];
+
+interface PartSwitch {
   readonly label: string;
   readonly hint?: string;
-  readonly minutesOnly?: boolean;
-  /** It is a part of this one, and nothing without it. */
-  readonly of?: Part;
-}[] = [
-  { part: 'summary', label: 'Summary first', hint: 'decisions and actions on the front', minutesOnly: true },
-  { part: 'preparation', label: 'Preparation notes', hint: 'set smaller' },
-  { part: 'actualTimes', label: 'Planned and actual times', minutesOnly: true },
-  {
-    part: 'timesTable',
-    label: 'Planned against actual',
-    hint: 'a table of all items at the end',
-    minutesOnly: true,
-    of: 'actualTimes',
+  readonly formats: readonly RedactedFormat[];
+  readonly when?: (what: PublishWhat, record: MeetingRecord) => boolean;
+  /** It has no effect while this one is off. */
+  readonly needs?: Part;
+}
+
+const inMinutes = (what: PublishWhat): boolean => what === 'minutes';
+
+const PARTS: Readonly<Record<Part, PartSwitch>> = {
+  summary: {
+    label: 'Summary first',
+    hint: 'decisions and actions at the front',
+    formats: LAID_OUT,
+    when: inMinutes,
   },
-  { part: 'dialIn', label: 'Dial-in numbers', hint: 'leave out of public copies' },
-  { part: 'attachments', label: 'Attachments list' },
-  { part: 'proposals', label: 'Proposals', hint: 'what was suggested and what became of it' },
-  { part: 'comments', label: 'Comments on proposals', hint: 'leave out of public copies', of: 'proposals' },
-  { part: 'confidential', label: 'Confidential items', hint: 'off: nothing in the copy tells of them' },
-];
+  preparation: { label: 'Preparation notes', formats: DOCUMENTS },
+  actualTimes: { label: 'Actual times', formats: DOCUMENTS, when: inMinutes },
+  timesTable: {
+    label: 'Planned vs. actual table',
+    formats: DOCUMENTS,
+    when: inMinutes,
+    needs: 'actualTimes',
+  },
+  dialIn: { label: 'Dial-in details', hint: 'phone numbers and passcodes', formats: [...DOCUMENTS, 'ics'] },
+  attachments: {
+    label: 'Attachments list',
+    formats: DOCUMENTS,
+    when: (what, { attachments }) => what !== 'pack' && attachments.length > 0,
+  },
+  proposals: { label: 'Proposals', formats: DOCUMENTS, when: (_, { proposals }) => proposals.length > 0 },
+  comments: {
+    label: 'Comments on proposals',
+    formats: DOCUMENTS,
+    when: (_, { comments }) => comments.length > 0,
+    needs: 'proposals',
+  },
+  approval: { label: 'Approval and signatures', formats: LAID_OUT, when: inMinutes },
+  embed: {
+    label: 'Can be reopened in Quorum',
+    hint: 'the PDF carries what it prints as data',
+    formats: ['pdf', 'eml'],
+  },
+  recurring: {
+    label: 'Repeating event',
+    hint: 'off: this date only',
+    formats: ['ics'],
+    when: (_, { meta }) => Boolean(meta.repeat),
+  },
+};
 
 export function PublishOptionsForm(props: {
-  readonly days: readonly Day[];
-  /** How many items are marked confidential. */
-  readonly confidential: number;
+  readonly record: MeetingRecord;
+  readonly format: RedactedFormat;
   readonly options: PublishOptions;
-  readonly onChange: (options: PublishOptions) => void;
+  readonly choices: Choices;
+  readonly choose: Choose;
 }) {
-  const { days, options, onChange } = props;
-  const [onlyDay] = options.days ?? [];
-  const dayId = onlyDay && days.some(({ id }) => id === onlyDay) ? onlyDay : ALL;
-  const parts = PARTS.filter(
-    ({ part, minutesOnly }) =>
-      (!minutesOnly || options.what === 'minutes') && (part !== 'confidential' || props.confidential > 0),
+  const { record, format, options, choices, choose } = props;
+  const { what } = options;
+  const { doc } = useOpenMeeting();
+  const readOnly = useReadOnly();
+  const documents = EXPORT_FORMATS[format].holds.map((id) => ({
+    id,
+    label: format === 'csv' && id === 'minutes' ? 'Attendance' : WHAT_NAMES[id],
+  }));
+  const parts = (Object.entries(PARTS) as [Part, PartSwitch][]).filter(
+    ([, { formats, when }]) => !isExtract(what) && formats.includes(format) && (when?.(what, record) ?? true),
   );
   return (
     <>
-      <div className={styles.option}>
-        What
-        <Segmented
-          label="What"
-          size="sm"
-          options={[
-            { id: 'minutes', label: 'Minutes' },
-            { id: 'agenda', label: 'Agenda' },
-          ]}
-          value={options.what}
-          onChange={(what) => {
-            const { days: kept, paper } = options;
-            onChange({ ...defaultPublishOptions(what, options.now), days: kept, paper });
-          }}
+      {documents.length > 1 && (
+        <Option
+          label="Document"
+          items={documents}
+          value={what}
+          onChange={(id) => choose('meeting', { what: id, begun: hasBegun(record) })}
         />
-      </div>
-      {days.length > 1 && (
+      )}
+      {what === 'pack' && <p className={styles.hint}>The agenda, followed by its attached PDFs.</p>}
+      {what === 'actions' && (
+        <Option<string>
+          label="Person"
+          items={[
+            { id: ALL, label: 'Everyone' },
+            ...record.people.map(({ id, name }) => ({ id, label: name })),
+          ]}
+          value={options.person ?? ALL}
+          onChange={(person) => choose('meeting', { person })}
+        />
+      )}
+      {record.days.length > 1 && (
+        <Option<string>
+          label="Days"
+          items={[
+            { id: ALL, label: 'All' },
+            ...record.days.map(({ id }, index) => ({ id, label: `Day ${index + 1}` })),
+          ]}
+          value={options.days?.[0] ?? ALL}
+          onChange={(day) => choose('meeting', { day })}
+        />
+      )}
+      {format !== 'csv' && (
+        <Option
+          label="Language"
+          items={LANGUAGES.map((id) => ({ id, label: LANGUAGE_NAMES[id] }))}
+          value={meetingLanguage(record)}
+          isDisabled={readOnly}
+          onChange={(language) => editMeta(doc, { language })}
+        />
+      )}
+      {LAID_OUT.includes(format) && (
         <div className={styles.option}>
-          Days
-          <Segmented<string>
-            label="Days"
+          Paper
+          <Segmented
+            label="Paper"
             size="sm"
             options={[
-              { id: ALL, label: 'All' },
-              ...days.map((day, index) => ({ id: day.id, label: String(index + 1) })),
+              { id: 'A4', label: 'A4' },
+              { id: 'Letter', label: 'Letter' },
             ]}
-            value={dayId}
-            onChange={(id) => {
-              const day = days.find((each) => each.id === id);
-              onChange({ ...options, days: day ? [day.id] : null });
-            }}
+            value={options.paper}
+            onChange={(paper) => choose('series', { paper })}
           />
         </div>
       )}
-      <div className={styles.option}>
-        Paper
-        <Segmented
-          label="Paper"
-          size="sm"
-          options={[
-            { id: 'A4', label: 'A4' },
-            { id: 'Letter', label: 'Letter' },
-          ]}
-          value={options.paper}
-          onChange={(paper) => onChange({ ...options, paper })}
-        />
-      </div>
-      <hr className={styles.rule} />
       <div className={styles.parts}>
-        {parts.map((entry) => (
+        {countConfidential(record) > 0 && (
           <Switch
-            key={entry.part}
-            label={entry.label}
-            description={entry.hint}
-            checked={options[entry.part] && (entry.of === undefined || options[entry.of])}
-            isDisabled={entry.of !== undefined && !options[entry.of]}
-            onChange={(on) => onChange({ ...options, [entry.part]: on })}
+            label="Confidential items"
+            description="off: left out, with their actions and files"
+            checked={options.confidential}
+            onChange={(confidential) => choose('meeting', { confidential })}
+          />
+        )}
+        {parts.map(([part, { label, hint, needs }]) => (
+          <Switch
+            key={part}
+            label={label}
+            description={hint}
+            checked={Boolean(options[part] && options[needs ?? part])}
+            isDisabled={needs !== undefined && !options[needs]}
+            onChange={(on) =>
+              choose('series', { [partsKey(what)]: { ...choices.series[partsKey(what)], [part]: on } })
+            }
           />
         ))}
       </div>
+      {LAID_OUT.includes(format) && (
+        <LetterheadForm series={record.meta.series} options={options} choose={choose} />
+      )}
     </>
+  );
+}
+
+function Option<Id extends string>(props: Parameters<typeof Select<Id>>[0]) {
+  return (
+    <div className={styles.option}>
+      {props.label}
+      <Select {...props} hideLabel size="sm" className={styles.select} />
+    </div>
   );
 }

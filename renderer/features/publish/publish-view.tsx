@@ -1,30 +1,27 @@
-// Publish: what leaves and how on the left, the page itself in the centre. The page is the preview: it is built from
-// the same record and options as the file, a moment after each edit.
+// Publish: format and options on the left, the exported pages themselves on the right.
 
-import { FileDown } from 'lucide-react';
-import { useDeferredValue, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { FileDown, Send } from 'lucide-react';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { currentRegion } from '../../../shared/domain/calendar/region.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
-import { buildPrintable } from '../../../shared/publish/build-printable.ts';
-import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
-import { renderHtml } from '../../../shared/publish/render-html.ts';
-import { countConfidential } from '../../../shared/publish/without-confidential.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { EXPORT_FORMATS, isRedacted } from '../../../shared/publish/export-formats.ts';
+import { hasMinutes } from '../../../shared/publish/publish-options.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/kbd.tsx';
-import { Strip } from '../../ui/strip.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { type Choices, optionsOf, partsKey } from './choices.ts';
+import { CompleteFileNote } from './complete-file-note.tsx';
+import { SaveStatus } from './export-progress.tsx';
 import { FormatCards } from './format-cards.tsx';
-import { FORMATS, type FormatId, saveAs } from './formats.ts';
 import { MinutesState } from './minutes-state.tsx';
 import { MissingList } from './missing-list.tsx';
-import { PageFrame } from './page-frame.tsx';
-import { PublishOptionsForm } from './publish-options-form.tsx';
+import { Preview } from './preview.tsx';
+import { PublishOptionsForm, WHAT_NAMES } from './publish-options-form.tsx';
 import styles from './publish-view.module.css';
-import { isMinuted } from './record-items.ts';
-import { usePrintImages } from './use-print-images.ts';
+import { SendDialog } from './send-dialog.tsx';
+import { type Choose, useChoices } from './use-choices.ts';
+import { useSave } from './use-save.ts';
 
 export interface PublishViewProps {
   readonly record: MeetingRecord;
@@ -34,114 +31,84 @@ export interface PublishViewProps {
   /** A PDF was asked for elsewhere (Ctrl P): made once, then answered. */
   readonly pdfWished: boolean;
   readonly onPdfAnswered: () => void;
+  /** Opens with the Send dialog for the minutes, as offered at the end of a meeting. */
+  readonly sendsMinutes: boolean;
 }
 
 export function PublishView(props: PublishViewProps) {
-  const { record, itemPath, pdfWished, onPdfAnswered } = props;
-  const services = useServices();
-  const { versions, files } = useOpenMeeting();
-  const { show } = useToasts();
-  const [format, setFormat] = useState<FormatId>('pdf');
-  const [chosen, setChosen] = useState(() => startOptions(record, services.now()));
-  const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
-  const options: PublishOptions = useMemo(
-    () => ({ ...chosen, ownZone: services.ownZone }),
-    [chosen, services.ownZone],
-  );
-  const shown = useDeferredValue(record);
-  const images = usePrintImages(shown);
-  const html = useMemo(
-    () => renderHtml(buildPrintable(shown, { ...options, images })),
-    [shown, options, images],
-  );
-  const current = FORMATS.find(({ id }) => id === format);
+  const [choices, choose] = useChoices(props.record.meta.series);
+  // Nothing is shown or saved with the defaults while the kept choices are being read.
+  return choices && <Publish {...props} choices={choices} choose={choose} />;
+}
 
-  const save = async (as: FormatId) => {
-    setBusy(true);
-    setProblem('');
-    try {
-      const { outcome, leftOut } = await saveAs(
-        as,
-        record,
-        { ...options, now: services.now() },
-        { host: services.host, files },
-      );
-      // What left is found again in history. Nobody waits for it.
-      if (outcome !== 'cancelled')
-        versions.keep('saved', FORMATS.find(({ id }) => id === as)?.name).catch(console.warn);
-      if (outcome !== 'saved') return;
-      if (leftOut.length === 0) show({ text: 'Saved', tone: 'ok' });
-      else show({ text: `Saved without ${leftOut.join(', ')}: not on this computer`, tone: 'warn' });
-    } catch (error) {
-      setProblem(error instanceof Error ? error.message : String(error));
-    } finally {
-      setBusy(false);
-    }
-  };
+function Publish(props: PublishViewProps & { readonly choices: Choices; readonly choose: Choose }) {
+  const { record, choices, choose, pdfWished } = props;
+  const { now, ownZone } = useServices();
+  const saving = useSave(record);
+  const [sending, setSending] = useState<'minutes' | 'chosen' | null>(props.sendsMinutes ? 'minutes' : null);
+  const format = choices.meeting.format ?? 'pdf';
+  const { options, pdfOptions, minutesOptions } = useMemo(() => {
+    const usual = { now: now(), paper: currentRegion().paper };
+    return {
+      options: { ...optionsOf(choices, format, record, usual), ownZone },
+      pdfOptions: { ...optionsOf(choices, 'pdf', record, usual), ownZone },
+      minutesOptions: { ...optionsOf({ ...choices, meeting: {} }, 'pdf', record, usual), ownZone },
+    };
+  }, [choices, format, record, now, ownZone]);
 
-  const answering = useRef(false);
-  const answer = useEffectEvent(async () => {
-    if (answering.current) return;
-    answering.current = true;
-    onPdfAnswered();
-    await save('pdf');
-    answering.current = false;
+  const savePdf = useEffectEvent(() => {
+    props.onPdfAnswered();
+    void saving.save('pdf', pdfOptions);
   });
   useEffect(() => {
-    if (pdfWished) void answer();
+    if (pdfWished) savePdf();
   }, [pdfWished]);
 
   return (
     <div className={styles.view}>
       <section className={styles.options} aria-label="What to publish">
         <div className={styles.scroll}>
-          <h1>Publish {chosen.what}</h1>
-          {chosen.what === 'minutes' && <MinutesState record={record} changesHref={props.changesHref} />}
-          <FormatCards value={format} onChange={setFormat} />
+          <h1>Publish {WHAT_NAMES[options.what].toLowerCase()}</h1>
+          {hasMinutes(pdfOptions.what) && <MinutesState record={record} changesHref={props.changesHref} />}
+          <FormatCards value={format} onChange={(id) => choose('meeting', { format: id })} />
           <hr className={styles.rule} />
-          {current?.followsOptions ? (
+          {isRedacted(format) ? (
             <PublishOptionsForm
-              days={record.days}
-              confidential={countConfidential(record)}
-              options={chosen}
-              onChange={setChosen}
+              record={record}
+              format={format}
+              options={options}
+              choices={choices}
+              choose={choose}
             />
           ) : (
-            <p className={styles.whole}>
-              This file always holds the whole meeting: everything that was planned, said and decided
-              {countConfidential(record) > 0 && ', confidential items too'}.
-            </p>
+            <CompleteFileNote format={format} record={record} />
           )}
-          <MissingList record={record} what={chosen.what} itemPath={itemPath} />
+          <MissingList record={record} what={partsKey(options.what)} itemPath={props.itemPath} />
         </div>
         <div className={styles.foot}>
-          {problem && (
-            <Strip tone="over" boxed role="status">
-              {problem}
-            </Strip>
-          )}
+          <SaveStatus saving={saving} />
           <Button
             variant="primary"
             size="lg"
             icon={<FileDown />}
-            isDisabled={busy}
-            onPress={() => void save(format)}
+            onPress={() => void saving.save(format, options)}
           >
-            {busy ? 'Saving...' : current?.save}
-            {format === 'pdf' && !busy && <Kbd keys="Ctrl P" inherit />}
+            Save {EXPORT_FORMATS[format].noun}
+            {format === 'pdf' && <Kbd keys="Ctrl P" inherit />}
+          </Button>
+          <Button icon={<Send />} onPress={() => setSending('chosen')}>
+            Send or copy summary...
           </Button>
         </div>
       </section>
-      <main className={styles.desk} aria-label="Preview">
-        <PageFrame html={html} title={`Preview of the ${chosen.what}`} />
-      </main>
+      <Preview format={format} record={record} options={options} />
+      {sending && (
+        <SendDialog
+          record={record}
+          options={sending === 'minutes' ? minutesOptions : pdfOptions}
+          onClose={() => setSending(null)}
+        />
+      )}
     </div>
   );
-}
-
-/** Minutes once there are any, or the meeting has begun; else the agenda. */
-function startOptions(record: MeetingRecord, now: PublishOptions['now']): PublishOptions {
-  const begun = record.run.length > 0 || agendaItems(record.days).some(isMinuted);
-  return defaultPublishOptions(begun ? 'minutes' : 'agenda', now);
 }

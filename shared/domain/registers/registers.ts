@@ -98,7 +98,7 @@ export function namesOfLines(record: MeetingRecord): readonly string[] {
 
 /**
  * The numbers items are spoken of by: `2.3` is the third item of the second day, `2.3.1` the first sub-slot of a round.
- * Breaks and the close have none.
+ * Breaks and the close have none. A one-day meeting counts 1, 2, 3.
  */
 export function itemNumbers(record: MeetingRecord): ReadonlyMap<ItemId, string> {
   const numbers = new Map<ItemId, string>();
@@ -107,13 +107,13 @@ export function itemNumbers(record: MeetingRecord): ReadonlyMap<ItemId, string> 
     for (const item of items) {
       if (item.kind === 'break' || item.kind === 'close') continue;
       last += 1;
-      numbers.set(item.id, `${prefix}.${last}`);
-      count(item.slots, `${prefix}.${last}`);
+      numbers.set(item.id, `${prefix}${last}`);
+      count(item.slots, `${prefix}${last}.`);
     }
   };
   record.days.forEach((day, index) => {
     const items = day.blocks.flatMap((block) => block.items);
-    count(items, `${index + 1}`);
+    count(items, record.days.length === 1 ? '' : `${index + 1}.`);
   });
   return numbers;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { contentSecurityPolicy, PRINT_POLICY, withNonce } from '../../../electron/security/csp.ts';
+import { contentSecurityPolicy, EXPORT_WORKER_POLICY, withNonce } from '../../../electron/security/csp.ts';
 
 function directives(policy: string): Map<string, string> {
   return new Map(
@@ -34,11 +34,12 @@ describe('the content policy of the app', () => {
   });
 });
 
-test('a page to be printed runs nothing and fetches nothing', () => {
-  const policy = directives(PRINT_POLICY);
-  expect(policy.get('default-src')).toBe("'none'");
-  expect(policy.has('script-src')).toBe(false);
-  expect([...policy.values()].join(' ')).not.toMatch(/https?:|'self'|\*/);
+test('the export worker may compile WebAssembly, but evaluates no strings and opens no sockets', () => {
+  expect(Object.fromEntries(directives(EXPORT_WORKER_POLICY))).toEqual({
+    'default-src': "'none'",
+    'script-src': "'self' 'wasm-unsafe-eval'",
+    'connect-src': "'self'",
+  });
 });
 
 describe('the nonce in a page', () => {

@@ -27,5 +27,8 @@ test('the page that a meeting was imported from is in no copy and not counted as
   const html = renderHtml(buildPrintable(record, options));
   expect(html).toContain('costs.md');
   expect(html + renderMarkdown(record, options)).not.toContain('wiki-page.md');
-  expect(buildPrintable(record, { ...options, attachments: false }).leftOut.join()).toMatch(/^1 attachment/u);
+  const onlySource = { ...record, attachments: record.attachments.slice(0, 1) };
+  expect(renderHtml(buildPrintable(onlySource, { ...options, attachments: false }))).not.toContain(
+    'Left out',
+  );
 });

@@ -5,7 +5,6 @@ import type { TimeZone } from '../../../shared/domain/time.ts';
 import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderHtml } from '../../../shared/publish/render-html.ts';
-import { fillTocPages, tocAnchors } from '../../../shared/publish/toc-pages.ts';
 import { attribute, elementsOf, textOf, wordsOf } from './read-html.ts';
 import {
   action,
@@ -98,32 +97,32 @@ describe('minutes', () => {
     ['guests with their item', 'Petra Lund (item 1.2)'],
     ['apologies with the reason', 'Wanda Ferro: Wednesday from 13:00, another meeting'],
     ['who was absent', 'AbsentSten Krol'],
-    ['blocks with their moderators', 'Late morning, moderators Mara Okafor, Rüya Aydın'],
+    ['blocks with their moderators', 'Late morning · Moderators: Mara Okafor, Rüya Aydın'],
     [
       'planned times',
       '1.2 Holiday calendars 09:10–09:55 · Yael Adler, Petra Lund (if the link holds) · PLT-204',
     ],
     ['actual times where they differ', '11:04–11:36 (planned 11:00–11:30)'],
-    ['breaks', '09:55–10:10Break · 15 min'],
+    ['breaks', '09:55–10:10 · Break · 15 min'],
     ['sub-slots of a round', '1.3.2 Lyon 10:25–10:40'],
     [
       'cancelled items with the word and the reason',
       'Night lights in the stacks Cancelled: presenter unavailable',
     ],
-    ['vague lengths as times of the plan', '2.3 Summer hours 11:30–12:30'],
+    ['items that were not reached', '2.3 Summer hours Not reached'],
     [
       'actions in place, overdue in words',
-      'Ask Nagoya and Lyon for their holiday calendar with Mara Okafor · due 9 Mar 2026 · Overdue',
+      'Ask Nagoya and Lyon for their holiday calendar · with Mara Okafor · due 9 Mar 2026 · Overdue',
     ],
     ['progress', '10 March 2026, Jonas Lindqvist: Lyon has answered.'],
-    ['deferred actions', 'Book a load test Deferred to the May meeting · carried from January'],
-    ['decisions that replace others', 'autumn. replaces D1'],
+    ['deferred actions', 'Book a load test · Deferred to the May meeting · carried from January'],
+    ['decisions that replace others', 'autumn. · replaces D1'],
     [
       'what stays open, at the front',
       'Open questions No.QuestionItem Q1Who keeps it in August (and pays)?1.2',
     ],
     ['parked topics', 'Parked topics No.TopicItem T1Calendars of the other floors1.2'],
-    ['an answered question where it was asked', 'Question Q2 Do we need a second one? answered'],
+    ['an answered question where it was asked', 'Question Q2 Do we need a second one? · answered'],
     ['information', 'Information I1 The office is closed on Friday.'],
     ['files of an item', 'File: Index trial, March.pdf'],
     ['the end', 'The meeting closed at 11:36 on 11 March 2026.'],
@@ -133,7 +132,7 @@ describe('minutes', () => {
     ['who presents for those who asked', 'by request of the sitespresented by Jonas Lindqvist'],
     ['merged proposals by what covers them, and where that stands', 'Merged into “Holiday calendars” (1.2)'],
     ['parts of a proposal', 'Part of “Bicycle racks”'],
-    ['what is left out, counted', 'Left out of this copy: dial-in details, 2 comments on proposals.'],
+    ['what is left out', 'Left out of this copy: comments on proposals, dial-in details.'],
   ])('%s', (_what, expected) => {
     expect(words).toContain(expected);
   });
@@ -183,7 +182,9 @@ describe('minutes', () => {
     const proposals = record.proposals.map((proposal) =>
       proposal.state === 'scheduled' ? { ...proposal, item: 'two-2' as ItemId } : proposal,
     );
-    expect(wordsOf(render({ ...record, proposals }, minutes))).toContain('cancelled: presenter unavailable');
+    expect(wordsOf(render({ ...record, proposals }, minutes))).toContain(
+      '(2.2) Cancelled: presenter unavailable',
+    );
   });
 
   test('planned against actual is there when it is asked for, and goes with the actual times', () => {
@@ -192,7 +193,7 @@ describe('minutes', () => {
     expect(wordsOf(html)).toContain('11:042.1 Search index trial3032+2');
     expect(html).toContain('href="#planned-actual"');
     for (const options of [minutes, { ...asked, actualTimes: false }])
-      expect(render(sampleRecord(), options)).not.toContain('Planned against actual');
+      expect(render(sampleRecord(), options)).not.toContain('Planned vs. actual');
   });
 
   test('switched off parts are nowhere in the file', () => {
@@ -220,9 +221,7 @@ describe('minutes', () => {
     ]) {
       expect(html).not.toContain(secret);
     }
-    expect(wordsOf(html)).toContain(
-      'preparation notes of 2 items, dial-in details, 2 attachments, 3 proposals',
-    );
+    expect(wordsOf(html)).toContain('preparation notes, attachments, proposals, dial-in details');
   });
 });
 
@@ -232,7 +231,7 @@ describe('minutes of a meeting whose attendance was taken', () => {
   test.each([
     [
       'who was there, and when',
-      'PresentYael Adler (Nagoya), Rüya Aydın (Moderator), Tomo Kimura (by phone), Jonas Lindqvist (off and on, from 11:20), Wanda Ferro (not Wed afternoon, until 11:25)Guests',
+      'PresentYael Adler (Nagoya), Rüya Aydın (Moderator), Tomo Kimura (by phone), Jonas Lindqvist (off and on, from 11:20), Wanda Ferro (not Wed afternoon, until 11:25) Guests',
     ],
     ['the apologies of who left early', 'ApologiesWanda Ferro: Wednesday from 13:00, another meeting'],
     ['who did not come', 'AbsentMara Okafor, Sten Krol'],
@@ -293,7 +292,7 @@ describe('times', () => {
   test("the reader's zone stands beside the meeting's", () => {
     const record = sampleRecord();
     const [, second] = record.days;
-    const one = { ...record, days: second ? [second] : [] };
+    const one = { ...record, run: [], days: second ? [second] : [] };
     const subtitle = wordsOf(render(one, { ...minutes, ownZone: 'Europe/Berlin' as TimeZone }));
     expect(subtitle).toContain('11:00–12:30 Phoenix, MST (UTC−7), 19:00–20:30 in Berlin');
   });
@@ -367,20 +366,6 @@ describe('hostile texts', () => {
 
   test('a title of any length stays out of the foot of the page', () => {
     const huge = { ...record, meta: { ...record.meta, title: 'long '.repeat(20_000) } };
-    const style = elementsOf(render(huge)).find((e) => e.tagName === 'style');
-    const foot = style ? JSON.stringify(style.childNodes.map((n) => ('value' in n ? n.value : ''))) : '';
-    expect(foot.match(/long /gu)?.length).toBeLessThan(20);
-    expect(foot).toContain('2026 \\"');
-  });
-});
-
-describe('page numbers of the contents', () => {
-  test('are put where the anchors are, and nowhere else', () => {
-    const html = render(sampleRecord());
-    expect(tocAnchors(html)).toContain('item-1.3.2');
-    const filled = fillTocPages(html, new Map([['item-1.3.2', 7]]));
-    expect(filled).toContain('<span class="pg" data-page="item-1.3.2">7</span>');
-    expect(filled.length).toBe(html.length + 1);
-    expect(fillTocPages(filled, new Map())).toBe(html);
+    expect(buildPrintable(huge, minutes).footer[0]).toMatch(/^(?:long ){9}long… · 10 March 2026/u);
   });
 });

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import MarkdownIt from 'markdown-it';
 import { type DefaultTreeAdapterMap, parseFragment } from 'parse5';
 import { describe, expect, test } from 'vitest';
-import { renderInlineMarkdown } from '../../../shared/publish/markdown-inline.ts';
-import { renderRichMarkdown } from '../../../shared/publish/markdown-rich.ts';
+import { renderInlineMarkdown } from '../../../shared/publish/markdown/markdown-inline.ts';
+import { renderRichMarkdown } from '../../../shared/publish/markdown/markdown-rich.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
 import type { RichBlock, RichInline, RichMark } from '../../../shared/text/rich-text.ts';
@@ -14,9 +14,8 @@ const reader = new MarkdownIt({ html: true });
 const options = { ...defaultPublishOptions('minutes', NOW), dialIn: true };
 const names = {
   nameOf: (id: string) => `Name of ${id}`,
-  decisionNumber: () => 1,
+  lineNumber: () => 1,
   decisionNumberOf: () => null,
-  remarkNumber: () => 1,
   fileNameOf: () => '',
 };
 
@@ -140,7 +139,7 @@ describe('texts in Markdown', () => {
     'a\tb',
     '[x] no task',
   ])('%s comes out as words', (words) => {
-    expect(seen(renderInlineMarkdown([text(words)], 'paragraph'))).toBe(words);
+    expect(seen(renderInlineMarkdown([text(words)], 'paragraph'))).toBe(words.trim());
   });
 
   test('any text comes back as the same words', () => {

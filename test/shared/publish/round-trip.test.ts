@@ -85,8 +85,12 @@ describe.each([
   test('from a web page, but for what the page does not show', () => {
     const options = { ...defaultPublishOptions('minutes', NOW), dialIn: true, comments: true };
     const { people, ...rest } = make();
-    const shown = people.map((person) => ({ ...person, email: '', timeZone: null }));
-    expect(readBack('m.html', renderWebPage(make(), options))).toEqual({ ...rest, people: shown });
+    const run = rest.run.map((event) => ({ ...event, by: '' }));
+    const mentioned = people.filter(
+      ({ kind, id }) => kind !== 'named' || JSON.stringify(rest).includes(`"${id}"`),
+    );
+    const shown = mentioned.map((person) => ({ ...person, email: '', timeZone: null }));
+    expect(readBack('m.html', renderWebPage(make(), options))).toEqual({ ...rest, run, people: shown });
   });
 
   test('from Markdown, but for its ids, its run and its attendance', () => {

@@ -97,7 +97,7 @@ describe('a confidential item', () => {
     expect(JSON.stringify(withoutConfidential(withSecret()))).not.toContain(SECRET);
   });
 
-  test('leaves no gap in the numbers of what was published', () => {
+  test('leaves the other lines their numbers, published or not', () => {
     const record = withSecret();
     const roof = doc(action('a2', 'Mend the roof'));
     const items = record.days[0]?.blocks[0]?.items.map((each) =>
@@ -108,12 +108,8 @@ describe('a confidential item', () => {
     const publications = [{ id: 'v', at: NOW, by: '', ...publicationOf(draft) }] as never;
     const published: MeetingRecord = { ...draft, publications };
     expect(collectRegisters(published).actions.map(({ number }) => number)).toEqual([1, 2]);
-    const open = withoutConfidential(published);
-    expect(collectRegisters(open).actions.map(({ number }) => number)).toEqual([1]);
-    expect(open.publications[0]).toMatchObject({ lines: ['A-a2'], hidden: [] });
-    // Taken out since: there is nothing confidential left, and still no gap.
-    const later = withoutConfidential({ ...published, days: open.days });
-    expect(later.publications[0]).toMatchObject({ lines: ['A-a2'], hidden: [] });
+    for (const each of [draft, published])
+      expect(renderWebPage(each, everything).match(/>A\d</gu)).toEqual(['>A2<', '>A2<']);
   });
 
   test('is in a copy that asks for it', () => {

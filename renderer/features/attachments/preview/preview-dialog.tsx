@@ -8,13 +8,16 @@ import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
+import { preloadPdfJs } from '../../../ui/pdf/pdf.ts';
+import { PdfView } from '../../../ui/pdf/pdf-view.tsx';
 import { useFileActs } from '../use-file-acts.ts';
 import { useWhereabouts } from '../use-whereabouts.ts';
 import { Where } from '../where.tsx';
 import { ImageView } from './image-view.tsx';
-import { PdfView } from './pdf-view.tsx';
 import styles from './preview.module.css';
 import { useKeys } from './use-keys.ts';
+
+preloadPdfJs();
 
 /** Of the size that fits. */
 const ZOOMS = [0.5, 0.75, 1, 1.25, 1.5, 2, 3, 4, 6, 8] as const;

@@ -26,9 +26,15 @@ export function readMarkdownDay(
   context: MarkdownDayContext,
 ): Day<RecordItem> {
   const id = context.newId() as DayId;
-  const { intro, sections } = sectionsOf(section.blocks, 3);
+  const { intro, sections } = sectionsOf(section.blocks.map(headingForMark), 3);
   for (const block of intro) context.lost(block.line, blockText(block));
   return { id, ...head, blocks: sections.map((block) => readBlock(block, context)) };
+}
+
+/** In a one-day meeting, a comment starts a block that has no title. */
+function headingForMark(block: MarkdownBlock): MarkdownBlock {
+  if (block.kind !== 'html' || block.text.trim() !== '<!-- section -->') return block;
+  return { kind: 'heading', line: block.line, level: 3, inline: { nodes: [], comments: [], image: null } };
 }
 
 function readBlock(section: MarkdownSection, context: MarkdownDayContext): Block<RecordItem> {
@@ -74,7 +80,7 @@ const FACTS = ['planned', 'start', 'duration', 'presenters', 'presenter note', '
 
 function readItem(section: MarkdownSection, context: MarkdownDayContext): Numbered {
   const id = context.newId() as ItemId;
-  const { number, kind, title } = itemHeading(unmask(section.heading));
+  const { number, kind, title } = itemHeading(section.heading);
   if (number !== '') context.items.set(number, id);
   const { intro, sections } = sectionsOf(section.blocks, 5);
   const known = fieldsOf(intro[0]);
@@ -116,12 +122,12 @@ const WORDS: readonly (readonly [ItemKind, string])[] = [
   ['close', 'Close:'],
 ];
 
-/** "1.2 Round: Title", "Break: Title" */
+/** "1.2 Round: Title", "Break: Title". An escaped colon is still masked, and so part of the title. */
 function itemHeading(heading: string): { number: string; kind: ItemKind; title: string } {
-  const number = /^\d{1,6}(?:\.\d{1,6}){1,6}(?=\s|$)/.exec(heading)?.[0] ?? '';
+  const number = /^\d{1,6}(?:\.\d{1,6}){0,6}(?=\s|$)/.exec(heading)?.[0] ?? '';
   const rest = oneLine(heading.slice(number.length));
   const [kind, word] = WORDS.find(
     ([name, label]) => rest.startsWith(label) && (name === 'round') === (number !== ''),
   ) ?? ['topic', ''];
-  return { number, kind, title: oneLine(rest.slice(word.length)) };
+  return { number, kind, title: oneLine(unmask(rest.slice(word.length))) };
 }

@@ -1,4 +1,4 @@
-// Texts in the Markdown of shared/publish/meeting-json.md: action items are tasks in a list marked `*`, decisions are paragraphs
+// Texts in the Markdown of docs/formats.md: action items are tasks in a list marked `*`, decisions are paragraphs
 // that begin with "**Decision D3:**", remarks such that begin with "**Question Q2:**".
 
 import type { ActionId, DecisionId, PersonId, RemarkId } from '../../../domain/ids.ts';

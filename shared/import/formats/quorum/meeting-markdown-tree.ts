@@ -1,4 +1,4 @@
-// The Markdown of shared/publish/meeting-json.md as a tree of blocks whose lines keep apart what was written plainly and what was
+// The Markdown of docs/formats.md as a tree of blocks whose lines keep apart what was written plainly and what was
 // escaped: only plain separators separate. Knows the syntax, not the meeting.
 
 import createMarkdownIt, { type Token } from 'markdown-it';

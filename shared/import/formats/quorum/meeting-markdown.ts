@@ -1,8 +1,9 @@
-// Reads back the Markdown that Quorum writes (shared/publish/meeting-json.md). Exact where the file is as written; what somebody
+// Reads back the Markdown that Quorum writes (docs/formats.md). Exact where the file is as written; what somebody
 // added by hand and has no place is reported, not dropped.
 
 import { isTimeZone } from '../../../domain/calendar/zones.ts';
 import type { AttachmentId, DecisionId, ItemId, JoinWayId, NextMeetingId } from '../../../domain/ids.ts';
+import { isLanguage } from '../../../domain/language.ts';
 import type {
   Attachment,
   JoinWay,
@@ -60,14 +61,21 @@ export function readMeetingMarkdown(
   };
   const { title, fields } = readHead(intro, lost);
   const zone = field(fields, 'time zone');
+  const language = field(fields, 'language');
+  // A one-day meeting has its date at the top, and no heading for its day.
+  const date = field(fields, 'date');
+  const onlyDay = isCalendarDate(date)
+    ? { date: date as CalendarDate, title: field(fields, 'subtitle') }
+    : null;
+  const dayOf = ({ heading }: MarkdownSection) => (heading === 'Agenda' ? onlyDay : dayHeading(heading));
   const days = sections.flatMap((section) => {
-    const head = dayHeading(section.heading);
+    const head = dayOf(section);
     return head === null || !isCalendarDate(head.date) ? [] : [readMarkdownDay(head, section, context)];
   });
   const named = (heading: string): MarkdownSection[] =>
     sections.filter((section) => section.heading === heading);
   for (const section of sections) {
-    if (!KNOWN.includes(section.heading) && dayHeading(section.heading) === null) {
+    if (!KNOWN.includes(section.heading) && dayOf(section) === null) {
       lost(section.line, section.heading);
       for (const block of section.blocks) lost(block.line, blockText(block));
     }
@@ -81,6 +89,7 @@ export function readMeetingMarkdown(
       timeZone: options.timeZone ?? (isTimeZone(zone) ? (zone as TimeZone) : null),
       template: false,
       createdAt: options.now,
+      ...(isLanguage(language) && { language }),
     },
     logistics: linesIn(named('Ways to join'), lost).map(
       (line): JoinWay => ({ id: newId() as JoinWayId, ...readWay(line) }),

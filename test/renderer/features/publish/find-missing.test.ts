@@ -17,8 +17,8 @@ describe('what the minutes lack', () => {
       {
         text: '2 items have no minutes',
         places: [
-          { item: 'Budget', label: '1.2 Budget' },
-          { item: 'Any other business', label: '1.3 Any other business' },
+          { item: 'Budget', label: '2 Budget' },
+          { item: 'Any other business', label: '3 Any other business' },
         ],
       },
     ]);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { saveAs } from '../../../../renderer/features/publish/formats.ts';
+import { saveAs } from '../../../../renderer/features/publish/save-as.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
@@ -24,6 +24,7 @@ test('a Quorum file takes the files that are here, and names those that are not'
   let written = new Uint8Array();
   const services = {
     files: { read: async (sha256: string) => (sha256 === HERE_SHA ? new Blob([HERE]) : null) },
+    progress: { signal: new AbortController().signal },
     host: {
       saveFile: async ({ bytes }: { bytes: Blob }) => {
         written = new Uint8Array(await bytes.arrayBuffer());
@@ -32,9 +33,9 @@ test('a Quorum file takes the files that are here, and names those that are not'
     },
   } as unknown as Parameters<typeof saveAs>[3];
   const options = defaultPublishOptions('minutes', Date.UTC(2026, 2, 10) as Instant);
-  expect(await saveAs('bundle', record, options, services)).toEqual({
+  expect(await saveAs('quorum', record, options, services)).toEqual({
     outcome: 'saved',
-    leftOut: ['gone.txt'],
+    warnings: [{ code: 'file-missing', subject: 'gone.txt' }],
   });
   const read = readBundle(written);
   expect(read.ok && [...read.value.attachments.keys()]).toEqual([HERE_SHA]);

@@ -1,0 +1,60 @@
+// Exporting in Node: Typst's native build, and fonts from the installed packages. Each large library is loaded only when its
+// format is asked for.
+
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { mediaType, previewOf } from '../../shared/domain/files/file-kinds.ts';
+import type { ExportHost } from '../../shared/publish/export-copy.ts';
+import { ExportError } from '../../shared/publish/exported.ts';
+import { dataAddress } from '../../shared/publish/images.ts';
+import type { Typesetter } from '../../shared/publish/pdf/write-pdf.ts';
+
+const require = createRequire(import.meta.url);
+
+/** The root of Typst's file system. It does not exist on disk: all files are handed over in memory. */
+const WORKSPACE = join(import.meta.dirname, 'typst-workspace');
+
+const toBuffer = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+
+const typesetter: Typesetter = {
+  readFont: (path) => readFile(require.resolve(`@fontsource/${path}`)),
+  compile: async (source, files, fonts) => {
+    const { NodeCompiler } = await import('@myriaddreamin/typst-ts-node-compiler').catch(() => {
+      throw new ExportError(
+        `The PDF typesetter is not installed for ${process.platform}-${process.arch}. Install Quorum with its optional dependencies.`,
+      );
+    });
+    const compiler = NodeCompiler.create({
+      workspace: WORKSPACE,
+      fontArgs: [{ fontBlobs: fonts.map(toBuffer) }],
+    });
+    const mainFilePath = join(WORKSPACE, 'main.typ');
+    compiler.addSource(mainFilePath, source);
+    for (const [name, bytes] of files) compiler.mapShadow(join(WORKSPACE, name), toBuffer(bytes));
+    const compiled = compiler.compile({ mainFilePath });
+    const document = compiled.result;
+    // The layout cache is larger than the document, and of no use from here on.
+    compiler.evictCache(0);
+    if (!document)
+      throw new ExportError(
+        `The PDF could not be typeset: ${compiled.takeError()?.shortDiagnostics[0]?.message}`,
+      );
+    return compiler.pdf(document);
+  },
+};
+
+/** `attachments` are bytes by SHA-256. */
+export function createExportHost(attachments: ReadonlyMap<string, Uint8Array>): ExportHost {
+  return {
+    readAttachment: async (hash) => attachments.get(hash) ?? null,
+    readPicture: async ({ name, sha256 }) => {
+      const bytes = attachments.get(sha256 ?? '');
+      return bytes && previewOf(name) === 'image' ? dataAddress(mediaType(name), bytes) : null;
+    },
+    writePdf: async (job) =>
+      (await import('../../shared/publish/pdf/write-pdf.ts')).writePdf(job, typesetter),
+    writeDocx: async (document) =>
+      (await import('../../shared/publish/docx/write-docx.ts')).writeDocx(document),
+  };
+}

@@ -1,0 +1,41 @@
+import { Button } from '../../ui/button.tsx';
+import { Strip } from '../../ui/strip.tsx';
+import styles from './publish-view.module.css';
+import type { Saving } from './use-save.ts';
+import type { Stage } from './worker/messages.ts';
+
+/** In order. */
+const STAGES: Readonly<Record<Stage | 'start', string>> = {
+  start: 'Preparing...',
+  engine: 'Loading the PDF engine...',
+  fonts: 'Loading fonts...',
+  layout: 'Laying out pages...',
+  papers: 'Adding attachments...',
+};
+
+export function ExportProgress(props: { readonly stage: Stage | 'start'; readonly onCancel: () => void }) {
+  const steps = Object.keys(STAGES);
+  return (
+    <div className={styles.progress}>
+      <label>
+        {STAGES[props.stage]}
+        <progress max={steps.length + 1} value={steps.indexOf(props.stage) + 1} />
+      </label>
+      <Button size="sm" onPress={props.onCancel}>
+        Cancel
+      </Button>
+    </div>
+  );
+}
+
+/** How far a save is, or why it failed. */
+export function SaveStatus({ saving }: { readonly saving: Saving }) {
+  if (saving.stage !== null) return <ExportProgress stage={saving.stage} onCancel={saving.cancel} />;
+  return (
+    saving.problem && (
+      <Strip tone="over" boxed role="status">
+        {saving.problem}
+      </Strip>
+    )
+  );
+}

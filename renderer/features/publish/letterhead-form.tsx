@@ -1,0 +1,46 @@
+import { MAX_FOOTER, MAX_LOGO, type PublishOptions } from '../../../shared/publish/publish-options.ts';
+import { pickFiles } from '../../platform/pick-files.ts';
+import { Button } from '../../ui/button.tsx';
+import { TextField } from '../../ui/text-field.tsx';
+import { useToasts } from '../../ui/toast.tsx';
+import { fitForPrint } from './print-images.ts';
+import styles from './publish-view.module.css';
+import type { Choose } from './use-choices.ts';
+
+export function LetterheadForm(props: {
+  readonly series: string;
+  readonly options: PublishOptions;
+  readonly choose: Choose;
+}) {
+  const { series, options, choose } = props;
+  const { show } = useToasts();
+  const pickLogo = async (): Promise<void> => {
+    const [file] = await pickFiles({ accept: '.png,.jpg,.jpeg,.gif,.webp' });
+    if (!file) return;
+    const logo = file.size <= MAX_LOGO && (await fitForPrint(file));
+    if (logo) choose('series', { logo });
+    else
+      show({
+        text: `Choose a PNG, JPEG, GIF or WebP picture of at most ${MAX_LOGO / 1e6} MB.`,
+        tone: 'warn',
+      });
+  };
+  return (
+    <>
+      <hr className={styles.rule} />
+      <div className={styles.option}>
+        {options.logo ? <img className={styles.logo} src={options.logo} alt="Logo" /> : 'Logo'}
+        <Button size="sm" onPress={() => (options.logo ? choose('series', { logo: '' }) : void pickLogo())}>
+          {options.logo ? 'Remove logo' : 'Add logo...'}
+        </Button>
+      </div>
+      <TextField
+        label="Footer"
+        value={options.footer ?? ''}
+        maxLength={MAX_FOOTER}
+        onChange={(footer) => choose('series', { footer })}
+        description={`Your choices are saved on this computer for ${series ? `the series ${series}` : 'this meeting'}.`}
+      />
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+import { useRef, useState } from 'react';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
+import { describeWarnings } from '../../../shared/publish/exported.ts';
+import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
+import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useServices } from '../../session/services.tsx';
+import { useToasts } from '../../ui/toast.tsx';
+import { saveAs } from './save-as.ts';
+import type { Stage } from './worker/messages.ts';
+
+export interface Saving {
+  /** `null` while nothing is being saved. */
+  readonly stage: Stage | 'start' | null;
+  readonly problem: string;
+  /** True once the file is saved. */
+  save(format: FormatId, options: PublishOptions): Promise<boolean>;
+  cancel(): void;
+}
+
+export function useSave(record: MeetingRecord): Saving {
+  const { host, now } = useServices();
+  const { id, doc, versions, files } = useOpenMeeting();
+  const { show } = useToasts();
+  const [stage, setStage] = useState<Saving['stage']>(null);
+  const [problem, setProblem] = useState('');
+  const running = useRef<AbortController | null>(null);
+  const cancel = (): void => {
+    running.current?.abort();
+    running.current = null;
+    setStage(null);
+  };
+  const save: Saving['save'] = async (format, options) => {
+    if (running.current) return false;
+    running.current = new AbortController();
+    const { signal } = running.current;
+    setStage('start');
+    setProblem('');
+    try {
+      const progress = { signal, onStage: setStage };
+      const { outcome, warnings } = await saveAs(
+        format,
+        record,
+        { ...options, now: now() },
+        { host, files, progress, history: { id, doc } },
+      );
+      if (outcome === 'cancelled') return false;
+      // What was handed out can be found again in history. Nobody waits for that.
+      versions.keep('saved', EXPORT_FORMATS[format].name).catch(console.warn);
+      const notes = describeWarnings(warnings).join(' ');
+      show(notes ? { text: `Saved. ${notes}`, tone: 'warn' } : { text: 'Saved', tone: 'ok' });
+      return true;
+    } catch (error) {
+      if (!signal.aborted) setProblem(error instanceof Error ? error.message : String(error));
+      return false;
+    } finally {
+      if (!signal.aborted) cancel();
+    }
+  };
+  return { stage, problem, save, cancel };
+}

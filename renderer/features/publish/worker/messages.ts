@@ -1,0 +1,19 @@
+import type { Exported } from '../../../../shared/publish/exported.ts';
+import type { Printable } from '../../../../shared/publish/layout/model.ts';
+import type { PdfJob, PdfStage } from '../../../../shared/publish/pdf/write-pdf.ts';
+
+/** `fonts` is the address of the font folder (build/pdf-fonts.ts). */
+export type WorkerRequest =
+  | { readonly kind: 'pdf'; readonly job: PdfJob; readonly fonts: string }
+  | { readonly kind: 'docx'; readonly document: Printable };
+
+export type Stage = 'engine' | PdfStage;
+
+export type WorkerAnswer =
+  | { readonly kind: 'stage'; readonly stage: Stage }
+  /** `memory` is what WebAssembly holds, in bytes. It never gives any back. */
+  | { readonly kind: 'done'; readonly result: Exported; readonly memory: number }
+  | { readonly kind: 'failed'; readonly message: string };
+
+export const NOT_LOADED =
+  'The export tools could not be loaded. Reconnect and try again, or save a web page instead.';

@@ -1,0 +1,55 @@
+// A queue of jobs for the export worker, which is started on demand and ended when idle. Typesetting cannot be interrupted,
+// so cancelling a running job ends the worker.
+
+import { ExportError, type Exported } from '../../../../shared/publish/exported.ts';
+import { NOT_LOADED, type Stage, type WorkerAnswer, type WorkerRequest } from './messages.ts';
+
+export interface Progress {
+  readonly signal: AbortSignal;
+  onStage(stage: Stage): void;
+}
+
+const IDLE_MS = 120_000;
+const MAX_KEPT_BYTES = 300_000_000;
+
+let worker: Worker | null = null;
+let idle: ReturnType<typeof setTimeout> | undefined;
+let queue: Promise<unknown> = Promise.resolve();
+
+function stop(): void {
+  worker?.terminate();
+  worker = null;
+}
+
+export function runInWorker(request: WorkerRequest, progress: Progress): Promise<Exported> {
+  const result = queue.then(() => run(request, progress));
+  queue = result.catch(() => {});
+  return result;
+}
+
+async function run(request: WorkerRequest, { signal, onStage }: Progress): Promise<Exported> {
+  signal.throwIfAborted();
+  clearTimeout(idle);
+  worker ??= new Worker(new URL('./export-worker.ts', import.meta.url), { type: 'module' });
+  const running = worker;
+  try {
+    const { result, memory } = await new Promise<Extract<WorkerAnswer, { kind: 'done' }>>(
+      (resolve, reject) => {
+        signal.addEventListener('abort', () => reject(signal.reason), { once: true });
+        running.onerror = () => reject(new ExportError(NOT_LOADED));
+        running.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
+          if (data.kind === 'stage') onStage(data.stage);
+          else if (data.kind === 'done') resolve(data);
+          else reject(new ExportError(data.message));
+        };
+        running.postMessage(request);
+      },
+    );
+    if (memory > MAX_KEPT_BYTES) stop();
+    else idle = setTimeout(stop, IDLE_MS);
+    return result;
+  } catch (error) {
+    stop();
+    throw error;
+  }
+}

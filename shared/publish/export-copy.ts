@@ -1,0 +1,85 @@
+// Writes a redacted copy of a meeting in any format. The app and the command line both export through this.
+
+import { strToU8 } from 'fflate';
+import { fileName } from '../domain/files/file-name.ts';
+import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
+import { layOut } from './build-printable.ts';
+import { writeIcs } from './calendar/write-ics.ts';
+import type { FormatId, RedactedFormat } from './export-formats.ts';
+import type { Exported, ExportWarning } from './exported.ts';
+import type { Printable } from './layout/model.ts';
+import { summarize } from './mail/summary.ts';
+import { writeEml } from './mail/write-mail.ts';
+import { preparePdf, type ReadAttachment } from './pdf/pdf-job.ts';
+import type { PdfJob } from './pdf/write-pdf.ts';
+import { isExtract, type PublishOptions } from './publish-options.ts';
+import { type Copy, redact } from './redact.ts';
+import { writeMarkdown } from './render-markdown.ts';
+import { writeWebPage } from './render-web-page.ts';
+import { writeTable } from './write-table.ts';
+
+/** What differs between Node and the app: where files are, and where the two large writers run. */
+export interface ExportHost {
+  readonly readAttachment: ReadAttachment;
+  /** As a `data:` address; `null` where it is not here or is no picture. */
+  readPicture(file: Attachment): Promise<string | null>;
+  writePdf(job: PdfJob): Promise<Exported>;
+  writeDocx(document: Printable): Promise<Exported>;
+}
+
+type Writer = (copy: Copy, host: ExportHost) => Promise<Exported>;
+
+const text =
+  (write: (copy: Copy) => string): Writer =>
+  async (copy) => ({ bytes: strToU8(write(copy)), warnings: [] });
+
+const withPictures =
+  (write: Writer): Writer =>
+  async (copy, host) => {
+    const images = new Map(copy.options.images);
+    const missing: ExportWarning[] = [];
+    for (const file of isExtract(copy.options.what) ? [] : copy.pictures) {
+      const address = images.get(file.id) ?? (await host.readPicture(file));
+      if (address === null) missing.push({ code: 'picture-left-out', subject: file.name });
+      else images.set(file.id, address);
+    }
+    const { bytes, warnings } = await write({ ...copy, options: { ...copy.options, images } }, host);
+    return { bytes, warnings: [...missing, ...warnings] };
+  };
+
+const pdf: Writer = withPictures(async (copy, host) => {
+  const prepared = await preparePdf(copy, host.readAttachment);
+  const { bytes, warnings } = await host.writePdf(prepared.job);
+  return { bytes, warnings: [...prepared.warnings, ...warnings] };
+});
+
+const WRITERS: Readonly<Record<RedactedFormat, Writer>> = {
+  pdf,
+  docx: withPictures((copy, host) => host.writeDocx(layOut(copy))),
+  html: withPictures(text(writeWebPage)),
+  md: text((copy) => (isExtract(copy.options.what) ? summarize(copy).markdown : writeMarkdown(copy))),
+  ics: text(writeIcs),
+  csv: text(writeTable),
+  eml: async (copy, host) => {
+    const { bytes, warnings } = await pdf(copy, host);
+    return {
+      bytes: strToU8(writeEml(copy, { name: exportName('pdf', copy.record, copy.options), bytes })),
+      warnings,
+    };
+  },
+};
+
+/** Rejects with an `ExportError` where the copy cannot be made. */
+export async function exportCopy(
+  format: RedactedFormat,
+  record: MeetingRecord,
+  options: PublishOptions,
+  host: ExportHost,
+): Promise<Exported> {
+  return WRITERS[format](redact(record, options), host);
+}
+
+/** "Web team weekly, minutes.pdf". */
+export function exportName(format: FormatId, { meta }: MeetingRecord, { what }: PublishOptions): string {
+  return `${fileName(meta.title)}, ${format === 'csv' && !isExtract(what) ? 'attendance' : what}.${format}`;
+}

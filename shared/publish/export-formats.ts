@@ -1,0 +1,89 @@
+// The one table of export formats. The Publish view, the command line, its help and the redaction test derive from it.
+
+import type { PublishWhat } from './publish-options.ts';
+
+export interface ExportFormat {
+  readonly name: string;
+  /** In a sentence: "Save web page". */
+  readonly noun: string;
+  readonly hint: string;
+  readonly mediaType: string;
+  /** The documents it can hold; the first is used where another is asked for. None: always the whole meeting, unredacted. */
+  readonly holds: readonly PublishWhat[];
+}
+
+const DOCUMENTS = ['minutes', 'agenda', 'actions', 'decisions'] as const;
+
+/** By file extension. */
+export const EXPORT_FORMATS = {
+  pdf: {
+    name: 'PDF',
+    noun: 'PDF',
+    hint: 'to read, print',
+    mediaType: 'application/pdf',
+    holds: [...DOCUMENTS, 'pack'],
+  },
+  docx: {
+    name: 'Word',
+    noun: 'Word document',
+    hint: 'to edit',
+    mediaType: 'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
+    holds: DOCUMENTS,
+  },
+  html: { name: 'Web page', noun: 'web page', hint: 'one file', mediaType: 'text/html', holds: DOCUMENTS },
+  md: {
+    name: 'Markdown',
+    noun: 'Markdown',
+    hint: 'for a wiki',
+    mediaType: 'text/markdown',
+    holds: DOCUMENTS,
+  },
+  eml: {
+    name: 'E-mail',
+    noun: 'e-mail draft',
+    hint: 'with the PDF',
+    mediaType: 'message/rfc822',
+    holds: [...DOCUMENTS, 'pack'],
+  },
+  ics: {
+    name: 'Calendar',
+    noun: 'calendar file',
+    hint: 'with agenda',
+    mediaType: 'text/calendar',
+    holds: ['agenda'],
+  },
+  csv: {
+    name: 'CSV',
+    noun: 'CSV',
+    hint: 'attendance',
+    mediaType: 'text/csv',
+    holds: ['minutes', 'actions', 'decisions'],
+  },
+  json: { name: 'JSON', noun: 'JSON', hint: 'for programs', mediaType: 'application/json', holds: [] },
+  quorum: {
+    name: 'Quorum file',
+    noun: 'Quorum file',
+    hint: 'everything',
+    mediaType: 'application/zip',
+    holds: [],
+  },
+} as const satisfies Record<string, ExportFormat>;
+
+export type FormatId = keyof typeof EXPORT_FORMATS;
+export const FORMAT_IDS = Object.keys(EXPORT_FORMATS) as readonly FormatId[];
+
+export type CompleteFormat = {
+  [F in FormatId]: (typeof EXPORT_FORMATS)[F]['holds'] extends readonly [] ? F : never;
+}[FormatId];
+export type RedactedFormat = Exclude<FormatId, CompleteFormat>;
+
+export function isRedacted(format: FormatId): format is RedactedFormat {
+  return EXPORT_FORMATS[format].holds.length > 0;
+}
+
+/** `wanted`, or the nearest document that the format can hold. */
+export function whatFor(format: FormatId, wanted: PublishWhat): PublishWhat {
+  const { holds }: ExportFormat = EXPORT_FORMATS[format];
+  if (holds.includes(wanted)) return wanted;
+  return wanted === 'pack' ? whatFor(format, 'agenda') : (holds[0] ?? wanted);
+}

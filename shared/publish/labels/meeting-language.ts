@@ -1,0 +1,32 @@
+import { LANGUAGES, type Language } from '../../domain/language.ts';
+import type { MeetingRecord } from '../../domain/meeting.ts';
+import { agendaItems } from '../../domain/plan/find-item.ts';
+import { plainText } from '../../domain/registers/registers.ts';
+
+/** Frequent words that are rare in the other three languages and in their neighbours (Dutch, Italian, Portuguese). */
+const STOP_WORDS: Readonly<Record<Language, string>> = {
+  en: 'the and of to is are for with that this will be we it from not by have',
+  de: 'der und ist wird werden mit für von nicht eine einer ein keine auf zum zur wir sind bis vor',
+  fr: 'les et est sont pour avec dans une du au aux pas nous sur été cette être à',
+  es: 'el los las y es hay pero muy sin hasta también fue están según reunión sus',
+};
+const MIN_DISTINCT_WORDS = 3;
+const SAMPLED_ITEMS = 40;
+
+/** The language that was chosen for the meeting; else the one its texts are clearly in; else English. */
+export function meetingLanguage({ meta, days }: MeetingRecord): Language {
+  if (meta.language) return meta.language;
+  const texts = agendaItems(days)
+    .slice(0, SAMPLED_ITEMS)
+    .flatMap(({ title, prep, minutes }) => [title, plainText(prep), plainText(minutes)]);
+  const words =
+    [meta.title, ...texts]
+      .join(' ')
+      .toLowerCase()
+      .match(/\p{L}+/gu) ?? [];
+  const [best] = LANGUAGES.map((language) => {
+    const stopWords = new Set(STOP_WORDS[language].split(' '));
+    return { language, hits: words.filter((word) => stopWords.has(word)) };
+  }).sort((a, b) => b.hits.length - a.hits.length);
+  return best && new Set(best.hits).size >= MIN_DISTINCT_WORDS ? best.language : 'en';
+}

@@ -1,0 +1,174 @@
+// What follows the last item: the close, next meetings, attachments, proposals, and planned vs. actual times.
+
+import { formatDate, formatDateRange, wallTime } from '../../domain/calendar/zones.ts';
+import { endingOf, formatSize } from '../../domain/files/file-kinds.ts';
+import type { ItemId, ProposalId } from '../../domain/ids.ts';
+import type { RecordProposal } from '../../domain/meeting.ts';
+import { shownName } from '../../domain/people/peer-colour.ts';
+import { findItem } from '../../domain/plan/find-item.ts';
+import { standsFor } from '../../domain/plan/proposal-lineage.ts';
+import { deltaWord, heldDays, minutesOf, reportRun, type Totals } from '../../domain/run/run-report.ts';
+import type { Duration } from '../../domain/time.ts';
+import {
+  bold,
+  type Column,
+  cells,
+  dim,
+  inBrackets,
+  joined,
+  paragraph,
+  register,
+  section,
+  words,
+} from './blocks.ts';
+import type { Context } from './context.ts';
+import { cancellation } from './days.ts';
+import type { Block, Row, Span } from './model.ts';
+import { createTextLayout } from './rich-text.ts';
+import { dayName, dayTimes } from './times.ts';
+
+export function closingLine({ run, zone, options, clock, t, locale }: Context): readonly Block[] {
+  const end = run.stays.at(-1)?.end;
+  if (!options.actualTimes || run.phase !== 'ended' || zone === null || !end) return [];
+  return paragraph(t('closed', clock(end), formatDate(wallTime(end, zone).date, 'long', locale)), 'break');
+}
+
+export function nextMeetings({ record, t }: Context): readonly Block[] {
+  const lines = record.next.flatMap(({ title, dates, mode, note }) =>
+    paragraph(joined('\n', [joined(' · ', [bold(title), dates, mode]), dim(note)])),
+  );
+  return section(t('next'), 'next-meetings', lines);
+}
+
+function itemLink(id: ItemId | null, { referTo }: Context): Span {
+  const item = referTo(id);
+  return item ? { ...dim(item.number), webTo: item.anchor } : dim('');
+}
+
+export function attachmentsTable(context: Context): readonly Block[] {
+  const { record, t, locale } = context;
+  const rows = record.attachments.map(({ name, label, author, date, type, size, item }) => {
+    const kind = type.includes('/') ? (endingOf(name) || type.replace(/.*[/.]/u, '')).toUpperCase() : type;
+    return {
+      cells: cells(
+        joined('\n', [name, dim(label)]),
+        author,
+        date === null ? '' : formatDateRange(date, date, locale),
+        words(', ', kind, size === null ? '' : formatSize(size)),
+        itemLink(item, context),
+      ),
+    };
+  });
+  const columns: readonly Column[] = [
+    [t('file'), 40],
+    [t('by'), 19],
+    [t('date'), 16],
+    [t('kind'), 17],
+    [t('item'), 8],
+  ];
+  return section(t('attachments'), 'attachments', register(columns, rows));
+}
+
+export function proposalsTable(context: Context): readonly Block[] {
+  const { record, t } = context;
+  const columns: readonly Column[] = [
+    [t('topic'), 52],
+    [t('requestedBy'), 18],
+    [t('length'), 11],
+    [t('outcome'), 19],
+  ];
+  return section(
+    t('proposals'),
+    'proposals',
+    register(
+      columns,
+      record.proposals.map((each) => proposalRow(each, context)),
+    ),
+  );
+}
+
+function proposalRow(proposal: RecordProposal, context: Context): Row {
+  const { record, t, zone, locale, namesOf } = context;
+  const titleOf = (id: ProposalId | null): string => {
+    const other = record.proposals.find((each) => each.id === id);
+    return other ? other.title || t('untitledProposal') : '';
+  };
+  const [into, whole, presenters] = [
+    titleOf(proposal.mergedInto),
+    titleOf(proposal.splitFrom),
+    namesOf(proposal.presenters),
+  ];
+  const { item } = standsFor(record.proposals, proposal);
+  const link = itemLink(item, context);
+  const state = into ? t('mergedInto', into) : words(': ', t(proposal.state), proposal.reason);
+  const cancelled = cancellation(findItem(record.days, item)?.item ?? { cancelled: null }, context);
+  const comments = record.comments
+    .filter((comment) => comment.proposal === proposal.id)
+    .flatMap(({ by, at, text }) => {
+      const head = words(
+        ', ',
+        shownName(by),
+        zone ? formatDate(wallTime(at, zone).date, 'long', locale) : '',
+      );
+      return paragraph(joined(' ', [dim(`${head}:`), text]));
+    });
+  const text = createTextLayout(context, new Map(), null, 2);
+  const blocks = [
+    ...text.blocks(proposal.notes),
+    ...text.linkNotes(),
+    ...paragraph(comments.length > 0 ? t('comments') : '', 'label'),
+    ...comments,
+  ];
+  const notes: readonly Block[] = blocks.length === 0 ? [] : [{ type: 'box', style: 'preparation', blocks }];
+  return {
+    cells: [
+      [...paragraph(joined('\n', [bold(titleOf(proposal.id)), dim(whole && t('partOf', whole))])), ...notes],
+      ...cells(
+        joined('\n', [
+          words(', ', namesOf(proposal.requestedBy), proposal.requestNote),
+          dim(presenters && t('presentedBy', presenters)),
+        ]),
+        proposal.estimate,
+        joined(' ', [state, { ...link, text: inBrackets(link.text) }, cancelled]),
+      ),
+    ],
+  };
+}
+
+export function timesTable(context: Context): readonly Block[] {
+  const { record, run, zone, options, t } = context;
+  if (!options.timesTable || !options.actualTimes || zone === null) return [];
+  const minutes = (length: Duration | null): string => (length === null ? '' : String(minutesOf(length)));
+  const sumRow = (title: string, sums: readonly Totals[]): readonly Row[] => {
+    const sum = (key: keyof Totals) => sums.reduce((total, each) => total + each[key], 0) as Duration;
+    const texts = ['', title, minutes(sum('planned')), minutes(sum('spent')), deltaWord(sum('over'))];
+    return sums.length === 0 ? [] : [{ cells: cells(...texts.map(bold)) }];
+  };
+  const rows = heldDays(reportRun(record.days, run, zone)).flatMap(({ day, blocks, sums }) => [
+    {
+      shaded: true,
+      cells: cells(joined(' · ', [bold(dayName(day, context, 'weekday')), dayTimes(day, context)])),
+    },
+    ...blocks
+      .flatMap(({ lines }) => lines)
+      .map(({ item, title, start, planned, spent, over }) => ({
+        cells: cells(
+          context.clock(start),
+          joined(' ', [itemLink(item, context), title]),
+          minutes(planned),
+          minutes(spent) || t(start === null ? 'notRun' : 'notOver'),
+          over === null ? '' : deltaWord(over),
+        ),
+      })),
+    ...sumRow(t('otherTime'), sums.slice(0, -1)),
+    ...sumRow(t('total'), sums.slice(-1)),
+  ]);
+  const columns: readonly Column[] = [
+    [t('started'), 11],
+    [t('item'), 46],
+    [t('plannedMin'), 16],
+    [t('actualMin'), 15],
+    [t('over'), 12],
+  ];
+  return section(t('times'), 'planned-actual', register(columns, rows));
+}

@@ -1,0 +1,78 @@
+// Look-ups that the parts of a layout share.
+
+import { readAttendance, sittingsOf } from '../../domain/attendance/attendance.ts';
+import {
+  attendedByDay,
+  type DaysOfPerson,
+  daysOf,
+  type SatDay,
+} from '../../domain/attendance/attendance-days.ts';
+import { decisionWords } from '../../domain/attendance/room-words.ts';
+import { wallTime } from '../../domain/calendar/zones.ts';
+import type { ItemId, PersonId } from '../../domain/ids.ts';
+import type { Person, RecordItem } from '../../domain/meeting.ts';
+import { agendaItems } from '../../domain/plan/find-item.ts';
+import { formatClock } from '../../domain/plan/plan-times.ts';
+import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
+import { attendancePhrases } from '../labels/labels.ts';
+import type { Copy } from '../redact.ts';
+
+export interface ItemReference {
+  readonly number: string;
+  readonly title: string;
+  readonly anchor: string;
+}
+
+export interface Context extends Copy {
+  readonly title: string;
+  readonly today: CalendarDate | null;
+  readonly sittings: readonly SatDay[];
+  /** '' where no zone is known. */
+  clock(at: Instant | null): string;
+  nameOf(id: PersonId | null): string;
+  namesOf(ids: readonly PersonId[]): string;
+  /** `null` for an item that this copy does not print, or that has no number. */
+  referTo(id: ItemId | null): ItemReference | null;
+  /** `null` where attendance was not taken. */
+  attendanceOf(person: Person): DaysOfPerson | null;
+  /** Who was in the room; '' where attendance was not taken. */
+  roomOf(item: RecordItem): string;
+}
+
+export function createContext(copy: Copy): Context {
+  const { record, zone, run, t } = copy;
+  const names = new Map<PersonId | null, string>(record.people.map(({ id, name }) => [id, name]));
+  const items = new Map<ItemId | null, RecordItem>(agendaItems(record.days).map((item) => [item.id, item]));
+  const attendance = readAttendance(record, run.stays);
+  const held = sittingsOf(run.stays.filter(({ item }) => items.has(item)));
+  const sittings = attendedByDay(attendance, record.people, held, zone ?? ('UTC' as TimeZone));
+  const phrases = attendancePhrases(copy.language);
+  const clock: Context['clock'] = (at) =>
+    at === null || zone === null ? '' : formatClock(wallTime(at, zone).minutes);
+  return {
+    ...copy,
+    title: record.meta.title.trim() || t('untitledMeeting'),
+    today: zone && wallTime(copy.options.now, zone).date,
+    sittings,
+    clock,
+    nameOf: (id) => names.get(id) ?? '',
+    namesOf: (ids) => ids.flatMap((id) => names.get(id) || []).join(', '),
+    referTo: (id) => {
+      const item = items.get(id);
+      const number = item && copy.itemNumbers.get(item.id);
+      return number
+        ? { number, title: item.title.trim() || t('untitledItem'), anchor: `item-${number}` }
+        : null;
+    },
+    attendanceOf: (person) => {
+      // A guest whose item was not run has not stayed away.
+      const isAwaited = person.kind === 'guest' && !person.guestOf.some((id) => attendance.items.has(id));
+      if (isAwaited && !attendance.presences.has(person.id)) return null;
+      if (sittings.every(({ attended }) => attended === null)) return null;
+      const own = daysOf(person, sittings, zone && clock, phrases);
+      // Apologies may be for a day that is yet to come.
+      return { ...own, missed: own.missed || sittings.length < record.days.length };
+    },
+    roomOf: (item) => (zone ? decisionWords(attendance, record.people, item, clock, phrases) : ''),
+  };
+}

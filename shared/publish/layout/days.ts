@@ -1,0 +1,202 @@
+// The body of the minutes and of the agenda. A one-day meeting has one section that names no day.
+
+import type { Block as AgendaBlock, Day, RecordItem } from '../../domain/meeting.ts';
+import { formatDuration, formatEstimate, parseEstimate } from '../../domain/plan/estimate.ts';
+import { agendaItems, agendaLines } from '../../domain/plan/find-item.ts';
+import { isEmptyText } from '../cut-record.ts';
+import {
+  bold,
+  type Column,
+  cells,
+  dim,
+  heading,
+  inBrackets,
+  joined,
+  paragraph,
+  register,
+  spans,
+  words,
+} from './blocks.ts';
+import type { Context } from './context.ts';
+import { moderatorsOf } from './head.ts';
+import type { Block, HeadingBlock, Row, Span } from './model.ts';
+import { createTextLayout, type PlacedLines } from './rich-text.ts';
+import { actualAndPlanned, dayName, dayTimes, formatSpan } from './times.ts';
+
+export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: PlacedLines): readonly Block[] {
+  const { run, t } = context;
+  const plan = context.days.get(day.id)?.plan;
+  const isHeld = run.stays.some(({ item }) => plan?.slots.has(item));
+  const isOver = isHeld && (run.item === null || !plan?.slots.has(run.item));
+  const wasReached = (item: RecordItem): boolean =>
+    run.done.has(item.id) || !isEmptyText(item.minutes) || item.slots.some(wasReached);
+
+  const layOut = (item: RecordItem, level: number, mayBeMissed: boolean): readonly Block[] => {
+    const times = actualAndPlanned(run.done.get(item.id), plannedTime(item, day, context), context);
+    const reference = context.referTo(item.id);
+    if (reference === null) {
+      const line = joined(' · ', [
+        times,
+        titleOf(item, context),
+        lengthOf(item),
+        cancellation(item, context),
+      ]);
+      // The day's hours say when it closed, and the line could end up alone on a page.
+      const isPlainClose = item.kind === 'close' && ['', 'Close'].includes(item.title);
+      return [...paragraph(isPlainClose ? '' : line, 'break'), ...textsOf(item, level - 1, context, lines)];
+    }
+    const isMissed = mayBeMissed && item.cancelled === null && !wasReached(item);
+    const facts = dim(
+      words(' · ', isMissed ? '' : times, presentersOf(item, context), item.tickets.join(', ')),
+    );
+    const aside = joined(' · ', [bold(isMissed ? t('notReached') : cancellation(item, context)), facts]);
+    return [
+      {
+        type: 'heading',
+        level,
+        anchor: reference.anchor,
+        spans: spans(`${reference.number} `, titleOf(item, context)),
+        aside,
+      },
+      ...textsOf(item, level, context, lines),
+      ...item.slots.flatMap((slot) => layOut(slot, 4, mayBeMissed && !run.done.has(item.id))),
+    ];
+  };
+
+  const hasOwnPages = context.record.days.length > 1;
+  return [
+    {
+      ...dayHeading(day, t('minutes'), context),
+      ...(hasOwnPages && { runningHead: dayName(day, context, 'short') }),
+    },
+    ...day.blocks.flatMap((block) => [
+      ...paragraph(blockLine(block, context), 'section'),
+      ...block.items.flatMap((item) => layOut(item, 3, isOver)),
+    ]),
+  ];
+}
+
+/** A table of the day, then the preparation notes of its items. */
+export function agendaOfDay(day: Day<RecordItem>, context: Context): readonly Block[] {
+  const { t } = context;
+  const notes = new Map(agendaItems([day]).map((item) => [item, textsOf(item, 3, context, new Map())]));
+  const row = (item: RecordItem): Row => {
+    const reference = context.referTo(item.id);
+    const hasNotes = (notes.get(item)?.length ?? 0) > 0;
+    const title = { ...titleOf(item, context), ...(reference && hasNotes && { to: reference.anchor }) };
+    return {
+      shaded: reference === null,
+      // Links to an item arrive at its notes, or else at its row.
+      ...(reference && !hasNotes && { anchor: reference.anchor }),
+      cells: cells(
+        plannedTime(item, day, context),
+        reference?.number ?? '',
+        joined(' ', [title, bold(cancellation(item, context)), dim(item.tickets.join(', '))]),
+        presentersOf(item, context),
+        lengthOf(item),
+      ),
+    };
+  };
+  const rows = day.blocks.flatMap((block) => [
+    ...paragraph(blockLine(block, context)).map((line) => ({ cells: [[line]] })),
+    ...agendaLines(block).map(row),
+  ]);
+  const columns: readonly Column[] = [
+    [t('time'), 15],
+    [t('number'), 8],
+    [t('topic'), 42],
+    [t('presenter'), 23],
+    [t('length'), 12],
+  ];
+  return [
+    dayHeading(day, t('agenda'), context),
+    ...register(columns, rows),
+    ...[...notes].flatMap(([item, blocks]): readonly Block[] => {
+      const reference = context.referTo(item.id);
+      const title = joined(' ', [reference?.number ?? '', titleOf(item, context)]);
+      return blocks.length === 0
+        ? []
+        : [
+            { type: 'heading', level: 3, spans: title, ...(reference && { anchor: reference.anchor }) },
+            ...blocks,
+          ];
+    }),
+  ];
+}
+
+/** One line for each item, for a mail or a calendar entry. */
+export function agendaList(day: Day<RecordItem>, context: Context): readonly (readonly Span[])[] {
+  return agendaItems([day])
+    .filter(({ cancelled }) => cancelled === null)
+    .map((item) =>
+      joined(' ', [
+        plannedTime(item, day, context),
+        titleOf(item, context),
+        dim(inBrackets(context.namesOf(item.presenters))),
+      ]),
+    );
+}
+
+export function dayHeading(day: Day, oneDayTitle: string, context: Context): HeadingBlock {
+  if (context.days.size === 1) return heading(oneDayTitle, 'items');
+  const title = words(': ', dayName(day, context, 'weekday'), day.title);
+  return {
+    ...heading(title, `day-${context.days.get(day.id)?.number}`),
+    aside: spans(dim(dayTimes(day, context))),
+  };
+}
+
+function blockLine({ title, moderators }: AgendaBlock, context: Context): readonly Span[] {
+  // The title block names a meeting's only moderator.
+  const names = moderatorsOf(context).length > 1 ? context.namesOf(moderators) : '';
+  const label = context.t(moderators.length === 1 ? 'moderator' : 'moderators');
+  return joined(' · ', [bold(title), dim(names && `${label}: ${names}`)]);
+}
+
+function textsOf(item: RecordItem, level: number, context: Context, lines: PlacedLines): readonly Block[] {
+  const { t, record, options } = context;
+  const text = createTextLayout(context, lines, item, level);
+  const preparation = text.blocks(item.prep);
+  const minutes = text.blocks(item.minutes);
+  const files = record.attachments.filter((file) => file.item === item.id).map(({ name }) => name);
+  const boxed: Block = {
+    type: 'box',
+    style: 'preparation',
+    blocks: [...paragraph(t('preparation'), 'label'), ...preparation],
+  };
+  return [
+    ...(options.what === 'minutes' && preparation.length > 0 ? [boxed] : preparation),
+    ...minutes,
+    ...paragraph(
+      files.length === 0 ? '' : `${t(files.length === 1 ? 'file' : 'files')}: ${files.join(', ')}`,
+      'small',
+    ),
+    ...text.linkNotes(),
+  ];
+}
+
+function plannedTime({ id }: RecordItem, day: Day, { days }: Context): string {
+  const slot = days.get(day.id)?.plan.slots.get(id);
+  return formatSpan(slot?.start, slot?.end);
+}
+
+export function titleOf({ title, kind, cancelled }: RecordItem, { t }: Context): Span {
+  const text = title.trim() || t(kind === 'break' || kind === 'close' ? kind : 'untitledItem');
+  return cancelled === null ? { text } : { text, strike: true };
+}
+
+export function cancellation({ cancelled }: Pick<RecordItem, 'cancelled'>, { t }: Context): string {
+  return cancelled === null ? '' : words(': ', t('cancelled'), cancelled);
+}
+
+function presentersOf({ presenters, presenterNote }: RecordItem, { namesOf }: Context): string {
+  const names = namesOf(presenters);
+  return names === '' ? presenterNote : words(' ', names, inBrackets(presenterNote));
+}
+
+/** In one spelling where it is certain, as written where it is not: "1 hour?" stays a question. */
+function lengthOf({ duration }: RecordItem): string {
+  const estimate = parseEstimate(duration);
+  if (!estimate?.sure) return duration.trim();
+  return estimate.low === estimate.high ? formatDuration(estimate.low) : formatEstimate(estimate);
+}

@@ -1,0 +1,158 @@
+// Numbered lines (actions, decisions, remarks): how each kind is printed and which table lists it. PDF, HTML, Word and the
+// mail summary all take this from here.
+
+import { formatDate, formatDateRange } from '../../domain/calendar/zones.ts';
+import type { PersonId } from '../../domain/ids.ts';
+import { progressNotes } from '../../domain/registers/registers.ts';
+import { LINE_KINDS } from '../../text/line-kinds.ts';
+import type {
+  ActionItemNode,
+  DecisionNode,
+  RemarkKind,
+  RemarkNode,
+  RichInline,
+} from '../../text/rich-text.ts';
+import type { Label } from '../labels/labels.ts';
+import { bold, dim, type Inline, joined, paragraph, words } from './blocks.ts';
+import type { Context } from './context.ts';
+import type { Block, BoxStyle, Span } from './model.ts';
+
+export type LineNode = ActionItemNode | DecisionNode | RemarkNode;
+
+/** The tables at the front, in order, with their columns between "No." and "Item" (label, percent). */
+export const REGISTERS = {
+  decisions: [['decision', 65]],
+  actions: [
+    ['action', 45],
+    ['assignees', 20],
+    ['dueState', 17],
+  ],
+  questions: [['question', 65]],
+  topics: [['topic', 65]],
+} as const satisfies Partial<Record<Label, readonly (readonly [Label, number])[]>>;
+export type RegisterId = keyof typeof REGISTERS;
+
+export interface Line {
+  /** "A3". */
+  readonly number: string;
+  /** Prefix of its anchors. */
+  readonly slug: string;
+  readonly style: BoxStyle;
+  /** Before the number: a checkbox, or the name of the kind. */
+  readonly lead: Span;
+  readonly content: readonly Span[];
+  readonly details: readonly Block[];
+  readonly people: readonly PersonId[];
+  readonly register: RegisterId | null;
+  /** One for each column of its register. */
+  readonly cells: readonly Inline[];
+}
+
+export interface LineSource {
+  readonly context: Context;
+  /** Who was in the room. */
+  room(): string;
+  inline(nodes: readonly RichInline[] | undefined): readonly Span[];
+}
+
+export function describeLine(node: LineNode, source: LineSource): Line {
+  switch (node.type) {
+    case 'actionItem':
+      return describeAction(node, source);
+    case 'decision':
+      return describeDecision(node, source);
+    case 'remark':
+      return describeRemark(node, source);
+  }
+}
+
+function describeAction(node: ActionItemNode, { context, inline }: LineSource): Line {
+  const { t, locale, today } = context;
+  const { status, due, assignees, helpers, deferredTo, carriedFrom } = node.attrs;
+  const overdue =
+    (status === 'open' || status === 'in-progress') && due !== null && today !== null && due < today;
+  const named = status === 'deferred' && deferredTo ? t('deferredTo', deferredTo) : t(status);
+  // An empty checkbox says "open".
+  const state = words(', ', status === 'open' ? '' : named, overdue ? t('overdue') : '');
+  const date = due === null ? '' : formatDateRange(due, due, locale).replaceAll(' ', '\u00a0');
+  const paragraphs = node.content
+    .filter(({ type }) => type === 'paragraph')
+    .map(({ content }) => inline(content));
+  const text = joined('\n', paragraphs).map((span) =>
+    status === 'cancelled' ? { ...span, strike: true } : span,
+  );
+  const who = context.namesOf(assignees);
+  const helping = context.namesOf(helpers) && t('with', context.namesOf(helpers));
+  const facts = words(
+    ' · ',
+    helping,
+    date && t('due', date).replaceAll(' ', '\u00a0'),
+    state,
+    carriedFrom ? t('carriedFrom', carriedFrom) : '',
+  );
+  const notes = progressNotes(node).map(({ attrs, content }) => {
+    const head = words(
+      ', ',
+      attrs.date ? formatDate(attrs.date, 'long', locale) : '',
+      context.nameOf(attrs.by),
+    );
+    return paragraph(joined(' ', [dim(head && `${head}:`), inline(content)]));
+  });
+  return {
+    number: `${LINE_KINDS.actionItem.letter}${context.lineNumber(node)}`,
+    slug: 'action',
+    style: 'task',
+    lead: { text: state || named, tick: status },
+    content: joined(' ', [bold(who && `${who}:`), text, dim(facts && `· ${facts}`)]),
+    details: notes.length === 0 ? [] : [{ type: 'list', start: null, items: notes }],
+    people: [...assignees, ...helpers],
+    register: 'actions',
+    cells: [text, joined('\n', [who, dim(helping)]), words('\n', date, state) || named],
+  };
+}
+
+function describeDecision(node: DecisionNode, { context, inline, room }: LineSource): Line {
+  const { t, options } = context;
+  const { replaces } = node.attrs;
+  const earlier = replaces && context.decisionNumber(replaces);
+  const replacing = replaces === null ? '' : t('replaces', earlier ? `D${earlier}` : t('earlierDecision'));
+  const text = joined(' ', [inline(node.content), dim(replacing && `· ${replacing}`)]);
+  const withRoom = joined('\n', [text, dim(room())]);
+  return {
+    number: `${LINE_KINDS.decision.letter}${context.lineNumber(node)}`,
+    slug: 'decision',
+    style: 'strong',
+    lead: bold(t('decision')),
+    // Where there is a table of decisions, that says who was there.
+    content: options.summary ? text : withRoom,
+    details: [],
+    people: [],
+    register: 'decisions',
+    cells: [withRoom],
+  };
+}
+
+const REMARKS: Readonly<
+  Record<RemarkKind, { name: Label; settled: Label | null; register: RegisterId | null }>
+> = {
+  information: { name: 'information', settled: null, register: null },
+  question: { name: 'question', settled: 'answered', register: 'questions' },
+  topic: { name: 'parked', settled: 'takenUp', register: 'topics' },
+};
+
+function describeRemark(node: RemarkNode, { context, inline }: LineSource): Line {
+  const { kind, settled } = node.attrs;
+  const remark = REMARKS[kind];
+  const text = inline(node.content);
+  return {
+    number: `${LINE_KINDS[kind].letter}${context.lineNumber(node)}`,
+    slug: kind,
+    style: 'dotted',
+    lead: bold(context.t(remark.name)),
+    content: joined(' ', [text, dim(settled && remark.settled ? `· ${context.t(remark.settled)}` : '')]),
+    details: [],
+    people: [],
+    register: settled ? null : remark.register,
+    cells: [text],
+  };
+}

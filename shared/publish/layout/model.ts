@@ -1,0 +1,124 @@
+// A document with all content decided: order, numbers, labels, dates. It knows nothing of meetings or line kinds. The HTML,
+// PDF, Word and mail writers only draw it. Texts are raw; each writer escapes for its own format.
+
+import type { Language } from '../../domain/language.ts';
+import type { ActionStatus } from '../../text/rich-text.ts';
+import type { Paper } from '../publish-options.ts';
+
+export interface Printable {
+  readonly language: Language;
+  readonly paper: Paper;
+  readonly title: string;
+  readonly status: string;
+  readonly description: string;
+  readonly authors: readonly string[];
+  /** The line above the title: series on one side, status and date on the other. */
+  readonly masthead: readonly [string, string];
+  readonly logo: ImageBlock | null;
+  /** On every page: the meeting, and the user's own line. */
+  readonly footer: readonly [string, string];
+  readonly blocks: readonly Block[];
+}
+
+export interface Span {
+  /** `\n` is a line break. */
+  readonly text: string;
+  readonly bold?: boolean;
+  readonly italic?: boolean;
+  readonly strike?: boolean;
+  readonly code?: boolean;
+  readonly dim?: boolean;
+  /** An address that passed `safeHref`. */
+  readonly href?: string;
+  /** An anchor in this document. */
+  readonly to?: string;
+  /** The same, for a link of little use that only the web page has: Typst lays out whatever holds a link twice. */
+  readonly webTo?: string;
+  /** The raised number of a link's note, on paper only. */
+  readonly note?: boolean;
+  /** Drawn as a checkbox, with `text` as its alternative text. */
+  readonly tick?: ActionStatus;
+}
+
+/** `links` lists link targets, on paper only. `section` and `label` stay with what follows. */
+export type ParagraphStyle = 'body' | 'subtitle' | 'small' | 'label' | 'section' | 'break' | 'links';
+
+export interface ParagraphBlock {
+  readonly type: 'paragraph';
+  readonly style: ParagraphStyle;
+  readonly spans: readonly Span[];
+}
+
+export interface HeadingBlock {
+  readonly type: 'heading';
+  /** 1 is the title. No level is skipped. */
+  readonly level: number;
+  readonly spans: readonly Span[];
+  /** Times and presenters beside it. */
+  readonly aside?: readonly Span[];
+  /** Headings with an anchor are listed in the contents. */
+  readonly anchor?: string;
+  /** Starts a new page; the text is the running head from there on. */
+  readonly runningHead?: string;
+}
+
+export interface ListBlock {
+  readonly type: 'list';
+  /** `null` for bullets. */
+  readonly start: number | null;
+  readonly items: readonly (readonly Block[])[];
+}
+
+export type BoxStyle = 'preparation' | 'quote' | 'strong' | 'dotted' | 'task';
+
+export interface BoxBlock {
+  readonly type: 'box';
+  readonly style: BoxStyle;
+  readonly anchor?: string;
+  readonly blocks: readonly Block[];
+}
+
+export interface ImageBlock {
+  readonly type: 'image';
+  /** A `data:` address. */
+  readonly src: string;
+  readonly alt: string;
+  readonly file?: string;
+  /** Percent of the text width; `null` is its own size. */
+  readonly width: number | null;
+}
+
+export interface Row {
+  readonly anchor?: string;
+  readonly shaded?: boolean;
+  /** A row of one cell spans all columns. */
+  readonly cells: readonly (readonly Block[])[];
+}
+
+export interface TableBlock {
+  readonly type: 'table';
+  /** `grid` is a table that a user wrote. `facts` and `form` have labels in their first column. */
+  readonly style: 'facts' | 'register' | 'grid' | 'form';
+  readonly header: boolean;
+  /** Percent of the text width. A grid gets them when it is fitted to a page. */
+  readonly widths: readonly number[];
+  /** Font size relative to that of other tables. */
+  readonly scale?: number;
+  readonly rows: readonly Row[];
+}
+
+export interface ContentsBlock {
+  readonly type: 'contents';
+  readonly entries: readonly { readonly level: number; readonly text: string; readonly anchor: string }[];
+}
+
+export type Block =
+  | ParagraphBlock
+  | HeadingBlock
+  | ListBlock
+  | BoxBlock
+  | ImageBlock
+  | TableBlock
+  | ContentsBlock
+  | { readonly type: 'code'; readonly text: string }
+  | { readonly type: 'rule' };

@@ -1,0 +1,130 @@
+// The texts of one item or proposal as blocks.
+
+import type { RecordItem } from '../../domain/meeting.ts';
+import type { ImageNode, RichBlock, RichDoc, RichInline } from '../../text/rich-text.ts';
+import { safeHref } from '../../text/safe-href.ts';
+import { isEmptyText } from '../cut-record.ts';
+import { bold, dim, joined, paragraph, words } from './blocks.ts';
+import type { Context, ItemReference } from './context.ts';
+import { describeLine, type Line, type LineNode } from './lines.ts';
+import type { Block, Span } from './model.ts';
+
+export interface PlacedLine extends Line {
+  readonly anchor: string;
+  readonly rowAnchor: string;
+  readonly item: ItemReference | null;
+}
+
+/** The numbered lines laid out so far, by number. */
+export type PlacedLines = Map<string, PlacedLine>;
+
+export interface TextLayout {
+  blocks(text: RichDoc): readonly Block[];
+  /** The targets of the links in the texts so far, for paper. */
+  linkNotes(): readonly Block[];
+}
+
+/** `level` is that of the heading above. `item` is `null` for a proposal, whose lines have no numbers. */
+export function createTextLayout(
+  context: Context,
+  lines: PlacedLines,
+  item: RecordItem | null,
+  level: number,
+): TextLayout {
+  const links: string[] = [];
+  const inline = (nodes: readonly RichInline[] = []): readonly Span[] =>
+    withLinkNotes(nodes.map(toSpan), links);
+  let lastLevel = level;
+  let isMinutes = false;
+
+  const line = (node: LineNode): Block => {
+    const described = describeLine(node, {
+      context,
+      inline,
+      room: () => (item && isMinutes ? context.roomOf(item) : ''),
+    });
+    const { number, slug, style, lead, content, details, register } = described;
+    const [anchor, rowAnchor] = [`${slug}-${number.slice(1)}`, `${slug}-row-${number.slice(1)}`];
+    const isFirst = item !== null && !lines.has(number);
+    if (isFirst) lines.set(number, { ...described, anchor, rowAnchor, item: context.referTo(item.id) });
+    const isListed =
+      isFirst && register !== null && context.options.summary && context.options.what === 'minutes';
+    const label = { ...bold(item ? number : ''), ...(isListed && { webTo: rowAnchor }) };
+    const blocks = [...paragraph(joined(' ', [lead, label, content])), ...details];
+    return { type: 'box', style, ...(isFirst && { anchor }), blocks };
+  };
+
+  const nested = (parent: { readonly content: readonly RichBlock[] }): readonly Block[] =>
+    parent.content.flatMap((node) => block(node, true));
+  const block = (node: RichBlock, isNested: boolean): readonly Block[] => {
+    switch (node.type) {
+      case 'paragraph':
+        return paragraph(inline(node.content));
+      case 'heading': {
+        const spans = inline(node.content);
+        // Headings in cells and lists are no part of the document's outline.
+        if (isNested || paragraph(spans).length === 0)
+          return paragraph(spans.map((span) => ({ ...span, bold: true })));
+        lastLevel = Math.min(6, level + node.attrs.level, lastLevel + 1);
+        return [{ type: 'heading', level: lastLevel, spans }];
+      }
+      case 'bulletList':
+        return [{ type: 'list', start: null, items: node.content.map(nested) }];
+      case 'orderedList':
+        return [{ type: 'list', start: node.attrs.start, items: node.content.map(nested) }];
+      case 'blockquote':
+        return [{ type: 'box', style: 'quote', blocks: nested(node) }];
+      case 'codeBlock':
+        return [{ type: 'code', text: (node.content ?? []).map(({ text }) => text).join('') }];
+      case 'table': {
+        const rows = node.content.map((row) => ({ cells: row.content.map(nested) }));
+        return [{ type: 'table', style: 'grid', header: node.attrs.header, widths: [], rows }];
+      }
+      case 'horizontalRule':
+        return [{ type: 'rule' }];
+      case 'image':
+        return image(node, context);
+      case 'actionItem':
+      case 'decision':
+      case 'remark':
+        return [line(node)];
+    }
+  };
+
+  return {
+    blocks: (text) => {
+      isMinutes = text === item?.minutes;
+      return isEmptyText(text) ? [] : text.content.flatMap((node) => block(node, item === null));
+    },
+    linkNotes: () => paragraph(links.map((href, index) => `${index + 1}\u00a0${href}`).join('\n'), 'links'),
+  };
+}
+
+function image({ attrs }: ImageNode, { pictures, options, t }: Context): readonly Block[] {
+  const file = pictures.find(({ id }) => id === attrs.file);
+  const alt = attrs.alt.trim() || (file?.name ?? '');
+  const src = file && options.images?.get(file.id);
+  if (!file || !src?.startsWith('data:image/')) return paragraph(dim(`[${words(': ', t('image'), alt)}]`));
+  return [{ type: 'image', src, alt: alt || t('image'), file: file.id, width: attrs.width }];
+}
+
+function toSpan(node: RichInline): Span {
+  if (node.type === 'hardBreak') return { text: '\n' };
+  const span: { -readonly [K in keyof Span]: Span[K] } = { text: node.text };
+  for (const mark of node.marks ?? []) {
+    const href = mark.type === 'link' ? safeHref(mark.attrs.href) : null;
+    if (href !== null) span.href = href;
+    if (mark.type !== 'link') span[mark.type] = true;
+  }
+  return span;
+}
+
+/** Adds a raised number after each link that does not show its target, and the target to `links`. */
+function withLinkNotes(spans: readonly Span[], links: string[]): readonly Span[] {
+  const bare = (address: string): string => address.trim().replace(/^(?:mailto:|tel:|https?:\/\/)|\/$/gu, '');
+  return spans.flatMap((span, index) => {
+    const { href, text } = span;
+    if (href === undefined || spans[index + 1]?.href === href || bare(text) === bare(href)) return [span];
+    return [span, { text: String(links.indexOf(href) + 1 || links.push(href)), note: true }];
+  });
+}

@@ -1,0 +1,157 @@
+// Texts of items as Markdown in the flavour of docs/formats.md.
+
+import type { AttachmentId, DecisionId, PersonId } from '../../domain/ids.ts';
+import { LINE_KINDS, remarkState } from '../../text/line-kinds.ts';
+import type {
+  ActionItemNode,
+  DecisionNode,
+  ImageNode,
+  ListItem,
+  ProgressNote,
+  RemarkNode,
+  RichBlock,
+} from '../../text/rich-text.ts';
+import { renderInlineMarkdown } from './markdown-inline.ts';
+import { renderTableMarkdown } from './markdown-table.ts';
+import { codeFence, fieldText } from './markdown-text.ts';
+
+export interface MarkdownNames {
+  readonly nameOf: (id: PersonId) => string;
+  readonly lineNumber: (node: RichBlock) => number;
+  readonly decisionNumberOf: (id: DecisionId) => number | null;
+  /** '' for a file that is gone. */
+  readonly fileNameOf: (id: AttachmentId) => string;
+}
+
+export function renderRichMarkdown(blocks: readonly RichBlock[], names: MarkdownNames): string {
+  let result = '';
+  let last: RichBlock['type'] | null = null;
+  for (const block of blocks) {
+    const text = renderBlock(block, names);
+    if (text === '') continue;
+    if (last !== null) result += separator(last, block.type);
+    result += text;
+    last = block.type;
+  }
+  return result;
+}
+
+/** Actions in a row are one list; two other lists in a row would grow together without something between them. */
+function separator(before: RichBlock['type'], after: RichBlock['type']): string {
+  if (before === 'actionItem' && after === 'actionItem') return '\n';
+  const sameList = before === after && (after === 'bulletList' || after === 'orderedList');
+  return sameList ? '\n\n<!-- -->\n\n' : '\n\n';
+}
+
+function renderBlock(block: RichBlock, names: MarkdownNames): string {
+  switch (block.type) {
+    case 'paragraph':
+      return renderInlineMarkdown(block.content ?? [], 'paragraph');
+    case 'heading': {
+      const level = block.attrs.level === 1 ? '' : ` <!-- ${block.attrs.level} -->`;
+      return `###### ${renderInlineMarkdown(block.content ?? [], 'line')}${level}`;
+    }
+    case 'bulletList':
+      return block.content.map((item) => listItem('- ', item, names)).join('\n');
+    case 'orderedList': {
+      const { start } = block.attrs;
+      return block.content.map((item, index) => listItem(`${start + index}. `, item, names)).join('\n');
+    }
+    case 'blockquote':
+      return prefixLines(renderRichMarkdown(block.content, names), '> ', '> ');
+    case 'codeBlock': {
+      const text = (block.content ?? []).map((node) => node.text).join('');
+      const fence = codeFence(text);
+      return `${fence}${(block.attrs.language ?? '').replace(/[^\w+.#-]/gu, '')}\n${text}\n${fence}`;
+    }
+    case 'table':
+      return renderTableMarkdown(block, (blocks) => renderRichMarkdown(blocks, names));
+    case 'horizontalRule':
+      return '---';
+    case 'image':
+      return renderImage(block, names);
+    case 'actionItem':
+      return renderAction(block, names);
+    case 'decision':
+      return renderDecision(block, names);
+    case 'remark':
+      return renderRemark(block, names);
+  }
+}
+
+/** A list right under the text of its item stays tight; everything else is set apart by an empty line. */
+function listItem(marker: string, item: ListItem, names: MarkdownNames): string {
+  const [first, second, ...rest] = item.content;
+  const tight =
+    first?.type === 'paragraph' &&
+    (second?.type === 'bulletList' || second?.type === 'actionItem') &&
+    rest.length === 0;
+  const text = tight
+    ? `${renderBlock(first, names)}\n${renderBlock(second, names)}`
+    : renderRichMarkdown(item.content, names);
+  return prefixLines(text, marker, ' '.repeat(marker.length));
+}
+
+function prefixLines(text: string, first: string, others: string): string {
+  return text
+    .split('\n')
+    .map((line, index) => `${index === 0 ? first : line === '' ? others.trimEnd() : others}${line}`)
+    .join('\n');
+}
+
+function renderAction(node: ActionItemNode, names: MarkdownNames): string {
+  const { assignees, helpers, due, status, deferredTo, carriedFrom } = node.attrs;
+  const people = (ids: readonly PersonId[]): string =>
+    ids
+      .map((id) => fieldText(names.nameOf(id), ',', '—'))
+      .filter((name) => name !== '')
+      .join(', ');
+  const paragraph = node.content.find((part) => part.type === 'paragraph');
+  const words = renderInlineMarkdown(paragraph?.content ?? [], 'action');
+  const facts = [
+    due === null ? '' : `due ${due}`,
+    status === 'open' ? '' : status.replace('-', ' '),
+    helpers.length === 0 ? '' : `helpers: ${people(helpers)}`,
+    deferredTo === null ? '' : `deferred to: ${factText(deferredTo)}`,
+    carriedFrom === null ? '' : `carried from: ${factText(carriedFrom)}`,
+  ].filter((fact) => fact !== '');
+  const who = people(assignees);
+  const head = `* [${status === 'done' ? 'x' : ' '}] ${who === '' ? '' : `${who} `}— ${words}`;
+  const tail = facts.length === 0 ? '' : ` (${facts.join('; ')})`;
+  const notes = node.content.filter((part) => part.type === 'progressNote');
+  return [head + tail, ...notes.map((note) => renderNote(note, names))].join('\n');
+}
+
+function factText(text: string): string {
+  return fieldText(text).replaceAll(';', '&#59;').replaceAll('(', '\\(').replaceAll(')', '\\)');
+}
+
+function renderNote({ attrs, content }: ProgressNote, names: MarkdownNames): string {
+  const by = attrs.by === null ? '' : fieldText(names.nameOf(attrs.by), ',').replaceAll(':', '&#58;');
+  const head = [attrs.date ?? '', by].filter((part) => part !== '').join(', ');
+  return `  - ${head}: ${renderInlineMarkdown(content ?? [], 'line')}`;
+}
+
+function renderDecision(node: DecisionNode, names: MarkdownNames): string {
+  const { replaces } = node.attrs;
+  const number = replaces === null ? null : names.decisionNumberOf(replaces);
+  const tail =
+    replaces === null ? '' : ` (replaces ${number === null ? 'an earlier decision' : `D${number}`})`;
+  const words = renderInlineMarkdown(node.content ?? [], 'action');
+  return `**Decision D${names.lineNumber(node)}:** ${words}${tail}`;
+}
+
+/** Refers to the file by its name, as it stands in an archive of them. */
+function renderImage({ attrs }: ImageNode, names: MarkdownNames): string {
+  const { file, alt, width } = attrs;
+  const name = file === null ? '' : names.fileNameOf(file);
+  const target = encodeURIComponent(name).replace(/[()]/g, (sign) => (sign === '(' ? '%28' : '%29'));
+  return `![${fieldText(alt)}](${target})${width === null ? '' : ` <!-- ${width} -->`}`;
+}
+
+function renderRemark(node: RemarkNode, names: MarkdownNames): string {
+  const { name, letter } = LINE_KINDS[node.attrs.kind];
+  const words = renderInlineMarkdown(node.content ?? [], 'action');
+  const state = remarkState(node.attrs);
+  return `**${name} ${letter}${names.lineNumber(node)}:** ${words}${state === '' ? '' : ` (${state})`}`;
+}

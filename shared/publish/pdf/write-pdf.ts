@@ -1,0 +1,108 @@
+// The PDF pipeline: document -> JSON and fonts -> Typst -> PDF/UA. The command line runs it with Typst's native build, the app
+// with its WebAssembly build in a worker.
+
+import { strToU8 } from 'fflate';
+import { EMBEDDED_NAME, EMBEDDED_TYPE } from '../../domain/files/embedded-meeting.ts';
+import type { Instant } from '../../domain/time.ts';
+import type { Exported, ExportWarning } from '../exported.ts';
+import { cleanText } from '../html-text.ts';
+import { LOGO_ROOM } from '../images.ts';
+import { translator } from '../labels/labels.ts';
+import { descendants } from '../layout/blocks.ts';
+import type { Printable } from '../layout/model.ts';
+import { PAPER_SIZES, paginate } from '../layout/pages.ts';
+import type { PackPaper } from './append-papers.ts';
+import { declareAccessible } from './declare-accessible.ts';
+import { createFontPicker, type ReadFont } from './fonts.ts';
+import { TEMPLATE } from './template.ts';
+import { createTypstData, mapInOrder } from './typst-data.ts';
+
+/** Plain data, so that it can be posted to a worker. */
+export interface PdfJob {
+  readonly document: Printable;
+  readonly now: Instant;
+  /** A `.quorum` bundle to carry along. */
+  readonly embedded: Uint8Array | null;
+  /** PDFs to append. */
+  readonly papers: readonly PackPaper[];
+}
+
+export type PdfStage = 'fonts' | 'layout' | 'papers';
+
+export interface Typesetter {
+  readonly readFont: ReadFont;
+  /** Compiles `source`, which reads `files` by name. Rejects with an `ExportError`. */
+  compile(
+    source: string,
+    files: ReadonlyMap<string, Uint8Array>,
+    fonts: readonly Uint8Array[],
+  ): Promise<Uint8Array>;
+  onStage?(stage: PdfStage): void;
+}
+
+export async function writePdf(job: PdfJob, typesetter: Typesetter): Promise<Exported> {
+  const { logo, blocks } = job.document;
+  const { bytes, warnings } = await typeset(job, typesetter, false).catch((error: unknown) => {
+    // One damaged picture fails the whole document. Only then is each tried by itself.
+    if (logo === null && !descendants(blocks).some(({ type }) => type === 'image')) throw error;
+    return typeset(job, typesetter, true);
+  });
+  if (job.papers.length === 0) return { bytes: declareAccessible(bytes), warnings };
+  typesetter.onStage?.('papers');
+  const { appendPapers } = await import('./append-papers.ts');
+  // Other people's pages are not tagged, so a pack does not claim PDF/UA.
+  const pack = await appendPapers(bytes, job.papers);
+  return { bytes: pack.bytes, warnings: [...warnings, ...pack.warnings] };
+}
+
+async function typeset(
+  { document: doc, now, embedded }: PdfJob,
+  typesetter: Typesetter,
+  probePictures: boolean,
+): Promise<Exported> {
+  typesetter.onStage?.('fonts');
+  const files = new Map<string, Uint8Array>(embedded ? [[EMBEDDED_NAME, embedded]] : []);
+  const warnings: ExportWarning[] = [];
+  const fonts = await createFontPicker(typesetter.readFont);
+  const probe = (path: string, bytes: Uint8Array) =>
+    typesetter.compile(`#image("${path}")`, new Map([[path, bytes]]), []).catch(() => null);
+  const data = createTypstData(fonts, async (picture, alt) => {
+    const path = `picture-${files.size}.${picture?.type}`;
+    if (picture && (!probePictures || (await probe(path, picture.bytes)))) {
+      files.set(path, picture.bytes);
+      return path;
+    }
+    warnings.push({ code: 'picture-left-out', subject: alt });
+    return null;
+  });
+  const line = (text: string) => data.spans([{ text }]);
+  const t = translator(doc.language);
+  const [width, height] = PAPER_SIZES[doc.paper];
+  const date = new Date(now);
+  const json = {
+    title: cleanText(`${doc.title} · ${doc.status}`),
+    authors: doc.authors.map(cleanText),
+    description: cleanText(doc.description),
+    date: { year: date.getUTCFullYear(), month: date.getUTCMonth() + 1, day: date.getUTCDate() },
+    language: doc.language,
+    font: fonts.textFont,
+    width,
+    height,
+    page: t('page'),
+    pageOf: t('pageOf'),
+    embedded: embedded && { name: EMBEDDED_NAME, type: EMBEDDED_TYPE },
+    logo: await data.blocks(doc.logo ? [doc.logo] : [], LOGO_ROOM),
+    masthead: await mapInOrder(doc.masthead, line),
+    footer: await mapInOrder(doc.footer, line),
+    runs: await mapInOrder(paginate(doc), async (run) => ({
+      landscape: run.landscape,
+      runningHead: await line(run.runningHead),
+      blocks: await data.blocks(run.blocks, run),
+    })),
+  };
+  files.set('data.json', strToU8(JSON.stringify(json)));
+  for (const subject of fonts.missing) warnings.push({ code: 'missing-glyph', subject });
+  const fontFiles = await fonts.files();
+  typesetter.onStage?.('layout');
+  return { bytes: await typesetter.compile(TEMPLATE, files, fontFiles), warnings };
+}

@@ -1,0 +1,126 @@
+// The one redaction step. Every writer except JSON and `.quorum` is given a `Copy` and never sees the whole meeting.
+
+import { filesInTexts } from '../domain/files/text-files.ts';
+import type { DayId, DecisionId, ItemId } from '../domain/ids.ts';
+import type { Language } from '../domain/language.ts';
+import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
+import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
+import { collectRegisters, itemNumbers } from '../domain/registers/registers.ts';
+import { deriveRun, type RunState } from '../domain/run/run-state.ts';
+import type { TimeZone } from '../domain/time.ts';
+import type { RichBlock } from '../text/rich-text.ts';
+import { cutRecord } from './cut-record.ts';
+import { LOCALES, type Translate, translator } from './labels/labels.ts';
+import { meetingLanguage } from './labels/meeting-language.ts';
+import { hasMinutes, type PublishOptions, type PublishWhat } from './publish-options.ts';
+import { latestPublished } from './published.ts';
+import { withoutAccess } from './without-access.ts';
+import { withoutConfidential } from './without-confidential.ts';
+
+export interface Copy {
+  /** What the reader may see. It has no e-mail addresses. */
+  readonly record: MeetingRecord;
+  readonly options: PublishOptions;
+  readonly language: Language;
+  readonly locale: string;
+  readonly t: Translate;
+  /** The meeting's zone, else the reader's. */
+  readonly zone: TimeZone | null;
+  /** "Draft minutes", "Minutes, version 2", "Agenda". */
+  readonly status: string;
+  /** What the options removed, in words. Confidential items are not mentioned. */
+  readonly leftOut: readonly string[];
+  /** False where items or days were removed. */
+  readonly hasAllItems: boolean;
+  /** The files that the remaining texts show, whether or not attachments are listed. */
+  readonly pictures: readonly Attachment[];
+  /** For addressing a mail only. */
+  readonly recipients: readonly string[];
+  /** Ids and times only. It tells who was present and what was reached, also where actual times are not printed. */
+  readonly run: RunState;
+  /** Number and planned hours of each day of the whole meeting. */
+  readonly days: ReadonlyMap<DayId, { readonly number: number; readonly plan: DayPlan }>;
+  /** Numbers are those on screen, so a copy may have gaps. */
+  readonly itemNumbers: ReadonlyMap<ItemId, string>;
+  lineNumber(line: RichBlock): number;
+  decisionNumber(id: DecisionId): number | null;
+}
+
+export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
+  const language = meetingLanguage(meeting);
+  const t = translator(language);
+  const whole = options.dialIn ? meeting : withoutAccess(meeting);
+  const open = options.confidential ? whole : withoutConfidential(whole);
+  const { record, leftOut } = cutRecord(open, options, t);
+  const shown = filesInTexts(record);
+  const { actions, decisions, remarks } = collectRegisters(whole);
+  const lineNumbers = new Map<RichBlock, number>([
+    ...actions.map(({ action, number }) => [action, number] as const),
+    ...decisions.map(({ decision, number }) => [decision, number] as const),
+    ...remarks.map(({ remark, number }) => [remark, number] as const),
+  ]);
+  const decisionNumbers = new Map(decisions.map(({ decision, number }) => [decision.attrs.id, number]));
+  const zone = meeting.meta.timeZone ?? options.ownZone ?? null;
+  const isAddressed = ({ id, kind }: MeetingRecord['people'][number]): boolean =>
+    options.what === 'actions' && options.person
+      ? id === options.person
+      : kind === 'attendee' || kind === 'absent';
+  return {
+    record: { ...record, people: record.people.map((person) => ({ ...person, email: '' })) },
+    options,
+    language,
+    locale: LOCALES[language],
+    t,
+    zone,
+    status: options.status ?? statusWords(meeting, options.what, t),
+    leftOut: whole === meeting ? leftOut : [...leftOut, t('omitDialIn')],
+    hasAllItems: open === whole && record.days.length === whole.days.length,
+    pictures: open.attachments.filter(({ id }) => shown.has(id)),
+    recipients: record.people.filter(isAddressed).map(({ email }) => email.trim()),
+    run: deriveRun(hasMinutes(options.what) ? meeting.run : []),
+    days: new Map(
+      meeting.days.map((day, index) => [day.id, { number: index + 1, plan: planDay(day, zone) }]),
+    ),
+    itemNumbers: itemNumbers(whole),
+    lineNumber: (line) => lineNumbers.get(line) ?? 0,
+    decisionNumber: (id) => decisionNumbers.get(id) ?? null,
+  };
+}
+
+/** What a copy calls itself. */
+export function statusWords(
+  meeting: MeetingRecord,
+  what: PublishWhat,
+  t: Translate = translator('en'),
+): string {
+  if (!hasMinutes(what)) return t(what);
+  const published = latestPublished(meeting);
+  return published ? t(published.isAmended ? 'amended' : 'version', published.version) : t('draft');
+}
+
+/** The meeting as a web page or a PDF carries it: without the fields and people that those do not print. */
+export function embeddedRecord({ record, pictures, hasAllItems, options }: Copy): MeetingRecord {
+  // The logs cover all days and items.
+  const run = hasAllItems ? record.run.map((event) => ({ ...event, by: '' })) : [];
+  const attendance = run.length > 0 ? record.attendance : [];
+  const mentioned = JSON.stringify([record.days, record.proposals, run, attendance]);
+  const people = record.people.flatMap((person) => {
+    if (person.kind !== 'named' || person.apology !== null) return [{ ...person, timeZone: null }];
+    const nameOnly = { ...person, timeZone: null, organisation: '', role: '', remark: '' };
+    return mentioned.includes(`"${person.id}"`) ? [nameOnly] : [];
+  });
+  const unlisted = pictures
+    .filter((file) => !record.attachments.includes(file))
+    .map((file) => ({ ...file, label: '', author: '', date: null }));
+  const publications = hasMinutes(options.what)
+    ? record.publications.map((each) => ({ ...each, by: '', hidden: [] }))
+    : [];
+  return {
+    ...record,
+    people,
+    run,
+    attendance,
+    attachments: [...record.attachments, ...unlisted],
+    publications,
+  };
+}

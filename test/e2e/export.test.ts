@@ -1,0 +1,146 @@
+// Exporting from the app: redaction in every format, the same PDF as the command line, kept choices, sending.
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Instant } from '../../shared/domain/time.ts';
+import { EXPORT_FORMATS, FORMAT_IDS, isRedacted } from '../../shared/publish/export-formats.ts';
+import { READ_EVERYTHING, secretsIn } from '../cli/redaction-table.ts';
+import { exported, exportedText, sample, samplePath } from '../shared/publish/export-samples.ts';
+import { type App, startApp } from './support/app.ts';
+import { importPage } from './support/import-page.ts';
+import { exportAs, openView } from './support/meeting.ts';
+import { choose, previewOf } from './support/publish.ts';
+
+let app: App;
+let page: Page;
+
+beforeAll(async () => {
+  app = await startApp();
+  await app.context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await app.context.addInitScript(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
+  await app.context.clock.install({ time: '2026-12-21T09:00:00Z' });
+  page = await app.open();
+  await importPage(page, samplePath('secret.quorum'));
+  await openView(page, 'Publish');
+});
+afterAll(() => app.close());
+
+const press = (name: string) => page.getByRole('button', { name }).click();
+const format = (name: string) => page.getByRole('radio', { name: new RegExp(`^${name}`) }).click();
+const toggle = (name: string) => page.getByRole('switch', { name }).press('Space');
+const shown = (text: string) => previewOf(page).getByText(text).first().waitFor();
+const clipboard = (type: string) =>
+  page.evaluate(
+    async (wanted) => (await (await navigator.clipboard.read())[0]?.getType(wanted))?.text() ?? '',
+    type,
+  );
+
+async function downloaded(button: string): Promise<Buffer> {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(button)]);
+  return readFileSync(await download.path());
+}
+
+test.each(FORMAT_IDS)('%s holds no secret, or says that it holds all', async (id) => {
+  await format(EXPORT_FORMATS[id].name);
+  if (id === 'pdf') await toggle('Can be reopened');
+  if (id === 'ics') await toggle('Dial-in details');
+  const text = await READ_EVERYTHING[id](await downloaded(`Save ${EXPORT_FORMATS[id].noun}`));
+  expect(text).toContain('Mara Lind');
+  if (isRedacted(id)) return expect(secretsIn(text)).toEqual([]);
+  expect(text).toContain('ZZDECISION');
+  await page.getByText('including confidential items').waitFor();
+});
+
+test('the table of actions is copied without the confidential one', async () => {
+  await openView(page, 'Actions');
+  await press('Export');
+  await page.getByRole('menuitem', { name: 'Copy as a table' }).click();
+  await page.getByText('without 1 confidential row').waitFor();
+  expect(await clipboard('text/plain')).toContain('Public task');
+  expect(secretsIn(await clipboard('text/plain'))).toEqual([]);
+});
+
+test('choices are kept after leaving and after a reload', async () => {
+  await openView(page, 'Publish');
+  await format('PDF');
+  await shown('ZZPREPOPEN');
+  await toggle('Preparation notes');
+  await page.getByRole('textbox', { name: 'Footer' }).fill('Registered charity 123');
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press('Add logo')]);
+  await chooser.setFiles('build/icons/icon.png');
+  await page.getByRole('img', { name: 'Logo' }).waitFor();
+  await choose(page, 'Language', 'Deutsch');
+  await shown('Beschlüsse');
+  await openView(page, 'Plan');
+  await page.reload();
+  await openView(page, 'Publish');
+  await shown('Registered charity 123');
+  await shown('Beschlüsse');
+  expect(await previewOf(page).textContent()).not.toContain('ZZPREPOPEN');
+  await press('Remove logo');
+});
+
+test('ending the meeting offers a draft and the summary', async () => {
+  await openView(page, 'Run');
+  const presses = [
+    /^Start/,
+    /^Next: ZZTITLE/,
+    /^Next: Budget/,
+    /^Next: Sales/,
+    /^Next: ZZSLOT/,
+    /^End meeting/,
+  ];
+  for (const name of presses) {
+    await page.clock.fastForward('05:00');
+    await page.getByRole('button', { name }).first().click();
+  }
+  await page.getByRole('link', { name: 'Send minutes' }).click();
+  await page.getByRole('button', { name: 'Copy summary', exact: true }).click();
+  const [html, markdown] = [await clipboard('text/html'), await clipboard('text/plain')];
+  expect(html).toContain('<li>D2 Public decision');
+  expect(markdown).toContain('- A1 **Tobias Renn:** Public task');
+  const draft = await downloaded('Save draft with PDF');
+  expect(draft.toString()).toContain('To: ZZMAIL@example.org');
+  expect(secretsIn(html + markdown + (await READ_EVERYTHING.eml(draft)))).toEqual([]);
+  await page.keyboard.press('Escape');
+});
+
+test('the preview can be cancelled, and a failed export says why and saves nothing', async () => {
+  await openView(page, 'Plan');
+  await page.reload();
+  await app.context.route('**/*.wasm', () => {});
+  await openView(page, 'Publish');
+  await previewOf(page).getByRole('progressbar', { name: 'Loading the PDF engine' }).waitFor();
+  await press('Cancel');
+  await shown('The preview was cancelled.');
+  await app.context.route('**/*.wasm', (route) => route.fulfill({ body: 'damaged' }));
+  const downloads: unknown[] = [];
+  page.on('download', (download) => downloads.push(download));
+  await press('Save PDF');
+  await page.getByText('The export failed').waitFor();
+  expect(downloads).toEqual([]);
+  await app.context.unrouteAll({ behavior: 'ignoreErrors' });
+  await press('Show preview');
+  await shown('Board meeting');
+});
+
+test('the browser makes the same PDF as the command line', async () => {
+  const now = Date.UTC(2026, 11, 22) as Instant;
+  await app.close();
+  app = await startApp();
+  await app.context.clock.setFixedTime(now);
+  page = await app.open();
+  await importPage(page, samplePath('awkward.quorum'));
+  const inBrowser = await exportAs(page, 'PDF');
+  const { bytes } = await exported('pdf', sample('awkward.quorum'), { now });
+  expect(inBrowser.equals(bytes)).toBe(true);
+});
+
+test('the web page fits a phone', async () => {
+  const phone = await app.context.newPage();
+  await phone.setViewportSize({ width: 360, height: 700 });
+  for (const what of ['minutes', 'agenda'] as const) {
+    await phone.setContent(await exportedText('html', sample('awkward.quorum'), { what }));
+    expect(await phone.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  }
+});

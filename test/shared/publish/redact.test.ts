@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { timesRows } from '../../../renderer/features/run/times-rows.ts';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
+import { reportRun } from '../../../shared/domain/run/run-report.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { carryOver, findLeftOver } from '../../../shared/domain/series/carry-over.ts';
+import type { TimeZone } from '../../../shared/domain/time.ts';
+import { redactLines } from '../../../shared/publish/redact-rows.ts';
+import { exportedText, minuted, sample } from './export-samples.ts';
+import { link, para, text } from './sample-record.ts';
+
+const { record: secret } = sample('secret.quorum');
+
+test('tables for CSV and the clipboard leave confidential rows out', () => {
+  const { actions, decisions } = registerLines(secret);
+  expect(redactLines([...actions, ...decisions]).map(({ number, text }) => [number, text])).toEqual([
+    [1, 'Public task'],
+    [2, 'Public decision'],
+  ]);
+  const zone = 'Europe/Berlin' as TimeZone;
+  const times = timesRows(reportRun(secret.days, deriveRun([]), zone), zone).join();
+  expect(times).toContain('Budget');
+  expect(times).not.toContain('ZZ');
+});
+
+test('a confidential action stays confidential in the next meeting', async () => {
+  let count = 0;
+  const next = carryOver(minuted(para('New')), secret, findLeftOver(secret), 'December', () => `n${++count}`);
+  const page = await exportedText('html', next);
+  expect(page).toContain('Public task');
+  expect(page).not.toContain('ZZ');
+  expect(await exportedText('html', next, { confidential: true })).toContain('ZZACTION');
+});
+
+test('a picture that only a confidential item shows, and a part of a confidential proposal, go with it', async () => {
+  const record = {
+    ...secret,
+    attachments: secret.attachments.map((file) => ({ ...file, item: null })),
+    proposals: secret.proposals.map((each) =>
+      each.mergedInto ? { ...each, state: 'open', mergedInto: null, splitFrom: each.mergedInto } : each,
+    ),
+  } as MeetingRecord;
+  expect(await exportedText('html', record)).not.toMatch(/ZZFILE|ZZMERGED/);
+});
+
+test.each([
+  ['link', 'https://video.example.org/j/1?p=SECRET'],
+  ['link', 'https://video.example.org/j/1#SECRET'],
+  ['link', 'https://me:SECRET@video.example.org/j/1'],
+  ['link', 'video.example.org/j/1?pwd=SECRET'],
+  ['link', 'https://video.example.org/j/1 code SECRET'],
+  ['other', 'Passcode SECRET'],
+  ['place', 'https://video.example.org/j/1?pwd=SECRET'],
+])('with dial-in off, the %s %s gives no access, nor does a link in the text', async (kind, value) => {
+  const pasted = 'https://other.example.org/j/2?pwd=SECRET&pin=SECRET&lang=en';
+  const logistics = [{ id: 'w', kind, label: '', value, details: '' }] as never;
+  const record = { ...minuted(para(text(pasted, link(pasted)))), logistics };
+  const page = await exportedText('html', record);
+  expect(page).not.toContain('SECRET');
+  expect(page).toContain('href="https://other.example.org/j/2?lang=en"');
+  expect(await exportedText('html', record, { dialIn: true })).toContain(value);
+});
