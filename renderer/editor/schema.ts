@@ -11,11 +11,12 @@ import { HardBreak } from '@tiptap/extension-hard-break';
 import { Heading } from '@tiptap/extension-heading';
 import { HorizontalRule } from '@tiptap/extension-horizontal-rule';
 import { Italic } from '@tiptap/extension-italic';
-import { BulletList, ListItem, ListKeymap, OrderedList } from '@tiptap/extension-list';
+import { BulletList, ListItem, OrderedList } from '@tiptap/extension-list';
 import { Paragraph } from '@tiptap/extension-paragraph';
 import { Strike } from '@tiptap/extension-strike';
 import { Text } from '@tiptap/extension-text';
 import type { TextImages } from '../ui/text-images.tsx';
+import { ListKeys } from './list-keys.ts';
 import { ActionItem, ProgressNote } from './nodes/action-item.ts';
 import type { ActionHost } from './nodes/action-view.ts';
 import { Decision } from './nodes/decision.ts';
@@ -60,7 +61,7 @@ export function schemaExtensions(host: SchemaHost): readonly AnyExtension[] {
     }),
     // Each line runs the way of its own words, and its bullet or bar stands where they begin.
     ListItem.configure({ HTMLAttributes: { dir: 'auto' } }),
-    ListKeymap,
+    ListKeys,
     Blockquote.configure({ HTMLAttributes: { dir: 'auto' } }),
     CodeBlock,
     Table,

@@ -5,6 +5,7 @@ import { Extension } from '@tiptap/core';
 import { type EditorState, Plugin, type Transaction } from '@tiptap/pm/state';
 import { ReplaceStep, type Step } from '@tiptap/pm/transform';
 import type { NewId } from '../../shared/domain/ids.ts';
+import { findChange } from './binding/render.ts';
 import { isFromDocument } from './binding/sync-state.ts';
 
 export const Tidy = Extension.create<{ readonly newId: NewId }>({
@@ -39,14 +40,16 @@ export function isOfWords(step: Step): boolean {
 /** Whether there was anything to do. Looks at what has changed, and at nothing else. */
 function tidy(tr: Transaction, before: EditorState, newId: NewId): boolean {
   const { doc } = tr;
-  const from = before.doc.content.findDiffStart(doc.content);
-  const end = before.doc.content.findDiffEnd(doc.content);
-  if (from === null || end === null) return false;
-  const ids = new Set<unknown>();
-  doc.nodesBetween(from, Math.max(from, end.b), (node, pos) => {
+  const change = findChange(before.doc.content, doc.content);
+  if (!change) return false;
+  const holders = new Map<unknown, number>();
+  doc.nodesBetween(change.from, change.to, (node, pos) => {
     const { id } = node.attrs;
-    if (id && ids.has(id)) tr.setNodeAttribute(pos, 'id', newId());
-    else if (id) ids.add(id);
+    const first = holders.get(id);
+    // Of two halves the first keeps the id, unless all the words went to the second.
+    const keeps = first === undefined || doc.nodeAt(first)?.textContent === '';
+    if (first !== undefined) tr.setNodeAttribute(keeps ? first : pos, 'id', newId());
+    if (id && keeps) holders.set(id, pos);
     if (node.isInline && !node.isText && node.marks.length > 0) tr.removeMark(pos, pos + node.nodeSize);
   });
   return tr.docChanged;

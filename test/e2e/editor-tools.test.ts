@@ -254,7 +254,7 @@ describe('composing while others write into the same line', () => {
   ])('while a colleague makes the line %s', async (_, fields, merged) => {
     await compose('にほ');
     await page.evaluate((set) => {
-      const line = window.pair.sides.ruya.text.toArray().at(-1) as import('yjs').Text;
+      const line = window.pair.sides.ruya.text.get(0) as import('yjs').Text;
       for (const [name, value] of Object.entries(set)) line.setAttribute(name, value);
     }, fields);
     await write(0, 'new ');

@@ -56,7 +56,8 @@ function autoConvert(editor: Editor, host: LineHost & PeopleHost): Plugin {
     return true;
   };
   return new Plugin({
-    appendTransaction: (transactions, _, state) => {
+    appendTransaction: (transactions, before, state) => {
+      if (state.doc === before.doc && !state.selection.eq(before.selection)) forget();
       if (isForeign(state) || !transactions.some(({ docChanged }) => docChanged)) return null;
       forget();
       return deadline.update(transactions, state);

@@ -1,7 +1,7 @@
 // From strands to what is shown: segments are ordered, joined into lines, and placed in the tree.
 
 import { buildTree, type TreeNode } from '../../build-tree.ts';
-import { type Fields, isLeaf, sameValue } from '../../flatten.ts';
+import { type Fields, isLeaf, lineId, sameValue } from '../../flatten.ts';
 import {
   hidesWhenEmpty,
   isDeleted,
@@ -87,14 +87,17 @@ function toLine(segments: readonly Segment[]): Line {
   return { fields: spans.length > 0 && isLeaf(fields) ? { ...fields, type: null } : fields, segments, spans };
 }
 
-/** A joined segment follows the one that it continues. If that one was deleted meanwhile, it stays a line of its own. */
+/**
+ * A joined segment follows the one that it continues. It stays a line of its own if meanwhile that one was deleted, or someone
+ * made the segment an action, decision or remark.
+ */
 function joinSegments(order: readonly Segment[]): (readonly Segment[])[] {
   if (order.every(({ fields }) => !fields.join)) return order.map((segment) => [segment]);
   const byEnd = new Map<unknown, Segment>(order.map((segment) => [segment.end, segment]));
   const children = new Map<string, Segment[]>();
   const heads: Segment[] = [];
   for (const segment of order) {
-    const parent = byEnd.get(segment.fields.join);
+    const parent = lineId(segment.fields) === null ? byEnd.get(segment.fields.join) : undefined;
     if (!parent || (parent.isEmpty && isDeleted(parent) && !isDeleted(segment))) heads.push(segment);
     else if (!children.get(parent.end)?.push(segment)) children.set(parent.end, [segment]);
   }

@@ -153,7 +153,8 @@ function writeJoins(index: TextIndex, parts: readonly Segment[]): void {
     const own = open.findLastIndex(({ strand }) => strand === segment.strand);
     if (own >= 0) open.length = own + 1;
     const parent = open.at(-1);
-    if (parent) setFields(index, segment, { join: parent.end });
+    if (parent)
+      setFields(index, segment, { join: parent.end, ...(lineId(segment.fields) !== null && { type: null }) });
     open.push(segment);
   }
 }

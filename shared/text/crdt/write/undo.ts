@@ -35,15 +35,8 @@ export function undoInsertion(item: Y.Item, step: UndoStep): boolean {
       index,
       Array.from({ length: item.length }, (_, i) => ({ client, clock: clock + i, strand })),
     );
-  else if (!isUsedByOthers(text, marker, client)) text.setAttribute(`${marker}/join`, `${strand}/${marker}`);
+  else if (!text.getAttribute(`${marker}/join`)) text.setAttribute(`${marker}/join`, `${strand}/${marker}`);
   return false;
-}
-
-function isUsedByOthers(text: Y.Text, marker: string, client: number): boolean {
-  return ['id', 'join'].some((name) => {
-    const item = text._map.get(`${marker}/${name}`);
-    return item && !item.deleted && item.id.client !== client;
-  });
 }
 
 /**

@@ -4,15 +4,16 @@
 // - Only who takes it away makes it go: by deleting, cutting, typing over it, joining it to another line, making it another
 //   kind of line, or by undo of what brought it. Every other act leaves it, wherever it stands.
 // - Cut here and pasted here it is the same one. A copy, or a second paste, is a new one.
-// - Taken away by one while another edits it, it is gone for both: so is every deleted line. What one of them brings back
-//   (undo, paste) before they meet is there.
-// - Moved by two at once, or back by undo after its paste, it stands twice. One keeps the id, the other gets a new one (D52).
-// - Put into a list item, cell or quotation that another takes apart at that moment, it stays (D68), unless who put it there
-//   hears of it from a third who had both.
+// - Taken away by one while another sets its fields, it is gone for both. What one of them brings back (undo, paste) before
+//   they meet is there.
+// - Moved to the other text by two at once, it stands twice. One keeps the id, the other gets a new one (D52).
+// - Made of a line that another deletes or converts at that moment, it may give way.
 
 import * as Y from 'yjs';
 import { undoManagerOf } from '../../../../renderer/editor/undo.ts';
 import { partLines } from '../../../../shared/doc/line-ids.ts';
+import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
+import { lineId, typeOf } from '../../../../shared/text/flatten.ts';
 import { ACTS } from './acts.ts';
 import { checkPerson, checkSame } from './checks.ts';
 import { aim, picker } from './hands.ts';
@@ -37,6 +38,9 @@ export function createWorld() {
   const known = new Set(people.flatMap((person) => linesOf(person).map(({ id }) => id)));
   /** Whom somebody took away and did not bring back. */
   const taken = new Map(people.map((person) => [person, new Set<string>()]));
+  /** For each id made since they met, its line's first segment; and who changed what such a segment is. */
+  const made = new Map<string, string>();
+  const reshapedBy = new Map<string, Set<Person>>();
   const network = connect(people, (to, update, origin) => Y.applyUpdate(to.doc, update, origin));
   const meet = () => {
     network.settle();
@@ -46,9 +50,13 @@ export function createWorld() {
     checkSame(people);
     const ids = new Set(linesOf(people[0] as Person).map(({ id }) => id));
     const excused = new Set([...taken.values()].flatMap((one) => [...one]));
-    const lost = [...known].filter((id) => !ids.has(id) && !excused.has(id));
+    const lost = [...known].filter(
+      (id) => !ids.has(id) && !excused.has(id) && (reshapedBy.get(made.get(id) ?? '')?.size ?? 0) < 2,
+    );
     if (lost.length > 0) throw new Error(`Nobody took it away: ${lost}`);
     known.clear();
+    made.clear();
+    reshapedBy.clear();
     for (const id of ids) known.add(id);
     for (const one of taken.values()) one.clear();
   };
@@ -66,7 +74,14 @@ export function createWorld() {
     const words = lettersOf(person);
     const { doc, selection } = editor.state;
     const allowed = mayGo(what.takes, editor);
+    const shapes = shapesOf(person);
     what.run(editor, pick, person);
+    const reshaped = shapesOf(person);
+    for (const head of [...shapes.keys(), ...reshaped.keys()]) {
+      if (shapes.get(head) === reshaped.get(head)) continue;
+      reshapedBy.set(head, (reshapedBy.get(head) ?? new Set<Person>()).add(person));
+      made.set(reshaped.get(head) ?? '', head);
+    }
     const after = linesOf(person).map(({ id }) => id);
     const gone = before.filter((id) => !after.includes(id));
     const fault =
@@ -103,6 +118,14 @@ export function createWorld() {
       for (const person of people) person.dispose();
     },
   };
+}
+
+/** By first segment, each line's id, or its type where it has none. */
+function shapesOf({ texts }: Person): Map<string, string> {
+  const lines = texts.flatMap((text) => layoutOf(text).lines);
+  return new Map(
+    lines.map(({ segments, fields }) => [segments[0]?.id ?? '', lineId(fields) ?? typeOf(fields)]),
+  );
 }
 
 function hasTwice(ids: readonly string[]): boolean {

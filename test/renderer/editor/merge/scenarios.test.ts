@@ -78,6 +78,20 @@ const CLEAN: readonly [name: string, start: string[], a: Act, b: Act, merged: st
     replace('morning', 'evening'),
     ['on Friday evening'],
   ],
+  [
+    'an action made of a line being joined',
+    ['one', 'two'],
+    (a) => a.before('two').type('a: '),
+    (b) => b.before('two').press('Backspace'),
+    ['one', '@ two'],
+  ],
+  [
+    'Delete at the end of a nested list',
+    ['- one', '  - sub', 'two words here'],
+    (a) => a.after('sub').press('Delete'),
+    add('two', '!'),
+    ['- one', '  - subtwo! words here'],
+  ],
   ['the same deletion', ['was not so'], remove('not '), remove('not '), ['was so']],
   [
     'one emoji for its neighbour',
