@@ -1,19 +1,22 @@
 import { useCallback } from 'react';
+import { readRecord } from '../../../shared/doc/record.ts';
 import { archivePaths } from '../../../shared/domain/files/archive-paths.ts';
 import { fileName } from '../../../shared/domain/files/file-name.ts';
+import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
 import { HostError } from '../../platform/host.ts';
 import { type ZipEntry, zipFiles } from '../../platform/zip-files.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 
-/** Saves all files of the meeting that are here as one archive, and names those that are not. */
+/** Saves the meeting's files as one archive, without confidential ones, and names those that are not here. */
 export function useSaveAll(): () => Promise<void> {
-  const { meeting, files } = useOpenMeeting();
+  const { doc, files } = useOpenMeeting();
   const { host, now } = useServices();
   const toasts = useToasts();
   return useCallback(async () => {
-    const { attachments, days, meta } = meeting.getState();
+    const record = readRecord(doc);
+    const { attachments, days, meta } = withoutConfidential(record);
     const paths = archivePaths(attachments, days);
     const entries: ZipEntry[] = [];
     const missing: string[] = [];
@@ -34,7 +37,11 @@ export function useSaveAll(): () => Promise<void> {
       toasts.show({ text: error.message, tone: 'warn' });
       return;
     }
-    if (missing.length === 0) toasts.show({ text: 'All files saved', tone: 'ok' });
-    else toasts.show({ text: `Saved without ${missing.join(', ')}: not on this computer`, tone: 'warn' });
-  }, [meeting, files, host, now, toasts]);
+    const without = [
+      attachments.length < record.attachments.length && 'the files of confidential items',
+      missing.length > 0 && `${missing.join(', ')}: not on this computer`,
+    ].filter(Boolean);
+    if (without.length === 0) toasts.show({ text: 'All files saved', tone: 'ok' });
+    else toasts.show({ text: `Saved without ${without.join(' and ')}`, tone: 'warn' });
+  }, [doc, files, host, now, toasts]);
 }
