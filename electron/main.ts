@@ -1,7 +1,6 @@
 // Boot order of the main process, and nothing else: one instance, scheme, guards, window, requests. What each step
 // does is in its own module; what a meeting is, the main process does not know.
 
-import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import {
   app,
@@ -17,7 +16,6 @@ import {
   screen,
   session,
   shell,
-  utilityProcess,
 } from 'electron';
 import { backupHandlers } from './ipc/backup-handlers.ts';
 import { exportHandlers } from './ipc/export-handlers.ts';
@@ -38,8 +36,6 @@ import { finishWrites } from './services/finish-writes.ts';
 import { createHandedFiles, filesInArguments } from './services/handed-files.ts';
 import { inviteRoute } from './services/invite-links.ts';
 import { createKeepAwake } from './services/keep-awake.ts';
-import { createLanHost } from './services/lan-host.ts';
-import { startRelayProcess } from './services/lan-process.ts';
 import { createLargeSaves } from './services/large-saves.ts';
 import { openLog } from './services/local-log.ts';
 import { createMakePdf } from './services/make-pdf.ts';
@@ -51,6 +47,7 @@ import { createSaveForeign } from './services/save-foreign.ts';
 import { openSettings } from './services/settings-file.ts';
 import { createShowFile } from './services/show-file.ts';
 import { tellStartFailure } from './services/start-failure.ts';
+import { startHosting } from './services/start-hosting.ts';
 import { dictionarySource } from './spelling/dictionary-source.ts';
 import { keepOneWindow, type OneWindow } from './windows/one-window.ts';
 import { printHtml } from './windows/print-window.ts';
@@ -152,12 +149,10 @@ async function boot(): Promise<void> {
     large: createLargeSaves(),
     handed,
   };
-  const lan = createLanHost({
-    start: (port) => startRelayProcess(utilityProcess, HERE, port, join(userData, 'relay.sqlite')),
-    interfaces: networkInterfaces,
-    settings,
+  const lan = startHosting(HERE, settings, (state) => {
+    relays.allowGateway(state.peer?.gateway ?? null);
+    window.tell('lan:changed', state);
   });
-  app.on('will-quit', () => void lan.stop());
   handleRequests(
     ipcMain,
     {

@@ -41,6 +41,8 @@ contextBridge.exposeInMainWorld('desktop', {
   readBackup: (payload) => ask('backup:read', payload),
   writeBackup: (payload) => ask('backup:write', payload),
   removeBackups: (payload) => ask('backup:remove', payload),
+  setPeerMode: (mode) => ask('lan:peers', mode),
+  onLanChanged: (listener) => hear('lan:changed', listener),
   onMenuChosen: (listener) => hear('menu:chosen', listener),
   onFileArrived: (listener) => hear('file:arrived', () => listener()),
   onClosing: (listener) => hear('window:closing', () => listener()),

@@ -17,6 +17,7 @@ import { newId } from './platform/ids.ts';
 import { keepAppInBrowser } from './platform/keep-app.ts';
 import { type Backups, createBackups } from './session/backups.ts';
 import { loadIdentity } from './session/identity.ts';
+import { followHosting } from './session/sharing/follow-hosting.ts';
 import { createRelayService } from './session/sharing/relay-service.ts';
 import { startBackgroundSync } from './session/sharing/start-background.ts';
 import { leaveOldLog } from './storage/leave-old-log.ts';
@@ -47,6 +48,7 @@ async function start(root: HTMLElement): Promise<void> {
     (await import('./session/sharing/sync-hub.ts')).createSyncHub(library, host),
   );
   const services = { library, relays, host, newId, now, ownZone: computerZone(), me, suggests: true };
+  if (readTimerAddress(location.hash.slice(1)) === null) followHosting(services, relays);
   createRoot(root).render(
     <StrictMode>
       <App services={{ ...services, backups: backupsOf(name) }} preferences={preferences} />

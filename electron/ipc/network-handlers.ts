@@ -1,14 +1,19 @@
+import { isPeerAddress } from '../../shared/invite/peer-address.ts';
 import type { RelayGate } from '../security/requests.ts';
-import type { LanService } from '../services/lan-host.ts';
+import type { HostingService } from '../services/start-hosting.ts';
 import type { Handlers } from './handle.ts';
 
-type NetworkChannels = 'relay:allow' | 'lan:start' | 'lan:stop' | 'lan:state';
+type NetworkChannels = 'relay:allow' | 'lan:start' | 'lan:stop' | 'lan:state' | 'lan:peers';
 
-export function networkHandlers(relays: RelayGate, lan: LanService): Pick<Handlers, NetworkChannels> {
+export function networkHandlers(relays: RelayGate, hosting: HostingService): Pick<Handlers, NetworkChannels> {
   return {
-    'relay:allow': (addresses) => relays.allow(addresses),
-    'lan:start': () => lan.start(),
-    'lan:stop': () => lan.stop(),
-    'lan:state': () => lan.state(),
+    'relay:allow': async (addresses) => {
+      if (addresses.some(isPeerAddress)) await hosting.offerPeerNetwork();
+      return relays.allow(addresses);
+    },
+    'lan:start': () => hosting.set({ hostsLan: true }),
+    'lan:stop': () => hosting.set({ hostsLan: false }),
+    'lan:state': () => hosting.refresh(),
+    'lan:peers': (peerMode) => hosting.set({ peerMode }),
   };
 }

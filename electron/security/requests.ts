@@ -19,11 +19,14 @@ const SYNC_ROUTE = /^([^?]*)\/sync(?=\?|$)/;
 export interface RelayGate {
   /** All or none. */
   allow(relays: readonly string[]): Result<null, IpcError>;
+  /** The base URL of the peer-to-peer gateway, while it runs. */
+  allowGateway(url: string | null): void;
   isAllowed(url: string): boolean;
 }
 
 export function createRelayGate(): RelayGate {
   const allowed = new Set<string>();
+  let gateway: string | null = null;
   return {
     allow: (relays) => {
       const addresses = relays.map(relayOf);
@@ -37,7 +40,12 @@ export function createRelayGate(): RelayGate {
       for (const oldest of [...allowed].slice(0, -MAX_ALLOWED)) allowed.delete(oldest);
       return ok(null);
     },
-    isAllowed: (url) => allowed.has(relayOf(url.replace(SYNC_ROUTE, '$1/signal')) ?? ''),
+    allowGateway: (url) => {
+      gateway = url;
+    },
+    isAllowed: (url) =>
+      (gateway !== null && url.startsWith(gateway)) ||
+      allowed.has(relayOf(url.replace(SYNC_ROUTE, '$1/signal')) ?? ''),
   };
 }
 

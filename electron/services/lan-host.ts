@@ -1,103 +1,156 @@
-// The relay on this computer's own network, so that people in one room can work together without any server. It runs in
-// a process of its own: whatever comes from the network, the windows stay quick.
+// Hosting from this computer: on its network, and over the internet through the peer-to-peer tunnel. The settings say
+// what should run and `reconcile` makes it so, which covers a press of a button, a restart and a crash alike.
+// Both run in processes of their own: whatever comes from the network, the windows stay quick.
 
 import type { NetworkInterfaceInfo } from 'node:os';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import type { LanState } from '../../shared/ipc/contract.ts';
+import type { LanState, PeerState } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { lanHosts } from '../relay/lan-addresses.ts';
-import type { SettingsFile } from './settings-file.ts';
+import type { Settings, SettingsFile } from './settings-file.ts';
 
 /** Tried first where no port was in use before. */
 const USUAL_PORT = 4718;
+/** An invite has room for eight addresses in all. */
+const MAX_IP_ADDRESSES = 3;
+/** Failed starts in a row after which only the user tries again. */
+const MAX_FAILURES = 5;
 
-export type Ready =
-  | { readonly kind: 'listening'; readonly port: number }
-  | { readonly kind: 'port-taken' }
-  | { readonly kind: 'failed'; readonly reason: string };
-
-export interface RelayProcess {
-  readonly ready: Promise<Ready>;
+export interface Child<Report> {
+  readonly ready: Promise<Result<Report, { readonly portTaken: boolean; readonly reason: string }>>;
   /** Resolves when it has ended, for whatever reason. */
-  readonly ended: Promise<void>;
+  readonly ended: Promise<unknown>;
   stop(): void;
 }
 
+export type Hosting = Pick<Settings, 'hostsLan' | 'peerMode'>;
+
 export interface LanEffects {
   /** Port 0 takes any free one. */
-  start(port: number): RelayProcess;
+  startRelay(host: string, port: number): Child<{ readonly listening: number }>;
+  /** With a port it also offers that relay to others. */
+  startTunnel(relayPort: number | null): Child<PeerState>;
   interfaces(): NodeJS.Dict<NetworkInterfaceInfo[]>;
-  readonly settings: Pick<SettingsFile, 'change'> & { readonly current: { readonly lanPort: number | null } };
+  hostname(): string;
+  onChange(state: LanState): void;
+  readonly settings: SettingsFile;
 }
 
 type Answer = Promise<Result<LanState, IpcError>>;
 
 export interface LanService {
-  start(): Answer;
-  stop(): Answer;
-  state(): Answer;
+  /** Remembered for the next start of the app, if it succeeds. */
+  set(change: Partial<Hosting>): Answer;
+  /** Starts what should be running, and notices new addresses. To be called at launch and every few seconds. */
+  refresh(): Answer;
+  /** For quitting: the settings stay. */
+  close(): void;
 }
 
-export function createLanHost({ start, interfaces, settings }: LanEffects): LanService {
-  let running: { readonly process: RelayProcess; readonly port: number } | null = null;
-  /** One after the other: two presses of the button start one relay. */
-  let last: Promise<unknown> = Promise.resolve();
+/** Holds at most one process. `key` stands for the arguments that it was started with. */
+interface Slot<Report> {
+  running: { readonly key: unknown; readonly child: Child<Report>; report?: Report } | null;
+}
 
-  const inTurn = (work: () => Answer): Answer => {
-    const turn = last.then(work);
+async function empty(slot: Slot<unknown>): Promise<void> {
+  const child = slot.running?.child;
+  slot.running = null;
+  child?.stop();
+  await child?.ended;
+}
+
+async function fill<Report>(slot: Slot<Report>, key: unknown, child: Child<Report>): Child<Report>['ready'] {
+  const running: Slot<Report>['running'] = { key, child };
+  slot.running = running;
+  void child.ended.then(() => {
+    if (slot.running === running) slot.running = null;
+  });
+  const ready = await child.ready;
+  if (ready.ok) running.report = ready.value;
+  else slot.running = null;
+  return ready;
+}
+
+export function createLanHost(effects: LanEffects): LanService {
+  const { settings } = effects;
+  const relay: Slot<{ readonly listening: number }> = { running: null };
+  const tunnel: Slot<PeerState> = { running: null };
+  let last: Promise<unknown> = Promise.resolve();
+  let announced = '';
+  let failures = 0;
+  let closed = false;
+
+  const state = (): LanState => {
+    const port = relay.running?.key === '::' ? relay.running.report?.listening : undefined;
+    const peer = tunnel.running?.report;
+    return {
+      running: port !== undefined,
+      addresses: port ? addressesAt(effects, port) : [],
+      ...(peer && { peer }),
+    };
+  };
+
+  /** Resolves with why it failed, or `null`. */
+  const reconcile = async ({ hostsLan, peerMode }: Hosting): Promise<string | null> => {
+    const host = hostsLan ? '::' : peerMode === 'host' ? '127.0.0.1' : null;
+    if (relay.running?.key !== host) await empty(relay);
+    if (host !== null && relay.running === null && !closed) {
+      let ready = await fill(relay, host, effects.startRelay(host, settings.current.lanPort ?? USUAL_PORT));
+      if (!ready.ok && ready.error.portTaken) ready = await fill(relay, host, effects.startRelay(host, 0));
+      if (!ready.ok) return ready.error.reason;
+      await settings.change({ lanPort: ready.value.listening });
+    }
+    const port = peerMode === 'host' ? settings.current.lanPort : null;
+    if (peerMode === 'off' || tunnel.running?.key !== port) await empty(tunnel);
+    if (peerMode === 'off' || tunnel.running !== null || closed) return null;
+    const ready = await fill(tunnel, port, effects.startTunnel(port));
+    return ready.ok ? null : ready.error.reason;
+  };
+
+  /** One after the other: two presses of the button start one relay. */
+  const inTurn = (work: () => Promise<string | null>): Answer => {
+    const turn = last.then(async (): Answer => {
+      const problem = await work();
+      const now = state();
+      if (JSON.stringify(now) !== announced) effects.onChange(now);
+      announced = JSON.stringify(now);
+      return problem === null
+        ? ok(now)
+        : fail({ code: 'lan-failed', message: `Sharing did not start: ${problem}` });
+    });
     // One that fails is told to who asked for it, not to all who come after.
     last = Promise.allSettled([turn]);
     return turn;
   };
 
-  const state = (): LanState => ({
-    running: running !== null,
-    addresses: running ? addressesAt(lanHosts(interfaces()), running.port) : [],
-  });
-
-  const launch = async (port: number): Promise<Ready> => {
-    const process = start(port);
-    const ready = await process.ready;
-    if (ready.kind !== 'listening') return ready;
-    running = { process, port: ready.port };
-    void process.ended.then(() => {
-      if (running?.process === process) running = null;
-    });
-    return ready;
-  };
-
   return {
-    start: () =>
+    set: (change) =>
       inTurn(async () => {
-        if (running) return ok(state());
-        const first = await launch(settings.current.lanPort ?? USUAL_PORT);
-        const ready = first.kind === 'port-taken' ? await launch(0) : first;
-        if (ready.kind !== 'listening') return fail({ code: 'lan-failed', message: wordsFor(ready) });
-        // The next meeting is then found under the same address; when that cannot be kept, it is a new one.
-        await settings.change({ lanPort: ready.port });
-        return ok(state());
+        failures = 0;
+        const problem = await reconcile({ ...settings.current, ...change });
+        const turnsOff = change.hostsLan === false || change.peerMode === 'off';
+        if (problem === null || turnsOff) await settings.change(change);
+        else await reconcile(settings.current);
+        return turnsOff ? null : problem;
       }),
-    stop: () =>
+    refresh: () =>
       inTurn(async () => {
-        const process = running?.process;
-        running = null;
-        process?.stop();
-        await process?.ended;
-        return ok(state());
+        if (failures < MAX_FAILURES)
+          failures = (await reconcile(settings.current)) === null ? 0 : failures + 1;
+        return null;
       }),
-    state: () => inTurn(async () => ok(state())),
+    close() {
+      closed = true;
+      void empty(relay);
+      void empty(tunnel);
+    },
   };
 }
 
-function addressesAt(hosts: readonly string[], port: number): LanState['addresses'] {
-  return hosts.map((host) => ({
-    page: `http://${host}:${port}/`,
-    relay: `ws://${host}:${port}/signal`,
-  }));
-}
-
-function wordsFor(ready: Exclude<Ready, { kind: 'listening' }>): string {
-  return ready.kind === 'port-taken'
-    ? 'Hosting on this network did not start: no free port was found.'
-    : `Hosting on this network did not start: ${ready.reason}`;
+/** The last one is the computer's multicast DNS name, by which members find it again when its IP address has changed. */
+function addressesAt({ interfaces, hostname }: LanEffects, port: number): LanState['addresses'] {
+  const hosts = lanHosts(interfaces()).slice(0, MAX_IP_ADDRESSES);
+  const name = /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?(?=\.|$)/.exec(hostname().toLowerCase())?.[0];
+  if (hosts.length > 0 && name && name !== 'localhost') hosts.push(`${name}.local`);
+  return hosts.map((host) => ({ page: `http://${host}:${port}/`, relay: `ws://${host}:${port}/signal` }));
 }

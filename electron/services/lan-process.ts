@@ -1,13 +1,16 @@
-// Starts the built relay (dist/electron/relay.js) as a process of its own and reads its one line.
+// Starts the built relay and the peer-to-peer tunnel as processes of their own, and reads the line that each reports.
 
 import { join } from 'node:path';
 import type { UtilityProcess } from 'electron';
-import type { Ready, RelayProcess } from './lan-host.ts';
+import { fail, ok } from '../../shared/base/result.ts';
+import type { Child, LanEffects } from './lan-host.ts';
 
 /** A slow disk and a virus scanner included. */
 const START_MS = 15_000;
 /** The relay's exit code for a port that somebody else has. */
 const PORT_TAKEN = 3;
+/** Anyone on the network can write to it, and it is someone's laptop. */
+const MAX_STORAGE_MB = 2_048;
 
 type Fork = { fork(file: string, args: string[], options: { stdio: 'pipe' }): Process };
 type Process = Pick<UtilityProcess, 'stdout' | 'stderr' | 'kill'> & {
@@ -15,44 +18,59 @@ type Process = Pick<UtilityProcess, 'stdout' | 'stderr' | 'kill'> & {
 };
 
 /** `folder` is that of the built main process. */
-export function startRelayProcess(
+export function hostingProcesses(
   { fork }: Fork,
   folder: string,
-  port: number,
-  database: string,
-): RelayProcess {
-  const args = ['--host', '::', '--port', String(port), '--app', join(folder, '..', 'renderer'), '--report'];
-  const process = fork(join(folder, 'relay.js'), [...args, '--database', database], { stdio: 'pipe' });
-  let said = '';
-  process.stderr?.on('data', (chunk) => {
-    said = `${said}${String(chunk)}`.slice(-500);
-  });
-  const ended = new Promise<number>((resolve) => process.once('exit', resolve));
+  userData: string,
+): Pick<LanEffects, 'startRelay' | 'startTunnel'> {
+  const start = <T>(file: string, args: string[]): Child<T> =>
+    supervise(fork(join(folder, file), args, { stdio: 'pipe' }));
   return {
-    ready: new Promise<Ready>((resolve) => {
-      const late = setTimeout(() => {
-        process.kill();
-        resolve({ kind: 'failed', reason: 'it took too long.' });
-      }, START_MS);
-      const settle = (ready: Ready) => {
-        clearTimeout(late);
-        resolve(ready);
-      };
-      let line = '';
-      process.stdout?.on('data', (chunk) => {
-        line += String(chunk);
-        const port = /"listening":(\d{1,5})\b/.exec(line)?.[1];
-        if (port !== undefined) settle({ kind: 'listening', port: Number(port) });
-      });
-      void ended.then((code) =>
-        settle(code === PORT_TAKEN ? { kind: 'port-taken' } : { kind: 'failed', reason: lastLine(said) }),
-      );
-    }),
-    ended: ended.then(() => {}),
-    stop: () => process.kill(),
+    startRelay: (host, port) =>
+      start('relay.js', [
+        `--host=${host}`,
+        `--port=${port}`,
+        `--app=${join(folder, '..', 'renderer')}`,
+        `--database=${join(userData, 'relay.sqlite')}`,
+        `--max-storage=${MAX_STORAGE_MB}`,
+        '--report',
+      ]),
+    startTunnel: (relayPort) =>
+      start('peer.js', [
+        process.env.QUORUM_DHT_BOOTSTRAP ?? 'public',
+        ...(relayPort === null ? [] : [join(userData, 'peer.key'), String(relayPort)]),
+      ]),
   };
 }
 
-function lastLine(text: string): string {
-  return text.trim().split('\n').at(-1) || 'it ended at once.';
+function supervise<T>(child: Process): Child<T> {
+  let errors = '';
+  child.stderr?.on('data', (chunk) => {
+    errors = `${errors}${String(chunk)}`.slice(-500);
+  });
+  const ended = new Promise<number>((resolve) => child.once('exit', resolve));
+  const ready: Child<T>['ready'] = new Promise((resolve) => {
+    const late = setTimeout(() => {
+      child.kill();
+      resolve(fail({ portTaken: false, reason: 'it took too long.' }));
+    }, START_MS);
+    let output = '';
+    child.stdout?.on('data', (chunk) => {
+      output += String(chunk);
+      const line = /^\{.*\}$/m.exec(output)?.[0];
+      if (line === undefined) return;
+      clearTimeout(late);
+      resolve(ok(JSON.parse(line)));
+    });
+    void ended.then((code) => {
+      clearTimeout(late);
+      resolve(
+        fail({
+          portTaken: code === PORT_TAKEN,
+          reason: errors.trim().split('\n').at(-1) || 'it ended at once.',
+        }),
+      );
+    });
+  });
+  return { ready, ended, stop: () => child.kill() };
 }

@@ -3,6 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
 import type { Result } from '../../shared/base/result.ts';
+import { PEER_MODES, type PeerMode } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import type { SaveFile } from './save-file.ts';
 
@@ -32,6 +33,9 @@ const settingsCheck = v.object({
   backupsOff: v.exactOptional(v.boolean()),
   /** The port of this computer's own relay: invites name it. */
   lanPort: v.optional(v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))), null),
+  /** What to resume at launch. */
+  hostsLan: v.optional(v.boolean(), false),
+  peerMode: v.optional(v.picklist(PEER_MODES), 'off'),
 });
 
 export type WindowBounds = Readonly<v.InferOutput<typeof boundsCheck>>;
@@ -43,9 +47,18 @@ export interface Settings {
   readonly backupFolder?: string;
   readonly backupsOff?: boolean;
   readonly lanPort: number | null;
+  readonly hostsLan: boolean;
+  readonly peerMode: PeerMode;
 }
 
-export const NO_SETTINGS: Settings = { windows: {}, lastDisplay: null, timers: {}, lanPort: null };
+export const NO_SETTINGS: Settings = {
+  windows: {},
+  lastDisplay: null,
+  timers: {},
+  lanPort: null,
+  hostsLan: false,
+  peerMode: 'off',
+};
 
 export interface SettingsFile {
   readonly current: Settings;

@@ -67,6 +67,8 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       start: async () => unwrap(await desktop.startLan()),
       stop: async () => unwrap(await desktop.stopLan()),
       state: async () => unwrap(await desktop.lanState()),
+      setPeerMode: async (mode) => unwrap(await desktop.setPeerMode(mode)),
+      onChange: (listener) => desktop.onLanChanged(listener),
     },
   };
 }

@@ -8,6 +8,7 @@ import type {
   LanState,
   OpenedFile,
   PdfJob,
+  PeerMode,
   Progress,
   SaveOutcome,
 } from '../../shared/ipc/contract.ts';
@@ -64,6 +65,8 @@ export interface LanHost {
   start(): Promise<LanState>;
   stop(): Promise<LanState>;
   state(): Promise<LanState>;
+  setPeerMode(mode: PeerMode): Promise<LanState>;
+  onChange(listener: (state: LanState) => void): Dispose;
 }
 
 /** Why the host could not do something, in words for the user. */

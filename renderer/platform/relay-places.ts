@@ -1,7 +1,10 @@
 // What the address of a relay says about the place it is at.
 
+import { isPeerAddress } from '../../shared/invite/peer-address.ts';
+
 /** The host and port of a relay's address: what people know it by. */
 export function relayName(url: string): string {
+  if (isPeerAddress(url)) return 'the host’s desktop app';
   return /^wss?:\/\/([^/?]+)/i.exec(url)?.[1] ?? url;
 }
 
@@ -16,7 +19,7 @@ export function isLoopback(url: string): boolean {
  */
 export function relayPage(url: string): string | null {
   const [, secure, rest] = /^ws(s?):\/\/(.*\/)signal(?:\?.*)?$/i.exec(url) ?? [];
-  return rest === undefined ? null : `http${secure}://${rest}`;
+  return rest === undefined || isPeerAddress(url) ? null : `http${secure}://${rest}`;
 }
 
 /** The relay of the server that this page came from; `null` in the desktop app and for pages from a file. */

@@ -1,51 +1,35 @@
-import { useCallback, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { LanState } from '../../shared/ipc/contract.ts';
+import type { LanHost } from '../platform/host.ts';
 import { useServices } from './services.tsx';
 
-export type Lan =
-  | { readonly kind: 'none' }
-  | { readonly kind: 'asking' }
-  | { readonly kind: 'known'; readonly state: LanState; readonly busy: boolean; readonly problem: string };
-
-export interface UsedLan {
-  readonly lan: Lan;
-  /** The addresses of the relay once it runs; `null` when it could not be started. */
-  readonly start: () => Promise<readonly string[] | null>;
-  readonly stop: () => Promise<void>;
+export interface Lan {
+  /** `null` in a browser, and until the desktop app has answered. */
+  readonly state: LanState | null;
+  readonly busy: boolean;
+  /** Why the last change failed; '' if it did not. */
+  readonly problem: string;
+  change(action: (lan: LanHost) => Promise<unknown>): void;
 }
 
-/** The relay that the desktop app can run on this computer's own network. */
-export function useLan(): UsedLan {
-  const { host } = useServices();
-  const [lan, setLan] = useState<Lan>(host.lan ? { kind: 'asking' } : { kind: 'none' });
+/** What the desktop app hosts, live. */
+export function useLan(): Lan {
+  const { lan } = useServices().host;
+  const [state, setState] = useState<LanState | null>(null);
+  const [progress, setProgress] = useState({ busy: false, problem: '' });
+  useEffect(() => {
+    lan?.state().then(setState, console.error);
+    return lan?.onChange(setState);
+  }, [lan]);
 
-  const run = useCallback(
-    async (act: 'start' | 'stop' | 'state'): Promise<LanState | null> => {
-      if (!host.lan) return null;
-      setLan((old) => (old.kind === 'known' ? { ...old, busy: true, problem: '' } : old));
-      try {
-        const state = await host.lan[act]();
-        setLan({ kind: 'known', state, busy: false, problem: '' });
-        return state;
-      } catch (error) {
-        const problem = error instanceof Error ? error.message : String(error);
-        setLan((old) => ({
-          kind: 'known',
-          state: old.kind === 'known' ? old.state : { running: false, addresses: [] },
-          busy: false,
-          problem,
-        }));
-        return null;
-      }
-    },
-    [host],
-  );
-  useEffect(() => void run('state'), [run]);
-
-  const start = useCallback(async () => {
-    const state = await run('start');
-    return state?.running ? state.addresses.map(({ relay }) => relay) : null;
-  }, [run]);
-  const stop = useCallback(async () => void (await run('stop')), [run]);
-  return { lan, start, stop };
+  const change: Lan['change'] = (action) => {
+    if (!lan) return;
+    setProgress({ busy: true, problem: '' });
+    action(lan).then(
+      () => setProgress({ busy: false, problem: '' }),
+      (error: unknown) =>
+        setProgress({ busy: false, problem: error instanceof Error ? error.message : String(error) }),
+    );
+  };
+  return { state, ...progress, change };
 }

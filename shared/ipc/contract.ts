@@ -44,6 +44,8 @@ export interface Requests extends BackupRequests {
   'lan:start': { payload: null; answer: LanState };
   'lan:stop': { payload: null; answer: LanState };
   'lan:state': { payload: null; answer: LanState };
+  /** Joins or leaves the peer-to-peer network. The page has shown PEER_NOTICE. */
+  'lan:peers': { payload: PeerMode; answer: LanState };
 }
 
 /** The main process tells a window. */
@@ -55,6 +57,7 @@ export interface Events {
   'window:closing': null;
   /** The computer woke up: connections and clocks need a look. */
   'system:resumed': null;
+  'lan:changed': LanState;
 }
 
 export interface Progress {
@@ -97,6 +100,19 @@ export interface LanState {
   readonly running: boolean;
   /** The one that others most likely reach comes first; none while this computer is on no network. */
   readonly addresses: readonly LanAddress[];
+  /** While this computer is on the peer-to-peer network. */
+  readonly peer?: PeerState;
+}
+
+/** A `guest` reaches others' relays through the peer-to-peer network; a `host` also offers its own. */
+export const PEER_MODES = ['off', 'guest', 'host'] as const;
+export type PeerMode = (typeof PEER_MODES)[number];
+
+export interface PeerState {
+  /** The loopback URL through which the page reaches peer addresses. */
+  readonly gateway: string;
+  /** This computer's own peer address; `null` for a guest. */
+  readonly address: string | null;
 }
 
 export type SaveOutcome = 'saved' | 'cancelled';

@@ -1,5 +1,5 @@
 import type { Dispose } from '../base/disposer.ts';
-import type { Answer, Events, FileToSave, Payload, PdfJob, Progress } from './contract.ts';
+import type { Answer, Events, FileToSave, Payload, PdfJob, PeerMode, Progress } from './contract.ts';
 import type { TimerWindow } from './timer-window.ts';
 
 /**
@@ -33,6 +33,8 @@ export interface DesktopApi {
   readBackup(payload: Payload<'backup:read'>): Promise<Answer<'backup:read'>>;
   writeBackup(payload: Payload<'backup:write'>): Promise<Answer<'backup:write'>>;
   removeBackups(payload: Payload<'backup:remove'>): Promise<Answer<'backup:remove'>>;
+  setPeerMode(mode: PeerMode): Promise<Answer<'lan:peers'>>;
+  onLanChanged(listener: (state: Events['lan:changed']) => void): Dispose;
   onMenuChosen(listener: (command: Events['menu:chosen']) => void): Dispose;
   onFileArrived(listener: () => void): Dispose;
   onClosing(listener: () => void): Dispose;

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { BACKUP_CHECKS } from './backups.ts';
-import type { Payload, RequestChannel } from './contract.ts';
+import { type Payload, PEER_MODES, type RequestChannel } from './contract.ts';
 import { MAX_FILE_BYTES, MAX_HTML_LENGTH, MAX_LINK_LENGTH, MAX_NAME_LENGTH, MAX_RELAYS } from './limits.ts';
 import { TIMER_KINDS } from './timer-window.ts';
 
@@ -65,6 +65,7 @@ export const PAYLOAD_CHECKS = {
   'lan:start': nothing,
   'lan:stop': nothing,
   'lan:state': nothing,
+  'lan:peers': v.picklist(PEER_MODES),
 } satisfies { [C in RequestChannel]: v.GenericSchema<unknown, Payload<C>> };
 
 /** The payload as its type, or `null` in a box when it is not of that form. */

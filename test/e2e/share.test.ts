@@ -145,8 +145,8 @@ describe('with others played by the test', () => {
     test('offers the ways to a sync server where none is known', async () => {
       await openMeeting({ ownRelay: false });
       await button('Share').click();
-      await page.getByRole('link', { name: 'Set a relay...' }).waitFor();
-      await page.getByText('The desktop app can be the meeting point of its network').waitFor();
+      await page.getByRole('link', { name: 'Set a sync server...' }).waitFor();
+      await page.getByText('The desktop app can share without a server').waitFor();
       expect(await asked()).toEqual([]);
     });
 
@@ -157,7 +157,7 @@ describe('with others played by the test', () => {
       const link = page.getByRole('textbox', { name: 'Invite link' });
       expect(await link.inputValue()).toMatch(/^http:\/\/192\.0\.2\.14:4718\/#\/join\/v1\./);
       await page.getByText('Network details').click();
-      await page.getByText('Runs here: 192.0.2.14:4718').waitFor();
+      await page.getByText('Hosted here, at 192.0.2.14:4718').waitFor();
       // The button that was pressed is gone, and the keys still belong to the dialog.
       await page.keyboard.press('Escape');
       await dialog('Share this meeting').waitFor({ state: 'detached' });
@@ -546,7 +546,7 @@ describe('joining', () => {
   test('a relay in Settings is asked before it is believed', async () => {
     app = await startApp();
     page = await app.open('#/settings');
-    const field = page.getByRole('textbox', { name: 'Relay for new invites' });
+    const field = page.getByRole('textbox', { name: 'Sync server for new invites' });
     await field.fill('not an address');
     await page.getByText('This is no address of a relay.').waitFor();
     expect(await button('Check').isDisabled()).toBe(true);

@@ -1,16 +1,16 @@
 // Where new invites meet: the relay that is named in them, asked whether it really answers, and on the desktop the
-// meeting point that this computer can be for its own network.
+// sync server that this computer can be for its own network.
 
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { checkRelay, type RelayCheck } from '../../platform/check-relay.ts';
 import { relayName } from '../../platform/relay-places.ts';
+import { readRelaySetting } from '../../platform/relay-setting.ts';
 import { useServices } from '../../session/services.tsx';
-import { useLan } from '../../session/use-lan.ts';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
+import { LanRow, PeerRow } from './hosting-rows.tsx';
 import type { PreferencesStore } from './preferences.ts';
-import { readRelaySetting } from './relay-setting.ts';
 import { Group, Row } from './settings-rows.tsx';
 import styles from './settings-view.module.css';
 
@@ -19,6 +19,7 @@ export function ConnectionGroup({ preferences }: { readonly preferences: Prefere
     <Group id="connection" name="Connection">
       <RelayRow preferences={preferences} />
       <LanRow />
+      <PeerRow />
     </Group>
   );
 }
@@ -53,12 +54,12 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
   };
   return (
     <Row
-      label="Relay for new invites"
-      hint="The server through which computers find each other. All it passes on is encrypted: it cannot read your meetings. If empty, the server of this page or this network is used."
+      label="Sync server for new invites"
+      hint="Keeps shared meetings in sync, end-to-end encrypted. If empty, the server of this page is used."
     >
       <div className={styles.relay}>
         <TextField
-          label="Relay for new invites"
+          label="Sync server for new invites"
           hideLabel
           className={styles.field}
           value={text}
@@ -101,37 +102,4 @@ function answerWords(asked: Asked, relay: string): string {
     default:
       return '';
   }
-}
-
-function LanRow() {
-  const { lan, start, stop } = useLan();
-  if (lan.kind !== 'known') {
-    return lan.kind === 'asking' ? null : (
-      <Row
-        label="Meeting point of this network"
-        hint="The desktop app can be one, for meetings without internet. A browser cannot."
-      >
-        {null}
-      </Row>
-    );
-  }
-  const { state, busy, problem } = lan;
-  const where = state.addresses.map(({ page }) => page).join(', ');
-  return (
-    <Row
-      label="Meeting point of this network"
-      hint={
-        problem ||
-        (!state.running
-          ? 'Not running. It starts by itself when you share a meeting on this network.'
-          : where
-            ? `Runs at ${where}. Guests open that address in a browser.`
-            : 'Runs, but this computer is on no network.')
-      }
-    >
-      <Button isDisabled={busy} onPress={() => void (state.running ? stop() : start())}>
-        {state.running ? 'Stop' : 'Start'}
-      </Button>
-    </Row>
-  );
 }

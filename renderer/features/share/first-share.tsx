@@ -1,15 +1,15 @@
 // The first time a meeting is shared: where the computers are to meet. Known by itself where the page's own server is a
-// relay or Settings name one; else the ways to a meeting point are offered.
+// relay or Settings name one; else the ways to a sync server are offered.
 
-import { Globe, Network } from 'lucide-react';
+import { Server } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useSync } from '../../session/meeting-context.tsx';
-import { useLan } from '../../session/use-lan.ts';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
+import { HostingWays } from './hosting-ways.tsx';
 import styles from './share-dialog.module.css';
 import type { MeetingPoint } from './use-meeting-point.ts';
-import { Way } from './ways-part.tsx';
+import { Way } from './way.tsx';
 
 export function FirstShare(props: {
   readonly point: MeetingPoint;
@@ -62,71 +62,36 @@ export function FirstShare(props: {
       </p>
     );
   }
-  return <Choices {...props} onShare={share} />;
+  return <Choices {...props} onShare={(relays) => sync.share(relays)} />;
 }
 
 function Choices(props: {
   readonly point: MeetingPoint;
   readonly settingsHref: string;
-  readonly onShare: (relays: readonly string[]) => Promise<void>;
+  readonly onShare: (relays: readonly string[]) => Promise<unknown>;
 }) {
-  const { lan, start } = useLan();
-  const [noNetwork, setNoNetwork] = useState(false);
-  const busy = lan.kind === 'asking' || (lan.kind === 'known' && lan.busy);
-  const problem = lan.kind === 'known' ? lan.problem : '';
-  const host = async () => {
-    const relays = await start();
-    if (!relays) return;
-    setNoNetwork(relays.length === 0);
-    if (relays.length > 0) await props.onShare(relays);
-  };
   return (
     <div className={styles.first}>
-      <p className={styles.lead}>
-        Others get a whole copy and write in it with you. For computers to find each other they need a place
-        to meet. All it passes on is encrypted: it cannot read your meetings.
-      </p>
+      <p className={styles.lead}>How should people connect? Every option is end-to-end encrypted.</p>
       <ul className={styles.ways}>
-        {lan.kind === 'none' ? (
-          <Way
-            icon={<Network />}
-            name="This network"
-            text="The desktop app can be the meeting point of its network; a browser cannot"
-          />
-        ) : (
-          <Way
-            icon={<Network />}
-            name="This network"
-            text={
-              problem ||
-              (noNetwork
-                ? 'This computer is on no network: connect it to one, then try again'
-                : 'This computer is the meeting point; for people on the same network, no internet needed')
-            }
-            isWrong={problem !== '' || noNetwork}
-          >
-            <Button variant="primary" isDisabled={busy} onPress={() => void host()}>
-              Share on this network
-            </Button>
-          </Way>
-        )}
+        <HostingWays relays={[]} onAdd={props.onShare} />
         <Way
-          icon={<Globe />}
-          name="A relay on the internet"
-          text="Your team runs one, or you start it with npm run relay; set its address once"
+          icon={<Server />}
+          name="Your team’s sync server"
+          text="Keeps syncing while this computer is off."
         >
           <a href={props.settingsHref} className={styles.settings}>
-            Set a relay...
+            Set a sync server...
           </a>
         </Way>
       </ul>
       {props.point.ownState === 'no-relay' && (
-        <p className={styles.note}>The server of this page is no meeting point: it answers no signalling.</p>
+        <p className={styles.note}>This website isn’t a sync server.</p>
       )}
       {props.point.ownState === 'no-word' && (
         <p className={styles.note}>
-          The server of this page is a relay for those who know its word. Ask whoever runs it for the address
-          that ends with ?token=, and set it as the relay.
+          This website’s sync server needs a token. Ask its administrator for the address that ends with
+          ?token=, and enter it in Settings.
         </p>
       )}
     </div>

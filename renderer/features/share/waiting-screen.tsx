@@ -44,7 +44,7 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
             const relay = details.relays.find((entry) => entry.url === url);
             return (
               <div key={url}>
-                <dt>Sync server {relayName(url)}</dt>
+                <dt>Sync server: {relayName(url)}</dt>
                 <dd>{relay ? relayState(relay) : 'not connected'}</dd>
               </div>
             );

@@ -1,118 +1,56 @@
-// How the computers of this meeting find each other, each way with its true state, in the order in which they are tried.
+// The network details of a shared meeting: its sync servers with their state, hosting from this computer, and moving.
 
-import { Globe, Network, Route } from 'lucide-react';
+import { Route, Server } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { roleOf } from '../../../shared/invite/invite.ts';
+import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import { isLoopback, relayName } from '../../platform/relay-places.ts';
 import { usePeopleDetails, useSync } from '../../session/meeting-context.tsx';
 import type { Room } from '../../session/sync-types.ts';
-import { useLan } from '../../session/use-lan.ts';
-import { Button } from '../../ui/button.tsx';
+import { HostingWays } from './hosting-ways.tsx';
+import { MoveServer } from './move-server.tsx';
 import { relayState } from './relay-words.ts';
 import styles from './share-dialog.module.css';
-import { people as peopleWords } from './sync-words.ts';
+import { people } from './sync-words.ts';
 import { useSyncDetails } from './use-sync-facts.ts';
+import { Way } from './way.tsx';
 
-export function WaysPart({ room }: { readonly room: Room }) {
-  const details = useSyncDetails();
-  const relayed = usePeopleDetails().filter(
-    ({ liveness, path }) => liveness === 'live' && path === 'relayed',
-  ).length;
-  return (
-    <section aria-labelledby="share-ways">
-      <h3 id="share-ways">How computers find each other</h3>
-      <ul className={styles.ways}>
-        {room.invite.relays.map((url) => {
-          const relay = details.relays.find((entry) => entry.url === url);
-          const state = room.offline
-            ? 'not used while you work offline'
-            : relay
-              ? relayState(relay)
-              : 'not connected';
-          return (
-            <Way
-              key={url}
-              icon={<Globe />}
-              name={`Meeting point ${relayName(url)}`}
-              text={isLoopback(url) ? `${state} · only reached from this computer` : state}
-            />
-          );
-        })}
-        <LanWay room={room} />
-        <Way
-          icon={<Route />}
-          name="Strict networks (TURN)"
-          text={
-            relayed > 0
-              ? `The meeting point lends a way around: used by ${peopleWords(relayed)}`
-              : 'Used by itself where the meeting point offers it; nobody needs it now'
-          }
-        />
-      </ul>
-    </section>
-  );
-}
-
-function LanWay({ room }: { readonly room: Room }) {
+export function WaysPart({ room }: { readonly room: Room }): ReactNode {
   const sync = useSync();
-  const { lan, start, stop } = useLan();
-  const name = 'This network, without internet';
-  if (lan.kind === 'none') {
-    return (
-      <Way
-        icon={<Network />}
-        name={name}
-        text="The desktop app can be the meeting point of its network; a browser cannot"
-      />
-    );
-  }
-  if (lan.kind === 'asking') return <Way icon={<Network />} name={name} text="..." />;
-  const { state, busy, problem } = lan;
-  const here = state.addresses.map(({ relay }) => relay);
-  const missing = here.filter((relay) => !room.invite.relays.includes(relay));
-  const host = async () => {
-    const relays = await start();
-    if (relays && relays.length > 0) await sync.share(relays);
-  };
-  const text = !state.running
-    ? 'Let this computer be the meeting point of its network'
-    : here.length === 0
-      ? 'Runs here, but this computer is on no network'
-      : `Runs here: ${here.map(relayName).join(', ')}${missing.length > 0 ? ', not in this invite yet' : ''}`;
-  return (
-    <Way icon={<Network />} name={name} text={problem || text} isWrong={problem !== ''}>
-      {!state.running ? (
-        <Button size="sm" isDisabled={busy} onPress={() => void host()}>
-          Start
-        </Button>
-      ) : missing.length > 0 ? (
-        <Button size="sm" onPress={() => void sync.share(missing)}>
-          Add to invite
-        </Button>
-      ) : (
-        <Button size="sm" isDisabled={busy} onPress={() => void stop()}>
-          Stop
-        </Button>
-      )}
-    </Way>
+  const details = useSyncDetails();
+  const viaTurn = usePeopleDetails().filter(
+    ({ liveness, path }) => liveness === 'live' && path === 'relayed',
   );
-}
+  const { relays } = room.invite;
+  const canEdit = roleOf(room.invite) === 'edit';
 
-/** One way: what it is, its state, perhaps an act. */
-export function Way(props: {
-  readonly icon: ReactNode;
-  readonly name: string;
-  readonly text: string;
-  readonly isWrong?: boolean | undefined;
-  readonly children?: ReactNode;
-}) {
+  const stateOf = (url: string): string => {
+    const relay = details.relays.find((entry) => entry.url === url);
+    const state = room.offline
+      ? 'not used while you work offline'
+      : relay
+        ? relayState(relay)
+        : 'not connected';
+    return isLoopback(url) ? `${state} · only reached from this computer` : state;
+  };
+  const add = async (added: readonly string[]): Promise<void> => {
+    const all = [...new Set([...relays, ...added])];
+    if (all.length > MAX_RELAYS) throw new Error('This meeting already has too many sync servers.');
+    await sync.setRelays(all);
+  };
+
   return (
-    <li className={styles.way}>
-      {props.icon}
-      <span>
-        <span className={styles.wayName}>{props.name}</span>
-        <span className={props.isWrong ? styles.wrong : styles.wayText}>{props.text}</span>
-      </span>
-      {props.children}
-    </li>
+    <>
+      <ul className={styles.ways}>
+        {relays.map((url) => (
+          <Way key={url} icon={<Server />} name={`Sync server: ${relayName(url)}`} text={stateOf(url)} />
+        ))}
+        {viaTurn.length > 0 && (
+          <Way icon={<Route />} name="TURN server" text={`Used to reach ${people(viaTurn.length)}`} />
+        )}
+        {canEdit && <HostingWays relays={relays} onAdd={add} />}
+      </ul>
+      {canEdit && <MoveServer />}
+    </>
   );
 }

@@ -32,7 +32,7 @@ export async function createSyncHub(
     isOtherDisk: async ({ address, info }) => {
       if (!info.durable || isLoopback(address)) return false;
       const hosted = await host.lan?.state();
-      return !hosted?.addresses.some(({ relay }) => relay === address);
+      return hosted?.peer?.address !== address && !hosted?.addresses.some(({ relay }) => relay === address);
     },
   };
 }

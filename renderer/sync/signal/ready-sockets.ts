@@ -2,6 +2,8 @@
 // said on them: the relay learns that somebody is there, not of which room; and they are begun only once somebody has
 // chosen to join.
 
+import { throughGateway } from '../../../shared/invite/peer-address.ts';
+
 /** So long one is kept for whoever is to take it. */
 const KEEP_MS = 10_000;
 /** Texts before anybody listens; a relay says what servers it knows, and no more. */
@@ -53,10 +55,17 @@ export function takeSocket(url: string): ReadySocket | null {
   return ready.get(url)?.() ?? null;
 }
 
+let peerGateway: string | null = null;
+
+/** Sockets to peer addresses go through this URL from now on. */
+export function setPeerGateway(url: string | null): void {
+  peerGateway = url;
+}
+
 /** `null` where the page may not: plain `ws:` from a page that came over https. */
 export function tryWebSocket(url: string): WebSocket | null {
   try {
-    return new WebSocket(url);
+    return new WebSocket(peerGateway === null ? url : throughGateway(url, peerGateway));
   } catch (error) {
     if (error instanceof DOMException) return null;
     throw error;

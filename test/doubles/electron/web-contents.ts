@@ -94,7 +94,8 @@ export class FakeWebContents extends EventEmitter implements Implemented {
         ),
       )
       .catch((error: unknown) => {
-        if (!this.#destroyed) throw error;
+        // Electron drops a message to a page that is navigating.
+        if (!this.#destroyed && !String(error).includes('context was destroyed')) throw error;
       });
   }
 

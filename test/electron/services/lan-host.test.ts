@@ -1,8 +1,10 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { describe, expect, test } from 'vitest';
 import { lanHosts } from '../../../electron/relay/lan-addresses.ts';
-import { createLanHost, type Ready } from '../../../electron/services/lan-host.ts';
-import { ok } from '../../../shared/base/result.ts';
+import { type Child, createLanHost } from '../../../electron/services/lan-host.ts';
+import { NO_SETTINGS, type Settings } from '../../../electron/services/settings-file.ts';
+import { fail, ok } from '../../../shared/base/result.ts';
+import type { LanState } from '../../../shared/ipc/contract.ts';
 
 function info(address: string, internal = false): NetworkInterfaceInfo {
   const family = address.includes(':') ? 'IPv6' : 'IPv4';
@@ -35,25 +37,36 @@ describe("this computer's addresses for others", () => {
   });
 });
 
-/** A host whose relay answers each port as given; what happened, in order. */
-function hostWith(answers: Readonly<Record<number, Ready>>, lanPort: number | null = null) {
+/** `failing` names the processes that do not start, with the reason. */
+function hostWith(saved: Partial<Settings> = {}, failing: Record<string, string> = {}) {
   const events: string[] = [];
-  const ends: (() => void)[] = [];
-  const current = { lanPort };
+  const changes: LanState[] = [];
+  const world = { address: '192.168.1.20', crash: (): void => {} };
+  const current = { ...NO_SETTINGS, ...saved };
+  const start = <T>(name: string, report: T): Child<T> => {
+    events.push(name);
+    const reason = failing[name];
+    if (reason === 'throws') throw new Error('no such file');
+    const ended = new Promise<void>((resolve) => {
+      world.crash = resolve;
+    });
+    const end = world.crash;
+    const ready = Promise.resolve(reason ? fail({ portTaken: reason === 'taken', reason }) : ok(report));
+    return {
+      ready,
+      ended,
+      stop: () => {
+        events.push(`stop ${name}`);
+        end();
+      },
+    };
+  };
   const lan = createLanHost({
-    start: (port) => {
-      events.push(`start ${port}`);
-      const ended = new Promise<void>((resolve) => ends.push(resolve));
-      return {
-        ready: Promise.resolve(answers[port] ?? { kind: 'failed', reason: 'no room.' }),
-        ended,
-        stop: () => {
-          events.push('stop');
-          ends.at(-1)?.();
-        },
-      };
-    },
-    interfaces: () => ({ eth0: [info('192.168.1.20')] }),
+    startRelay: (host, port) => start(`relay ${host} ${port}`, { listening: port || 40_001 }),
+    startTunnel: (port) => start(`tunnel ${port}`, { gateway: 'gateway', address: port ? 'own' : null }),
+    interfaces: () => ({ eth0: [info(world.address)] }),
+    hostname: () => 'Annas-Laptop.example',
+    onChange: (state) => changes.push(state),
     settings: {
       current,
       change: async (change) => {
@@ -62,69 +75,90 @@ function hostWith(answers: Readonly<Record<number, Ready>>, lanPort: number | nu
       },
     },
   });
-  return { lan, events, current, crash: () => ends.at(-1)?.() };
+  return { lan, events, changes, current, world };
 }
 
-test('a start that breaks down is no end of starting', async () => {
-  let broken = true;
-  const lan = createLanHost({
-    start: () => {
-      if (broken) throw new Error('no such file');
-      return { ready: Promise.resolve(listening(4718)), ended: new Promise(() => {}), stop: () => {} };
-    },
-    interfaces: () => ({ eth0: [info('192.168.1.20')] }),
-    settings: { current: { lanPort: null }, change: async () => ok(null) },
-  });
-  await expect(lan.start()).rejects.toThrow('no such file');
-  broken = false;
-  expect(await lan.start()).toMatchObject({ ok: true, value: { running: true } });
-});
-
-const listening = (port: number): Ready => ({ kind: 'listening', port });
+const ON = { hostsLan: true };
+const STOPPED = { running: false, addresses: [] };
 const RUNNING = {
   running: true,
-  addresses: [{ page: 'http://192.168.1.20:4718/', relay: 'ws://192.168.1.20:4718/signal' }],
+  addresses: [
+    { page: 'http://192.168.1.20:4718/', relay: 'ws://192.168.1.20:4718/signal' },
+    { page: 'http://annas-laptop.local:4718/', relay: 'ws://annas-laptop.local:4718/signal' },
+  ],
 };
 
-describe('hosting on the own network', () => {
-  test('starts once, says where it is, and stops', async () => {
-    const { lan, events } = hostWith({ 4718: listening(4718) });
-    expect(await lan.state()).toEqual(ok({ running: false, addresses: [] }));
-    expect(await Promise.all([lan.start(), lan.start()])).toEqual([ok(RUNNING), ok(RUNNING)]);
-    expect(await lan.state()).toEqual(ok(RUNNING));
-    expect(await lan.stop()).toEqual(ok({ running: false, addresses: [] }));
-    await lan.stop();
-    expect(events).toEqual(['start 4718', 'stop']);
+describe('hosting', () => {
+  test('starts nothing unasked, starts once, and stays stopped', async () => {
+    const { lan, events } = hostWith();
+    expect(await lan.refresh()).toEqual(ok(STOPPED));
+    expect(await Promise.all([lan.set(ON), lan.set(ON)])).toEqual([ok(RUNNING), ok(RUNNING)]);
+    await lan.set({ hostsLan: false });
+    expect(await lan.refresh()).toEqual(ok(STOPPED));
+    expect(events).toEqual(['relay :: 4718', 'stop relay :: 4718']);
+  });
+
+  test('resumes after a crash, and after quitting', async () => {
+    const { lan, events, world, current } = hostWith();
+    await lan.set(ON);
+    world.crash();
+    expect(await lan.refresh()).toEqual(ok(RUNNING));
+    lan.close();
+    await lan.refresh();
+    expect(events).toEqual(['relay :: 4718', 'relay :: 4718', 'stop relay :: 4718']);
+    expect(await hostWith(current).lan.refresh()).toEqual(ok(RUNNING));
+  });
+
+  test('announces each new address once', async () => {
+    const { lan, changes, world } = hostWith(ON);
+    for (const address of ['10.0.0.1', '10.0.0.1', '10.0.0.2']) {
+      world.address = address;
+      await lan.refresh();
+    }
+    expect(changes.map(({ addresses }) => addresses[0]?.page)).toEqual([
+      'http://10.0.0.1:4718/',
+      'http://10.0.0.2:4718/',
+    ]);
   });
 
   test('takes the port of last time, another one when that is taken, and remembers it', async () => {
-    const { lan, events, current } = hostWith({ 5000: { kind: 'port-taken' }, 0: listening(40_001) }, 5_000);
-    expect(await lan.start()).toMatchObject({
-      value: { addresses: [{ page: 'http://192.168.1.20:40001/' }] },
-    });
-    expect(events).toEqual(['start 5000', 'start 0']);
-    expect(current.lanPort).toBe(40_001);
+    const { lan, events, current } = hostWith({ lanPort: 5_000 }, { 'relay :: 5000': 'taken' });
+    await lan.set(ON);
+    expect([events, current.lanPort]).toEqual([['relay :: 5000', 'relay :: 0'], 40_001]);
   });
 
-  test('that cannot be is told in words', async () => {
-    const { lan } = hostWith({ 4718: { kind: 'failed', reason: 'the firewall said no.' } });
-    expect(await lan.start()).toEqual({
-      ok: false,
-      error: {
-        code: 'lan-failed',
-        message: 'Hosting on this network did not start: the firewall said no.',
-      },
-    });
-    expect(await lan.state()).toEqual(ok({ running: false, addresses: [] }));
+  test('over the internet opens no port on the network, and a guest runs no relay', async () => {
+    const { lan, events } = hostWith();
+    await lan.set({ peerMode: 'guest' });
+    expect(await lan.set({ peerMode: 'host' })).toEqual(
+      ok({ ...STOPPED, peer: { gateway: 'gateway', address: 'own' } }),
+    );
+    expect(events.splice(0)).toEqual([
+      'tunnel null',
+      'relay 127.0.0.1 4718',
+      'stop tunnel null',
+      'tunnel 4718',
+    ]);
+    await lan.set({ peerMode: 'off' });
+    expect(events).toEqual(['stop relay 127.0.0.1 4718', 'stop tunnel 4718']);
   });
 
-  test('that ended by itself is known to have, and can be started again', async () => {
-    const { lan, events, crash } = hostWith({ 4718: listening(4718) });
-    await lan.start();
-    crash();
-    await Promise.resolve();
-    expect(await lan.state()).toEqual(ok({ running: false, addresses: [] }));
-    await lan.start();
-    expect(events).toEqual(['start 4718', 'start 4718']);
+  test('that fails says why, and is neither left half running nor remembered', async () => {
+    const { lan, events, current } = hostWith({}, { 'tunnel 4718': 'no network.' });
+    expect(await lan.set({ peerMode: 'host' })).toEqual(
+      fail({ code: 'lan-failed', message: 'Sharing did not start: no network.' }),
+    );
+    expect([events.at(-1), current.peerMode]).toEqual(['stop relay 127.0.0.1 4718', 'off']);
+  });
+
+  test('gives up after five failed starts, until the user tries again', async () => {
+    const failing = { 'relay :: 4718': 'broken' };
+    const { lan, events } = hostWith(ON, failing);
+    for (let n = 0; n < 9; n += 1) await lan.refresh();
+    expect(events).toHaveLength(5);
+    failing['relay :: 4718'] = 'throws';
+    await expect(lan.set(ON)).rejects.toThrow('no such file');
+    failing['relay :: 4718'] = '';
+    expect(await lan.set(ON)).toEqual(ok(RUNNING));
   });
 });

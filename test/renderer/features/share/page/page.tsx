@@ -99,7 +99,7 @@ function fakeLan(): NonNullable<Host['lan']> {
     running = next;
     return state();
   };
-  return { state, start: set(true), stop: set(false) };
+  return { state, start: set(true), stop: set(false), setPeerMode: state, onChange: () => () => {} };
 }
 
 function Page({ onName }: { readonly onName: (name: string) => void }) {

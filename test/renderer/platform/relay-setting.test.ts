@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readRelaySetting } from '../../../../renderer/features/settings/relay-setting.ts';
+import { readRelaySetting } from '../../../renderer/platform/relay-setting.ts';
 
 const relay = (text: string) => {
   const read = readRelaySetting(text);

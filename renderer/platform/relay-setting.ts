@@ -1,4 +1,4 @@
-import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
+import { isRelayAddress } from '../../shared/invite/relay-address.ts';
 
 export type RelaySetting =
   | { readonly ok: true; readonly relay: string }
