@@ -85,7 +85,14 @@ function attachNotes<L extends { readonly fields: Fields }>(
 
 function enterContainers<L>(root: TreeNode<L>, fields: Fields, grids: Map<string, Grid<L>>): TreeNode<L> {
   let parent = root;
-  for (const [level, container] of containersOf(fields).entries()) {
+  const containers = containersOf(fields);
+  const tables = containers.map((container) => (typeof container === 'string' ? null : container[0]));
+  // A table that has its place already needs none of the containers around it; they would stay empty.
+  const first = tables.findLastIndex(
+    (table, level) => table !== null && (grids.has(table) || tables.indexOf(table) < level),
+  );
+  for (const [level, container] of containers.entries()) {
+    if (level < first) continue;
     if (parent.depth > MAX_DEPTH) break;
     const above = parent.children.at(-1);
     if (container === 'item') {

@@ -1,6 +1,6 @@
 // A rich text as a flat list of lines. Each line's fields say where it stands in the tree; build-tree.ts is the inverse.
 
-import { nodeRule, RICH_NODES } from './rich-text-check.ts';
+import { MAX_RICH_DEPTH, nodeRule, RICH_NODES } from './rich-text-check.ts';
 
 /** A line's node attributes and the fields in `LAYOUT_FIELDS`. A field with its default value is left out. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -56,7 +56,7 @@ export function lineId(fields: Fields): string | null {
 }
 
 export function containersOf(fields: Fields): readonly Container[] {
-  return Array.isArray(fields.in) ? fields.in.filter(isContainer) : [];
+  return Array.isArray(fields.in) ? fields.in.slice(0, MAX_RICH_DEPTH).filter(isContainer) : [];
 }
 
 export function isContainer(value: unknown): value is Container {

@@ -14,6 +14,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { useToasts } from '../../ui/toast.tsx';
+import { ConflictWarning } from './conflict-warning.tsx';
 import styles from './publish-view.module.css';
 
 export function MinutesState(props: {
@@ -108,6 +109,7 @@ function PublishDialog(props: {
         </>
       }
     >
+      <ConflictWarning record={record} />
       <div className={styles.meaning}>
         <p>
           Everybody who has this meeting sees that the minutes are agreed, and copies are headed{' '}

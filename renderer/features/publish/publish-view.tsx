@@ -12,6 +12,7 @@ import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/kbd.tsx';
 import { type Choices, optionsOf, partsKey } from './choices.ts';
 import { CompleteFileNote } from './complete-file-note.tsx';
+import { ConflictWarning } from './conflict-warning.tsx';
 import { SaveStatus } from './export-progress.tsx';
 import { FormatCards } from './format-cards.tsx';
 import { MinutesState } from './minutes-state.tsx';
@@ -69,6 +70,7 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
       <section className={styles.options} aria-label="What to publish">
         <div className={styles.scroll}>
           <h1>Publish {WHAT_NAMES[options.what].toLowerCase()}</h1>
+          <ConflictWarning record={record} itemPath={props.itemPath} />
           {hasMinutes(pdfOptions.what) && <MinutesState record={record} changesHref={props.changesHref} />}
           <FormatCards value={format} onChange={(id) => choose('meeting', { format: id })} />
           <hr className={styles.rule} />

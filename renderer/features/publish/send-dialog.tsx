@@ -13,6 +13,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { TextField } from '../../ui/text-field.tsx';
+import { ConflictWarning } from './conflict-warning.tsx';
 import { SaveStatus } from './export-progress.tsx';
 import { WHAT_NAMES } from './publish-options-form.tsx';
 import styles from './publish-view.module.css';
@@ -68,6 +69,7 @@ export function SendDialog(props: {
         </div>
       }
     >
+      <ConflictWarning record={record} />
       <div className={styles.meaning}>
         {options.confidential && countConfidential(record) > 0 && (
           <Strip tone="warn" boxed>

@@ -1,0 +1,27 @@
+import { type ReactNode, useMemo } from 'react';
+import { countConflicts } from '../../../shared/doc/conflicts.ts';
+import { itemsOf } from '../../../shared/doc/locate.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { Strip } from '../../ui/strip.tsx';
+
+/** Names the items with unresolved conflicts, whose text may read as a mix of two versions. */
+export function ConflictWarning(props: {
+  readonly record: MeetingRecord;
+  readonly itemPath?: (item: ItemId) => string;
+}): ReactNode {
+  const { record, itemPath } = props;
+  const { doc } = useOpenMeeting();
+  const items = useMemo(() => itemsOf(record).filter(({ id }) => countConflicts(doc, id) > 0), [doc, record]);
+  if (items.length === 0) return null;
+  return (
+    <Strip tone="warn" boxed role="status">
+      Resolve conflicting edits before you publish:
+      {items.map(({ id, title }) => {
+        const name = title || 'Untitled item';
+        return <div key={id}>{itemPath ? <a href={itemPath(id)}>{name}</a> : name}</div>;
+      })}
+    </Strip>
+  );
+}
