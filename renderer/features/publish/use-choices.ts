@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { meetingChoicesKey, seriesChoicesKey } from '../../session/publish-settings.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { type Choices, readChoices } from './choices.ts';
@@ -12,10 +13,10 @@ export function useChoices(series: string): readonly [Choices | null, Choose] {
   const { settings } = useServices().library;
   const { show } = useToasts();
   const [choices, setChoices] = useState<Choices | null>(null);
-  const meetingKey = `publish.meeting.${id}`;
+  const meetingKey = meetingChoicesKey(id);
   // A meeting that joins a series keeps what it had until the series has choices of its own.
-  const ownKey = `publish.single.${id}`;
-  const seriesKey = series === '' ? ownKey : `publish.series.${series}`;
+  const ownKey = seriesChoicesKey(id, '');
+  const seriesKey = seriesChoicesKey(id, series);
   useEffect(() => {
     let isCurrent = true;
     const read = (key: string) => settings.get(key).catch(console.warn);

@@ -26,6 +26,7 @@ import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { Library } from '../../storage/library.ts';
 import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { type EditMeeting, type EditServices, editStored } from '../edit-stored.ts';
+import { inheritPublishChoices } from '../publish-settings.ts';
 import type { Services } from '../services.tsx';
 import { inheritSeries } from '../sharing/series-link.ts';
 import { neighboursOf, spanOf } from './neighbours.ts';
@@ -75,6 +76,7 @@ export async function planNext(
   });
   await library.create((doc) => seedRecord(doc, made), { id, from: from.id });
   await inheritSeries(library, from.id, id);
+  await inheritPublishChoices(library.settings, from.id, choices.series);
   await rememberPlanned(library, from.id, id, record);
   // Exports show the series and the next meetings, and published minutes must read as published.
   if (record.publications.length === 0) await announce(from, id, choices);

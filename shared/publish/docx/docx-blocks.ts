@@ -88,7 +88,7 @@ function docxBlock(block: Block, place: Place, lead: Lead): readonly Child[] {
       return docxBlocks(block.blocks, { ...place, style: block.style }, { ...lead, anchor: block.anchor });
     case 'table':
       // Word joins tables that touch, and wants a cell to end in a paragraph.
-      return [table(block, place), new Paragraph({ spacing: { after: 0, line: 120, lineRule: 'exact' } })];
+      return [table(block, place), new Paragraph({ spacing: { after: 100, line: 20, lineRule: 'exact' } })];
     case 'image':
       return [image(block, place)];
     case 'contents':

@@ -82,9 +82,12 @@ export function createTypstData(fonts: FontPicker, placePicture: PlacePicture): 
     }));
     const tall =
       rows.length > 4 || rows.some((row) => row.tall) || estimateLines([block], 40) > 2 * KEEP_LINES;
-    // A repeated header would repeat the anchors of the lines in it.
+    // A repeated header would repeat its anchors, and its links would be untagged.
     const repeat =
-      !rows[0]?.tall && !descendants(block.rows[0]?.cells.flat() ?? []).some((each) => 'anchor' in each);
+      !rows[0]?.tall &&
+      !descendants(block.rows[0]?.cells.flat() ?? []).some(
+        (each) => 'anchor' in each || ('spans' in each && each.spans.some(({ href }) => href)),
+      );
     return {
       repeat,
       scale: 1,
