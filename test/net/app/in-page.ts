@@ -1,7 +1,9 @@
 // What the tests ask inside a page of the app: the editor on screen and the document behind it. `installInPage` goes into
 // every page before the app does, so it stands on its own.
+
 import type { Editor } from '@tiptap/core';
 import type * as Y from 'yjs';
+import type { SyncState } from '../../../renderer/editor/binding/sync-state.ts';
 
 export interface InPage {
   /** The minutes as the editor shows them, a line a block; `null` while no editor is on screen. */
@@ -64,8 +66,9 @@ export function installInPage(): void {
   }
 
   function docOf(editor: Editor): Y.Doc {
-    const binding = editor.extensionManager.extensions.find(({ name }) => name === 'collaboration');
-    const { doc } = binding?.options.fragment ?? {};
+    // ProseMirror keeps a plugin's state under the name of its key.
+    const binding: SyncState | undefined = Reflect.get(editor.state, 'sync$');
+    const doc = binding?.text.doc;
     if (!doc) throw new Error('The editor has no document');
     return doc;
   }
@@ -162,7 +165,9 @@ export function installInPage(): void {
     fingerprint: () => {
       const doc = docOf(editorOrThrow());
       const roots = [...doc.share].sort(([a], [b]) => (a < b ? -1 : 1));
-      return hash(JSON.stringify(roots.map(([name, root]) => [name, sorted(root.toJSON())])));
+      return hash(
+        inPage.amount() + JSON.stringify(roots.map(([name, root]) => [name, sorted(root.toJSON())])),
+      );
     },
     toLine: (name) => {
       const editor = editorOrThrow();

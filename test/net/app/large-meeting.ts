@@ -4,7 +4,7 @@ import { addBlock } from '../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../shared/doc/commands/items.ts';
 import { createMeeting } from '../../../shared/doc/commands/meeting.ts';
-import { itemText } from '../../../shared/doc/texts.ts';
+import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../shared/domain/time.ts';
 
@@ -53,12 +53,12 @@ export function buildLargeMeeting(megabytes: number): LargeMeeting {
   };
   const paragraphs = Math.round((megabytes * 1e6) / ITEMS / PARAGRAPH);
   for (const id of others) {
-    const elements = Array.from({ length: paragraphs }, () => {
-      const element = new Y.XmlElement('paragraph');
-      element.insert(0, [new Y.XmlText(Array.from({ length: PARAGRAPH }, letter).join(''))]);
-      return element;
-    });
-    itemText(doc, id, 'minutes')?.insert(0, elements);
+    const content = Array.from({ length: paragraphs }, () => ({
+      type: 'paragraph' as const,
+      content: [{ type: 'text' as const, text: Array.from({ length: PARAGRAPH }, letter).join('') }],
+    }));
+    const text = itemText(doc, id, 'minutes');
+    if (text) writeRichText(text, { type: 'doc', content });
   }
   return { snapshot: Y.encodeStateAsUpdateV2(doc), item: shown };
 }
