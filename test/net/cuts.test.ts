@@ -1,7 +1,7 @@
 // The network goes away between two note-takers, in five ways and for five lengths of time, while both go on writing.
 import { afterAll, describe, expect } from 'vitest';
 import { CUT_KINDS, type CutKind, cutAndHeal } from './app/cuts.ts';
-import { findFaults } from './app/equal.ts';
+import { findFaults, untilBothTransports } from './app/equal.ts';
 import { until } from './app/until.ts';
 import { type Meeting, openMeeting } from './app/world.ts';
 import { FULL, labTest } from './lab/available.ts';
@@ -48,6 +48,7 @@ describe.each(SETUPS)(
         onTestFailed(leave);
         meeting ??= await openMeeting('lab', ['A', 'B'], 0, blocked);
         const { peers } = meeting;
+        if (!blocked) await untilBothTransports(peers);
         for (const peer of peers) {
           await until(`${peer.name} is live`, 10_000, async () =>
             (await peer.status()).startsWith('2 online'),

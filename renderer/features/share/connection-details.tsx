@@ -13,6 +13,8 @@ import { useSyncDetails } from './use-sync-facts.ts';
 
 /** What is counted, in words; others stand there by the names of the code. */
 const COUNTERS: Readonly<Record<string, string>> = {
+  directLinks: 'Direct links in use',
+  serverLink: 'Link to the sync server',
   framesSent: 'Changes and requests sent',
   framesReceived: 'Changes and requests received',
   framesSuppressed: 'Not sent, because others had it',

@@ -103,7 +103,7 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
         </li>
         <li>
           <Shield />
-          <span>End-to-end encrypted. Links you copied earlier keep the access they had.</span>
+          <span>End-to-end encrypted. Each choice above has its own link.</span>
         </li>
       </ul>
       {!isOnlyLocal(room.invite) && (

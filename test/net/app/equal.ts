@@ -36,6 +36,16 @@ export async function untilAllHave(
   return Math.max(...times);
 }
 
+/** Either transport makes peers equal. A scenario that takes one away must first have both. */
+export async function untilBothTransports(peers: readonly Peer[]): Promise<void> {
+  for (const peer of peers) {
+    await until(`${peer.name} has direct links and the relay`, 30_000, async () => {
+      const { directLinks, serverLink } = (await peer.details()).counters;
+      return directLinks === peers.length - 1 && serverLink === 1;
+    });
+  }
+}
+
 /** What is wrong, nothing when all is well. `writers` are all who ever wrote, `peers` all who are there. */
 export async function findFaults(
   peers: readonly Peer[],

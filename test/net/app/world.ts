@@ -2,7 +2,7 @@
 // (each on a computer of its own, the relay on number 0) or on loopback, in one browser.
 import { createProfile, type Profile, type SharedBrowser, startSharedBrowser } from '../lab/browser.ts';
 import { type Lab, openLab } from '../lab/lab.ts';
-import { untilEqual } from './equal.ts';
+import { untilBothTransports, untilEqual } from './equal.ts';
 import { openPeer, type Peer, type PeerOptions } from './peer.ts';
 import { type Relay, startRelay } from './relay-process.ts';
 
@@ -93,6 +93,7 @@ export async function openMeeting(
     const item = host.hash();
     for (const guest of guests) await guest.join(invite, item);
     await untilEqual(world.peers, 20_000);
+    if (!blocked) await untilBothTransports(world.peers);
     return { ...world, invite, item };
   } catch (error) {
     await world.close();

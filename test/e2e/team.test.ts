@@ -1,0 +1,179 @@
+// A team in different places and at different hours, each with a browser of their own, on networks that block WebRTC.
+
+import { resolve } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { ROOT } from '../../build/scripts/project.ts';
+import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
+import { attach, keptChecksum, makeFile } from '../net/app/files.ts';
+import { type App, startApp } from './support/app.ts';
+import { blockTransport } from './support/block-transport.ts';
+import { importPage } from './support/import-page.ts';
+
+const PAGE = resolve(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
+/** Mapped to loopback. A relay at a loopback address would be this computer's own disk, and never "Synced". */
+const HOST = 'relay.test';
+
+let served: ServedApp;
+const apps = new Map<string, App>();
+
+beforeAll(async () => {
+  served = await serveApp(0);
+});
+afterAll(async () => {
+  await Promise.all([...apps.values()].map((app) => app.close())).finally(served.close);
+});
+
+async function openAs(name: string, hash = '#/'): Promise<Page> {
+  const known = apps.get(name);
+  if (known) return known.open(hash);
+  const url = served.url.replace('127.0.0.1', HOST);
+  const app = await startApp({
+    served: { ...served, url },
+    flags: [`--host-resolver-rules=MAP ${HOST} 127.0.0.1`, '--no-proxy-server'],
+  });
+  apps.set(name, app);
+  await app.context.addInitScript(blockTransport, 'webrtc' as const);
+  return app.open(hash);
+}
+
+/** Leaves the app; the browser and its storage stay. */
+const closeLaptop = (page: Page) => page.goto('about:blank');
+const button = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole('button', { name, exact: true });
+const minutes = (page: Page): Locator => page.getByRole('textbox', { name: /^Minutes/ });
+const go = (page: Page, hash: string) => page.goto(page.url().replace(/#.*/, hash));
+
+async function write(page: Page, words: string): Promise<void> {
+  await minutes(page).focus();
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.type(words);
+}
+
+async function linkFor(page: Page, choice: RegExp, option: RegExp): Promise<string> {
+  await button(page, choice).click();
+  await page.getByRole('option', { name: option }).click();
+  await button(page, 'Copy link').click();
+  const link = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
+  await page.keyboard.press('Escape');
+  return new URL(link).hash;
+}
+
+async function join(page: Page, name: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Your name' }).fill(name);
+  await button(page, 'Join').click();
+  await page.locator('[data-connection-chip]').waitFor();
+}
+
+async function toggleOffline(page: Page): Promise<void> {
+  await page.locator('[data-connection-chip]').click();
+  await page.locator('label', { hasText: 'Work offline' }).click();
+  await page.keyboard.press('Escape');
+}
+
+// One story: each step builds on the one before.
+describe('a distributed team', { timeout: 120_000 }, () => {
+  let ana: Page;
+  let ben: Page;
+  let item: string;
+
+  test('the host shares and closes the laptop; a colleague gets the meeting and its file, but only after Join', async () => {
+    const file = makeFile('Figures.pdf', 600_000);
+    onTestFinished(file.remove);
+    ana = await openAs('Ana');
+    await importPage(ana, PAGE);
+    await ana.goto(ana.url().replace(/plan$/, 'run'));
+    await write(ana, '\nWritten before sharing.');
+    item = new URL(ana.url()).hash;
+    await attach({ page: ana }, file);
+    await button(ana, 'Share').click();
+    await ana.getByRole('textbox', { name: 'Your name' }).fill('Ana');
+    const link = await linkFor(ana, /Gives access to/, /^The series/);
+    await button(ana, 'Nobody else here · Synced').waitFor();
+    await closeLaptop(ana);
+
+    ben = await openAs('Ben');
+    const sockets: string[] = [];
+    ben.on('websocket', (socket) => sockets.push(socket.url()));
+    await go(ben, link);
+    await ben.getByText('This invite is for the series').waitFor();
+    await ben.waitForLoadState('networkidle');
+    expect(sockets).toEqual([]);
+    await join(ben, 'Ben');
+    await go(ben, item);
+    await minutes(ben).getByText('Written before sharing.').waitFor();
+    await expect.poll(() => keptChecksum({ page: ben }, file), { timeout: 30_000 }).toBe(file.checksum);
+  });
+
+  test('what one writes in the morning shows as new on the other’s Home in the evening', async () => {
+    await write(ben, '\na: order the sandwiches\nWritten in the morning.');
+    await button(ben, 'Nobody else here · Synced').waitFor();
+    await closeLaptop(ben);
+    ana = await openAs('Ana');
+    await ana.getByText('New changes').waitFor();
+    await go(ana, item);
+    await minutes(ana).getByText('Written in the morning.').waitFor();
+  });
+
+  test('both type live; whoever opens the task report stays in the running meeting, and their tick arrives', async () => {
+    ben = await openAs('Ben', item);
+    await button(ana, /^2 online/).waitFor();
+    await write(ben, ' Typed live.');
+    await minutes(ana).getByText('Typed live.').waitFor();
+    await button(ana, /^Start/)
+      .first()
+      .click();
+    await button(ana, 'Start today').click();
+    await button(ben, /^Next/).waitFor();
+    await go(ben, '#/actions');
+    await ben.getByRole('radio', { name: 'Everyone' }).click();
+    await ben.getByPlaceholder('Find').fill('sandwiches');
+    await ben.getByRole('checkbox', { name: /^Done: order the sandwiches/ }).press('Space');
+    await minutes(ana).getByRole('checkbox', { checked: true }).waitFor();
+    await button(ana, /^2 online/).waitFor();
+    await go(ben, item);
+  });
+
+  test('a viewer is removed and told; an editor who was offline carries on with their edits', async () => {
+    await button(ana, 'Share').click();
+    const cy = await openAs('Cy', await linkFor(ana, /Anyone with this link/, /^Can view/));
+    await join(cy, 'Cy');
+    await cy.getByText('You can view this meeting.').waitFor();
+    await go(cy, item);
+    await cy.getByText('Typed live.').waitFor();
+    expect(await cy.locator('[contenteditable="true"]').count()).toBe(0);
+
+    await toggleOffline(ben);
+    await write(ben, ' Written on the train.');
+    await go(ben, '#/');
+    await ben.getByText('Not synced').waitFor();
+    const warning = ben.waitForEvent('dialog');
+    await ben.close({ runBeforeUnload: true });
+    expect((await warning).type()).toBe('beforeunload');
+    await (await warning).dismiss();
+
+    await button(ana, 'Share').click();
+    await button(ana, 'Remove Cy').click();
+    await button(ana, 'Remove').click();
+    await cy.getByText('The owner removed you from this meeting.').waitFor();
+    await ana.getByRole('alertdialog').waitFor({ state: 'detached' });
+    await button(ana, 'Remove Ben').press('Escape');
+    await write(ana, '\nAfter the removal.');
+    await go(ben, item);
+    await toggleOffline(ben);
+    await minutes(ben).getByText('After the removal.').waitFor();
+    await minutes(ana).getByText('Written on the train.').waitFor();
+    expect(await cy.getByText(/After the removal|on the train/).count()).toBe(0);
+  });
+
+  test('next week’s meeting arrives without a new invite', async () => {
+    await go(ana, '#/');
+    await go(ben, item.replace(/run.*/, 'plan'));
+    await button(ben, 'Plan the next one…').click();
+    const dialog = ben.getByRole('dialog');
+    await dialog.getByRole('textbox', { name: 'Title' }).fill('Summer review');
+    await dialog.getByRole('button', { name: /^(Plan it|Create meeting)$/ }).click();
+    await ana.getByRole('link', { name: 'Summer review', exact: true }).click();
+    await button(ana, '2 online · Synced').waitFor();
+  });
+});
