@@ -1,7 +1,6 @@
 import { builtinModules } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
-import { copyPrintFonts } from './copy-print-fonts.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const node = [...builtinModules, ...builtinModules.map((name) => `node:${name}`)];
@@ -10,7 +9,6 @@ const node = [...builtinModules, ...builtinModules.map((name) => `node:${name}`)
 export default defineConfig({
   root,
   publicDir: false,
-  plugins: [copyPrintFonts(`${root}node_modules/@fontsource`)],
   ssr: { noExternal: true, target: 'node' },
   build: {
     ssr: 'electron/main.ts',

@@ -18,7 +18,6 @@ import {
   shell,
 } from 'electron';
 import { backupHandlers } from './ipc/backup-handlers.ts';
-import { exportHandlers } from './ipc/export-handlers.ts';
 import { MEETING_EXTENSIONS } from './ipc/file-filters.ts';
 import { type FileHost, fileHandlers } from './ipc/file-handlers.ts';
 import { handleRequests } from './ipc/handle.ts';
@@ -38,7 +37,6 @@ import { inviteRoute } from './services/invite-links.ts';
 import { createKeepAwake } from './services/keep-awake.ts';
 import { createLargeSaves } from './services/large-saves.ts';
 import { openLog } from './services/local-log.ts';
-import { createMakePdf } from './services/make-pdf.ts';
 import { createMarkOrigin, SYSTEM } from './services/mark-origin.ts';
 import { openFile } from './services/open-file.ts';
 import { createReadTitle } from './services/page-title.ts';
@@ -50,7 +48,6 @@ import { tellStartFailure } from './services/start-failure.ts';
 import { startHosting } from './services/start-hosting.ts';
 import { dictionarySource } from './spelling/dictionary-source.ts';
 import { keepOneWindow, type OneWindow } from './windows/one-window.ts';
-import { printHtml } from './windows/print-window.ts';
 import { createOpenTimer } from './windows/timer-window.ts';
 
 const HERE = import.meta.dirname;
@@ -158,15 +155,6 @@ async function boot(): Promise<void> {
     {
       ...fileHandlers(files),
       ...backupHandlers(files, settings, defaultBackupFolder),
-      ...exportHandlers(
-        files,
-        createMakePdf({
-          print: printHtml,
-          fontFolder: join(HERE, 'fonts'),
-          now: () => new Date(),
-          report: log.writeError,
-        }),
-      ),
       ...windowHandlers({
         openLink: openOutside,
         // A session of its own: the app's page reaches nothing but its relays, and has no cookies to give away.

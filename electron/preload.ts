@@ -22,7 +22,6 @@ contextBridge.exposeInMainWorld('desktop', {
   addToFile: (part) => ask('file:add', part),
   endFile: (whole) => ask('file:end', whole),
   showFile: (file) => ask('file:show', file),
-  exportPdf: (job) => ask('pdf:export', job),
   openLink: (url) => ask('link:open', url),
   readTitle: (url) => ask('link:read-title', url),
   setUnsaved: (unsaved) => ask('window:set-unsaved', unsaved),

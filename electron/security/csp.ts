@@ -31,14 +31,3 @@ export const EXPORT_WORKER_PATH = /^\/assets\/export-worker-[\w-]+\.js$/;
 /** That worker alone may compile WebAssembly. It evaluates no strings, and reaches only the app's own files. */
 export const EXPORT_WORKER_POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'";
-
-/** A page to be printed brings everything with it and runs nothing. */
-export const PRINT_POLICY = [
-  "default-src 'none'",
-  "style-src 'unsafe-inline'",
-  'img-src data:',
-  'font-src data:',
-  "base-uri 'none'",
-  "form-action 'none'",
-  "frame-ancestors 'none'",
-].join('; ');

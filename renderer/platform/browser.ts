@@ -4,7 +4,6 @@ import { createDisposer } from '../../shared/base/disposer.ts';
 import { timerAddress } from '../../shared/ipc/timer-window.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
 import { openThroughBrowser, saveThroughBrowser } from './browser-files.ts';
-import { createFramePrinter } from './browser-print.ts';
 import { createScreenLock } from './browser-screen-lock.ts';
 import { type Host, HostError } from './host.ts';
 
@@ -15,7 +14,6 @@ export function createBrowserHost(): Host {
   let unsaved = false;
   let unsent = false;
   const lock = createScreenLock();
-  const printer = createFramePrinter();
   window.addEventListener('beforeunload', (event) => {
     if (unsaved || unsent) event.preventDefault();
   });
@@ -24,10 +22,6 @@ export function createBrowserHost(): Host {
     openFile: openThroughBrowser,
     saveFile: saveThroughBrowser,
     showFile: null,
-    exportPdf: async (job) => {
-      await printer.print(job.html);
-      return 'printed';
-    },
     openExternal: (url) => {
       const href = safeHref(url);
       if (href !== null) window.open(href, '_blank', 'noopener,noreferrer');

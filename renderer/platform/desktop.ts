@@ -27,7 +27,6 @@ export function createDesktopHost(desktop: DesktopApi): Host {
         ? saveInParts(desktop, file, bytes)
         : unwrap(await desktop.saveFile({ ...file, bytes })),
     showFile: async (file) => void unwrap(await desktop.showFile(file)),
-    exportPdf: async (job) => unwrap(await desktop.exportPdf(job)),
     openExternal: (url) => void desktop.openLink(url),
     readTitle: async (url) => unwrap(await desktop.readTitle(url)),
     onCommand: (listener) => desktop.onMenuChosen(listener),

@@ -1,5 +1,5 @@
 // What the app asks of the program around it: the desktop shell (desktop.ts) or a browser (browser.ts). Knows files as
-// bytes and pages as HTML, nothing of meetings.
+// bytes, nothing of meetings.
 
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { BackupFolder } from '../../shared/ipc/backups.ts';
@@ -7,7 +7,6 @@ import type {
   FileToSave,
   LanState,
   OpenedFile,
-  PdfJob,
   PeerMode,
   Progress,
   SaveOutcome,
@@ -27,8 +26,6 @@ export interface Host {
   saveFile(file: SavedFile): Promise<SaveOutcome>;
   /** Opens a copy in the program that the system has for it; `null`: a browser knows none. Rejects with a HostError. */
   readonly showFile: ((file: FileToSave) => Promise<void>) | null;
-  /** `printed`: a browser showed its print dialog; what the user chose there is not to be known. */
-  exportPdf(job: PdfJob): Promise<SaveOutcome | 'printed'>;
   /** Opens an http, https, mailto or tel address outside the app; any other is ignored. */
   openExternal(url: string): void;
   /** What a page of the web calls itself; `null`: a browser does not let one look. Rejects with a HostError. */

@@ -1,6 +1,6 @@
 // Everything that passes between a window and the main process, on one screen. Both ends are derived from it: the
 // preload calls these channels, electron/ipc/handle.ts answers them, shared/ipc/payload-checks.ts guards them.
-// Knows nothing of meetings: files are bytes with a name, a PDF is a page of HTML.
+// Knows nothing of meetings: files are bytes with a name.
 
 import type { Result } from '../base/result.ts';
 import type { BackupRequests } from './backups.ts';
@@ -22,7 +22,6 @@ export interface Requests extends BackupRequests {
   'file:end': { payload: boolean; answer: null };
   /** Opens a copy in the program that the system has for it; refuses kinds that could run. */
   'file:show': { payload: FileToSave; answer: null };
-  'pdf:export': { payload: PdfJob; answer: SaveOutcome };
   /** Opens an http, https, mailto or tel address outside the app. */
   'link:open': { payload: string; answer: null };
   /** What the page at an http or https address calls itself. */
@@ -79,13 +78,6 @@ export interface FileToSave {
   readonly bytes: Uint8Array;
   /** The system is told so, and asks before something in it runs. */
   readonly fromOthers?: boolean;
-}
-
-export interface PdfJob {
-  /** One self-contained page. */
-  readonly html: string;
-  readonly name: string;
-  readonly paper: 'A4' | 'Letter';
 }
 
 /** Where this computer's own relay is reached. */

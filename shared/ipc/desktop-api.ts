@@ -1,5 +1,5 @@
 import type { Dispose } from '../base/disposer.ts';
-import type { Answer, Events, FileToSave, Payload, PdfJob, PeerMode, Progress } from './contract.ts';
+import type { Answer, Events, FileToSave, Payload, PeerMode, Progress } from './contract.ts';
 import type { TimerWindow } from './timer-window.ts';
 
 /**
@@ -14,7 +14,6 @@ export interface DesktopApi {
   addToFile(part: Uint8Array): Promise<Answer<'file:add'>>;
   endFile(whole: boolean): Promise<Answer<'file:end'>>;
   showFile(file: FileToSave): Promise<Answer<'file:show'>>;
-  exportPdf(job: PdfJob): Promise<Answer<'pdf:export'>>;
   openLink(url: string): Promise<Answer<'link:open'>>;
   readTitle(url: string): Promise<Answer<'link:read-title'>>;
   setUnsaved(unsaved: boolean): Promise<Answer<'window:set-unsaved'>>;

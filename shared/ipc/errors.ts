@@ -8,7 +8,6 @@ export const ERROR_CODES = [
   'file-in-use',
   'too-large',
   'empty',
-  'pdf-failed',
   'link-refused',
   'lan-failed',
   'refused',

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { BACKUP_CHECKS } from './backups.ts';
 import { type Payload, PEER_MODES, type RequestChannel } from './contract.ts';
-import { MAX_FILE_BYTES, MAX_HTML_LENGTH, MAX_LINK_LENGTH, MAX_NAME_LENGTH, MAX_RELAYS } from './limits.ts';
+import { MAX_FILE_BYTES, MAX_LINK_LENGTH, MAX_NAME_LENGTH, MAX_RELAYS } from './limits.ts';
 import { TIMER_KINDS } from './timer-window.ts';
 
 const nothing = v.null();
@@ -40,11 +40,6 @@ export const PAYLOAD_CHECKS = {
   'file:add': bytes,
   'file:end': v.boolean(),
   'file:show': fileToSave,
-  'pdf:export': v.strictObject({
-    html: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_HTML_LENGTH)),
-    name: fileName,
-    paper: v.picklist(['A4', 'Letter']),
-  }),
   'link:open': v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH)),
   'link:read-title': v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH)),
   'window:set-unsaved': v.boolean(),

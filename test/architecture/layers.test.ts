@@ -57,7 +57,6 @@ const LIVES_IN: Readonly<Record<string, readonly string[]>> = {
     'renderer/editor',
   ],
   electron: ['electron'],
-  'playwright-core': ['electron/cli'],
 };
 
 const within = (file: string, folder: string): boolean => file === folder || file.startsWith(`${folder}/`);

@@ -8,10 +8,6 @@ import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../build/scripts/tools.ts';
 import type { Host } from '../../renderer/platform/host.ts';
 import { MAX_FILE_BYTES } from '../../shared/ipc/limits.ts';
-import { buildPrintable } from '../../shared/publish/build-printable.ts';
-import { defaultPublishOptions } from '../../shared/publish/publish-options.ts';
-import { renderHtml } from '../../shared/publish/render-html.ts';
-import { emptyRecord, NOW } from '../shared/publish/sample-record.ts';
 
 let folder: string;
 let served: ServedApp;
@@ -154,53 +150,6 @@ describe('in a browser, saving a file', () => {
       Object.assign(window, { showSaveFilePicker: async () => ({ createWritable }) });
     }, name);
     expect(await saveFile('x')).toBe(code);
-  });
-});
-
-describe('in a browser, a PDF', () => {
-  const nothing = buildPrintable(emptyRecord(), defaultPublishOptions('minutes', NOW));
-
-  test('is printed from a frame where no script runs, with its styles and the font of the app', async () => {
-    const [policy] = /<meta http-equiv="Content-Security-Policy"[^>]*>/.exec(renderHtml(nothing)) ?? [];
-    const printed = await page.evaluate(async (head) => {
-      let found: unknown = null;
-      // The dialog of a browser cannot be seen by a test: what would be printed can.
-      new MutationObserver(([change]) => {
-        const frame = change?.addedNodes[0] as HTMLIFrameElement;
-        frame.addEventListener('load', () => {
-          const view = frame.contentWindow as Window & typeof globalThis;
-          view.print = () => {
-            const text = view.document.querySelector('p') as HTMLElement;
-            const { color, fontFamily } = view.getComputedStyle(text);
-            const loaded = [...view.document.fonts]
-              .filter((face) => face.status === 'loaded')
-              .map((face) => face.family);
-            found = { text: text.textContent, color, fontFamily, loaded };
-          };
-        });
-      }).observe(document.body, { childList: true });
-      const { host } = window as never as HostWindow;
-      const html =
-        `<!doctype html><html lang="en"><head>${head}<title>Minutes</title>` +
-        '<style>p { color: rgb(1, 2, 3); font-family: Inter }</style></head>' +
-        '<body><p id="p">as written</p><script>p.textContent = "changed"</script><img src="x" onerror="p.textContent = \'changed\'"></body></html>';
-      const outcome = await host.exportPdf({ html, name: 'minutes.pdf', paper: 'A4' });
-      return { outcome, found };
-    }, policy);
-    expect(printed).toEqual({
-      outcome: 'printed',
-      found: { text: 'as written', color: 'rgb(1, 2, 3)', fontFamily: 'Inter', loaded: ['Inter'] },
-    });
-  });
-
-  test('leaves one frame at most behind', async () => {
-    const frames = await page.evaluate(async () => {
-      const { host } = window as never as HostWindow;
-      const job = { html: '<p>a</p>', name: 'a.pdf', paper: 'A4' } as const;
-      for (let count = 0; count < 3; count += 1) await host.exportPdf(job);
-      return document.querySelectorAll('iframe').length;
-    });
-    expect(frames).toBeLessThanOrEqual(1);
   });
 });
 

@@ -22,7 +22,7 @@ describe('the door of the main process, in the built app', () => {
         desktop.saveFile({ name: '../../.bashrc', type: 'text/plain', bytes: new Uint8Array(1) }),
         desktop.saveFile({ name: 'a.md', type: 'text/plain', bytes: 'text' }),
         desktop.saveFile(null),
-        desktop.exportPdf({ html: 5, name: 'a.pdf', paper: 'A4' }),
+        desktop.showFile({ name: 'a.pdf' }),
         desktop.openLink(['https://example.org/']),
         desktop.setUnsaved('yes'),
         desktop.finishClosing({}),

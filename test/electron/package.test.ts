@@ -39,7 +39,7 @@ describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
   });
   afterAll(() => rm(output, { recursive: true }));
 
-  test('has the main process, the preload, the page and the fonts of print', () => {
+  test('has the main process, the preload, the page and the PDF engine with its fonts', () => {
     expect(files).toEqual(
       expect.arrayContaining([
         '/package.json',
@@ -47,7 +47,8 @@ describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
         '/dist/electron/main.js',
         '/dist/electron/preload.cjs',
         '/dist/electron/relay.js',
-        '/dist/electron/fonts/inter/400.css',
+        expect.stringMatching(/typst-fonts-\w+\/inter\/files\/inter-latin-400-normal\.woff$/),
+        expect.stringMatching(/assets\/typst.*\.wasm$/),
         '/dist/renderer/index.html',
       ]),
     );

@@ -21,7 +21,6 @@ type Implemented = Pick<
   | 'setWindowOpenHandler'
   | 'setBackgroundThrottling'
   | 'getBackgroundThrottling'
-  | 'printToPDF'
   | 'executeJavaScript'
   | 'sendInputEvent'
   | 'forcefullyCrashRenderer'
@@ -129,18 +128,6 @@ export class FakeWebContents extends EventEmitter implements Implemented {
 
   getBackgroundThrottling(): boolean {
     return this.#throttled;
-  }
-
-  async printToPDF(options: Electron.PrintToPDFOptions): Promise<Buffer> {
-    const page = await this.#page;
-    const cdp = await page.context().newCDPSession(page);
-    const { data } = await cdp.send('Page.printToPDF', {
-      printBackground: options.printBackground ?? false,
-      preferCSSPageSize: options.preferCSSPageSize ?? false,
-      generateTaggedPDF: options.generateTaggedPDF ?? false,
-      generateDocumentOutline: options.generateDocumentOutline ?? false,
-    });
-    return Buffer.from(data, 'base64');
   }
 
   async executeJavaScript(code: string): Promise<unknown> {

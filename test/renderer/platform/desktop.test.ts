@@ -20,11 +20,9 @@ describe('the desktop host', () => {
     const host = hostOf({
       openFile: async () => ok(PAGE),
       saveFile: async () => ok('saved'),
-      exportPdf: async () => ok('cancelled'),
     });
     expect(await host.openFile()).toBe(PAGE);
     expect(await host.saveFile({ ...PAGE, type: 'text/markdown' })).toBe('saved');
-    expect(await host.exportPdf({ html: '<p>', name: 'a.pdf', paper: 'A4' })).toBe('cancelled');
   });
 
   test('turns an error of the shell into one for the user', async () => {

@@ -63,7 +63,6 @@ export function testHost(): TestHost {
     openFile: unused,
     saveFile: unused,
     showFile: null,
-    exportPdf: unused,
     openExternal: unused,
     readTitle: null,
     onCommand: unused,

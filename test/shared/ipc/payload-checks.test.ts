@@ -10,15 +10,12 @@ const file = (change: object) => ({
   bytes: new Uint8Array(1),
   ...change,
 });
-const job = (change: object) => ({ html: '<p>', name: 'a.pdf', paper: 'A4', ...change });
 
 describe('a payload from a window', () => {
   test.each<[RequestChannel, unknown]>([
     ['file:open', null],
     ['file:save', file({})],
     ['file:save', file({ name: 'Minutes, 10–12 März (final).md', bytes: new Uint8Array(0) })],
-    ['pdf:export', job({})],
-    ['pdf:export', job({ paper: 'Letter' })],
     ['link:open', 'https://example.org/'],
     ['window:set-unsaved', true],
     ['window:keep-awake', false],
@@ -43,8 +40,6 @@ describe('a payload from a window', () => {
     ['too many bytes', 'file:save', file({ bytes: new Uint8Array(MAX_FILE_BYTES + 1) })],
     ['a type that is none', 'file:save', file({ type: 'text/html\r\nX: y' })],
     ['a field that is not in the contract', 'file:save', file({ path: '/tmp/x' })],
-    ['a paper nobody has', 'pdf:export', job({ paper: 'A0' })],
-    ['a page that is no text', 'pdf:export', job({ html: { toString: () => '<p>' } })],
     ['an endless address', 'link:open', `https://example.org/${'a'.repeat(MAX_LINK_LENGTH)}`],
     ['a word for yes', 'window:set-unsaved', 'true'],
     ['a relay that is a web page', 'relay:allow', ['https://example.org/signal']],
