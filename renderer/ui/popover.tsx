@@ -1,5 +1,5 @@
-import type { ReactElement, ReactNode } from 'react';
-import { Dialog, DialogTrigger } from 'react-aria-components/Dialog';
+import { type ReactElement, type ReactNode, useContext, useId } from 'react';
+import { DialogTrigger, OverlayTriggerStateContext } from 'react-aria-components/Dialog';
 import { Popover as RacPopover, type PopoverProps as RacPopoverProps } from 'react-aria-components/Popover';
 import styles from './popover.module.css';
 
@@ -15,18 +15,34 @@ export interface PopoverProps {
 }
 
 export function Popover(props: PopoverProps) {
-  const { children } = props;
+  const labelId = useId();
   return (
     <DialogTrigger
       {...(props.isOpen !== undefined && { isOpen: props.isOpen })}
       {...(props.onOpenChange && { onOpenChange: props.onOpenChange })}
     >
       {props.trigger}
-      <RacPopover placement={props.placement ?? 'bottom start'} offset={6} className={styles.popover ?? ''}>
-        <Dialog aria-label={props.label} className={styles.dialog ?? ''}>
-          {({ close }) => (typeof children === 'function' ? children(close) : children)}
-        </Dialog>
+      {/* The popover itself is the dialog, so that its hidden Dismiss buttons are inside it. */}
+      <RacPopover
+        aria-labelledby={labelId}
+        placement={props.placement ?? 'bottom start'}
+        offset={6}
+        className={styles.popover ?? ''}
+      >
+        <span id={labelId} hidden>
+          {props.label}
+        </span>
+        <Content>{props.children}</Content>
       </RacPopover>
     </DialogTrigger>
+  );
+}
+
+function Content({ children }: Pick<PopoverProps, 'children'>): ReactNode {
+  const state = useContext(OverlayTriggerStateContext);
+  return (
+    <div className={styles.dialog}>
+      {typeof children === 'function' ? children(() => state?.close()) : children}
+    </div>
   );
 }

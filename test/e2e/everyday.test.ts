@@ -29,6 +29,7 @@ test('one click starts the clock with the caret in the minutes', async () => {
   await page.getByRole('group', { name: 'Action item, Sam, due Fri, Oct 30, open' }).waitFor();
   await page.getByText(/^Started 2:0\dpm/).waitFor();
   await button(/^End meeting/).waitFor();
+  expect(await page.getByRole('region', { name: 'Pace' }).count(), 'nothing to be late for').toBe(0);
   expect(await page.locator('body').ariaSnapshot()).not.toMatch(/\b(days?|blocks?)\b/i);
   expect(await axeViolations(page)).toEqual([]);
 });

@@ -2,6 +2,7 @@
 // minute, so it changes seldom.
 
 import { useEffect } from 'react';
+import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
 import { endWord, type PaceWord, paceWord } from '../../../shared/domain/run/pace-word.ts';
 import type { BreakAhead, DayProjection } from '../../../shared/domain/run/project-day.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
@@ -17,7 +18,7 @@ import { useRun } from './run-context.tsx';
 
 export function Pace() {
   const { live } = useRun();
-  return live ? <PaceOf live={live} /> : null;
+  return live && hasPlannedLength(live.day) ? <PaceOf live={live} /> : null;
 }
 
 /** From this many minutes on, it is worth asking who gives the time. */

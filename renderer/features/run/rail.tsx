@@ -8,6 +8,7 @@ import { formatDayOfMonth } from '../../../shared/domain/calendar/display.ts';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { agendaItems, agendaLines } from '../../../shared/domain/plan/find-item.ts';
+import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { endOfDay } from '../../session/run/moment-words.ts';
 import { useProjection } from '../../session/run/use-projection.ts';
@@ -112,7 +113,7 @@ function RailFoot({ day }: { readonly day: Day }) {
           Planned vs. actual
         </Link>
       )}
-      {ends && (
+      {ends && hasPlannedLength(day) && (
         <p className={styles.ends}>
           <span>{ends.verb}</span>
           <b>{ends.time}</b>

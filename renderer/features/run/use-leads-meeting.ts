@@ -8,10 +8,7 @@ import { useRun } from './run-context.tsx';
 export function useLeadsMeeting(): boolean {
   const { me } = useServices();
   const { state, live, next } = useRun();
-  const isGuest = useStore(
-    useSync().room,
-    ({ room }) => room !== null && 'guest' in room && room.guest === true,
-  );
+  const isGuest = useStore(useSync().room, ({ room }) => room?.guest === true);
   const chair = state.chair ?? (live ?? next)?.block.moderators[0] ?? null;
   return useMeeting(
     ({ people, run }) =>

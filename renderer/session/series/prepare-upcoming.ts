@@ -42,7 +42,7 @@ export async function prepareUpcoming(
         return;
       // Guests get the next meeting from its host.
       const { room } = readRoomMemory(await library.settings.get(roomKey(id)), id);
-      if (!(room && 'guest' in room && room.guest)) await planNextStored(services, id);
+      if (!room?.guest) await planNextStored(services, id);
     }
   };
   for (const meeting of meetings) {

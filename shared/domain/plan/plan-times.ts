@@ -169,3 +169,9 @@ export function parseClock(text: string): TimeOfDay | null {
   if (hour > 23) return null;
   return (hour * 60 + Number(minuteText ?? 0)) as TimeOfDay;
 }
+
+/** A day whose items have no lengths cannot run late. */
+export function hasPlannedLength(day: Day): boolean {
+  const items = day.blocks.flatMap((block) => block.items);
+  return items.some((item, index) => itemEstimate(item) !== null || (index > 0 && item.start !== null));
+}

@@ -1,15 +1,19 @@
+// Next meetings in real libraries: planned by hand, by two people apart, and by a recurrence rule.
+import fc from 'fast-check';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
 import { editStored } from '../../../../renderer/session/edit-stored.ts';
 import { readRegisters } from '../../../../renderer/session/read-registers.ts';
 import { startFollowUp } from '../../../../renderer/session/series/follow-up.ts';
 import { defaultChoices, type NextChoices } from '../../../../renderer/session/series/next-defaults.ts';
 import { listMeetings, planNext, planNextStored } from '../../../../renderer/session/series/plan-next.ts';
 import { prepareUpcoming } from '../../../../renderer/session/series/prepare-upcoming.ts';
+import { checkDocument } from '../../../../shared/doc/check-document.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { editDay } from '../../../../shared/doc/commands/days.ts';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { skipOccurrence } from '../../../../shared/doc/commands/recurrence.ts';
-import { writeRecord } from '../../../../shared/doc/record.ts';
+import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
 import type {
@@ -22,12 +26,14 @@ import type {
 } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
-import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { collectRegisters, plainText } from '../../../../shared/domain/registers/registers.ts';
+import { REVIEW_TITLE } from '../../../../shared/domain/series/carry-over.ts';
 import { nextMeetingId } from '../../../../shared/domain/series/next-id.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
 import { publicationOf } from '../../../../shared/publish/published.ts';
 import type { ActionItemNode, RichDoc } from '../../../../shared/text/rich-text.ts';
-import { action, day, doc, emptyRecord, item, remark } from '../../../shared/publish/sample-record.ts';
+import { action, day, doc, emptyRecord, item, para, remark } from '../../../shared/publish/sample-record.ts';
 import { ME, newId, startTestSession, testPage } from '../test-session.ts';
 
 const FIRST = 'weekly' as MeetingId;
@@ -109,6 +115,64 @@ test('published minutes are untouched, and their actions are open in both meetin
   expect(
     (await actions(next)).map(({ action }) => ({ ...action, attrs: { ...action.attrs, carriedFrom: null } })),
   ).toEqual(tasks);
+});
+
+test('two people who plan it apart, from different states, get one meeting with the notes of both', async () => {
+  const noted: ActionItemNode = {
+    ...CHART,
+    attrs: { ...CHART.attrs, status: 'in-progress' },
+    content: [
+      ...CHART.content,
+      {
+        type: 'progressNote',
+        attrs: { date: null, by: null },
+        content: [{ type: 'text', text: 'Half done' }],
+      },
+    ],
+  };
+  const person = fc.record({
+    chart: fc.constantFrom(CHART, noted),
+    others: fc.shuffledSubarray([LEASE, action('call', 'Call the bank')]),
+    extra: fc.subarray(['hiring', 'travel']),
+    on: fc.constantFrom('2026-11-03', '2026-11-04'),
+    title: fc.constantFrom('Weekly', 'Team'),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.tuple(person, person), async (people) => {
+      const merged = new Y.Doc();
+      for (const [index, { chart, others, extra, on, title }] of people.entries()) {
+        const record = weekly([...others, chart], extra);
+        const { plan, edit } = await computer({ ...record, meta: { ...record.meta, title } });
+        expect(await plan({ dates: [date(on)] })).toBe(SECOND);
+        await edit(SECOND, (own) => {
+          write(own, NEWS, doc(para(`Note ${index}`)));
+          if (index === 0) editItem(own, 'budget' as ItemId, { title: 'money' });
+          Y.applyUpdate(merged, Y.encodeStateAsUpdate(own));
+          return true;
+        });
+      }
+      const next = readRecord(merged);
+      const items = agendaItems(next.days);
+      const once = (list: readonly string[]) => [...new Set(list)].sort();
+      expect(checkDocument(merged)).toEqual([]);
+      expect([next.days, next.people, next.proposals].map(({ length }) => length)).toEqual([1, 1, 1]);
+      expect(items.map(({ title }) => title).sort()).toEqual(
+        once([NEWS, REVIEW_TITLE, 'money', ...people.flatMap(({ extra }) => extra)]),
+      );
+      expect(
+        collectRegisters(next)
+          .actions.map(({ action }) => action.attrs.id)
+          .sort(),
+      ).toEqual(once(['chart', ...people.flatMap(({ others }) => others.map(({ attrs }) => attrs.id))]));
+      const notes = plainText(items.map(({ minutes }) => minutes)).match(/Note \d|Half done/g);
+      expect(notes?.sort()).toEqual([
+        ...(people.some(({ chart }) => chart === noted) ? ['Half done'] : []),
+        'Note 0',
+        'Note 1',
+      ]);
+    }),
+    { seed: 1, numRuns: 20, endOnFailure: true },
+  );
 });
 
 test('planning again after a deletion leaves the deleted meeting and later ids alone', async () => {
