@@ -54,7 +54,7 @@ test.each([
   ['run', '[contenteditable="true"]'],
   ['plan', '[data-item]'],
   ['actions', 'tr[data-index]'],
-  ['publish', 'iframe'],
+  ['publish', '[data-page] span'],
   ['history', 'main[aria-label="Version"] h2'],
   ['#/', 'text=Start now'],
   ['#/actions', 'tr[data-index]'],
