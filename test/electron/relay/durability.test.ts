@@ -58,6 +58,8 @@ test('after a restore, a client notices the loss though the log has grown past i
   await member.subscription.setPolicy(policy);
   member.client.close();
   await relay.stop();
+  // The log has the two lines of the start, and nothing about rooms or records.
+  expect(relay.said().trim().split('\n')).toHaveLength(2);
 
   renameSync(backup, file);
   relay = await spawn(file);
