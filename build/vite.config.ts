@@ -30,6 +30,8 @@ export default defineConfig({
   ],
   // Bundled ahead of time it would not pass through the plugin above.
   optimizeDeps: { exclude: ['y-webrtc'] },
+  // Only module workers can load code on demand.
+  worker: { format: 'es' },
   build: {
     outDir: `${root}dist/renderer`,
     emptyOutDir: true,

@@ -4,10 +4,11 @@ import { parseArgs } from 'node:util';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { isTimeZone } from '../../shared/domain/calendar/zones.ts';
 import type { TimeZone } from '../../shared/domain/time.ts';
-import { FORMATS, type Format, formatOf, isReadable } from './formats.ts';
+import { FORMATS, type Format, formatOf } from './formats.ts';
+import { INPUT_OPTIONS, type InputArguments, readInputArguments } from './input-arguments.ts';
 import { OUTPUT_FLAGS, type OutputArguments, readOutputArguments } from './output-arguments.ts';
 
-export interface ConvertCommand extends OutputArguments {
+export interface ConvertCommand extends OutputArguments, InputArguments {
   readonly kind: 'convert';
   readonly input: string;
   /** `null` is standard output. */
@@ -27,6 +28,7 @@ const OPTIONS = {
   schema: { type: 'boolean' },
   to: { type: 'string' },
   zone: { type: 'string' },
+  ...INPUT_OPTIONS,
   ...OUTPUT_FLAGS,
 } as const;
 
@@ -59,10 +61,8 @@ function parse(args: readonly string[]) {
 }
 
 function readConvert(input: string, output: string, values: Values): Result<Command, string> {
-  const from = formatOf(input);
-  if (from === null || !isReadable(from)) {
-    return fail(`${input}: cannot read this kind of file. It must end in .md, .html, .json or .quorum.`);
-  }
+  const reading = readInputArguments(input, values);
+  if (!reading.ok) return reading;
   const format = readFormat(output, values.to);
   if (!format.ok) return format;
   const { zone } = values;
@@ -76,6 +76,7 @@ function readConvert(input: string, output: string, values: Values): Result<Comm
     input,
     output: output === '-' ? null : output,
     zone: zone ?? null,
+    ...reading.value,
     ...asked.value,
   });
 }

@@ -5,10 +5,10 @@ import { basename } from 'node:path';
 import { ok, type Result } from '../../shared/base/result.ts';
 import type { NewId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
-import { openFile } from '../../shared/import/open-file.ts';
 import type { ConvertCommand } from './arguments.ts';
 import { describeImport } from './describe-import.ts';
 import { checkOutput, readInput, writeOutput } from './files.ts';
+import { importInput } from './import-input.ts';
 import { type OpenedMeeting, renderOutput } from './render-output.ts';
 import { terminalLine } from './terminal-line.ts';
 
@@ -28,7 +28,8 @@ export async function convert(command: ConvertCommand, now: Instant): Promise<Re
   }
   const name = basename(command.input);
   const newId = createContentIds(input.value);
-  const opened = openFile(name, input.value, { newId, now, timeZone: command.zone });
+  const { zone: timeZone, date, dateOrder } = command;
+  const opened = await importInput(name, input.value, { newId, now, timeZone, date, dateOrder });
   if (!opened.ok) return { ok: false, error: `${command.input}: ${opened.error.message}` };
 
   const { record, report, attachments } = opened.value;

@@ -1,12 +1,18 @@
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { agendaItems } from '../../shared/domain/plan/find-item.ts';
 import { collectRegisters } from '../../shared/domain/registers/registers.ts';
-import { type FidelityReport, isLeftOut } from '../../shared/import/report/fidelity-report.ts';
+import {
+  type FidelityReport,
+  type Finding,
+  type FindingKind,
+  isDateQuestion,
+  isLeftOut,
+} from '../../shared/import/report/fidelity-report.ts';
 import { terminalLine } from './terminal-line.ts';
 
 const LONGEST_TITLE = 80;
 
-/** One line on what the meeting holds, and one more on what was doubtful or found no place in it. */
+/** One line on what the meeting holds, then each doubt and each text that was left out, with its line. */
 export function describeImport(record: MeetingRecord, report: FidelityReport | null): string {
   const { actions, decisions } = collectRegisters(record);
   const items = agendaItems(record.days).filter((item) => item.kind === 'topic' || item.kind === 'round');
@@ -21,15 +27,28 @@ export function describeImport(record: MeetingRecord, report: FidelityReport | n
   ];
   const title = terminalLine(record.meta.title, LONGEST_TITLE) || 'Untitled meeting';
   const lines = [`${title}: ${held.join(', ')}.`];
-  if (report !== null && report.findings.length > 0) {
-    const left = report.findings.filter(isLeftOut).length;
-    const doubts = report.findings.length - left;
+  const findings = report?.findings.filter(({ kind }) => kind !== 'time-zone') ?? [];
+  if (findings.length > 0) {
+    const left = findings.filter(isLeftOut).length;
     lines.push(
-      `Please check: ${count(doubts, 'doubtful reading')}, ${count(left, 'text')} without a place in the meeting.`,
+      `Please check: ${count(findings.length - left, 'doubtful reading')}, ${count(left, 'text')} without a place in the meeting.`,
     );
+    const rank = (finding: Finding): number => (isDateQuestion(finding) ? 0 : isLeftOut(finding) ? 2 : 1);
+    for (const finding of findings.toSorted((a, b) => rank(a) - rank(b)))
+      lines.push(describeFinding(finding));
   }
   if (record.meta.timeZone === null) lines.push('The time zone is not stated; give it with --zone.');
   return `${lines.join('\n')}\n`;
+}
+
+const REMEDIES: Partial<Record<FindingKind, string>> = {
+  'no-date': " Today's date was used; give the right one with --date YYYY-MM-DD.",
+  'date-order': ' It was read day first; choose with --date-order dmy or mdy.',
+};
+
+function describeFinding({ kind, line, text, message }: Finding): string {
+  const quote = text === '' ? '' : `"${terminalLine(text, LONGEST_TITLE)}": `;
+  return `  ${line === null ? '' : `line ${line}: `}${quote}${terminalLine(message)}${REMEDIES[kind] ?? ''}`;
 }
 
 function count(n: number, one: string, many = `${one}s`): string {

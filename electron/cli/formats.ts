@@ -16,7 +16,3 @@ export function formatOf(path: string): Format | null {
   const ending = extname(`x${path}`).slice(1).toLowerCase();
   return ALIASES.get(ending) ?? null;
 }
-
-export function isReadable(format: Format): boolean {
-  return ['md', 'html', 'json', 'quorum'].includes(format);
-}

@@ -1,5 +1,6 @@
 import { extname } from 'node:path';
 import type { FileFilter } from 'electron';
+import { IMPORT_EXTENSIONS } from '../../shared/import/import-formats.ts';
 
 const FILTERS: ReadonlyMap<string, string> = new Map([
   ['quorum', 'Quorum meeting'],
@@ -14,10 +15,10 @@ const FILTERS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** What the import dialog offers. The extensions are also those that the system hands over at a double click. */
-export const MEETING_EXTENSIONS: readonly string[] = ['quorum', 'md', 'markdown', 'html', 'htm', 'json'];
+export const MEETING_EXTENSIONS: readonly string[] = IMPORT_EXTENSIONS;
 
 export const OPEN_FILTERS: FileFilter[] = [
-  { name: 'Meetings and pages', extensions: [...MEETING_EXTENSIONS, 'txt'] },
+  { name: 'Meetings and pages', extensions: [...MEETING_EXTENSIONS] },
   { name: 'All files', extensions: ['*'] },
 ];
 

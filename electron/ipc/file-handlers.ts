@@ -3,8 +3,9 @@
 import { join } from 'node:path';
 import type { BrowserWindow, Dialog, WebContents } from 'electron';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import type { Answer, RequestChannel } from '../../shared/ipc/contract.ts';
+import type { Answer, OpenedFile, RequestChannel } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
+import { selectionProblem } from '../../shared/ipc/limits.ts';
 import type { HandedFiles } from '../services/handed-files.ts';
 import type { LargeSaves } from '../services/large-saves.ts';
 import type { OpenFile } from '../services/open-file.ts';
@@ -36,12 +37,10 @@ export function fileHandlers(host: FileHost): Pick<Handlers, FileChannels> {
       if (!window) return fail(WINDOW_GONE);
       const chosen = await host.dialog.showOpenDialog(window, {
         title: 'Import',
-        properties: ['openFile'],
+        properties: ['openFile', 'multiSelections'],
         filters: OPEN_FILTERS,
       });
-      const path = chosen.filePaths[0];
-      if (chosen.canceled || path === undefined) return ok(null);
-      return host.openFile(path);
+      return chosen.canceled ? ok(null) : openAll(host, chosen.filePaths);
     },
     'file:take': () => host.handed.take(),
     'file:save': ({ name, bytes, fromOthers }, sender) =>
@@ -55,6 +54,19 @@ export function fileHandlers(host: FileHost): Pick<Handlers, FileChannels> {
     'file:end': (whole, sender) => host.large.end(sender, whole),
     'file:show': (file) => host.showFile(file),
   };
+}
+
+async function openAll(host: FileHost, paths: readonly string[]): Promise<Answer<'file:open'>> {
+  const files: OpenedFile[] = [];
+  for (const path of paths) {
+    const file = await host.openFile(path);
+    if (!file.ok) return file;
+    files.push(file.value);
+    const message = selectionProblem(files.map(({ bytes }) => bytes.length));
+    if (message) return fail({ code: 'too-large', message });
+  }
+  const [first, ...others] = files;
+  return ok(first ? { ...first, ...(others.length > 0 && { others }) } : null);
 }
 
 function saverFor(host: FileHost, fromOthers = false): SaveFile {

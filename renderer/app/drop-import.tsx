@@ -1,8 +1,10 @@
 // A file dropped anywhere on the window, and a page pasted where no text has the focus, go to the import. Drops that a
 // part of the page took itself (an attachment on an item) are left alone.
 
-import { useEffect, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
+import { droppedFiles, readForImport } from '../platform/read-files.ts';
+import { useToasts } from '../ui/toast.tsx';
 import styles from './drop-import.module.css';
 import { hasTextFocus } from './text-focus.ts';
 
@@ -16,6 +18,21 @@ export interface DropImportProps {
 
 export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) {
   const [over, setOver] = useState(false);
+  const { show } = useToasts();
+  const take = useCallback(
+    (data: DataTransfer) => {
+      droppedFiles(data)
+        .then(readForImport)
+        .then(
+          (source) =>
+            source
+              ? onSource(source)
+              : show({ text: 'This folder has no files that can be imported.', tone: 'warn' }),
+          (error: Error) => show({ text: error.message, tone: 'warn' }),
+        );
+    },
+    [onSource, show],
+  );
 
   useEffect(() => {
     const holdsFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
@@ -29,10 +46,9 @@ export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) 
     };
     const drop = (event: DragEvent) => {
       setOver(false);
-      const file = event.dataTransfer?.files[0];
-      if (event.defaultPrevented || !file) return;
+      if (event.defaultPrevented || !event.dataTransfer?.files.length) return;
       event.preventDefault();
-      void file.arrayBuffer().then((bytes) => onSource({ name: file.name, bytes: new Uint8Array(bytes) }));
+      take(event.dataTransfer);
     };
     window.addEventListener('dragover', dragOver);
     window.addEventListener('dragleave', leave);
@@ -42,7 +58,7 @@ export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) 
       window.removeEventListener('dragleave', leave);
       window.removeEventListener('drop', drop);
     };
-  }, [onSource]);
+  }, [take]);
 
   useEffect(() => {
     if (!takesPaste) return;
@@ -53,14 +69,12 @@ export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) 
       event.preventDefault();
       const text = event.clipboardData?.getData('text/plain') ?? '';
       if (mayBeInvite(text)) onInvite(text);
-      else if ('file' in source) {
-        const { file } = source;
-        void file.arrayBuffer().then((bytes) => onSource({ name: file.name, bytes: new Uint8Array(bytes) }));
-      } else onSource(source);
+      else if ('files' in source) take(source);
+      else onSource(source);
     };
     document.addEventListener('paste', paste);
     return () => document.removeEventListener('paste', paste);
-  }, [onSource, onInvite, takesPaste]);
+  }, [onSource, take, onInvite, takesPaste]);
 
   return over ? <div className={styles.overlay}>Drop to import</div> : null;
 }
@@ -71,9 +85,10 @@ function mayBeInvite(text: string): boolean {
 }
 
 /** A file, a rich page or plain text, in this order: the richest that the clipboard offers. */
-function readPaste(data: DataTransfer | null): OpenedFile | { readonly file: File } | null {
-  const file = data?.files[0];
-  if (file) return { file };
+function readPaste(data: DataTransfer | null): OpenedFile | DataTransfer | null {
+  // Word and Excel put a picture of the selection beside its text.
+  const isPicture = data?.files[0]?.type.startsWith('image/') && data.types.includes('text/html');
+  if (data?.files.length && !isPicture) return data;
   const html = data?.getData('text/html') ?? '';
   const text = data?.getData('text/plain') ?? '';
   if (html.trim()) return { name: 'Pasted page.html', bytes: new TextEncoder().encode(html) };

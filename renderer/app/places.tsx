@@ -27,6 +27,7 @@ import {
   readSearchPath,
   readSeriesPath,
   SETTINGS,
+  seriesPath,
   TEMPLATES,
 } from './paths.ts';
 import { PlaceNav } from './place-nav.tsx';
@@ -80,6 +81,7 @@ export function Places(props: PlacesProps) {
           props={{
             source: props.source,
             homeHref: `#${HOME}`,
+            seriesHref: (series: string) => `#${series === '' ? MEETINGS : seriesPath(series)}`,
             onChooseFile: acts.importFile,
             onImported: props.onImported,
           }}

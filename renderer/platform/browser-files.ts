@@ -1,9 +1,10 @@
 // Files in a browser: its file pickers where it has them, else a file input and a download.
 
+import { IMPORT_EXTENSIONS } from '../../shared/import/import-formats.ts';
 import type { OpenedFile, SaveOutcome } from '../../shared/ipc/contract.ts';
-import { mostToOpen } from '../../shared/ipc/limits.ts';
 import { HostError, type SavedFile } from './host.ts';
 import { pickFiles } from './pick-files.ts';
+import { readForImport } from './read-files.ts';
 
 /** The part of the File System Access API that is used; TypeScript's DOM does not know the pickers. */
 interface Pickers {
@@ -13,29 +14,12 @@ interface Pickers {
   }): Promise<FileSystemFileHandle>;
 }
 
-const ACCEPTED = '.quorum,.md,.markdown,.html,.htm,.json,.txt';
+const ACCEPTED = IMPORT_EXTENSIONS.map((extension) => `.${extension}`).join(',');
 /** A download begins when the browser gets to it; the bytes must live until then. */
 const DOWNLOAD_MS = 60_000;
 
 export async function openThroughBrowser(): Promise<OpenedFile | null> {
-  const [file] = await pickFiles({ accept: ACCEPTED });
-  if (!file) return null;
-  if (file.size > mostToOpen(file.name)) {
-    const most = mostToOpen(file.name) / 1024 / 1024;
-    throw new HostError({
-      code: 'too-large',
-      message: `${file.name} is larger than ${most} MB, more than Quorum reads.`,
-    });
-  }
-  try {
-    return { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
-  } catch (error) {
-    if (!(error instanceof DOMException)) throw error;
-    throw new HostError({
-      code: 'file-missing',
-      message: `${file.name} could not be read: it was moved or changed.`,
-    });
-  }
+  return readForImport(await pickFiles({ accept: ACCEPTED, multiple: true }));
 }
 
 export async function saveThroughBrowser(file: SavedFile): Promise<SaveOutcome> {

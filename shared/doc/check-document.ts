@@ -51,7 +51,7 @@ export const VALUE_FIELDS: Readonly<Record<EntityRoot, readonly string[]>> = {
   ],
   comments: ['proposal', 'by', 'at', 'text'],
   attendance: ['person', 'from', 'to', 'note'],
-  attachments: ['order', 'name', 'label', 'author', 'date', 'type', 'size', 'sha256', 'item'],
+  attachments: ['order', 'name', 'label', 'author', 'date', 'type', 'size', 'sha256', 'item', 'offset'],
   next: ['order', 'title', 'dates', 'mode', 'note'],
   publications: ['at', 'by', 'seal'],
 };
@@ -59,6 +59,7 @@ export const VALUE_FIELDS: Readonly<Record<EntityRoot, readonly string[]>> = {
 const TYPES: Readonly<Record<string, 'number' | 'boolean'>> = {
   start: 'number',
   size: 'number',
+  offset: 'number',
   createdAt: 'number',
   at: 'number',
   from: 'number',

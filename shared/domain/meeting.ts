@@ -188,6 +188,8 @@ export interface Attachment {
   /** Content hash (hex) when the bytes are kept; `null` when only listed. */
   readonly sha256: string | null;
   readonly item: ItemId | null;
+  /** Of a transcript: seconds into the recording at which the first item starts. */
+  readonly offset?: number;
 }
 
 export interface NextMeeting {

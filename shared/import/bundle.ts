@@ -71,10 +71,13 @@ function unpack(bytes: Uint8Array): Result<Record<string, Uint8Array>, ImportPro
   let tooLarge = false;
   try {
     const entries = unzipSync(bytes, {
-      filter: ({ name, size, originalSize }) => {
+      filter: ({ name, size, originalSize, compression }) => {
         count += 1;
         const isMeeting = name === MEETING || HISTORY_ENTRY.test(name);
         if (!isMeeting && !ATTACHMENT.test(name)) return false;
+        // Deflate never grows data by much, so such an entry hides its true size.
+        if (compression !== 0 && size > originalSize * 1.2 + 1024)
+          throw new Error('An entry has a false size');
         // What is stored unpacked takes `size`, whatever else is announced; many entries may stand for the same bytes.
         total += Math.max(size, originalSize);
         tooLarge ||= count > MOST_ENTRIES || total > MAX_BUNDLE_BYTES;

@@ -9,6 +9,7 @@ export const IMPORT_FORMATS = {
   text: { label: 'plain text', extensions: ['txt'] },
   html: { label: 'web pages', extensions: ['html', 'htm', 'xhtml', 'xml'] },
   mhtml: { label: 'Confluence exports', extensions: ['doc', 'mht', 'mhtml'] },
+  zip: { label: 'zip archives', extensions: ['zip'] },
   quorum: { label: 'files saved by Quorum', extensions: ['quorum', 'json', 'pdf'] },
 } as const satisfies Record<string, { label: string; extensions: readonly string[] }>;
 

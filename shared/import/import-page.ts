@@ -23,6 +23,7 @@ import { isTimeboxed } from './recognise/outline/section-kinds.ts';
 import { splitSeries } from './recognise/outline/split-series.ts';
 import type { ImportOptions } from './recognise/read-record.ts';
 import { type PlacedPage, readRecord } from './recognise/read-record.ts';
+import { checkSize } from './report/check-size.ts';
 import { countRecord } from './report/count-record.ts';
 import { draftReport, type FidelityReport, type ReportDraft } from './report/fidelity-report.ts';
 import { isTooComplex, MAX_NODES } from './tree/html-tree.ts';
@@ -134,5 +135,6 @@ function isHtml({ name, text }: PageSource): boolean {
 }
 
 function finish(record: MeetingRecord, source: string, report: ReportDraft): ImportedMeeting {
+  checkSize(record);
   return { record, report: { source, counts: countRecord(record), ...report.finish() } };
 }

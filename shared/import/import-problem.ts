@@ -18,7 +18,7 @@ export interface ImportProblem {
 export const TOO_COMPLEX: ImportProblem = {
   code: 'too-complex',
   message:
-    'This page has far more parts, or parts nested far deeper, than a page of a meeting has. Copy only the agenda and the minutes into a new file and import that.',
+    'This file is far longer, or nested far deeper, than the notes of a meeting. Copy only the agenda and the minutes into a new file and import that.',
 };
 
 export const NO_MEETING: ImportProblem = {

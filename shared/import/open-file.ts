@@ -4,9 +4,11 @@
 import { strFromU8 } from 'fflate';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { BundleHistory } from '../domain/files/bundle-history.ts';
+import { readEmbeddedMeeting } from '../domain/files/embedded-meeting.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { readBundle } from './bundle.ts';
 import { decodeText } from './formats/decode-text.ts';
+import { withPageImages } from './formats/quorum/page-images.ts';
 import { type ImportResult, importPage } from './import-page.ts';
 import type { ImportProblem } from './import-problem.ts';
 import { MEETING_IN_PAGE, readMeetingJson } from './meeting-json.ts';
@@ -37,6 +39,7 @@ export function openFile(
   options: ImportOptions,
 ): Result<OpenedFile, ImportProblem> {
   if (isZip(bytes)) return openBundle(name, bytes);
+  if (/\.pdf$/i.test(name)) return openPdf(name, bytes);
   const first = firstCharacter(bytes);
   const inPage = first === '<' && carriesMeeting(bytes);
   const isJson =
@@ -55,7 +58,9 @@ export function openFile(
   const { text, sure } = decoded.value;
   if (isJson) {
     const record = readMeetingJson(inPage ? meetingIn(text) : text);
-    return record.ok ? ok(exact('json', name, record.value, NO_FILES)) : record;
+    if (!record.ok) return record;
+    const whole = withPageImages(record.value, inPage ? text : '');
+    return ok(exact('json', name, whole.record, whole.attachments));
   }
   const page = importPage({ name, text }, options);
   if (!page.ok) return page;
@@ -70,6 +75,13 @@ const ENCODING: Finding = {
   text: '',
   message: 'This file is not valid UTF-8, so its encoding was guessed. Check letters with accents.',
 };
+
+function openPdf(name: string, bytes: Uint8Array): Result<OpenedFile, ImportProblem> {
+  const bundle = readEmbeddedMeeting(bytes);
+  const message =
+    'This PDF does not contain a Quorum meeting. Import the document that it was made from, or paste its text. A PDF from Quorum must be saved with "Can be reopened in Quorum" (--embed).';
+  return bundle ? openBundle(name, bundle) : fail({ code: 'no-meeting', message });
+}
 
 function openBundle(name: string, bytes: Uint8Array): Result<OpenedFile, ImportProblem> {
   const bundle = readBundle(bytes);

@@ -8,8 +8,18 @@ export function mostToOpen(name: string): number {
   return /\.quorum$/i.test(name) ? MAX_BUNDLE_BYTES : MAX_FILE_BYTES;
 }
 
-/** The longest page that is printed, in UTF-16 units; fonts and pictures are inside it. */
-export const MAX_HTML_LENGTH = 64 * 1024 * 1024;
+export const MAX_SELECTED_FILES = 2000;
+const MAX_SELECTED_MB = 256;
+
+/** Why files of these sizes are too much to import at once; `null` when they are not. */
+export function selectionProblem(sizes: readonly number[]): string | null {
+  const isLarge =
+    sizes.length > 1 && sizes.reduce((sum, size) => sum + size, 0) > MAX_SELECTED_MB * 1024 * 1024;
+  return isLarge || sizes.length > MAX_SELECTED_FILES
+    ? `Import at most ${MAX_SELECTED_FILES} files and ${MAX_SELECTED_MB} MB at a time.`
+    : null;
+}
+
 export const MAX_NAME_LENGTH = 255;
 /** Relays that are named in one request; an invite has fewer. */
 export const MAX_RELAYS = 16;

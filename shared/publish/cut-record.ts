@@ -1,6 +1,6 @@
 // Removes the parts that the options switch off, and what no copy prints: template hints and empty bullets. Part of redact.ts.
 
-import { isImportSource } from '../domain/files/import-source.ts';
+import { isRawMaterial } from '../domain/files/import-source.ts';
 import type { Day, MeetingRecord, RecordItem } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { BUILT_IN_TEMPLATES } from '../domain/plan/templates.ts';
@@ -31,8 +31,7 @@ export function cutRecord(
   const items = agendaItems(days);
   const printed = new Set(items.map(({ id }) => id));
   const attachments = record.attachments.filter(
-    (file) =>
-      !isImportSource(file) && (file.item === null || options.days === null || printed.has(file.item)),
+    (file) => !isRawMaterial(file) && (file.item === null || options.days === null || printed.has(file.item)),
   );
   const leftOut = [
     days.length < record.days.length && t('someDays', record.days.length - days.length, record.days.length),

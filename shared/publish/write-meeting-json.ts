@@ -150,6 +150,7 @@ const ATTACHMENT: FieldOrder<Attachment> = {
   size: 1,
   sha256: 1,
   item: 1,
+  offset: 1,
 };
 const NEXT: FieldOrder<NextMeeting> = { id: 1, title: 1, dates: 1, mode: 1, note: 1 };
 const PUBLICATION: FieldOrder<Publication> = { id: 1, at: 1, by: 1, seal: 1, lines: 1, hidden: 1 };

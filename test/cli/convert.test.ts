@@ -173,8 +173,8 @@ describe('bad input', () => {
     ],
     [
       'a page without a meeting',
-      () => ['convert', file('n.md', 'Nothing of the kind.\n'), out('x.json')],
-      /n\.md: No meeting/u,
+      () => ['convert', file('n.html', '<p></p>'), out('x.json')],
+      /n\.html: .*no text/u,
     ],
     ['broken json', () => ['convert', file('j.json', '{"format": '), out('x.md')], /j\.json: /u],
     ['json of something else', () => ['convert', file('o.json', '{"a": 1}'), out('x.md')], /o\.json: /u],
@@ -186,10 +186,14 @@ describe('bad input', () => {
     ['a bundle that is no zip', () => ['convert', file('z.quorum', 'no zip'), out('x.md')], /z\.quorum: /u],
     [
       'an unknown ending',
-      () => ['convert', file('d.docx', 'x'), out('x.json')],
-      /d\.docx: cannot read this kind/u,
+      () => ['convert', file('d.xyz', 'x'), out('x.json')],
+      /d\.xyz: cannot read this kind/u,
     ],
-    ['a PDF as input', () => ['convert', file('d.pdf', 'x'), out('x.json')], /cannot read this kind/u],
+    [
+      'a PDF without a meeting',
+      () => ['convert', file('d.pdf', 'x'), out('x.json')],
+      /does not contain a Quorum meeting/u,
+    ],
     ['an unknown output', () => ['convert', input, out('x.odt')], /x\.odt: cannot write this kind/u],
     ['a pack as Word', () => ['convert', input, out('x.docx'), '--pack'], /cannot be written as docx/u],
     ['an unknown person', () => ['convert', input, out('x.md'), '--person', 'Zed'], /nobody in the meeting/u],

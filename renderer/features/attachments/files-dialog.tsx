@@ -54,7 +54,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
         {files.length === 0 ? (
           <Empty
             title="No files yet"
-            text="Slides and papers stay with the meeting and open without a network. Drop them here, or on an item of the agenda."
+            text="Slides, papers and call transcripts (VTT or SRT) stay with the meeting and open without a network. Drop them here, or on an item of the agenda."
           />
         ) : (
           <p className={styles.total}>

@@ -2,6 +2,7 @@
 // and the page as a place to drop files on.
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import { type FileDesk, FileDeskProvider } from '../../session/file-desk.tsx';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
@@ -10,16 +11,21 @@ import { TextImagesProvider } from '../../ui/text-images.tsx';
 import { DropFiles } from './drop-files.tsx';
 import { ItemFiles } from './item-files.tsx';
 import { createTextImages } from './text-images.ts';
+import { ItemTranscripts } from './transcript/item-transcripts.tsx';
 import { useAttach } from './use-attach.ts';
 import { useFileActs, wayToOpen } from './use-file-acts.ts';
 
 const ALL = lazyCode(async () => (await import('./files-dialog.tsx')).FilesDialog);
+const TRANSCRIPT = lazyCode(
+  async () => (await import('./transcript/transcript-dialog.tsx')).TranscriptDialog,
+);
 const PREVIEW = lazyCode(async () => (await import('./preview/preview-dialog.tsx')).PreviewDialog);
 
 /** Fetches what a press shows: a guest's page comes from a relay, which may be gone by then. */
 export function preloadFiles(): void {
   ALL.preload();
   PREVIEW.preload();
+  TRANSCRIPT.preload();
 }
 
 export function FilesProvider({ children }: { readonly children: ReactNode }) {
@@ -27,16 +33,23 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
   const { forText } = useAttach();
   const acts = useFileActs();
   const [showsAll, setShowsAll] = useState(false);
+  const [transcript, setTranscript] = useState<AttachmentId | null>(null);
   const [shown, setShown] = useState<AttachmentId | null>(null);
   const desk = useMemo<FileDesk>(
     () => ({
-      listOf: (item) => <ItemFiles item={item} />,
+      listOf: (item) => (
+        <>
+          <ItemTranscripts item={item} />
+          <ItemFiles item={item} />
+        </>
+      ),
       showAll: () => setShowsAll(true),
       open: (id) => {
         const file = open.meeting.getState().attachments.find((each) => each.id === id);
         if (!file) return;
         const way = wayToOpen(file, acts);
-        if (way === 'preview') setShown(id);
+        if (isTranscript(file)) setTranscript(id);
+        else if (way === 'preview') setShown(id);
         else if (way === 'outside') void acts.openOutside?.(file);
         else void acts.save(file);
       },
@@ -61,6 +74,13 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
       <TextImagesProvider images={images}>{children}</TextImagesProvider>
       <DropFiles />
       {showsAll && <LazyView code={ALL} props={{ onClose: () => setShowsAll(false) }} waiting={null} />}
+      {transcript && (
+        <LazyView
+          code={TRANSCRIPT}
+          props={{ id: transcript, onClose: () => setTranscript(null) }}
+          waiting={null}
+        />
+      )}
       {shown && (
         <LazyView
           code={PREVIEW}

@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import { removeAttachment } from '../../../shared/doc/commands/attachments.ts';
 import { mediaType, opensSafely, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import { fileName } from '../../../shared/domain/files/file-name.ts';
+import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { HostError } from '../../platform/host.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
@@ -65,6 +66,6 @@ export function useFileActs(): FileActs {
 
 /** What a press on the name of a file does. */
 export function wayToOpen({ name }: Attachment, acts: FileActs): 'preview' | 'outside' | 'save' {
-  if (previewOf(name)) return 'preview';
+  if (previewOf(name) || isTranscript({ name })) return 'preview';
   return acts.openOutside && opensSafely(name) ? 'outside' : 'save';
 }

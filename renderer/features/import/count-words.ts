@@ -15,7 +15,7 @@ export function countWords(record: MeetingRecord): readonly string[] {
     [decisions.length, 'decision', 'decisions'],
     [record.people.length, 'person', 'people'],
     [record.proposals.length, 'proposal', 'proposals'],
-    [record.logistics.length, 'way to join', 'ways to join'],
+    [record.logistics.filter(({ kind }) => kind !== 'other').length, 'way to join', 'ways to join'],
     [record.attachments.length, 'listed file', 'listed files'],
   ];
   const words = named.flatMap(([count, one, many]) =>

@@ -1,5 +1,5 @@
 import { CircleCheck } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
@@ -13,6 +13,9 @@ export interface FindingsListProps {
   readonly sorted: SortedFindings;
   readonly record: MeetingRecord;
   readonly asksZone: boolean;
+  /** Questions that come before all else, and how many of them are open. */
+  readonly children: ReactNode;
+  readonly questions: number;
   readonly onZone: (zone: TimeZone | null) => void;
   readonly onRecord: (record: MeetingRecord) => void;
 }
@@ -25,17 +28,15 @@ export function FindingsList(props: FindingsListProps) {
   return (
     <>
       <h2>
-        What needs a look <span>{count + (asksZone && props.record.meta.timeZone === null ? 1 : 0)}</span>
+        What needs a look{' '}
+        <span>{count + props.questions + (asksZone && props.record.meta.timeZone === null ? 1 : 0)}</span>
       </h2>
-      {count > 0 && (
-        <p className={styles.how}>
-          What has a button is put right here, all else in the meeting once it is imported.
-        </p>
-      )}
+      {props.children}
       {asksZone && (
         <ZoneQuestion finding={zoneFinding} zone={props.record.meta.timeZone} onZone={props.onZone} />
       )}
-      {count === 0 && !asksZone && (
+      {count > 0 && <p className={styles.how}>Fix these now or after import.</p>}
+      {count + props.questions === 0 && !asksZone && (
         <p className={styles.none}>
           <CircleCheck /> Everything found its place.
         </p>
@@ -52,7 +53,7 @@ export function FindingsList(props: FindingsListProps) {
         <details className={styles.leftovers}>
           <summary>Left out of the meeting · {sorted.leftOut.length}</summary>
           <p className={styles.message}>
-            Buttons, tables of contents and text that has no place in a meeting. The page that is kept has it.
+            Tables of contents, buttons and the like. The original file still has them.
           </p>
           <Findings findings={sorted.leftOut} {...props} />
         </details>
@@ -79,7 +80,9 @@ function Findings(props: FindingsListProps & { readonly findings: readonly Findi
 
 function FindingLine(props: FindingsListProps & { readonly finding: Finding }) {
   const { finding, record, onRecord } = props;
-  const [done, setDone] = useState('');
+  const [applied, setApplied] = useState({ finding, done: '' });
+  // Reading the file again with a date undoes what was applied.
+  const done = applied.finding === finding ? applied.done : '';
   const suggestion = suggestionOf(finding, record);
   return (
     <li className={styles.finding}>
@@ -91,7 +94,7 @@ function FindingLine(props: FindingsListProps & { readonly finding: Finding }) {
             size="sm"
             onPress={() => {
               onRecord(suggestion.apply(record));
-              setDone(suggestion.done);
+              setApplied({ finding, done: suggestion.done });
             }}
           >
             {suggestion.label}

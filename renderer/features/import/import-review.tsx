@@ -1,40 +1,50 @@
 // The fidelity report before the meeting is made: the outline of what was understood, and everything that was not, with
-// its place in the source. Only the time zone is asked: it is never guessed, and may be decided later.
+// its place in the source. A missing date must be given; the time zone may be decided later.
 
-import { ArrowDownToLine, ChevronLeft } from 'lucide-react';
-import { useState } from 'react';
+import { ArrowDownToLine } from 'lucide-react';
+import { useMemo, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import type { TimeZone } from '../../../shared/domain/time.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
+import { isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { countWords } from './count-words.ts';
+import { type Asking, DateOrderQuestion, DateQuestion } from './date-questions.tsx';
 import { FindingsList } from './findings-list.tsx';
+import { ImportPage } from './import-page.tsx';
 import styles from './import-view.module.css';
 import { makeMeeting } from './make-meeting.ts';
 import { RecordOutline } from './record-outline.tsx';
 import { sortFindings } from './sort-findings.ts';
+import { useDuplicates } from './use-duplicates.ts';
 
 export function ImportReview(props: {
   readonly source: OpenedFile;
   readonly opened: OpenedMeeting;
   readonly homeHref: string;
+  readonly asking: Asking;
   readonly onImported: (id: MeetingId) => void;
 }) {
-  const { source, opened } = props;
+  const { source, opened, asking } = props;
   const services = useServices();
-  const [record, setRecord] = useState<MeetingRecord>(opened.record);
+  const [edited, setEdited] = useState({ of: opened, record: opened.record });
+  const [timeZone, setZone] = useState(opened.record.meta.timeZone);
+  const base = edited.of === opened ? edited.record : opened.record;
+  const record: MeetingRecord = { ...base, meta: { ...base.meta, timeZone } };
+  const duplicates = useDuplicates(useMemo(() => [{ source, opened }], [source, opened]));
+  // A file with a history was asked about in the merge step.
+  const duplicate = opened.history ? undefined : duplicates?.[0];
+  const { findings } = opened.report;
+  const questions = findings.filter(isDateQuestion).length;
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
   const sorted = sortFindings(opened.report.findings);
   const lines = sorted.groups.reduce((sum, group) => sum + group.findings.length, 0);
   const counts = countWords(record);
 
-  const setZone = (timeZone: TimeZone | null) =>
-    setRecord((before) => ({ ...before, meta: { ...before.meta, timeZone } }));
   const importIt = async () => {
     setBusy(true);
     setProblem('');
@@ -47,22 +57,20 @@ export function ImportReview(props: {
   };
 
   return (
-    <div className={styles.page}>
-      <header className={styles.bar}>
-        <a href={props.homeHref} className={styles.back} aria-label="Home">
-          <ChevronLeft />
-        </a>
-        <h1>Import</h1>
-        <span className={styles.file}>{source.name}</span>
+    <ImportPage
+      homeHref={props.homeHref}
+      name={source.name}
+      action={
         <Button
           variant="primary"
           icon={<ArrowDownToLine />}
-          isDisabled={busy}
+          isDisabled={busy || asking.isBusy || questions > 0 || duplicates === null}
           onPress={() => void importIt()}
         >
-          {busy ? 'Importing...' : 'Import this meeting'}
+          {busy ? 'Importing...' : duplicate ? 'Import a second copy' : 'Import this meeting'}
         </Button>
-      </header>
+      }
+    >
       <div className={styles.review}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls and holds nothing else to focus */}
         <main className={styles.understood} aria-label="What was understood" tabIndex={0}>
@@ -72,12 +80,29 @@ export function ImportReview(props: {
                 <strong>Nothing was imported.</strong> {problem}
               </Strip>
             )}
+            {duplicate && (
+              <Strip
+                tone="warn"
+                boxed
+                role="status"
+                className={styles.notice}
+                actions={
+                  <Button size="sm" onPress={() => props.onImported(duplicate)}>
+                    Open it
+                  </Button>
+                }
+              >
+                This meeting is already in your library.
+              </Strip>
+            )}
             <h2>{record.meta.title || 'Untitled meeting'}</h2>
             <p className={styles.kept}>
-              {counts.join(', ')}. {lines === 0 ? 'All of it was understood.' : needLook(lines)}{' '}
-              {opened.kind === 'page' && 'Nothing is thrown away: the page itself is kept with the meeting.'}
+              {counts.join(', ')}.{' '}
+              {questions > 0 ? 'Confirm the date to continue.' : lines > 0 && needLook(lines)}{' '}
+              {opened.kind === 'page' && 'The original file is kept with the meeting.'}
             </p>
-            <RecordOutline record={record} />
+            <People record={record} />
+            <RecordOutline record={record} isDated={questions === 0} />
           </div>
         </main>
         <aside className={styles.findings} aria-label="What needs a look">
@@ -86,12 +111,35 @@ export function ImportReview(props: {
             record={record}
             asksZone={!opened.history && opened.record.meta.timeZone === null && record.days.length > 0}
             onZone={setZone}
-            onRecord={setRecord}
-          />
+            onRecord={(next) => setEdited({ of: opened, record: next })}
+            questions={questions}
+          >
+            <DateQuestion asking={asking} source={source} findings={findings} />
+            <DateOrderQuestion asking={asking} findings={findings} />
+          </FindingsList>
         </aside>
       </div>
-    </div>
+    </ImportPage>
   );
+}
+
+const LISTS = [
+  ['Attendees', 'attendee'],
+  ['Guests', 'guest'],
+  ['Absent', 'absent'],
+] as const;
+
+function People({ record }: { readonly record: MeetingRecord }) {
+  return LISTS.map(([label, kind]) => {
+    const names = record.people.filter((person) => person.kind === kind).map(({ name }) => name);
+    return (
+      names.length > 0 && (
+        <p key={kind} className={styles.kept}>
+          <strong>{label}:</strong> {names.join(', ')}
+        </p>
+      )
+    );
+  });
 }
 
 function needLook(lines: number): string {

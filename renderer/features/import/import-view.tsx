@@ -1,92 +1,107 @@
 // Import: choose, drop or paste; look at what was understood beside what was not; then make the meeting in one step.
 
-import { ChevronLeft, FolderOpen } from 'lucide-react';
+import { FolderOpen } from 'lucide-react';
+import { useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { IMPORT_FORMATS } from '../../../shared/import/import-formats.ts';
 import type { ImportProblem } from '../../../shared/import/import-problem.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
+import { ArchiveReview } from './archive/archive-review.tsx';
+import { ImportPage, Progress } from './import-page.tsx';
 import { ImportReview } from './import-review.tsx';
 import styles from './import-view.module.css';
 import { MergeStep } from './merge/merge-step.tsx';
-import { adviceFor } from './other-formats.ts';
-import { useReading } from './use-reading.ts';
+import { type DateAnswers, useReading } from './use-reading.ts';
 
 export interface ImportViewProps {
   /** What waits to be imported; a file dropped or pasted anywhere arrives here too. */
   readonly source: OpenedFile | null;
   readonly homeHref: string;
+  /** The list of a series' meetings; of all meetings for ''. */
+  readonly seriesHref: (series: string) => string;
   readonly onChooseFile: () => void;
   readonly onImported: (id: MeetingId) => void;
 }
 
 export function ImportView(props: ImportViewProps) {
-  const { source, onChooseFile } = props;
-  const reading = useReading(source);
-  if (source && reading.kind === 'read') {
-    return (
-      <MergeStep
-        opened={reading.opened}
-        name={source.name}
-        homeHref={props.homeHref}
-        onOpen={props.onImported}
-      >
-        <ImportReview
-          key={source.name}
-          source={source}
-          opened={reading.opened}
-          homeHref={props.homeHref}
-          onImported={props.onImported}
-        />
-      </MergeStep>
-    );
-  }
-  return (
-    <div className={styles.page}>
-      <header className={styles.bar}>
-        <a href={props.homeHref} className={styles.back} aria-label="Home">
-          <ChevronLeft />
-        </a>
-        <h1>Import</h1>
-        <span className={styles.file}>{source?.name}</span>
-      </header>
-      <main className={styles.start}>
-        {reading.kind === 'busy' ? (
-          <p role="status">Reading {source?.name}...</p>
-        ) : (
-          <Start
-            problem={reading.kind === 'refused' ? reading.problem : null}
-            name={source?.name ?? ''}
-            onChooseFile={onChooseFile}
-          />
-        )}
-      </main>
-    </div>
+  const { source } = props;
+  // Each new source starts afresh, even under the same name.
+  const [shown, setShown] = useState({ source, key: 0 });
+  if (shown.source !== source) setShown({ source, key: shown.key + 1 });
+  return source ? (
+    <Steps key={shown.key} {...props} source={source} />
+  ) : (
+    <Start {...props} problem={null} name="" />
   );
 }
+
+function Steps(props: ImportViewProps & { readonly source: OpenedFile }) {
+  const { source, homeHref, onImported } = props;
+  const [answers, onAnswers] = useState<DateAnswers>({ dates: new Map() });
+  const { files, isBusy, done, total } = useReading(source, answers);
+  const [first] = files ?? [];
+  if (!files || !first) {
+    const name = total > 1 ? `${total} files` : source.name;
+    return (
+      <ImportPage homeHref={homeHref} name={name}>
+        <Progress
+          text={`Reading ${name}...`}
+          done={done}
+          total={total}
+          onCancel={() => location.assign(homeHref)}
+        />
+      </ImportPage>
+    );
+  }
+  const asking = { answers, onAnswers, isBusy };
+  const { result } = first;
+  if (files.length > 1 || (result.ok && result.value.earlier)) {
+    return <ArchiveReview files={files} homeHref={homeHref} seriesHref={props.seriesHref} asking={asking} />;
+  }
+  if (!result.ok) return <Start {...props} problem={result.error} name={source.name} />;
+  return (
+    <MergeStep opened={result.value} name={source.name} homeHref={homeHref} onOpen={onImported}>
+      <ImportReview
+        source={first.source}
+        opened={result.value}
+        homeHref={homeHref}
+        asking={asking}
+        onImported={onImported}
+      />
+    </MergeStep>
+  );
+}
+
+const FORMATS = new Intl.ListFormat('en-GB').format(Object.values(IMPORT_FORMATS).map(({ label }) => label));
 
 function Start(props: {
   readonly problem: ImportProblem | null;
   readonly name: string;
+  readonly homeHref: string;
   readonly onChooseFile: () => void;
 }) {
   const { problem } = props;
   return (
-    <div className={styles.dropArea}>
-      {problem && (
-        <Strip tone="warn" boxed role="status" className={styles.problem}>
-          <strong>Nothing was imported from {props.name}.</strong> {adviceFor(props.name) || problem.message}
-        </Strip>
-      )}
-      <h2>Bring an agenda or minutes you have</h2>
-      <p>
-        A wiki page (HTML), Markdown, a plain list of times and topics, JSON or a Quorum file. Drop it
-        anywhere on this window, paste it here, or choose a file. You see what was understood before anything
-        is made.
-      </p>
-      <Button variant="primary" icon={<FolderOpen />} onPress={props.onChooseFile}>
-        Choose a file...
-      </Button>
-    </div>
+    <ImportPage homeHref={props.homeHref} name={props.name}>
+      <main className={styles.start}>
+        <div className={styles.dropArea}>
+          {problem && (
+            <Strip tone="warn" boxed role="status" className={styles.problem}>
+              <strong>Nothing was imported from {props.name}.</strong> {problem.message}
+            </Strip>
+          )}
+          <h2>Import agendas and minutes</h2>
+          <p>
+            Quorum reads {FORMATS}. Drop files or a folder on this window, paste text, or choose files. You
+            can review everything before it is imported.
+          </p>
+          <Button variant="primary" icon={<FolderOpen />} onPress={props.onChooseFile}>
+            Choose files...
+          </Button>
+        </div>
+      </main>
+    </ImportPage>
   );
 }

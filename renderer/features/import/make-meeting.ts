@@ -17,7 +17,7 @@ type MeetingShelf = ReturnType<Services['library']['shelf']>;
 export async function makeMeeting(
   services: Services,
   opened: OpenedMeeting,
-  source: OpenedFile,
+  source: OpenedFile | null,
 ): Promise<MeetingId> {
   const { library, newId } = services;
   // With the file's history and id, this copy can later merge with the one that the file was saved from.
@@ -26,7 +26,7 @@ export async function makeMeeting(
   const id = history?.meeting ?? (newId() as MeetingId);
   const shelf = library.shelf(id);
   await keepAttachments(shelf, opened);
-  const original = opened.kind === 'page' ? await keepOriginal(services, shelf, source) : [];
+  const original = opened.kind === 'page' && source ? await keepOriginal(services, shelf, source) : [];
   const record: MeetingRecord = {
     ...opened.record,
     attachments: [...opened.record.attachments, ...original],
@@ -77,6 +77,5 @@ async function keepOriginal(
 }
 
 function typeOf(name: string): string {
-  if (/\.html?$/i.test(name)) return 'text/html';
-  return /\.(?:md|markdown)$/i.test(name) ? 'text/markdown' : 'text/plain';
+  return /\.html?$/i.test(name) ? 'text/html' : mediaType(name);
 }

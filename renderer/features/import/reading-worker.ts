@@ -1,22 +1,36 @@
-// Reads what is to be imported away from the page: a Quorum file may bring hundreds of megabytes, each of them unpacked and
-// hashed.
+// Reads what is to be imported away from the page: a file may be hundreds of megabytes, each of them unpacked and hashed.
 
-import type { Result } from '../../../shared/base/result.ts';
-import type { Instant } from '../../../shared/domain/time.ts';
+import { fail, type Result } from '../../../shared/base/result.ts';
+import { unpackDocuments } from '../../../shared/import/formats/zip-documents.ts';
+import { importFile } from '../../../shared/import/import-file.ts';
 import type { ImportProblem } from '../../../shared/import/import-problem.ts';
-import { type OpenedFile as OpenedMeeting, openFile } from '../../../shared/import/open-file.ts';
+import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
+import type { ImportOptions } from '../../../shared/import/recognise/read-record.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { newId } from '../../platform/ids.ts';
 
-export interface ReadingJob {
+export interface ReadingJob extends Pick<ImportOptions, 'now' | 'date' | 'dateOrder'> {
   readonly source: OpenedFile;
-  readonly now: Instant;
 }
 
 export type ReadingResult = Result<OpenedMeeting, ImportProblem>;
 
-self.onmessage = ({ data: { source, now } }: MessageEvent<ReadingJob>) => {
-  const result: ReadingResult = openFile(source.name, source.bytes, { newId, now, timeZone: null });
-  const files = result.ok ? [...result.value.attachments.values()] : [];
-  self.postMessage(result, { transfer: files.map(({ buffer }) => buffer as ArrayBuffer) });
+/** A zip archive is answered with its documents, which the page then sends one by one. */
+export type ReadingAnswer = ReadingResult | { readonly documents: readonly OpenedFile[] };
+
+async function read({ source, ...options }: ReadingJob): Promise<ReadingAnswer> {
+  const documents = unpackDocuments(source);
+  if (!documents.ok) return documents;
+  if (documents.value[0] !== source) return { documents: documents.value };
+  return importFile(source.name, source.bytes, { ...options, newId, timeZone: null });
+}
+
+self.onmessage = async ({ data }: MessageEvent<ReadingJob>) => {
+  // A reader that fails to load, or has a bug, must not cost the other files of an archive.
+  const answer = await read(data).catch(
+    (error: unknown): ReadingAnswer =>
+      fail({ code: 'unsupported', message: `Quorum could not read this file: ${error}` }),
+  );
+  const files = 'value' in answer ? [...answer.value.attachments.values()] : [];
+  self.postMessage(answer, { transfer: files.map(({ buffer }) => buffer as ArrayBuffer) });
 };

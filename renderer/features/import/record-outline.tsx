@@ -11,7 +11,13 @@ import styles from './import-view.module.css';
 type NamesOf = (ids: readonly PersonId[]) => string;
 
 /** Days, blocks and items as they were understood: times, people, how many actions. */
-export function RecordOutline({ record }: { readonly record: MeetingRecord }) {
+export function RecordOutline({
+  record,
+  isDated,
+}: {
+  readonly record: MeetingRecord;
+  readonly isDated: boolean;
+}) {
   const byId = new Map(record.people.map((person) => [person.id, person.name]));
   const namesOf: NamesOf = (ids) => ids.flatMap((id) => byId.get(id) ?? []).join(', ');
   const actionsOf = countActions(record);
@@ -21,6 +27,7 @@ export function RecordOutline({ record }: { readonly record: MeetingRecord }) {
         <DayOutline
           key={day.id}
           day={day}
+          isDated={isDated}
           zone={record.meta.timeZone}
           namesOf={namesOf}
           actionsOf={actionsOf}
@@ -48,6 +55,7 @@ export function RecordOutline({ record }: { readonly record: MeetingRecord }) {
 
 function DayOutline(props: {
   readonly day: Day<RecordItem>;
+  readonly isDated: boolean;
   readonly zone: TimeZone | null;
   readonly namesOf: NamesOf;
   readonly actionsOf: (item: RecordItem) => number;
@@ -57,7 +65,9 @@ function DayOutline(props: {
   return (
     <section className={styles.day}>
       <h3>
-        {formatDate(day.date, 'weekday')} {day.date.slice(0, 4)}
+        {props.isDated
+          ? `${formatDate(day.date, 'weekday')} ${day.date.slice(0, 4)}`
+          : 'Date to be confirmed'}
         {day.title && `, ${day.title}`}
       </h3>
       {day.blocks.map((block) => (

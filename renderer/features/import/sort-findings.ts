@@ -15,7 +15,7 @@ export interface SortedFindings {
 
 const GROUPS: readonly { readonly title: string; readonly kinds: readonly FindingKind[] }[] = [
   { title: 'Time zone', kinds: ['time-zone'] },
-  { title: 'Dates and times', kinds: ['no-date', 'date-order', 'date', 'time', 'untimed', 'duration'] },
+  { title: 'Dates and times', kinds: ['date', 'time', 'untimed', 'duration'] },
   { title: 'People', kinds: ['person', 'look-alike', 'user-name'] },
   { title: 'Actions and notes', kinds: ['action', 'preparation', 'proposal'] },
   { title: 'Form of the page', kinds: ['unplaced', 'columns', 'link', 'image', 'encoding'] },

@@ -1,38 +1,73 @@
-import { useEffect, useState } from 'react';
-import type { ImportProblem } from '../../../shared/import/import-problem.ts';
-import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
+import { useEffect, useMemo, useState } from 'react';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import type { DateOrder } from '../../../shared/import/recognise/dates/date-order.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
+import type { FileSelection } from '../../../shared/ipc/file-selection.ts';
 import { useServices } from '../../session/services.tsx';
-import type { ReadingJob, ReadingResult } from './reading-worker.ts';
+import type { ReadingAnswer, ReadingJob, ReadingResult } from './reading-worker.ts';
 
-export type Reading =
-  | { readonly kind: 'none' }
-  | { readonly kind: 'busy' }
-  | { readonly kind: 'read'; readonly opened: OpenedMeeting }
-  | { readonly kind: 'refused'; readonly problem: ImportProblem };
+export interface ReadFile {
+  readonly source: OpenedFile;
+  readonly result: ReadingResult;
+}
 
-/** Reads what waits to be imported. */
-export function useReading(source: OpenedFile | null): Reading {
+/** What the user said where documents leave their date open. */
+export interface DateAnswers {
+  readonly order?: DateOrder;
+  readonly dates: ReadonlyMap<OpenedFile, CalendarDate>;
+}
+
+export interface Reading {
+  /** `null` until all are read. While they are read again with new answers, the earlier results stay. */
+  readonly files: readonly ReadFile[] | null;
+  readonly isBusy: boolean;
+  readonly done: number;
+  readonly total: number;
+}
+
+/** Reads a file and those that came with it in a worker, which ends when the view is left. */
+export function useReading(source: FileSelection, answers: DateAnswers): Reading {
   const { now } = useServices();
-  const [reading, setReading] = useState<{ readonly of: OpenedFile; readonly is: Reading } | null>(null);
+  const [read, setRead] = useState<{ files: readonly ReadFile[]; answers: DateAnswers } | null>(null);
+  const [progress, setProgress] = useState({ done: 0, total: 1 });
+  const cache = useMemo(() => new Map<OpenedFile, { key: string; answer: ReadingAnswer }>(), []);
   useEffect(() => {
-    if (!source) return;
     const worker = new Worker(new URL('./reading-worker.ts', import.meta.url), { type: 'module' });
-    worker.onmessage = ({ data }: MessageEvent<ReadingResult>) => {
-      const is: Reading = data.ok
-        ? { kind: 'read', opened: data.value }
-        : { kind: 'refused', problem: data.error };
-      setReading({ of: source, is });
-      worker.terminate();
-    };
-    // A bug in an importer, not a bad file: the error boundary shows it.
+    // Not a bad file: the error boundary shows it.
     worker.onerror = ({ message }) =>
-      setReading(() => {
+      setRead(() => {
         throw new Error(`${source.name} was not read: ${message || 'its worker did not start'}`);
       });
-    worker.postMessage({ source, now: now() } satisfies ReadingJob);
+    const readOne = async (file: OpenedFile): Promise<ReadingAnswer> => {
+      const options = { date: answers.dates.get(file), dateOrder: answers.order };
+      const key = JSON.stringify(options);
+      const known = cache.get(file);
+      if (known && (known.key === key || 'documents' in known.answer)) return known.answer;
+      const answer = await new Promise<ReadingAnswer>((resolve) => {
+        worker.onmessage = ({ data }) => resolve(data);
+        worker.postMessage({
+          source: { name: file.name, bytes: file.bytes },
+          now: now(),
+          ...options,
+        } satisfies ReadingJob);
+      });
+      cache.set(file, { key, answer });
+      return answer;
+    };
+    const readAll = async (): Promise<void> => {
+      const queue = [source, ...(source.others ?? [])];
+      const files: ReadFile[] = [];
+      for (const [done, file] of queue.entries()) {
+        setProgress({ done, total: queue.length });
+        const answer = await readOne(file);
+        if ('documents' in answer) queue.push(...answer.documents);
+        else files.push({ source: file, result: answer });
+      }
+      worker.terminate();
+      setRead({ files, answers });
+    };
+    void readAll();
     return () => worker.terminate();
-  }, [source, now]);
-  if (!source) return { kind: 'none' };
-  return reading?.of === source ? reading.is : { kind: 'busy' };
+  }, [source, answers, now, cache]);
+  return { files: read?.files ?? null, isBusy: read?.answers !== answers, ...progress };
 }

@@ -1,6 +1,7 @@
 import {
   BookOpen,
   Calendar,
+  Captions,
   CircleCheck,
   Diamond,
   LayoutList,
@@ -23,6 +24,7 @@ export const KINDS: Readonly<Record<HitKind, { readonly name: string; readonly i
   preparation: { name: 'Preparation', icon: <BookOpen /> },
   proposal: { name: 'Proposal', icon: <Lightbulb /> },
   file: { name: 'File', icon: <Paperclip /> },
+  transcript: { name: 'Transcript', icon: <Captions /> },
   people: { name: 'People', icon: <Users /> },
   plan: { name: 'Plan', icon: <LayoutList /> },
 };

@@ -22,6 +22,7 @@ const WEIGHT: Readonly<Record<HitKind, number>> = {
   preparation: 0.9,
   people: 0.8,
   plan: 0.7,
+  transcript: 0.6,
 };
 const LIVE = 10;
 /** What a passage of last year weighs beside one of today. */

@@ -8,6 +8,7 @@ import { stampOf } from '../derived.ts';
 import type { LibraryDb } from '../library-db.ts';
 import type { IndexedMeeting, PassageIndex } from './passage-index.ts';
 import type { SearchProgress } from './search-types.ts';
+import { withTranscripts } from './transcript-passages.ts';
 
 /** Meetings taken in between two questions. */
 const AT_ONCE = 10;
@@ -52,9 +53,10 @@ export function followLibrary(
         const next = due.slice(0, AT_ONCE);
         const rows = await db.passages.bulkGet(next.map(({ meeting }) => meeting.id));
         for (const [at, { meeting, stamp }] of next.entries()) {
+          const passages = await withTranscripts(db, meeting.id, rows[at]?.passages ?? []);
           // Deleted while it was read.
           if (!wanted.some((entry) => entry.meeting.id === meeting.id)) continue;
-          index.put(meeting, rows[at]?.passages ?? []);
+          index.put(meeting, passages);
           held.set(meeting.id, stamp ?? '');
         }
         tell();
@@ -86,8 +88,11 @@ export function followLibrary(
 }
 
 function readWanted(db: LibraryDb): Promise<{ readonly list: readonly Wanted[]; readonly missing: number }> {
-  return db.transaction('r', db.meetings, db.summaries, async () => {
+  return db.transaction('r', db.meetings, db.summaries, db.brought, async () => {
     const [meetings, summaries] = await Promise.all([db.meetings.toArray(), db.summaries.toArray()]);
+    // A transcript's file may arrive after the meeting that lists it.
+    const files = new Map<MeetingId, number>();
+    for (const { meeting } of await db.brought.toArray()) files.set(meeting, (files.get(meeting) ?? 0) + 1);
     const known = new Map(summaries.map((row) => [row.id, row]));
     const rows = meetings.flatMap(({ id, deletedAt }) => (deletedAt === null ? [known.get(id)] : []));
     const list = rows
@@ -97,7 +102,7 @@ function readWanted(db: LibraryDb): Promise<{ readonly list: readonly Wanted[]; 
         const { title, series, firstDay, live } = row.summary;
         return {
           meeting: { id: row.id, title, series, firstDay, live: live !== null },
-          stamp: stampOf(row),
+          stamp: stampOf(row)?.concat(` ${files.get(row.id) ?? 0}`) ?? null,
         };
       });
     return { list, missing: rows.filter((row) => row === undefined).length };

@@ -2,10 +2,16 @@
 // published copy lists it.
 
 import type { Attachment } from '../meeting.ts';
+import { isTranscript } from './transcript.ts';
 
 export const IMPORT_SOURCE = 'Source of the import';
 
 /** Told by its label: who gives it another one makes it a paper like the others. */
 export function isImportSource({ label }: Attachment): boolean {
   return label === IMPORT_SOURCE;
+}
+
+/** The imported document or a transcript: raw material that covers the whole meeting, confidential items included. */
+export function isRawMaterial(file: Attachment): boolean {
+  return isImportSource(file) || isTranscript(file);
 }

@@ -4,6 +4,7 @@
 import type { ActionItemNode, RichBlock, RichDoc } from '../../text/rich-text.ts';
 import { textLines } from '../../text/text-lines.ts';
 import { formatDate } from '../calendar/zones.ts';
+import { isTranscript, type TranscriptSpan, transcriptSpans } from '../files/transcript.ts';
 import type { ItemId, PersonId, ProposalId } from '../ids.ts';
 import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
 import { actionText, collectRegisters, plainText, progressNotes } from '../registers/registers.ts';
@@ -17,6 +18,7 @@ export const PASSAGE_KINDS = [
   'preparation',
   'proposal',
   'file',
+  'transcript',
   'people',
   'plan',
 ] as const;
@@ -40,6 +42,8 @@ export interface Passage {
   readonly tickets: readonly string[];
   /** What became of it, in a word or two: "done", "declined"; '' where there is nothing to say. */
   readonly outcome: string;
+  /** On the passage of a transcript's file: what the search needs to read and split it. */
+  readonly transcript?: { readonly sha256: string; readonly spans: readonly TranscriptSpan[] };
 }
 
 type Part = Partial<Passage> & Pick<Passage, 'kind'>;
@@ -115,8 +119,11 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
       blocks.flatMap(({ items }) => items.flatMap((item) => ofItem(item, date))),
     ),
     ...record.proposals.map(ofProposal),
-    ...record.attachments.map(({ item, name, label, author }): Part => {
+    ...record.attachments.map((file): Part => {
+      const { item, name, label, author, sha256 } = file;
       return {
+        ...(sha256 !== null &&
+          isTranscript(file) && { transcript: { sha256, spans: transcriptSpans(record, file) } }),
         kind: 'file',
         item,
         title: label || name,

@@ -31,7 +31,13 @@ const MOST_STEPS = 20_000;
 export async function readPages(bytes: Uint8Array, options: ImportOptions): Promise<Page[]> {
   const decoded = decodeText(unfolded(bytes));
   if (!decoded.ok) throw new Refusal(decoded.error.code, decoded.error.message);
-  const parsed = ICAL.parse(decoded.value.text.trim());
+  const parsed = ICAL.parse(
+    decoded.value.text
+      .trim()
+      .split(/\r\n?|\n/)
+      .map((line) => line.trimEnd())
+      .join('\n'),
+  );
   const calendars: unknown[][] = typeof parsed[0] === 'string' ? [parsed] : parsed;
   const events = calendars.flatMap((one) => new ICAL.Component(one).getAllSubcomponents('vevent'));
   if (events.length === 0) throw new Refusal('no-meeting', 'This calendar file has no events.');

@@ -4,7 +4,7 @@ import { strFromU8 } from 'fflate';
 import readWorkbook from 'read-excel-file/universal';
 import { MINUTE } from '../../domain/time.ts';
 import { TooComplex } from '../tree/html-tree.ts';
-import type { Page } from '../tree/page.ts';
+import type { Page, PagePart } from '../tree/page.ts';
 import { headingPart } from '../tree/sections.ts';
 import { openOfficePackage } from './office-package.ts';
 import { sheetParts } from './sheet-page.ts';
@@ -17,13 +17,22 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
   const cells = [...parts.values()].reduce((sum, xml) => sum + gridSize(strFromU8(xml)), 0);
   if (cells > LARGEST_GRID) throw new TooComplex('too many cells');
   const sheets = (await readWorkbook(archive)).filter(({ data }) => data.length > 0);
-  const read = sheets.flatMap(({ sheet, data }, index) => {
-    const own = sheetParts(data.map((row, i) => ({ line: i + 1, cells: row.map(cellText) })));
-    if (sheets.length === 1) return own;
-    // The title and the facts on the first sheet are those of the whole meeting.
-    return own.toSpliced(index === 0 ? -1 : 0, 0, headingPart(sheet, 2, 1));
-  });
+  const read = sheets
+    .map(({ sheet, data }) => ({
+      sheet,
+      own: sheetParts(data.map((row, i) => ({ line: i + 1, cells: row.map(cellText) }))),
+    }))
+    .sort((a, b) => Number(hasHeader(b.own)) - Number(hasHeader(a.own)))
+    .flatMap(({ sheet, own }, index) => {
+      if (sheets.length === 1) return own;
+      // The title and the facts above the first table are those of the whole meeting.
+      return own.toSpliced(index === 0 ? -1 : 0, 0, headingPart(sheet, 2, 1));
+    });
   return [{ title: '', parts: read }];
+}
+
+function hasHeader(parts: readonly PagePart[]): boolean {
+  return parts.some((part) => part.kind === 'table' && part.rows[0]?.cells[0]?.head);
 }
 
 function gridSize(xml: string): number {

@@ -93,7 +93,8 @@ function tidyLine(line: string, above: string, isPlain: boolean): string {
   // The rule above an underlined heading.
   if (above.trim() === '' && /^={4,}\s*$/.test(line)) return '';
   const tidy = line
-    .replace(/^(#{1,6})\u00a0|^(#{2,6})(?=\p{Lu})/u, '$1$2 ')
+    .replaceAll('\u00a0', ' ')
+    .replace(/^(#{2,6})(?=\p{Lu})/u, '$1 ')
     .replace(/^(\s*)[•◦▪●]\s+/, '$1- ');
   return isPlain ? tidy.replace(/^([\p{L} ]{2,30}:)\t+(?!.*\t)/u, '$1 ') : tidy;
 }

@@ -16,7 +16,12 @@ export function headerOf(row: PageRow): Columns | null {
   const roles = row.cells.map((cell) => (cell.text.length > 60 ? null : columnOf(cell.text)));
   const known = roles.filter((role) => role !== null).length;
   // In a timetable without a column of topics, the description is the topic.
-  if (!roles.includes('topic') && roles.includes('time') && roles.includes('notes'))
+  if (
+    known === filled.length &&
+    !roles.includes('topic') &&
+    roles.includes('time') &&
+    roles.includes('notes')
+  )
     roles[roles.indexOf('notes')] = 'topic';
   const isHead = filled.every((cell) => cell.head);
   return known >= 2 && (known * 2 >= filled.length || isHead) ? withoutDoubles(roles) : null;
@@ -69,6 +74,8 @@ export function zoneOfTable(table: PageTable, around: Zone | null): Zone | 'labe
       return around === 'guests' || around === 'apologies' ? around : 'attendees';
     if (has('topic') && has('presenter')) return around ?? 'agenda';
   }
+  if (table.rows[0]?.cells.map(({ text }) => zoneOf(text)).join() === 'attendees,apologies')
+    return 'attendees';
   if (isLabelTable(table)) return 'labels';
   if (around === null || around === 'other') return startsWithTimes(table) ? 'agenda' : around;
   return around;

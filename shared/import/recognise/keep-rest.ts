@@ -3,7 +3,7 @@
 import type { JoinWayId, NewId } from '../../domain/ids.ts';
 import type { JoinWay, JoinWayKind } from '../../domain/meeting.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
-import { isBlank, textOf } from '../tree/html-text.ts';
+import { isBlank, linesOf, textOf } from '../tree/html-text.ts';
 import type { PagePart } from '../tree/page.ts';
 import { headingPart } from '../tree/sections.ts';
 import { contentOf } from './agenda/part-content.ts';
@@ -39,7 +39,7 @@ export function restAsDetails(parts: readonly Placed[], newId: NewId, report: Re
   const lines = parts.flatMap(({ zone, part }) =>
     zone === 'other' ? visibleLines(contentOf(part), part.line, report) : [],
   );
-  const all = [...lines, ...report.keepLeftovers()];
+  const all = [...parts.flatMap(groupSentence), ...lines, ...report.keepLeftovers()];
   // As a way to join, they are left out of a copy that hides dial-in details.
   return [
     ...entries(
@@ -55,6 +55,19 @@ export function restAsDetails(parts: readonly Placed[], newId: NewId, report: Re
       newId,
     ),
   ];
+}
+
+/** "Board members in attendance were" says more than the list of people can hold: who is on the board. */
+function groupSentence(placed: Placed): string[] {
+  if (
+    !('under' in placed) ||
+    placed.part.kind !== 'text' ||
+    !['attendees', 'moderators'].includes(placed.zone)
+  )
+    return [];
+  return /^(?:\p{L}+ ){2,}\p{L}+$/u.test(placed.under)
+    ? [`${placed.under}: ${linesOf(placed.part.nodes).join(', ')}`]
+    : [];
 }
 
 const ACCESS =

@@ -125,3 +125,8 @@ export function draftReport(): ReportDraft {
     }),
   };
 }
+
+/** True where a date in the record is a stand-in until the user answers. */
+export function isDateQuestion({ kind }: Finding): boolean {
+  return kind === 'no-date' || kind === 'date-order';
+}

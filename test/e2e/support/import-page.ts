@@ -15,7 +15,7 @@ export async function importPage(page: Page, file: string, steps: ImportSteps = 
     .first()
     .click();
   await (await chooser).setFiles(file);
-  const confirm = page.getByRole('button', { name: 'Import this meeting' });
+  const confirm = page.getByRole('button', { name: /^Import (this meeting|a second copy)/ });
   await confirm.waitFor();
   await steps.review?.();
   const zone = page.getByRole('combobox', { name: 'Time zone of the meeting' });

@@ -52,7 +52,14 @@ describe('checking a document', () => {
     const ids: Record<string, string> = { days: day, blocks: block, items: add() };
     for (const root of ENTITY_ROOTS) {
       const id = ids[root] ?? 'x';
-      if (!ids[root]) doc.getMap(root).set(id, new Y.Map([['confidential', true]]));
+      if (!ids[root])
+        doc.getMap(root).set(
+          id,
+          new Y.Map([
+            ['confidential', true],
+            ['offset', -5],
+          ]),
+        );
       const row = present(readRow(doc, root, id));
       const { value, order: _, removed: __, id: ___, ...place } = row;
       // `addition` is bookkeeping, which is neither repaired nor restored.
@@ -61,6 +68,7 @@ describe('checking a document', () => {
       const known = VALUE_FIELDS[root].filter((name) => name !== 'order');
       expect(known.toSorted()).toEqual(read.toSorted());
     }
+    expect(checkDocument(doc).filter(({ field }) => field === 'offset')).toEqual([]);
     expect([...META_FIELDS].toSorted()).toEqual(Object.keys(readMeta(doc)).toSorted());
   });
 

@@ -176,6 +176,7 @@ const attachment = v.object({
   type: text,
   size: v.nullable(v.pipe(whole, v.minValue(0))),
   sha256: v.nullable(sha256),
+  offset: v.optional(whole),
   item: v.nullable(id),
 });
 

@@ -81,7 +81,8 @@ export function readAgenda(parts: readonly Placed[], { report, accepts }: Agenda
   function topic(nodes: readonly HtmlNode[], line: number, isHeading: boolean): HtmlNode[] {
     const item = itemOf(nodes, line);
     const key = topicKey(item.title);
-    const same = isHeading || inMinutes ? listed.get(key) : undefined;
+    const isRenumbered = isNumbered && blockLevel === 0 && item.duration === '' && builder.days.length === 1;
+    const same = isHeading || inMinutes || isRenumbered ? listed.get(key) : undefined;
     if (same && (item.start === null || item.start === same.start)) {
       listed.delete(key);
       same.prep.push(

@@ -62,11 +62,21 @@ export function createTableReader(
           startBlock(row.line, read.title);
           break;
         case 'item': {
+          const words = row.cells
+            .map(({ text }) => text)
+            .filter(Boolean)
+            .join(' ');
+          if (/^(?:total|sum|summe|gesamt):? [\d:. hmin]+$/i.test(words)) {
+            report.read(row.line, words, 'total');
+            break;
+          }
           const columns = at.columns ?? [];
           const day = dayOfRow(row, columns);
           if (day) startDay(day.label, row.line);
           const context = { columns, heads: at.heads, report, accepts, day: day?.cell };
           const { item, moderators } = readItemRow(row, context);
+          if (item.title === '')
+            report.find('columns', row.line, words, 'This row has no topic. It became an untitled item.');
           addItem(item, moderators);
         }
       }

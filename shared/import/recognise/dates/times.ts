@@ -51,7 +51,9 @@ export function readTime(text: string): WrittenTime | null {
   const shared = half !== undefined && !/[ap]\.?m/i.test(first) ? readClock(`${first} ${half}`) : null;
   const start = shared !== null && end !== null && shared <= end ? shared : own;
   if (start === null || (last !== undefined && end === null)) return null;
-  return { start, end, text: match[0], rest: trimmed.slice(match[0].length).trim() };
+  const rest = trimmed.slice(match[0].length).trim();
+  const written = text.trim();
+  return { start, end, text: written.slice(0, written.length - rest.length).trim(), rest };
 }
 
 /**

@@ -10,7 +10,7 @@ import { type BodyPart, bodyLines } from '../../tree/sections.ts';
 import { textNode } from '../agenda/agenda-draft.ts';
 import { isPlanned } from '../agenda/item-line.ts';
 import { zoneOfTable } from '../columns.ts';
-import { listsPeople } from '../people/person-entries.ts';
+import { listsPeople, personEntries } from '../people/person-entries.ts';
 import { type Placed, placedText } from '../placed-part.ts';
 import { type Zone, zoneOf } from '../vocabulary.ts';
 
@@ -91,6 +91,7 @@ function applies(label: Label, line: NodeLine, next: NodeLine | undefined, aroun
   const value = textOf(label.value);
   if (value === '') {
     // "Apologies" and "Next steps" are also items of an agenda.
+    if (PEOPLE_ZONES.includes(around) && PEOPLE_ZONES.includes(label.zone)) return true;
     if (line.listed || (around === 'agenda' && label.text === label.name && !next?.listed)) return false;
     return !next || continues(label.zone, next) || (around !== 'agenda' && labelOf(next) !== null);
   }
@@ -105,7 +106,8 @@ function applies(label: Label, line: NodeLine, next: NodeLine | undefined, aroun
 
 function continues(zone: Zone, line: NodeLine, last?: NodeLine): boolean {
   if (last?.listed) return line.listed;
-  if (PEOPLE_ZONES.includes(zone)) return listsPeople(line) && !(last && line.listed);
+  if (PEOPLE_ZONES.includes(zone))
+    return listsPeople(line) && !(last && line.listed && personEntries(last).length > 0);
   if (zone === 'agenda') return line.listed || isPlanned(textOf(line.nodes));
   return !last && (line.listed || labelOf(line) === null);
 }
@@ -116,9 +118,9 @@ export function labelOf({ nodes }: Pick<NodeLine, 'nodes'>): Label | null {
   const { text } = firstLine(nodes).first;
   const ledBy = LED_BY.exec(text)?.[0];
   const [head = '', name = ''] = ledBy
-    ? [ledBy, 'Chair']
+    ? [ledBy, ledBy.trim()]
     : (/^([^:]{2,60}?) ?(?::(?!\/\/|\d\d\b)|$)/.exec(text) ?? []);
-  const zone = zoneOf(name);
+  const zone = ledBy ? 'moderators' : zoneOf(name);
   if (zone === 'minutes' || zone === 'contents') return null;
   // Without a colon, "Zoom" is a value and "Guests" a label.
   if (zone !== null && (head !== name || zone === 'date' || PEOPLE_ZONES.includes(zone))) {

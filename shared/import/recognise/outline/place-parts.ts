@@ -86,7 +86,8 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft): Pla
       report.find('contents', heading.line, text, CONTENTS);
       for (const child of children) visit(child, scope);
     } else if (zone === 'agenda' || zone === 'minutes') {
-      if (zone === 'minutes' && children.length === 0 && body.length > 0 && !holdsTopics(body)) item(section);
+      if ((zone === 'minutes' || isListed) && children.length === 0 && body.length > 0 && !holdsTopics(body))
+        item(section);
       else open(zone === 'agenda' ? 'listing' : 'minutes', false, isFact);
     } else if (zone !== null && (!isListed || PEOPLE_ZONES.includes(zone))) {
       report.read(heading.line, heading.text, 'section');

@@ -40,7 +40,10 @@ function fits({ heading, body, children }: Section, zone: Zone, inAgenda: boolea
     case 'agenda':
       if (inAgenda && !labelKey(heading.text).includes('agenda')) return holdsTimetable(body);
       return (
-        hasTable || hasList || children.length > 0 || lines.every(({ nodes }) => textOf(nodes).length < 160)
+        hasTable ||
+        hasList ||
+        children.length > 0 ||
+        lines.every(({ nodes }) => /^.{0,160}(?<!\.)$/.test(textOf(nodes)))
       );
     case 'minutes':
       return true;

@@ -123,7 +123,9 @@ function piecesOf(text: string, listed: boolean): string[] {
 /** "Oltman, Mira (chair)" is "Mira Oltman (chair)"; any other text stays as it is. */
 export function givenNameFirst(text: string): string {
   const [, family = '', given = '', tail = ''] =
-    /^"?((?:(?:\p{Ll}{2,3}|Van|De) ){0,2}\p{Lu}[^\s,]+), ([^,(<"]{2,40}?)"?( ?[(<].*)?$/u.exec(text) ?? [];
+    /^"?((?:(?:\p{Ll}{2,3}|Van|De) ){0,2}\p{Lu}[^\s,]+), ([^,(<"]{2,40}?)"?( ?[(<].*| \S*@.*)?$/u.exec(
+      text,
+    ) ?? [];
   return looksLikeName(given, true) && !ROLE.test(given) ? `${given} ${family}${tail}` : text;
 }
 

@@ -10,7 +10,7 @@ import { fold } from '../label-key.ts';
 import type { Placed } from '../placed-part.ts';
 import { type Column, columnOf, type Zone, zoneOf } from '../vocabulary.ts';
 import type { PeopleBook, PersonFields } from './people-book.ts';
-import { type PersonEntry, personEntries } from './person-entries.ts';
+import { listsPeople, type PersonEntry, personEntries } from './person-entries.ts';
 
 const ABSENT =
   /(?:^|[(;,–-] ?)(?:(?:sen[td]s? )?(?:apologies|regrets)|absente?|excusee?d?|declined|not (?:present|attending)|did not attend|no[- ]show|entschuldigt|abwesend|ausente|excusad[oa])\b(?! (?:from|for|until|after|before|at|on)\b)/;
@@ -26,8 +26,16 @@ export function readPeople(parts: readonly Placed[], people: PeopleBook, report:
   for (const zone of ['attendees', 'guests', 'apologies', 'note-taker'] as const) {
     const reading = { zone, people, report };
     const own = parts.filter((placed) => placed.zone === zone).map(({ part }) => part);
-    const entries = bodyLines(own.filter((part) => part.kind === 'text')).flatMap((line) => {
-      const found = personEntries(line);
+    const lines = bodyLines(own.filter((part) => part.kind === 'text'));
+    const entries = lines.flatMap((line) => {
+      if (!line.listed && /^\S+: /.test(textOf(line.nodes)) && !listsPeople(line)) {
+        report.find('leftover', line.line, textOf(line.nodes), 'This line is not a list of names.');
+        return [];
+      }
+      // A single bullet holds the whole list.
+      const found = personEntries(
+        lines.length === 1 && /^[^, ]+ /.test(textOf(line.nodes)) ? { ...line, listed: false } : line,
+      );
       if (found.length === 0) report.read(line.line, textOf(line.nodes), 'placeholder');
       return found.map((entry) => ({ ...entry, line: line.line }));
     });

@@ -1,0 +1,38 @@
+import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { unpackDocuments } from '../../shared/import/formats/zip-documents.ts';
+import { importFile } from '../../shared/import/import-file.ts';
+import type { ImportProblem } from '../../shared/import/import-problem.ts';
+import type { OpenedFile } from '../../shared/import/open-file.ts';
+import type { ImportOptions } from '../../shared/import/recognise/read-record.ts';
+import type { Finding } from '../../shared/import/report/fidelity-report.ts';
+
+/** The one meeting that `convert` works on: the newest in the file, or the one on `options.date`. */
+export async function importInput(
+  name: string,
+  bytes: Uint8Array,
+  options: ImportOptions,
+): Promise<Result<OpenedFile, Pick<ImportProblem, 'message'>>> {
+  const documents = unpackDocuments({ name, bytes });
+  if (!documents.ok) return documents;
+  const [document, ...more] = documents.value;
+  if (!document || more.length > 0)
+    return fail({
+      message: `This archive has ${documents.value.length} documents. Unpack it and convert each, or import it in the app.`,
+    });
+  const opened = await importFile(document.name, document.bytes, options);
+  if (!opened.ok) return opened;
+  const { earlier = [], ...newest } = opened.value;
+  const all = [newest, ...earlier];
+  const { date } = options;
+  const chosen = date ? all.find(({ record }) => record.days.some((day) => day.date === date)) : newest;
+  const dates =
+    all
+      .slice(0, 10)
+      .map(({ record }) => record.days[0]?.date ?? 'no date')
+      .join(', ') + (all.length > 10 ? ', ...' : '');
+  if (!chosen) return fail({ message: `No meeting in this file is on ${date}. It has: ${dates}` });
+  if (date || earlier.length === 0) return ok({ ...newest, ...chosen });
+  const message = `This file has ${all.length} meetings (${dates}). The newest was converted; choose another with --date.`;
+  const notice: Finding = { kind: 'date', line: null, text: '', message };
+  return ok({ ...newest, report: { ...newest.report, findings: [notice, ...newest.report.findings] } });
+}

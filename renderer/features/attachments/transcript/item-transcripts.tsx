@@ -1,0 +1,36 @@
+import { useState } from 'react';
+import { isTranscript, transcriptDay } from '../../../../shared/domain/files/transcript.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { useFileDesk } from '../../../session/file-desk.tsx';
+import { useMeeting } from '../../../session/meeting-context.tsx';
+import { Button } from '../../../ui/button.tsx';
+import styles from './transcript.module.css';
+import { TranscriptText } from './transcript-text.tsx';
+
+/** What was said during an item, folded away below its minutes. */
+export function ItemTranscripts({ item }: { readonly item: ItemId }) {
+  const files = useMeeting(({ attachments, days }) =>
+    attachments.filter((file) => {
+      const day = file.sha256 !== null && isTranscript(file) ? transcriptDay(days, file) : undefined;
+      return day && agendaItems([day]).some(({ id }) => id === item);
+    }),
+  );
+  const desk = useFileDesk();
+  const [isOpen, setOpen] = useState(false);
+  if (files.length === 0) return null;
+  return (
+    <details className={styles.ofItem} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>Transcript</summary>
+      {isOpen &&
+        files.map((file) => (
+          <div key={file.id}>
+            <TranscriptText file={file} item={item} />
+            <Button size="sm" onPress={() => desk.open(file.id)}>
+              Adjust timing...
+            </Button>
+          </div>
+        ))}
+    </details>
+  );
+}

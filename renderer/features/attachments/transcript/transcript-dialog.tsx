@@ -1,0 +1,61 @@
+import { useState } from 'react';
+import { editAttachment } from '../../../../shared/doc/commands/attachments.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { transcriptDay } from '../../../../shared/domain/files/transcript.ts';
+import type { AttachmentId } from '../../../../shared/domain/ids.ts';
+import { useMeeting, useOpenMeeting, useReadOnly } from '../../../session/meeting-context.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Select } from '../../../ui/select.tsx';
+import { TextField } from '../../../ui/text-field.tsx';
+import { formatOffset, parseOffset } from './offset.ts';
+import styles from './transcript.module.css';
+import { TranscriptText } from './transcript-text.tsx';
+
+/** A transcript split among the items, with the offset that lines it up with the meeting. */
+export function TranscriptDialog({
+  id,
+  onClose,
+}: {
+  readonly id: AttachmentId;
+  readonly onClose: () => void;
+}) {
+  const { doc } = useOpenMeeting();
+  const file = useMeeting(({ attachments }) => attachments.find((each) => each.id === id));
+  const days = useMeeting((meeting) => meeting.days);
+  const readOnly = useReadOnly();
+  const [typed, setTyped] = useState<string | null>(null);
+  if (!file) return null;
+  const isValid = typed === null || parseOffset(typed) !== null;
+  return (
+    <Dialog title={file.name} size="lg" isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
+      <div className={styles.controls}>
+        <TextField
+          label="First item starts at"
+          description="Time in the recording. Use a minus sign if the recording started late."
+          error={isValid ? undefined : 'Enter minutes and seconds, such as 2:30 or -0:45.'}
+          isReadOnly={Boolean(readOnly)}
+          value={typed ?? formatOffset(file.offset ?? 0)}
+          onChange={(text) => {
+            setTyped(text);
+            const offset = parseOffset(text);
+            if (offset !== null) editAttachment(doc, id, { offset });
+          }}
+          onBlur={() => isValid && setTyped(null)}
+        />
+        {days.length > 1 && (
+          <Select
+            label="Day"
+            isDisabled={Boolean(readOnly)}
+            items={[...new Set(days.map(({ date }) => date))].map((date) => ({
+              id: date,
+              label: formatDate(date, 'long'),
+            }))}
+            value={transcriptDay(days, file)?.date ?? null}
+            onChange={(date) => editAttachment(doc, id, { date })}
+          />
+        )}
+      </div>
+      <TranscriptText file={file} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,177 @@
+// The review of many meetings at once: several files, rolling notes or a calendar.
+
+import { ArrowDownToLine } from 'lucide-react';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { isDateQuestion } from '../../../../shared/import/report/fidelity-report.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { Strip } from '../../../ui/strip.tsx';
+import { TextField } from '../../../ui/text-field.tsx';
+import { useToasts } from '../../../ui/toast.tsx';
+import { ZoneBox } from '../../../ui/zone-box.tsx';
+import { type Asking, DateOrderQuestion } from '../date-questions.tsx';
+import { ImportPage, Progress } from '../import-page.tsx';
+import styles from '../import-view.module.css';
+import { useDuplicates } from '../use-duplicates.ts';
+import type { ReadFile } from '../use-reading.ts';
+import { ArchiveRow } from './archive-row.tsx';
+import { archiveEntries, importArchive, suggestSeries } from './import-archive.ts';
+
+export interface ArchiveReviewProps {
+  readonly files: readonly ReadFile[];
+  readonly asking: Asking;
+  readonly homeHref: string;
+  readonly seriesHref: (series: string) => string;
+}
+
+const meetings = (count: number): string => (count === 1 ? '1 meeting' : `${count} meetings`);
+
+export function ArchiveReview({ files, asking, homeHref, seriesHref }: ArchiveReviewProps) {
+  const services = useServices();
+  const toasts = useToasts();
+  const entries = useMemo(() => archiveEntries(files), [files]);
+  const duplicates = useDuplicates(entries);
+  const [series, setSeries] = useState(() => suggestSeries(entries));
+  const [timeZone, setZone] = useState<TimeZone | null>(null);
+  const [choices, setChoices] = useState<Readonly<Record<string, boolean>>>({});
+  const [done, setDone] = useState<number | null>(null);
+  const [problem, setProblem] = useState('');
+  const running = useRef<AbortController | null>(null);
+  useEffect(() => () => running.current?.abort(), []);
+
+  const chosen = entries.filter(
+    ({ key, isRepeat }, index) => choices[key] ?? !(isRepeat || duplicates?.[index]),
+  );
+  const undated = chosen.filter(({ opened }) => opened.report.findings.some(isDateQuestion));
+  const failed = files.flatMap(({ source, result }) =>
+    result.ok ? [] : [`${source.name}: ${result.error.message}`],
+  );
+  const name = files.length === 1 ? (files[0]?.source.name ?? '') : `${files.length} files`;
+
+  const run = async (): Promise<void> => {
+    running.current = new AbortController();
+    const { signal } = running.current;
+    setDone(0);
+    try {
+      const made = await importArchive(services, chosen, {
+        series: series.trim(),
+        timeZone,
+        signal,
+        onProgress: setDone,
+      });
+      const undo = (): void => {
+        Promise.all(made.map((id) => services.library.remove(id))).catch(() =>
+          toasts.show({ text: 'The import could not be undone.', tone: 'warn' }),
+        );
+      };
+      toasts.show({ text: `Imported ${meetings(made.length)}`, undo });
+      location.replace(seriesHref(series.trim()));
+    } catch (error) {
+      setProblem(
+        signal.aborted ? 'You cancelled the import.' : error instanceof Error ? error.message : String(error),
+      );
+      setDone(null);
+    }
+  };
+
+  if (done !== null) {
+    return (
+      <ImportPage homeHref={homeHref} name={name}>
+        <Progress
+          text={`Importing ${meetings(chosen.length)}...`}
+          done={done}
+          total={chosen.length}
+          onCancel={() => running.current?.abort()}
+        />
+      </ImportPage>
+    );
+  }
+  const isReady = chosen.length > 0 && undated.length === 0 && duplicates !== null && !asking.isBusy;
+  const skipUndated = (): void =>
+    setChoices({ ...choices, ...Object.fromEntries(undated.map(({ key }) => [key, false])) });
+  return (
+    <ImportPage
+      homeHref={homeHref}
+      name={name}
+      action={
+        <Button variant="primary" icon={<ArrowDownToLine />} isDisabled={!isReady} onPress={() => void run()}>
+          Import {meetings(chosen.length)}
+        </Button>
+      }
+    >
+      <div className={styles.review}>
+        <main className={styles.understood} aria-label="Meetings found">
+          <div className={styles.column}>
+            {problem && (
+              <Strip tone="warn" boxed role="status" className={styles.notice}>
+                <strong>Nothing was imported.</strong> {problem}
+              </Strip>
+            )}
+            <h2>{meetings(entries.length)} found</h2>
+            <p className={styles.kept}>
+              Meetings that are already in your library are skipped unless you tick them.
+            </p>
+            {undated.length > 0 && (
+              <Strip
+                tone="warn"
+                boxed
+                role="status"
+                className={styles.notice}
+                actions={
+                  <Button size="sm" onPress={skipUndated}>
+                    Skip undated
+                  </Button>
+                }
+              >
+                Confirm the date of {meetings(undated.length)} to continue.
+              </Strip>
+            )}
+            <ul className={styles.day}>
+              {entries.map((entry, index) => (
+                <ArchiveRow
+                  key={entry.key}
+                  entry={entry}
+                  asking={asking}
+                  isChosen={chosen.includes(entry)}
+                  isDuplicate={duplicates?.[index] !== undefined}
+                  onChosen={(isChosen) => setChoices({ ...choices, [entry.key]: isChosen })}
+                />
+              ))}
+            </ul>
+          </div>
+        </main>
+        <aside className={styles.findings} aria-label="Import options">
+          <DateOrderQuestion
+            asking={asking}
+            findings={entries.flatMap(({ opened }) => opened.report.findings)}
+          />
+          <div className={styles.ask} data-answered>
+            <TextField
+              label="Series"
+              description="The meetings are listed together under this name."
+              value={series}
+              onChange={setSeries}
+            />
+            <ZoneBox
+              label="Time zone, where a file names none"
+              value={timeZone}
+              at={services.now()}
+              onZone={setZone}
+            />
+          </div>
+          {failed.length > 0 && (
+            <section className={styles.group}>
+              <h3>Could not be read · {failed.length}</h3>
+              {[...new Set(failed)].map((text) => (
+                <p key={text} className={styles.cluster}>
+                  {text}
+                </p>
+              ))}
+            </section>
+          )}
+        </aside>
+      </div>
+    </ImportPage>
+  );
+}

@@ -1,0 +1,94 @@
+// Many meetings imported as one step: all of them, or none.
+
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { plainText } from '../../../../shared/domain/registers/registers.ts';
+import { undatedName } from '../../../../shared/domain/series/undated-name.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { withoutDates } from '../../../../shared/import/recognise/dates/dates.ts';
+import type { Services } from '../../../session/services.tsx';
+import { makeMeeting } from '../make-meeting.ts';
+import type { Candidate } from '../use-duplicates.ts';
+import type { ReadFile } from '../use-reading.ts';
+
+export interface ArchiveEntry extends Candidate {
+  /** Stays the same when the files are read again. */
+  readonly key: string;
+  /** Its file also holds other meetings. The file is not attached then: sharing one meeting would share them all. */
+  readonly sharesFile: boolean;
+  /** An earlier entry has the same title, date and items. */
+  readonly isRepeat: boolean;
+}
+
+export function archiveEntries(files: readonly ReadFile[]): ArchiveEntry[] {
+  const seen = new Set<string>();
+  return files.flatMap(({ source, result }, file) => {
+    if (!result.ok) return [];
+    const { earlier = [], ...newest } = result.value;
+    return [newest, ...earlier].map((meeting, index) => {
+      const { meta, days } = meeting.record;
+      const identity = JSON.stringify([
+        meta.title,
+        days[0]?.date,
+        agendaItems(days).map(({ title, minutes }) => [title, plainText(minutes)]),
+      ]);
+      const isRepeat = seen.has(identity);
+      seen.add(identity);
+      return {
+        key: `${file}/${index}`,
+        source,
+        opened: { ...newest, ...meeting },
+        sharesFile: earlier.length > 0,
+        isRepeat,
+      };
+    });
+  });
+}
+
+/** The most common title without its date, if at least a third of the meetings share it. */
+export function suggestSeries(entries: readonly ArchiveEntry[]): string {
+  const counts = new Map<string, number>();
+  for (const { opened } of entries) {
+    const name = opened.record.meta.series || undatedName(withoutDates(opened.record.meta.title));
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+  }
+  return (
+    [...counts]
+      .filter(([, count]) => count > 1 && count * 3 >= entries.length)
+      .sort((a, b) => b[1] - a[1])[0]?.[0] ?? ''
+  );
+}
+
+export interface ArchiveOptions {
+  /** '' leaves each meeting in the series that it names. */
+  readonly series: string;
+  /** For meetings that name none. */
+  readonly timeZone: TimeZone | null;
+  readonly signal: AbortSignal;
+  readonly onProgress: (done: number) => void;
+}
+
+/** Rejects when it fails or is cancelled, after removing the meetings that it has made. */
+export async function importArchive(
+  services: Services,
+  entries: readonly ArchiveEntry[],
+  options: ArchiveOptions,
+): Promise<MeetingId[]> {
+  const made: MeetingId[] = [];
+  try {
+    for (const { opened, source, sharesFile } of entries) {
+      const { meta } = opened.record;
+      const record = {
+        ...opened.record,
+        meta: { ...meta, series: options.series || meta.series, timeZone: meta.timeZone ?? options.timeZone },
+      };
+      made.push(await makeMeeting(services, { ...opened, record }, sharesFile ? null : source));
+      options.onProgress(made.length);
+      options.signal.throwIfAborted();
+    }
+    return made;
+  } catch (error) {
+    for (const id of made) await services.library.purge(id);
+    throw error;
+  }
+}

@@ -1,0 +1,54 @@
+// Files from a dialog, a drop or a paste, read for the import.
+
+import { importFormatOf } from '../../shared/import/import-formats.ts';
+import type { OpenedFile } from '../../shared/ipc/contract.ts';
+import type { FileSelection } from '../../shared/ipc/file-selection.ts';
+import { MAX_SELECTED_FILES, mostToOpen, selectionProblem } from '../../shared/ipc/limits.ts';
+import { HostError } from './host.ts';
+
+/** The first file, with the others beside it. Rejects with a `HostError` that is worded for the user. */
+export async function readForImport(files: readonly File[]): Promise<FileSelection | null> {
+  const large = files.find(({ name, size }) => size > mostToOpen(name));
+  if (large) {
+    const message = `${large.name} is larger than ${mostToOpen(large.name) / 1024 / 1024} MB, more than Quorum reads.`;
+    throw new HostError({ code: 'too-large', message });
+  }
+  const message = selectionProblem(files.map(({ size }) => size));
+  if (message) throw new HostError({ code: 'too-large', message });
+  const [first, ...others] = await Promise.all(files.map(readFile));
+  return first ? { ...first, ...(others.length > 0 && { others }) } : null;
+}
+
+async function readFile(file: File): Promise<OpenedFile> {
+  try {
+    return { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
+  } catch (error) {
+    if (!(error instanceof DOMException)) throw error;
+    throw new HostError({
+      code: 'file-missing',
+      message: `${file.name} could not be read: it was moved or changed.`,
+    });
+  }
+}
+
+/** Dropped files, and those in dropped folders that can be imported. Call it during the event. */
+export async function droppedFiles(data: DataTransfer): Promise<readonly File[]> {
+  const entries = [...data.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
+  if (!entries.some(({ isDirectory }) => isDirectory)) return [...data.files];
+  const files: File[] = [];
+  for (const entry of entries) {
+    if (files.length > MAX_SELECTED_FILES) break;
+    if (entry.name.startsWith('.')) continue;
+    if (entry.isDirectory) {
+      const reader = (entry as FileSystemDirectoryEntry).createReader();
+      const next = () =>
+        new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+      for (let batch = await next(); batch.length > 0; batch = await next()) entries.push(...batch);
+    } else if (importFormatOf(entry.name) !== null) {
+      files.push(
+        await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)),
+      );
+    }
+  }
+  return files.sort((a, b) => a.name.localeCompare(b.name));
+}

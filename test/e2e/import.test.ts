@@ -1,0 +1,93 @@
+// Importing through the app's own window: questions, archives, duplicates and transcripts.
+
+import type { Page } from 'playwright-core';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { documentBytes } from '../shared/import/documents.ts';
+import { type App, startApp } from './support/app.ts';
+import { axeViolations } from './support/axe.ts';
+
+let app: App;
+let page: Page;
+
+beforeEach(async () => {
+  app = await startApp();
+  page = await app.open();
+});
+
+afterEach(() => app.close());
+
+const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).first();
+
+async function choose(files: Record<string, string | Uint8Array>, opener = /^Import/): Promise<void> {
+  const chooser = page.waitForEvent('filechooser');
+  await button(opener).click();
+  await (await chooser).setFiles(
+    Object.entries(files).map(([name, content]) => ({
+      name,
+      mimeType: 'application/octet-stream',
+      buffer: Buffer.from(content),
+    })),
+  );
+}
+
+async function goHome(): Promise<void> {
+  await page.evaluate(() => location.assign('#/'));
+  await page.getByRole('heading', { level: 1, name: 'Import', exact: true }).waitFor({ state: 'detached' });
+}
+
+test('asks about an ambiguous date, and before a second import', async () => {
+  for (const confirm of ['Import this meeting', 'Import a second copy']) {
+    await goHome();
+    await choose({
+      'a.txt': 'Harbour board\nDate: 3/9/2027\nPresent: Ann Lee, Bo Ek (absent)\n\n1. Moorings',
+    });
+    expect(await button('Import this meeting').isDisabled()).toBe(true);
+    await button(/Date order/).click();
+    await page.getByRole('option', { name: 'Month first' }).click();
+    await page.getByRole('heading', { name: /Mar.* 2027/ }).waitFor();
+    await button(confirm).click();
+    await page.waitForURL(/\/plan$/);
+  }
+});
+
+test('imports files of every format as a series, and undoes that in one step', async () => {
+  const names = ['08-rolling-notes.md', '13-word-minutes.docx', '14-outlook-invite.ics', '16-agenda.xlsx'];
+  await choose({
+    ...Object.fromEntries(names.map((name) => [name, documentBytes(name)])),
+    'undated.doc': 'MIME-Version: 1.0\nContent-Type: text/html\n\n<h1>Docks</h1><h2>Cranes</h2>',
+    'broken.docx': 'x',
+  });
+  await page.getByText(/^broken.docx: This file is damaged/).waitFor();
+  expect(await button('Import 7 meetings').isDisabled()).toBe(true);
+  expect(await axeViolations(page)).toEqual([]);
+  await page.getByLabel('Date of undated.doc').fill('2025-01-02');
+  await page.getByRole('textbox', { name: 'Series' }).fill('Old minutes');
+  await button('Import 7 meetings').click();
+  await page.getByRole('heading', { level: 1, name: 'Old minutes' }).waitFor();
+  await page.getByText('Library refit meeting').waitFor();
+  await button(/^Undo/).click();
+  await goHome();
+  await page.getByRole('heading', { level: 1, name: 'Plan your first meeting' }).waitFor();
+});
+
+test('splits a transcript among the items, moves it by an offset, and finds its words', async () => {
+  await choose({ 'Crew.txt': 'Nets (10 min)\nFuel (5 min)' });
+  await button('Today').click();
+  await button('Import this meeting').click();
+  await page.waitForURL(/\/plan$/);
+  await page.getByRole('link', { name: 'Run', exact: true }).click();
+  const cue = (time: string, text: string): string => `${time}.000 --> ${time}.900\n<v Ann Lee>${text}\n\n`;
+  await choose(
+    { 'call.vtt': `WEBVTT\n\n${cue('00:05', 'Two are torn.')}${cue('09:00', 'Diesel is dear.')}` },
+    /^Attach files/,
+  );
+  await page.getByText('Transcript', { exact: true }).click();
+  await page.getByText('Diesel is dear.').waitFor();
+  await button('Adjust timing...').click();
+  await page.getByRole('textbox', { name: 'First item starts at' }).fill('-2:00');
+  await page.getByRole('dialog').getByRole('heading', { name: 'Fuel' }).waitFor();
+  await page.keyboard.press('Escape');
+  await page.evaluate(() => location.assign('#/search'));
+  await page.getByRole('searchbox').fill('diesel');
+  await page.getByRole('link').filter({ hasText: 'Diesel is dear.' }).filter({ hasText: 'Fuel' }).waitFor();
+});
