@@ -21,7 +21,9 @@ test(
     const c = await add('C');
     // The relay serves the app as well: the one who waits at the form has its code.
     await c.page.goto(`${relay.url}#/join`);
-    await c.page.waitForLoadState('networkidle');
+    // Changing only the hash would leave the page counting as idle from before.
+    await c.page.reload({ waitUntil: 'networkidle' });
+    await c.page.getByRole('textbox', { name: 'Invite' }).waitFor();
     await relay.kill();
     const from = Date.now();
     await Promise.all([a.type(3), b.type(3)]);

@@ -9,9 +9,18 @@ let code: Promise<Code> | null = null;
  * screen.) Rejects when it could not be fetched; the next call tries again.
  */
 export function fetchConnection(): Promise<Code> {
-  code ??= import('./connection.ts').catch((error: unknown) => {
-    code = null;
-    throw error;
-  });
+  // All at once: a guest's code comes from the relay, which may be down when the rest is needed.
+  code ??= Promise.all([
+    import('./connection.ts'),
+    import('../sharing/sync-hub.ts'),
+    import('../sharing/background-sync.ts'),
+    import('../sharing/manage-access.ts'),
+  ]).then(
+    ([connection]) => connection,
+    (error: unknown) => {
+      code = null;
+      throw error;
+    },
+  );
   return code;
 }
