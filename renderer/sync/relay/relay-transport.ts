@@ -42,6 +42,7 @@ const PUBLISH_MS = 100;
 /** Every heartbeat goes to everyone, so large meetings send fewer. */
 const HEARTBEAT_MS = { small: 900, large: 2_400 } as const;
 const LARGE = 12;
+const OVERDUE_MS = 2_000;
 const MAX_PEERS = 500;
 
 export function createRelayTransport(
@@ -58,13 +59,17 @@ export function createRelayTransport(
   let publishing: ReturnType<typeof setTimeout> | undefined;
   const state = createStore<TransportState>(read);
 
+  function interval(): number {
+    return HEARTBEAT_MS[peers.size > LARGE ? 'large' : 'small'];
+  }
+
   function describe({ hello, lastHeard, savedSeq, state, activeAt }: Subscriber): RemotePeer {
     const equal = savedSeq >= sentSeq;
     return {
       hello,
       lastHeard,
       equal,
-      link: 'open',
+      link: performance.now() - lastHeard > interval() + OVERDUE_MS ? 'suspect' : 'open',
       path: 'server',
       presence: { state, activeAt },
       rttMs: null,
@@ -105,7 +110,7 @@ export function createRelayTransport(
   }
 
   function sendIfDue(): void {
-    if (performance.now() - sentAt >= HEARTBEAT_MS[peers.size > LARGE ? 'large' : 'small']) sendHeartbeat();
+    if (performance.now() - sentAt >= interval()) sendHeartbeat();
   }
 
   function receive(heartbeat: Heartbeat, from: string): void {
