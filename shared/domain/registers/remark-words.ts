@@ -1,1 +1,0 @@
-export { LINE_KINDS as REMARK_WORDS, remarkState } from '../../text/line-kinds.ts';
