@@ -1,0 +1,74 @@
+// The desktop app as the only server, through its own window.
+import { readFileSync } from 'node:fs';
+import { expect } from 'vitest';
+import { SHELL_RUNS_ON } from '../doubles/launch-app.ts';
+import { removeTemporaryDatabases, temporaryDatabase } from '../relay/support/temporary.ts';
+import { labTest } from './lab/available.ts';
+import { type Computer, openLab } from './lab/lab.ts';
+import { personAt } from './peer/person.ts';
+import { runOn, startTestnet } from './peer/programs.ts';
+
+labTest(
+  'two homes behind NATs share without a server, after both agree and again after a restart',
+  280_000,
+  async ({ onTestFinished }) => {
+    const lab = await openLab(3);
+    onTestFinished(() => lab.close().then(removeTemporaryDatabases));
+    const [internet, first, second] = lab.computers as [Computer, Computer, Computer];
+    await lab.router.set({ nats: { 1: 'cone', 2: 'cone' } });
+    const bootstrap = await startTestnet(internet);
+    const [anna, ben] = [personAt(first), personAt(second)];
+    await anna.launch(bootstrap);
+    await Promise.all([anna.openSample(), ben.launch(bootstrap)]);
+    expect((await lab.router.set({})).bytesTo[0]).toBe(0);
+
+    const link = await anna.share('Share over the internet');
+    expect(link).toMatch(/^quorum:/);
+    await ben.join(link);
+    expect(await ben.questions()).toEqual(['Connect to a meeting that is shared without a server?']);
+    await ben.write('From Ben.');
+    await anna.see('From Ben.');
+    await anna.restart(bootstrap);
+    await anna.write('Back again.');
+    await ben.see('Back again.');
+  },
+);
+
+labTest(
+  'a LAN meeting survives a restart and a new address, and moves to a relay that stores no text',
+  280_000,
+  async ({ onTestFinished, skip }) => {
+    skip(SHELL_RUNS_ON !== 'electron', 'needs a real Electron: the stand-in reaches only loopback');
+    const lab = await openLab(3);
+    onTestFinished(() => lab.close().then(removeTemporaryDatabases));
+    const [server, first, second] = lab.computers as [Computer, Computer, Computer];
+    const [anna, ben] = [personAt(first), personAt(second)];
+    await anna.launch('off');
+    await anna.openSample();
+    const link = await anna.share('Share on this network');
+    await ben.browse(link, '10.77.101.3');
+    await ben.join(link);
+    await anna.restart('off');
+    await ben.write('After the restart.');
+    await anna.see('After the restart.');
+
+    await first.move();
+    await anna.write('New address.');
+    await ben.see('New address.');
+    expect(await anna.share()).toContain(`http://${first.address}:4718/`);
+
+    const file = temporaryDatabase();
+    expect(await anna.move(`http://${server.address}:4718`)).toMatch(/^Can’t reach/);
+    await runOn(server, 'dist/electron/relay.js', '--host', server.address, '--database', file, '--report');
+    expect(await anna.move(`http://${server.address}:4718`)).toMatch(/^Moved/);
+    await anna.write('Moved.');
+    await ben.see('Moved.');
+    expect(await ben.share()).toContain(`http://${server.address}:4718/`);
+    const stored = Buffer.concat([readFileSync(file), readFileSync(`${file}-wal`)]);
+    expect(
+      ['quorum_records', 'After the restart', 'New address', 'createdAt'].filter((text) =>
+        stored.includes(text),
+      ),
+    ).toEqual(['quorum_records']);
+  },
+);

@@ -1,0 +1,87 @@
+// Runs inside a computer of the laboratory and works the desktop app, or a browser, there. See person.ts.
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { ROOT } from '../../../build/scripts/project.ts';
+import { type LaunchedApp, launchApp } from '../../doubles/launch-app.ts';
+import { answerQuestions, questionsAsked } from '../../doubles/shell-answers.ts';
+import { startApp } from '../../e2e/support/app.ts';
+import { blockTransport } from '../../e2e/support/block-transport.ts';
+import { appendToMinutes, minutesOf, openView } from '../../e2e/support/meeting.ts';
+
+const PATIENCE_MS = 60_000;
+/** "Connect", and "Quit anyway". */
+const AGREE = 1;
+let app: LaunchedApp;
+let page: Page;
+
+const click = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+const go = (hash: string): Promise<string> => page.evaluate((to) => (location.hash = to), hash);
+
+const steps = {
+  async launch(bootstrap: string, userData?: string): Promise<void> {
+    process.env.QUORUM_DHT_BOOTSTRAP = bootstrap;
+    app = await launchApp({ renderer: join(ROOT, 'dist/renderer'), ...(userData && { userData }) });
+    page = await app.page();
+    page.setDefaultTimeout(PATIENCE_MS);
+    await answerQuestions(app, AGREE);
+  },
+  /** The laboratory has no multicast, so `.local` names are mapped to a given address. */
+  async browse(link: string, localNames: string): Promise<void> {
+    const served = { url: link.replace(/#.*/, ''), close: async () => {} };
+    const browser = await startApp({
+      served,
+      flags: [`--host-resolver-rules=MAP *.local ${localNames}`, '--no-proxy-server'],
+    });
+    await browser.context.addInitScript(blockTransport, 'webrtc' as const);
+    page = await browser.open();
+    page.setDefaultTimeout(PATIENCE_MS);
+  },
+  /** Comes back to the same meeting. */
+  async restart(bootstrap: string): Promise<void> {
+    const { hash } = new URL(page.url());
+    await app.quit();
+    await steps.launch(bootstrap, app.userData);
+    await go(hash);
+  },
+  async openSample(): Promise<void> {
+    await page.getByText('sample meeting').last().click();
+    await openView(page, 'Run');
+  },
+  /** Returns the invite link. `choice` is the button to press the first time. */
+  async share(choice?: string): Promise<string> {
+    await click('Share');
+    if (choice) await click(choice);
+    const link = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
+    await page.keyboard.press('Escape');
+    return link;
+  },
+  async join(link: string): Promise<void> {
+    await go(link.slice(link.indexOf('#')));
+    await page.getByRole('textbox', { name: 'Your name' }).fill('Ben');
+    await click('Join');
+    await openView(page, 'Run');
+  },
+  async move(server: string): Promise<string | null> {
+    await click('Share');
+    await page.getByText('Network details').click();
+    await page.getByRole('textbox', { name: 'Move to another sync server' }).fill(server);
+    await click('Move');
+    const outcome = await page.getByText(/^(Moved to|Can’t reach that server)/).textContent();
+    await page.keyboard.press('Escape');
+    return outcome;
+  },
+  write: (text: string): Promise<void> => appendToMinutes(page, text),
+  see: (text: string): Promise<void> => minutesOf(page).filter({ hasText: text }).waitFor(),
+  questions: (): Promise<string[]> => questionsAsked(app),
+};
+export type Person = typeof steps;
+
+process.on('message', ([name, ...args]: [keyof Person, ...string[]]) => {
+  (steps[name] as (...given: string[]) => Promise<unknown>)(...args).then(
+    (value) => process.send?.({ value }),
+    async (error: unknown) =>
+      process.send?.({
+        error: `${name}: ${error}\n${await page?.textContent('body').catch(String)}`.slice(0, 2_000),
+      }),
+  );
+});

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import type { LanHost } from '../../../../renderer/platform/host.ts';
+import { followHosting } from '../../../../renderer/session/sharing/follow-hosting.ts';
+import { createRelayService } from '../../../../renderer/session/sharing/relay-service.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import type { LanState } from '../../../../shared/ipc/contract.ts';
+import { testHost, testPage } from '../test-session.ts';
+import { eventually, startTeam } from './team.ts';
+
+test("a host's new address replaces the old one in its meetings, for members too, and in no others", async () => {
+  testPage();
+  const { server, ana, ben, id, invite } = await startTeam();
+  const [moved, foreign] = [`${server.address}?moved`, `${server.address}?foreign`];
+  const other = await ana.create();
+  await (await ana.open(other)).sync.share([foreign]);
+  await ben.join(invite);
+
+  const launchAt = async (relay: string): Promise<void> => {
+    const state = async (): Promise<LanState> => ({ running: true, addresses: [{ page: '', relay }] });
+    const lan: LanHost = { state, start: state, stop: state, setPeerMode: state, onChange: () => () => {} };
+    const services = { library: ana.library, host: { ...testHost(), lan }, now: () => 1 as Instant };
+    followHosting(
+      services,
+      createRelayService(async () => ana.hub),
+    );
+    await eventually(() => ana.library.settings.get('hosting.addresses')).toEqual([relay]);
+  };
+  await launchAt(server.address);
+  await launchAt(moved);
+  expect((await ana.room(other))?.invite.relays).toEqual([foreign]);
+  for (const device of [ana, ben])
+    await eventually(async () => (await device.room(id))?.invite.relays).toEqual([moved]);
+});
