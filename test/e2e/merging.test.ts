@@ -15,7 +15,11 @@ let [host, ines, tomo]: [Page, Page, Page] = [] as never;
 beforeAll(async () => {
   served = await serveApp(0);
   apps = await Promise.all([1, 2, 3].map(() => startApp({ served })));
-  [host, ines, tomo] = (await Promise.all(apps.map((app, i) => app.open(i > 0 ? '#/join' : '')))) as never;
+  [host, ines, tomo] = (await Promise.all(apps.map((app, i) => app.open(i > 0 ? '#/join' : '')))) as [
+    Page,
+    Page,
+    Page,
+  ];
   await host.getByRole('button', { name: /^Start now/ }).click();
   await minutesOf(host).waitFor();
   const invite = await inviteLink(host);
