@@ -47,6 +47,9 @@ export interface ImportResult extends ImportedMeeting {
   readonly earlier?: readonly ImportedMeeting[];
 }
 
+/** Checked before the recognisers run, so that an oversized document is refused quickly. */
+const MOST_PARTS = 50_000;
+
 type Imported = Result<ImportResult, ImportProblem>;
 
 /** Markdown, HTML, plain text, CSV or TSV. Never throws, whatever is in the text. */
@@ -67,6 +70,7 @@ export function importPage(source: PageSource, options: ImportOptions): Imported
 /** Runs the recognisers on what a format reader made. */
 export function importPages(pages: readonly Page[], name: string, options: ImportOptions): Imported {
   return withinLimits(() => {
+    if (pages.some(({ parts }) => parts.length > MOST_PARTS)) return fail(TOO_COMPLEX);
     const filled = pages.filter(
       ({ title, parts }) => title !== '' || parts.some((part) => partText(part).trim() !== ''),
     );

@@ -7,7 +7,7 @@ import { unzipExactly, zipDirectory } from './unzip.ts';
 
 const MAX_XML_MB = 20;
 /** A parsed tag or attribute takes up to a kilobyte. */
-const MOST_MARKUP = 600_000;
+const MOST_MARKUP = 400_000;
 
 export interface OfficePackage {
   readonly parts: ReadonlyMap<string, Uint8Array>;
