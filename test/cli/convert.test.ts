@@ -128,14 +128,17 @@ describe('convert', () => {
     expect(one?.stdout).toBe(two?.stdout);
   });
 
-  test('an existing output is replaced whole, through a link too', () => {
-    const real = file('real.json', 'old');
-    symlinkSync(real, out('link.json'));
-    expect(runQuorum(['convert', input, out('link.json')]).code).toBe(0);
-    expect(readFileSync(real, 'utf8')).toBe(readFileSync(input, 'utf8'));
-  });
+  test.skipIf(process.platform === 'win32')(
+    'an existing output is replaced whole, through a link too',
+    () => {
+      const real = file('real.json', 'old');
+      symlinkSync(real, out('link.json'));
+      expect(runQuorum(['convert', input, out('link.json')]).code).toBe(0);
+      expect(readFileSync(real, 'utf8')).toBe(readFileSync(input, 'utf8'));
+    },
+  );
 
-  test('a replaced file keeps its permissions', () => {
+  test.skipIf(process.platform === 'win32')('a replaced file keeps its permissions', () => {
     const secret = file('secret.json', 'old');
     chmodSync(secret, 0o600);
     expect(runQuorum(['convert', input, secret]).code).toBe(0);
@@ -255,19 +258,22 @@ describe('bad input', () => {
     expect(statSync(pipe).isFIFO()).toBe(true);
   });
 
-  test('an input that may not be read and a folder that may not be written', () => {
-    // Root may read and write anything; a path through a file is refused to everybody.
-    expectRefused(runQuorum(['convert', join(input, 'x.md'), out('x.json')]), /not a folder/u, [
-      'meeting.json',
-    ]);
-    if (process.getuid?.() === 0) return;
-    const secret = file('secret.md', 'x');
-    chmodSync(secret, 0o000);
-    expectRefused(runQuorum(['convert', secret, out('x.json')]), /no permission to read/u, [
-      'meeting.json',
-      'secret.md',
-    ]);
-  });
+  test.skipIf(process.platform === 'win32')(
+    'an input that may not be read and a folder that may not be written',
+    () => {
+      // Root may read and write anything; a path through a file is refused to everybody.
+      expectRefused(runQuorum(['convert', join(input, 'x.md'), out('x.json')]), /not a folder/u, [
+        'meeting.json',
+      ]);
+      if (process.getuid?.() === 0) return;
+      const secret = file('secret.md', 'x');
+      chmodSync(secret, 0o000);
+      expectRefused(runQuorum(['convert', secret, out('x.json')]), /no permission to read/u, [
+        'meeting.json',
+        'secret.md',
+      ]);
+    },
+  );
 
   test('a failed export is one line too, and keeps the file that was there', () => {
     file('x.pdf', 'old');
