@@ -14,11 +14,12 @@ const WRAPPER =
 
 /** Someone at a computer of the laboratory, who takes one step at a time. Their programs end with the laboratory. */
 export function personAt({ namespace }: Computer): Person {
-  const command = [...WRAPPER, process.execPath, join(import.meta.dirname, 'person-process.ts')];
+  // Set inside the wrapper, because xvfb-run cannot handle a space in it.
+  const node = ['env', `TMPDIR=${dirname(temporaryDatabase())}`, process.execPath];
+  const command = [...WRAPPER, ...node, join(import.meta.dirname, 'person-process.ts')];
   const child = spawn('ip', ['netns', 'exec', namespace, ...command], {
     // xvfb-run takes descriptor 3 for itself.
     stdio: ['ignore', 'inherit', 'inherit', 'ignore', 'ipc'],
-    env: { ...process.env, TMPDIR: dirname(temporaryDatabase()) },
   });
   const call = async (step: unknown[]): Promise<unknown> => {
     child.send(step);
