@@ -38,6 +38,8 @@ export function MoveServer(): ReactNode {
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
+        // The button stays enabled meanwhile, so that it keeps the focus.
+        if (outcome.busy) return;
         setOutcome({ busy: true });
         move().then(setOutcome, (error: Error) => setOutcome({ problem: error.message }));
       }}
@@ -50,7 +52,7 @@ export function MoveServer(): ReactNode {
         value={text}
         onChange={setText}
       />
-      <Button type="submit" isDisabled={outcome.busy === true || text.trim() === ''}>
+      <Button type="submit" isDisabled={text.trim() === ''}>
         {outcome.busy ? 'Checking...' : 'Move'}
       </Button>
       <p aria-live="polite" className={outcome.problem && styles.problem}>
