@@ -8,7 +8,7 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
-import { startApp } from './support/app.ts';
+import { type AppOptions, startApp } from './support/app.ts';
 import { exportAs, minutesOf, openView } from './support/meeting.ts';
 
 const FROZEN = join(ROOT, 'test', 'fixtures', 'released-4f8ff74');
@@ -25,7 +25,7 @@ test('the bundle opens whole, with its attachment', async () => {
 });
 
 test('database 6 with document schema 1 opens whole, with its attachment and history', async () => {
-  const page = await openDatabase();
+  const page = await openProfile(await unpackDatabase());
   await page.getByRole('link', { name: 'Platform leads, spring review' }).first().click();
   await expectContent(page);
   await expectAttachment(page);
@@ -36,6 +36,48 @@ test('database 6 with document schema 1 opens whole, with its attachment and his
   await version.getByText(MINUTES).waitFor();
   expect(await version.textContent()).not.toContain('Written after the named version.');
 });
+
+test('a kill between the backup and the upgrade loses nothing', async () => {
+  const stored = await unpackDatabase();
+  await killWhileWriting(await openProfile(stored), 'updates');
+  const page = await openProfile(stored);
+  await page.getByRole('link', { name: 'Platform leads, spring review' }).first().click();
+  await expectContent(page);
+  await page.goto(page.url().replace(/publish.*$/, 'history'));
+  const backup = page.getByRole('option').filter({ hasText: 'Before the format upgrade' });
+  await backup.click();
+  expect(await backup.count()).toBe(1);
+  await page.getByRole('radio', { name: 'Whole' }).click();
+  await page.getByRole('main', { name: 'Version' }).getByText('Written after the named version.').waitFor();
+}, 180_000);
+
+/** Opens the meeting, freezes the page inside its first write to `table`, and ends the browser with SIGKILL. */
+async function killWhileWriting(page: Page, table: string): Promise<void> {
+  const link = page.getByRole('link', { name: 'Platform leads, spring review' }).first();
+  const address = await link.evaluate((element: HTMLAnchorElement) => element.href);
+  const context = page.context();
+  const system = await context.browser()?.newBrowserCDPSession();
+  const processes = (await system?.send('SystemInfo.getProcessInfo'))?.processInfo ?? [];
+  const browser = processes.find(({ type }) => type === 'browser');
+  if (!browser) throw new Error('The browser process was not found');
+  const session = await context.newCDPSession(page);
+  await session.send('Debugger.enable');
+  const paused = new Promise((resolve) => session.once('Debugger.paused', resolve));
+  await page.evaluate(`{
+    const add = IDBObjectStore.prototype.add;
+    IDBObjectStore.prototype.add = function (...args) {
+      const request = add.apply(this, args);
+      if (this.name === '${table}') debugger;
+      return request;
+    };
+    location.href = ${JSON.stringify(address)};
+  }`);
+  await paused;
+  const closed = context.waitForEvent('close');
+  // Playwright starts each browser in a process group of its own.
+  process.kill(-browser.id, 'SIGKILL');
+  await closed;
+}
 
 async function importFile(name: string): Promise<Page> {
   const app = await startApp();
@@ -51,7 +93,7 @@ async function importFile(name: string): Promise<Page> {
   return page;
 }
 
-async function openDatabase(): Promise<Page> {
+async function unpackDatabase(): Promise<AppOptions> {
   const profile = mkdtempSync(join(tmpdir(), 'quorum-released-'));
   onTestFinished(() => rmSync(profile, { recursive: true, force: true }));
   const cwd = join(profile, 'Default');
@@ -60,7 +102,11 @@ async function openDatabase(): Promise<Page> {
   // The port is part of the origin that the stored database belongs to.
   const served = await serveApp(4799);
   onTestFinished(() => served.close());
-  const app = await startApp({ served, profile });
+  return { served, profile };
+}
+
+async function openProfile(options: AppOptions): Promise<Page> {
+  const app = await startApp(options);
   onTestFinished(() => app.close());
   return app.open('#/meetings');
 }
