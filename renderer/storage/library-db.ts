@@ -7,6 +7,7 @@ import type { RegisterLines } from '../../shared/domain/registers/register-lines
 import type { Passage } from '../../shared/domain/search/passages.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { MeetingFacts } from './meeting-summary.ts';
+import { singleWriter } from './single-writer.ts';
 import type { SnapshotKind, VersionFacts } from './version-policy.ts';
 
 /** A meeting that is kept here. What a list shows of it is in `summaries`. */
@@ -186,6 +187,7 @@ export class LibraryDb extends Dexie {
     this.version(3).stores({ registers: 'id', passages: 'id' });
     this.version(4).stores({ pieces: '[file+index+sha256], at' });
     this.version(5).stores({ brought: '[meeting+sha256], sha256' }).upgrade(guessBrought);
+    this.use(singleWriter('brought'));
     // Sizes are read without the files.
     this.version(SCHEMA).stores({ blobs: 'sha256, [sha256+size]' });
     // When a newer app in another window upgrades the library, Dexie closes this connection. By itself it would then

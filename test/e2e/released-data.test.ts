@@ -37,19 +37,26 @@ test('database 6 with document schema 1 opens whole, with its attachment and his
   expect(await version.textContent()).not.toContain('Written after the named version.');
 });
 
-test('a kill between the backup and the upgrade loses nothing', async () => {
-  const stored = await unpackDatabase();
-  await killWhileWriting(await openProfile(stored), 'updates');
-  const page = await openProfile(stored);
-  await page.getByRole('link', { name: 'Platform leads, spring review' }).first().click();
-  await expectContent(page);
-  await page.goto(page.url().replace(/publish.*$/, 'history'));
-  const backup = page.getByRole('option').filter({ hasText: 'Before the format upgrade' });
-  await backup.click();
-  expect(await backup.count()).toBe(1);
-  await page.getByRole('radio', { name: 'Whole' }).click();
-  await page.getByRole('main', { name: 'Version' }).getByText('Written after the named version.').waitFor();
-}, 180_000);
+test.each([
+  ['during the backup', 'keptBytes'],
+  ['between the backup and the upgrade', 'updates'],
+])(
+  'a kill %s loses nothing',
+  async (_, table) => {
+    const stored = await unpackDatabase();
+    await killWhileWriting(await openProfile(stored), table);
+    const page = await openProfile(stored);
+    await page.getByRole('link', { name: 'Platform leads, spring review' }).first().click();
+    await expectContent(page);
+    await page.goto(page.url().replace(/publish.*$/, 'history'));
+    const backup = page.getByRole('option').filter({ hasText: 'Before the format upgrade' });
+    await backup.click();
+    expect(await backup.count()).toBe(1);
+    await page.getByRole('radio', { name: 'Whole' }).click();
+    await page.getByRole('main', { name: 'Version' }).getByText('Written after the named version.').waitFor();
+  },
+  180_000,
+);
 
 /** Opens the meeting, freezes the page inside its first write to `table`, and ends the browser with SIGKILL. */
 async function killWhileWriting(page: Page, table: string): Promise<void> {
