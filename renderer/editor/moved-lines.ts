@@ -29,6 +29,8 @@ export function wholeLines(slice: Slice, { state }: EditorView): Slice {
   const lines = isWhole ? doc.slice(line.pos, end) : taken;
   if (isWhole && lines.openStart === 0) return lines;
   const content = withStart(taken.content);
+  // Words of a nested bullet are just words: they do not bring an empty outline along.
+  if ($from.sameParent($to) && content.size > taken.content.size) return doc.slice(from, to);
   return isWhole || content.size > taken.content.size ? new Slice(content, 0, taken.openEnd) : taken;
 }
 

@@ -82,6 +82,7 @@ function* checkWords(start: View, edits: readonly Edit[], merged: View) {
 function* checkSentences(start: View, edits: readonly Edit[], merged: View) {
   const views = [start, ...edits.flatMap((edit) => edit.views)];
   const seenPairs = views.flatMap(({ lines }) => pairsIn(lines));
+  const there = wordsIn(merged);
   const required = pairsIn(start.lines);
   const [cutAfter, cutBefore] = [new Set<string>(), new Set<string>()];
   const spread = (word: string, side: 0 | 1, seen: Set<string>, done = new Set([word])) => {
@@ -108,13 +109,15 @@ function* checkSentences(start: View, edits: readonly Edit[], merged: View) {
     for (const [a, b] of changed) {
       spread(a, 0, kept);
       spread(b, 1, kept);
+      // Where a word beside the cut was deleted, its neighbours and its replacement are beside the cut.
+      if (!there.has(a)) for (const [x, y] of seenPairs) if (y === a) spread(x, 0, kept);
+      if (!there.has(b)) for (const [x, y] of seenPairs) if (x === b) spread(y, 1, kept);
     }
     // Words typed before a line's first word stay with the line's start, which Enter or a cut there may leave behind.
     const [first = ''] = edit.at;
     const isOwn = (view: View) => view.lines.some((line) => line[0] === first);
     if (kept.has(first) && (edit.command.leavesStart || !edit.views.every(isOwn))) spread(first, 1, kept);
   }
-  const there = wordsIn(merged);
   for (const [a, b] of required)
     if (there.has(a) && there.has(b) && !inOrder(merged, a, b) && !(cutAfter.has(a) && cutBefore.has(b)))
       yield `${a}and ${b}were parted`;

@@ -92,6 +92,13 @@ const CLEAN: readonly [name: string, start: string[], a: Act, b: Act, merged: st
     add('two', '!'),
     ['- one', '  - subtwo! words here'],
   ],
+  [
+    'a word moved out of a nested bullet',
+    ['- one', '  - big sub', 'the end'],
+    (a) => a.select('big ').clip('cut').before('end').clip('paste'),
+    add('end', '!'),
+    ['- one', '  - sub', 'the big end!'],
+  ],
   ['the same deletion', ['was not so'], remove('not '), remove('not '), ['was so']],
   [
     'one emoji for its neighbour',
