@@ -1,7 +1,7 @@
 // Lines that were cut and stand nowhere now. The first paste puts them back as what they were, with their ids, also into
 // another text of the meeting; each further paste, and every copy, makes new ones.
 
-import { type Fragment, type Node, Slice } from '@tiptap/pm/model';
+import { Fragment, type Node, Slice } from '@tiptap/pm/model';
 import { TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import type * as Y from 'yjs';
@@ -30,7 +30,8 @@ export function wholeLines(slice: Slice, { state }: EditorView): Slice {
   if (isWhole && lines.openStart === 0) return lines;
   const content = withStart(taken.content);
   // Words of a nested bullet are just words: they do not bring an empty outline along.
-  if ($from.sameParent($to) && content.size > taken.content.size) return doc.slice(from, to);
+  if ($from.sameParent($to) && content.size > taken.content.size)
+    return new Slice(Fragment.from($from.parent.cut($from.parentOffset, $to.parentOffset)), 1, 1);
   return isWhole || content.size > taken.content.size ? new Slice(content, 0, taken.openEnd) : taken;
 }
 

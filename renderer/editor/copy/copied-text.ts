@@ -6,7 +6,6 @@ import { onlyWords } from '../line-nodes.ts';
 import { enteredNodes, labelOf } from './labels.ts';
 
 export function copiedText(slice: Slice): string {
-  if (slice.content.firstChild?.isInline) return textOf(slice.content);
   const words = slice.openStart > 0 ? onlyWords(slice.content) : null;
   if (words) return textOf(words);
   const entered = enteredNodes(slice);
