@@ -12,7 +12,9 @@ interface Expected {
   readonly actions?: { text: string; assignees: string[]; due?: string }[];
 }
 
-const EXPECTED: Record<string, Expected> = JSON.parse(new TextDecoder().decode(documentBytes('expected.json')));
+const EXPECTED: Record<string, Expected> = JSON.parse(
+  new TextDecoder().decode(documentBytes('expected.json')),
+);
 
 test.each(Object.entries(EXPECTED))('%s', async (name, expected) => {
   const { why, title = '', people, words = [], decisions, actions, ...exact } = expected;
@@ -22,7 +24,9 @@ test.each(Object.entries(EXPECTED))('%s', async (name, expected) => {
   if (people) expect(summary.people.toSorted()).toEqual(people.toSorted());
   if (decisions) expect(summary.decisions).toEqual(decisions.map((part) => expect.stringContaining(part)));
   if (actions) {
-    const lines = actions.map(({ text, assignees, due = '' }) => `^open ${assignees.join(', ')}: .*${text}.*${due}`);
+    const lines = actions.map(
+      ({ text, assignees, due = '' }) => `^open ${assignees.join(', ')}: .*${text}.*${due}`,
+    );
     expect(summary.actions).toEqual(lines.map((line) => expect.stringMatching(line)));
   }
   for (const part of words) expect(JSON.stringify(opened.record)).toContain(part);

@@ -13,7 +13,11 @@ export function documentBytes(name: string): Uint8Array {
   return readFileSync(new URL(`../../fixtures/import/${name}`, import.meta.url));
 }
 
-export async function importDocument(name: string, content: string | Uint8Array, options: Partial<ImportOptions> = {}): Promise<OpenedFile> {
+export async function importDocument(
+  name: string,
+  content: string | Uint8Array,
+  options: Partial<ImportOptions> = {},
+): Promise<OpenedFile> {
   const bytes = typeof content === 'string' ? Buffer.from(content) : content;
   const result = await importFile(name, bytes, { ...importOptions(), ...options });
   if (!result.ok) throw new Error(`${result.error.code}: ${result.error.message}`);
@@ -21,8 +25,11 @@ export async function importDocument(name: string, content: string | Uint8Array,
 }
 
 export function summaryOf({ record }: ImportedMeeting) {
-  const items = agendaItems(record.days).filter(({ title }) => !['Action items', 'Decisions'].includes(title));
-  const named = (...kinds: string[]): string[] => record.people.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
+  const items = agendaItems(record.days).filter(
+    ({ title }) => !['Action items', 'Decisions'].includes(title),
+  );
+  const named = (...kinds: string[]): string[] =>
+    record.people.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
   return {
     title: record.meta.title,
     date: record.days[0]?.date,
