@@ -11,6 +11,7 @@ export const CHROMIUM_FLAGS: readonly string[] = [
   '--disable-quic',
   '--no-first-run',
   '--disable-background-networking',
+  disableFeatures(),
   '--disable-component-update',
   '--disable-sync',
 ];
@@ -73,4 +74,16 @@ function install(packages: readonly string[]): void {
     stdio: ['ignore', 'ignore', 2],
     env,
   });
+}
+
+/** Chromium reads only the last such flag, so it repeats what Playwright's own turns off. */
+export function disableFeatures(...more: readonly string[]): string {
+  const features = [
+    'AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,PaintHolding,ThirdPartyStoragePartitioning',
+    'HttpsUpgrades,HttpsFirstBalancedModeAutoEnable,AvoidCorsURLLoaderRestartOnRedirect',
+    'LensOverlay,MediaRouter,OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch',
+    // The address bar's pop-ups are web pages, which each headless window would load too.
+    'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,InitialWebUI,PreloadTopChromeWebUI',
+  ];
+  return `--disable-features=${[...features, ...more].join()}`;
 }

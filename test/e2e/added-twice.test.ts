@@ -1,16 +1,18 @@
 // Two people add the same person, day and next meeting while one of them is offline.
+
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
+import { disableFeatures } from '../../build/scripts/tools.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { collectRegisters } from '../../shared/domain/registers/registers.ts';
 import { startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
 import { appendToMinutes, exportAs, inviteLink, minutesOf, openView } from './support/meeting.ts';
 
-const LOOPBACK = ['--allow-loopback-in-peer-connection', '--disable-features=WebRtcHideLocalIpsWithMdns'];
+const LOOPBACK = ['--allow-loopback-in-peer-connection', disableFeatures('WebRtcHideLocalIpsWithMdns')];
 const NAME = 'Xenia Quill';
 
 test('a person, a day and a next meeting that both added are there once', async () => {

@@ -1,16 +1,18 @@
 // Two people with a browser each and one meeting: an invite goes from one to the other, both write, one goes offline, one
 // reloads, one leaves. What the screens say of it is true at every step.
+
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
+import { disableFeatures } from '../../build/scripts/tools.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
 
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
 /** Between browsers of one computer, which has no other network here. */
-const LOOPBACK = ['--allow-loopback-in-peer-connection', '--disable-features=WebRtcHideLocalIpsWithMdns'];
+const LOOPBACK = ['--allow-loopback-in-peer-connection', disableFeatures('WebRtcHideLocalIpsWithMdns')];
 
 let served: ServedApp;
 let apps: App[];

@@ -1,5 +1,6 @@
 // A page of test/ that shows one part of the app with another peer or a chosen clock beside it: bundled as the app is,
 // served under the app's policy, in a real Chromium.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +8,7 @@ import { type Browser, chromium } from 'playwright-core';
 import { build, type InlineConfig } from 'vite';
 import { ROOT } from '../../../build/scripts/project.ts';
 import { serveApp } from '../../../build/scripts/serve.ts';
-import { CHROMIUM_FLAGS, findChromium } from '../../../build/scripts/tools.ts';
+import { CHROMIUM_FLAGS, disableFeatures, findChromium } from '../../../build/scripts/tools.ts';
 
 export interface BundledPage {
   readonly url: string;
@@ -18,7 +19,7 @@ export interface BundledPage {
 /** For pages whose peers meet over loopback: by default Chromium keeps both the interface and its address back. */
 export const PEER_FLAGS: readonly string[] = [
   '--allow-loopback-in-peer-connection',
-  '--disable-features=WebRtcHideLocalIpsWithMdns',
+  disableFeatures('WebRtcHideLocalIpsWithMdns'),
 ];
 
 /** `root` is the folder with the page's index.html, from the project's root. `config`: where it is not bundled as the app is. */

@@ -1,16 +1,17 @@
 // Chromium as the tests of the network start it: at home on loopback or inside a computer of the laboratory.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type BrowserContext, type BrowserContextOptions, chromium } from 'playwright-core';
-import { CHROMIUM_FLAGS, findChromium } from '../../../build/scripts/tools.ts';
+import { CHROMIUM_FLAGS, disableFeatures, findChromium } from '../../../build/scripts/tools.ts';
 import type { Computer } from './lab.ts';
 import { cpuSecondsOf } from './processes.ts';
 
 // Names of `.local` instead of addresses need multicast, which this network has not; a page in the background must go on
 // as one in front; and what runs on the same machine finds itself over loopback.
 const NETWORK_FLAGS = [
-  '--disable-features=WebRtcHideLocalIpsWithMdns,LocalNetworkAccessChecks',
+  disableFeatures('WebRtcHideLocalIpsWithMdns', 'LocalNetworkAccessChecks'),
   '--allow-loopback-in-peer-connection',
   '--disable-background-timer-throttling',
   '--disable-backgrounding-occluded-windows',

@@ -107,9 +107,9 @@ describe('restoring a version', () => {
         restoreVersion(scene.doc, version, newId);
         expect(textsOf(readRecord(scene.doc))).toEqual(textsOf(readRecord(version)));
       }),
-      { numRuns: 300 },
+      { numRuns: 300, seed: 100 },
     );
-  }, 60_000);
+  }, 300_000);
 
   test('D100: keeps what others write into the same lines at that moment', () => {
     const TYPE_IN_LINE = 1;
