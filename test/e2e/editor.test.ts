@@ -738,7 +738,7 @@ describe('what the editor does not know', () => {
     await type('words');
     await page.evaluate(() => window.peer.show('read-only'));
     await page.getByText('words').waitFor();
-    expect(await page.locator('[contenteditable]').count()).toBe(0);
+    await expect.poll(() => page.locator('[contenteditable]').count()).toBe(0);
   });
 });
 

@@ -48,7 +48,7 @@ test('a returned file merges, and one without history asks', { timeout: 120_000 
   await openFile(anna, zipSync(unzipSync(returned, { filter: ({ name }) => !name.startsWith('history/') })));
   await anna.getByRole('heading', { name: /^You already have/ }).waitFor();
   await anna.getByRole('button', { name: 'Import as a separate copy' }).click();
-  await anna.getByRole('button', { name: 'Import this meeting' }).click();
+  await anna.getByRole('button', { name: 'Import a second copy' }).click();
   await openView(anna, 'Run');
   await expect.poll(() => minutesOf(anna).textContent()).toContain('From Ben.');
   expect(await minutesOf(anna).textContent()).not.toContain('From Anna.');

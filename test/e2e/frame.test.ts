@@ -128,17 +128,16 @@ describe('keys', () => {
     await page.getByRole('heading', { level: 1 }).waitFor();
     // A focus that no press gave; react-aria takes it for a screen reader's, and is slower then to move it.
     await page.evaluate(() => document.querySelector('button')?.focus());
-    const hasFocus = page.evaluate(
-      () =>
-        new Promise((resolve) => {
-          new MutationObserver(() => {
-            const field = document.querySelector('[role=dialog] input');
-            if (field) resolve(document.activeElement === field);
-          }).observe(document.body, { childList: true, subtree: true });
-        }),
-    );
+    const watching = await page.evaluateHandle(() => ({
+      hasFocus: new Promise((resolve) => {
+        new MutationObserver(() => {
+          const field = document.querySelector('[role=dialog] input');
+          if (field) resolve(document.activeElement === field);
+        }).observe(document.body, { childList: true, subtree: true });
+      }),
+    }));
     await page.keyboard.press('ControlOrMeta+k');
-    expect(await hasFocus).toBe(true);
+    expect(await watching.evaluate(({ hasFocus }) => hasFocus)).toBe(true);
   });
 
   test('typed after Ctrl K over another dialog are for the palette as well', async () => {
