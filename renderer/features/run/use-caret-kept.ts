@@ -12,7 +12,7 @@ export interface CaretKept {
 
 export function useCaretKept(item: ItemId): CaretKept {
   const place = useRef<HTMLElement>(null);
-  const written = useRef<ItemId | null>(null);
+  const written = useRef<ItemId | 'moving' | null>(null);
 
   useEffect(() => {
     // The text that goes away takes the focus with it without a word, so the last that is heard of it is its coming.
@@ -35,6 +35,8 @@ export function useCaretKept(item: ItemId): CaretKept {
     const selection = getSelection();
     selection?.selectAllChildren(text);
     selection?.collapseToEnd();
+    // A move straight back, within this frame, takes the caret along too.
+    written.current = 'moving';
     // Not heard of by `look`, which begins to listen after the text is there. One frame later the text is there to stay.
     requestAnimationFrame(() => {
       if (document.activeElement === text) written.current = item;
