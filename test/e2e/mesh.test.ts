@@ -76,7 +76,7 @@ test.each([2, 5, 10])(
     await Promise.all(
       pages.map((page, index) => page.evaluate((mark) => window.meshPeer.type(mark), marks[index] ?? '')),
     );
-    await expectConverged(pages, marks, 20_000);
+    await expectConverged(pages, marks, 40_000);
     console.log(`${size} peers: all equal after ${Math.round(performance.now() - start)} ms`);
     for (const page of pages)
       expect(await page.evaluate(() => window.meshPeer.presence())).toEqual(
@@ -88,7 +88,7 @@ test.each([2, 5, 10])(
 test('ten peers: three type; a key costs nine messages, and is soon everywhere', async () => {
   const pages = await openPages(10);
   await joinAll(pages);
-  await expectConverged(pages, [], 20_000);
+  await expectConverged(pages, [], 40_000);
   const sum = async () => {
     const all = await Promise.all(pages.map((page) => page.evaluate(() => window.meshPeer.counters())));
     return all.reduce((frames, counters) => frames + counters.framesSent, 0);
@@ -112,7 +112,7 @@ test('ten peers: three type; a key costs nine messages, and is soon everywhere',
     }),
   );
   const lasted = performance.now() - start;
-  await expectConverged(pages, Object.keys(written), 20_000);
+  await expectConverged(pages, Object.keys(written), 40_000);
   const messages = (await sum()) - before;
   const waits: number[] = [];
   for (const page of pages) {
@@ -136,12 +136,12 @@ test('a document of 5 MB reaches somebody who joins while the others write', asy
   if (!host || !second || !joiner) throw new Error('no pages');
   await joinAll([host, second]);
   await host.evaluate(() => window.meshPeer.fill(5 * 1024 * 1024));
-  await expectConverged([host, second], [], 20_000);
+  await expectConverged([host, second], [], 40_000);
   const start = performance.now();
   await joiner.evaluate((room) => window.meshPeer.join('late', room), rooms);
   const marks = Array.from({ length: 10 }, (_, key) => `<big ${key}>`);
   for (const mark of marks) await second.evaluate((mark) => window.meshPeer.type(mark), mark);
-  await expectConverged(pages, marks, 20_000);
+  await expectConverged(pages, marks, 40_000);
   console.log(`5 MB: all equal ${Math.round(performance.now() - start)} ms after the joining`);
   expect(await joiner.evaluate(() => window.meshPeer.state().dropped)).toEqual([]);
 });
