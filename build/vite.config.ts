@@ -21,7 +21,7 @@ export default defineConfig({
   cacheDir: `${root}node_modules/.vite`,
   plugins: [
     yWebrtcTransport(),
-    { ...optimizeLocales.vite({ locales: ['en-US'] }), enforce: 'pre' },
+    { ...optimizeLocales.vite({ locales: ['en-US', 'de-DE', 'fr-FR', 'es-ES'] }), enforce: 'pre' },
     react(),
     pdfData(`${root}node_modules/pdfjs-dist`),
     pdfFonts(),

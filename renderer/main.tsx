@@ -25,6 +25,7 @@ import { openLibrary } from './storage/library.ts';
 import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
 import { libraryName, setLibraryName } from './storage/library-name.ts';
 import { saveProblem } from './storage/save-problem.ts';
+import { switchLanguage } from './ui/language.ts';
 
 const host = createHost();
 
@@ -42,7 +43,11 @@ async function start(root: HTMLElement): Promise<void> {
     loadIdentity(library.settings, newId),
   ]);
   applyLook(document.documentElement, preferences.getState());
-  preferences.subscribe((next) => applyLook(document.documentElement, next));
+  preferences.subscribe((next, before) => {
+    applyLook(document.documentElement, next);
+    if (next.language !== before.language) void switchLanguage(next.language);
+  });
+  await switchLanguage(preferences.getState().language);
   const me = { ...identity, name: '' };
   const relays = createRelayService(async () =>
     (await import('./session/sharing/sync-hub.ts')).createSyncHub(library, host),
@@ -68,6 +73,7 @@ const root = document.getElementById('root');
 if (!root) throw new Error('The page has no #root');
 start(root).catch(async (error: unknown) => {
   console.error(error);
+  await switchLanguage(null);
   const { code, advice, detail } = saveProblem(error);
   const name = `${DATABASE_NAME}-${now()}`;
   const backups = code === 'storage-broken' && backupsOf(name);

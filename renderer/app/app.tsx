@@ -2,6 +2,7 @@
 
 import { LucideProvider } from 'lucide-react';
 import { useCallback, useMemo, useState } from 'react';
+import { I18nProvider } from 'react-aria-components/I18nProvider';
 import { Router } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
 import { useStore } from 'zustand';
@@ -13,6 +14,7 @@ import { useLibraryActs } from '../features/library/use-library-acts.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { toWrite } from '../session/run/to-write.ts';
 import { type Services, ServicesProvider, useServices } from '../session/services.tsx';
+import { languageStore } from '../ui/language.ts';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import { LiveRegion } from '../ui/live-region.tsx';
 import { ToastProvider } from '../ui/toast.tsx';
@@ -53,6 +55,7 @@ export interface AppProps {
 
 export function App({ services, preferences }: AppProps) {
   const { name, zone, suggestions } = useStore(preferences);
+  const language = useStore(languageStore, (state) => state.language);
   const current = useMemo(
     () => ({
       ...services,
@@ -65,15 +68,17 @@ export function App({ services, preferences }: AppProps) {
   return (
     <LucideProvider size={16} strokeWidth={1.75}>
       <ServicesProvider services={current}>
-        <ToastProvider>
-          <Router hook={useHashLocation}>
-            <CurrentMeetingProvider>
-              <ViewCommandsProvider>
-                <Shown preferences={preferences} />
-              </ViewCommandsProvider>
-            </CurrentMeetingProvider>
-          </Router>
-        </ToastProvider>
+        <I18nProvider locale={language}>
+          <ToastProvider>
+            <Router hook={useHashLocation}>
+              <CurrentMeetingProvider>
+                <ViewCommandsProvider>
+                  <Shown key={language} preferences={preferences} />
+                </ViewCommandsProvider>
+              </CurrentMeetingProvider>
+            </Router>
+          </ToastProvider>
+        </I18nProvider>
         <LiveRegion />
       </ServicesProvider>
     </LucideProvider>

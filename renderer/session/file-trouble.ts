@@ -1,6 +1,6 @@
 // Why a file does not come, for the person who waits for it.
 
-import { shownName } from '../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../shared/i18n/display-names.ts';
 import { saveProblem } from '../storage/save-problem.ts';
 import type { FileTrouble } from '../sync/blobs/exchange-types.ts';
 

@@ -1,5 +1,6 @@
 import { Pencil, UserRound } from 'lucide-react';
-import { initials, type PeerMark, peerColour, shownName } from '../../shared/domain/people/peer-colour.ts';
+import { initials, type PeerMark, peerColour } from '../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../shared/i18n/display-names.ts';
 import styles from './avatar.module.css';
 import { cx } from './cx.ts';
 

@@ -7,6 +7,7 @@ import { Label } from 'react-aria-components/Label';
 import { ListBox } from 'react-aria-components/ListBox';
 import { Popover } from 'react-aria-components/Popover';
 import { Text } from 'react-aria-components/Text';
+import { t } from '../../shared/i18n/translate.ts';
 import { cx } from './cx.ts';
 import field from './field.module.css';
 import styles from './list-box.module.css';
@@ -83,7 +84,7 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
           <Popover className={styles.popover ?? ''} offset={4}>
             <ListBox<Choice<Id>>
               className={styles.list ?? ''}
-              renderEmptyState={() => <div className={styles.empty}>Nothing found</div>}
+              renderEmptyState={() => <div className={styles.empty}>{t('common.nothingFound')}</div>}
             >
               {(item) => <ChoiceItem item={item} />}
             </ListBox>

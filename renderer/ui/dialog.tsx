@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { Dialog as RacDialog } from 'react-aria-components/Dialog';
 import { Heading } from 'react-aria-components/Heading';
 import { Modal, ModalOverlay } from 'react-aria-components/Modal';
+import { t } from '../../shared/i18n/translate.ts';
 import { IconButton } from './button.tsx';
 import { cx } from './cx.ts';
 import styles from './dialog.module.css';
@@ -46,7 +47,7 @@ export function Dialog(props: DialogProps) {
                   {title}
                 </Heading>
                 <IconButton
-                  label="Close"
+                  label={t('common.close')}
                   icon={<X size={16} />}
                   hideTooltip
                   onPress={() => props.onOpenChange(false)}

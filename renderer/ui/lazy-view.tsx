@@ -2,6 +2,7 @@
 // is on screen, React holds back what replaces it for 300 ms, twice on the way into a meeting (measured: 600 of 925 ms).
 
 import { type ComponentType, type ReactNode, useCallback, useEffect, useState } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { Button } from './button.tsx';
 import { Empty } from './empty.tsx';
 
@@ -85,9 +86,9 @@ function NotFetched({ onAgain }: { readonly onAgain: () => void }) {
   return (
     <div role="alert">
       <Empty
-        title="This part of Quorum could not be fetched."
-        text="The computer that it comes from does not answer. What you wrote is saved here."
-        action={<Button onPress={onAgain}>Try again</Button>}
+        title={t('common.notLoaded')}
+        text={t('common.notLoadedHint')}
+        action={<Button onPress={onAgain}>{t('common.tryAgain')}</Button>}
       />
     </div>
   );

@@ -1,4 +1,5 @@
 import { Meter as RacMeter } from 'react-aria-components/Meter';
+import { t } from '../../shared/i18n/translate.ts';
 import { cx } from './cx.ts';
 import styles from './meter.module.css';
 
@@ -17,7 +18,7 @@ export function Meter(props: {
       aria-label={props.label}
       value={value}
       maxValue={Math.max(max, 1)}
-      valueLabel={props.valueText ?? `${value} of ${max}`}
+      valueLabel={props.valueText ?? t('common.partOf', { part: value, total: max })}
       className={cx(styles.meter, props.className)}
     >
       {({ percentage }) => (

@@ -1,3 +1,4 @@
+import { t } from '../../shared/i18n/translate.ts';
 import { TextField, type TextFieldProps } from './text-field.tsx';
 
 /** Asks who one is: the same words wherever it is asked. */
@@ -9,8 +10,8 @@ export function NameField(
 ) {
   return (
     <TextField
-      label="Your name"
-      description="Others see it beside what you write."
+      label={t('common.yourName')}
+      description={t('common.yourNameHint')}
       maxLength={200}
       autoComplete="name"
       {...props}

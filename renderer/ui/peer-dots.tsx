@@ -1,4 +1,6 @@
-import { type PeerMark, shownName } from '../../shared/domain/people/peer-colour.ts';
+import type { PeerMark } from '../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../shared/i18n/display-names.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { cx } from './cx.ts';
 import styles from './peer-dots.module.css';
 
@@ -23,7 +25,7 @@ export function PeerDots({ people }: { readonly people: readonly PeerDot[] }) {
           <i key={user} className={cx(styles[`peer${colour}`], ringed && styles.ringed)} />
         ))}
         {rest > 0 && <span aria-hidden>+{rest}</span>}
-        <span className="visually-hidden">(here: {names})</span>
+        <span className="visually-hidden">{t('common.here', { names })}</span>
       </span>
     </>
   );

@@ -6,6 +6,7 @@ import { Fragment, type ReactNode } from 'react';
 import { formatDate } from '../../shared/domain/calendar/display.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { findPerson } from '../../shared/domain/people/aliases.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { LINE_KINDS, remarkState } from '../../shared/text/line-kinds.ts';
 import type {
   ActionItemNode,
@@ -82,7 +83,7 @@ function BlockView({ block, people }: { readonly block: RichBlock; readonly peop
         <div className={cx(styles.line, styles.decision)} dir="auto">
           <Diamond size={14} />
           <div>
-            <bdi className={styles.kind}>Decision</bdi> {inline(block.content)}
+            <bdi className={styles.kind}>{t('common.decision')}</bdi> {inline(block.content)}
           </div>
         </div>
       );
@@ -132,12 +133,12 @@ function RemarkLine({ remark }: { readonly remark: RemarkNode }) {
   );
 }
 
-const STATUS: Readonly<Record<ActionItemNode['attrs']['status'], { label: string; tone: Tone }>> = {
-  open: { label: 'Open', tone: 'neutral' },
-  'in-progress': { label: 'In progress', tone: 'accent' },
-  done: { label: 'Done', tone: 'ok' },
-  deferred: { label: 'Deferred', tone: 'warn' },
-  cancelled: { label: 'Cancelled', tone: 'neutral' },
+const TONES: Readonly<Record<ActionItemNode['attrs']['status'], Tone>> = {
+  open: 'neutral',
+  'in-progress': 'accent',
+  done: 'ok',
+  deferred: 'warn',
+  cancelled: 'neutral',
 };
 
 function ActionLine({
@@ -158,7 +159,7 @@ function ActionLine({
       <div>
         <bdi>
           {who && <span className={styles.who}>{who}</span>}
-          {helped && `, with ${helped}`}
+          {helped && `, ${t('common.with', { names: helped })}`}
         </bdi>
         {(who || helped) && ': '}
         {action.content.map((part, index) =>
@@ -178,7 +179,7 @@ function ActionLine({
       {status === 'open' && due ? (
         <Chip>{formatDate(due, 'short')}</Chip>
       ) : (
-        <Chip tone={STATUS[status].tone}>{STATUS[status].label}</Chip>
+        <Chip tone={TONES[status]}>{t(`common.status.${status}`)}</Chip>
       )}
     </div>
   );

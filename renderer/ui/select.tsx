@@ -5,6 +5,7 @@ import { ListBox, ListBoxItem } from 'react-aria-components/ListBox';
 import { Popover } from 'react-aria-components/Popover';
 import { Select as RacSelect, SelectValue } from 'react-aria-components/Select';
 import { Text } from 'react-aria-components/Text';
+import { t } from '../../shared/i18n/translate.ts';
 import { cx } from './cx.ts';
 import field from './field.module.css';
 import styles from './list-box.module.css';
@@ -38,7 +39,7 @@ export function Select<Id extends string>(props: SelectProps<Id>) {
         const chosen = items.find((item) => item.id === key);
         if (chosen) onChange(chosen.id);
       }}
-      placeholder={props.placeholder ?? 'Choose'}
+      placeholder={props.placeholder ?? t('common.choose')}
       isDisabled={props.isDisabled ?? false}
       autoFocus={props.autoFocus ?? false}
       className={cx(field.field, props.className)}

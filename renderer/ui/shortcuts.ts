@@ -7,6 +7,7 @@ export interface KeyPlatform {
   readonly isDesktop: boolean;
 }
 
+// i18n-ignore: key bindings, which keyNames translates
 export function shortcutsFor({ isMac, isDesktop }: KeyPlatform) {
   // On a Mac, Option with a letter types a character.
   const own = (key: string): string => `${isMac ? 'Control' : 'Alt'} Shift ${key}`;
@@ -53,6 +54,7 @@ export const IS_MAC: boolean =
 export const KEYS = shortcutsFor({ isMac: IS_MAC, isDesktop: 'desktop' in globalThis });
 
 const NAMED: Readonly<Record<string, string>> = { Ctrl: '$mod', Up: 'ArrowUp', Down: 'ArrowDown' };
+// i18n-ignore: values of KeyboardEvent.code
 const CODES: Readonly<Record<string, string>> = {
   '=': 'Equal',
   '-': 'Minus',

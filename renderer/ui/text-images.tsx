@@ -4,6 +4,7 @@
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { AttachmentId } from '../../shared/domain/ids.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import styles from './text-images.module.css';
 
 export interface TextImage {
@@ -25,7 +26,13 @@ export interface TextImages {
   keep(files: readonly File[], place: Element): Promise<readonly AttachmentId[]>;
 }
 
-export const NO_IMAGE: TextImage = { url: '', words: 'Image', canFetch: false };
+export const NO_IMAGE: TextImage = {
+  url: '',
+  get words() {
+    return t('common.image');
+  },
+  canFetch: false,
+};
 
 const NONE: TextImages = {
   watch: (_id, onChange) => {
@@ -67,7 +74,7 @@ export function TextImageView({ file, alt, width }: TextImageViewProps) {
           {alt || image.words}
           {file !== null && image.canFetch && (
             <button type="button" className={styles.fetch} onClick={() => images.fetch(file)}>
-              Fetch
+              {t('common.download')}
             </button>
           )}
         </span>
@@ -75,7 +82,7 @@ export function TextImageView({ file, alt, width }: TextImageViewProps) {
         <button
           type="button"
           className={styles.open}
-          aria-label={`Show larger: ${alt || image.words}`}
+          aria-label={t('common.enlarge', { name: alt || image.words })}
           onClick={() => file !== null && images.open(file)}
         >
           <img src={image.url} alt={alt} />

@@ -12,6 +12,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { Button, IconButton } from './button.tsx';
 import { announce } from './live-region.tsx';
 import styles from './toast.module.css';
@@ -59,7 +60,7 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
       const others = list.filter((other) => subject === undefined || other.subject !== subject);
       return [...others, { ...message, key, left: SHOWN_FOR }].slice(-MOST);
     });
-    announce(message.undo ? `${message.text}. Undo is at the end of the page.` : message.text);
+    announce(message.undo ? t('common.toast.undoHint', { text: message.text }) : message.text);
   }, []);
   const remove = useCallback((gone: (toast: Shown) => boolean) => {
     // What is removed takes its focus and hover with it and sends no leave event.
@@ -92,7 +93,7 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
       {props.children}
       {waiting && (
         <section
-          aria-label="Messages"
+          aria-label={t('common.toast.region')}
           className={styles.region}
           onPointerEnter={hold}
           onPointerLeave={release}
@@ -128,13 +129,13 @@ function ToastLine({ toast, onClose }: { readonly toast: Shown; readonly onClose
               undo();
             }}
           >
-            Undo
+            {t('common.undo')}
           </Button>
         </>
       ) : (
         <IconButton
           size="sm"
-          label="Close message"
+          label={t('common.toast.close')}
           hideTooltip
           icon={<X size={14} />}
           className={`${styles.button} ${styles.close}`}

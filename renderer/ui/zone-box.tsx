@@ -1,6 +1,7 @@
 import { useCallback, useMemo, useState } from 'react';
 import { knownZones, searchZones } from '../../shared/domain/calendar/zone-search.ts';
 import type { Instant, TimeZone } from '../../shared/domain/time.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { ComboBox, type ComboBoxProps } from './combo-box.tsx';
 import type { Choice } from './select.tsx';
 
@@ -37,7 +38,7 @@ export function ZoneBox({ value, none, onZone, ...props }: ZoneBoxProps) {
       search={search}
       value={value ?? (none ? NONE : null)}
       onChange={(id) => id && onZone(id === NONE ? null : id)}
-      placeholder="City, country, MST or UTC−7"
+      placeholder={t('common.zoneHint')}
     />
   );
 }

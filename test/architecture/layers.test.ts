@@ -7,6 +7,7 @@ const sources = readSources();
 /** Folder -> folders it may import besides itself. The longest matching folder decides. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'shared/base': [],
+  'shared/i18n': ['shared/domain'],
   'shared/domain': ['shared/text', 'shared/base'],
   'shared/text': ['shared/domain', 'shared/base'],
   'shared/doc': ['shared/domain', 'shared/text', 'shared/base'],
@@ -36,7 +37,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'shared',
   ],
   'renderer/editor': ['renderer/ui', 'renderer/platform', 'shared'],
-  'renderer/ui': ['shared/domain', 'shared/text', 'shared/base'],
+  'renderer/ui': ['shared/i18n', 'shared/domain', 'shared/text', 'shared/base'],
   'renderer/session': ['renderer/stores', 'renderer/storage', 'renderer/sync', 'renderer/platform', 'shared'],
   'renderer/stores': ['shared'],
   'renderer/storage': ['shared'],
@@ -72,7 +73,8 @@ function feature(file: string): string | undefined {
 
 function forbidden({ file, imports }: Source): readonly string[] {
   const own = rule(file);
-  const allowed = [own, ...(MAY_IMPORT[own] ?? [])];
+  // Every layer may describe a message.
+  const allowed = [own, 'shared/i18n/message.ts', ...(MAY_IMPORT[own] ?? [])];
   return imports.filter((target) => {
     if (feature(file) && feature(target)) return feature(file) !== feature(target);
     return !allowed.some((folder) => within(target, folder));
@@ -90,6 +92,14 @@ describe('the house', () => {
       forbidden(source).map((target) => `${source.file} > ${target}`),
     );
     expect(breaches).toEqual([]);
+  });
+
+  test('leaves translating to the interface', () => {
+    const lower = /^(shared\/(?!i18n)\w+|renderer\/(storage|sync)|electron\/(cli|relay|peer))\//;
+    const breaches = sources.filter(
+      ({ file, imports }) => lower.test(file) && imports.includes('shared/i18n/translate.ts'),
+    );
+    expect(breaches.map(({ file }) => file)).toEqual([]);
   });
 
   test('has no import cycles, type-only imports counted', () => {

@@ -2,7 +2,8 @@ import { type FormEvent, useState } from 'react';
 import { editAttachment } from '../../../shared/doc/commands/attachments.ts';
 import { renameFile } from '../../../shared/domain/files/file-name.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
-import { agendaItems, titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -40,7 +41,7 @@ export function DetailsDialog({
           label="Belongs to"
           items={[
             { id: MEETING, label: 'The whole meeting' },
-            ...items.map((item) => ({ id: item.id as string, label: titleOf(item) })),
+            ...items.map((item) => ({ id: item.id as string, label: shownTitle(item) })),
           ]}
           value={place}
           onChange={setPlace}

@@ -5,7 +5,8 @@ import { useState } from 'react';
 import { formatSize } from '../../../shared/domain/files/file-kinds.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment, Day } from '../../../shared/domain/meeting.ts';
-import { agendaItems, titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { totalSize } from '../../session/attach-files.ts';
 import { useMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -87,7 +88,7 @@ function groupFiles(files: readonly Attachment[], days: readonly Day[]): readonl
   const items = agendaItems(days);
   return [
     { item: null, title: 'The whole meeting' },
-    ...items.map((item) => ({ item: item.id, title: titleOf(item) })),
+    ...items.map((item) => ({ item: item.id, title: shownTitle(item) })),
   ]
     .map((group) => ({ ...group, files: files.filter(({ item }) => item === group.item) }))
     .filter((group) => group.files.length > 0);

@@ -1,5 +1,6 @@
 import { ArrowDownToLine, LayoutTemplate, Link2, Play, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
@@ -61,7 +62,7 @@ export function FirstMeeting(props: { readonly acts: LibraryActs; readonly aside
         <p className={styles.sample}>
           Or{' '}
           <Button variant="quiet" onPress={acts.openSample}>
-            look at a sample meeting
+            {t('library.openSample')}
           </Button>
           , three days with everything in it.
         </p>

@@ -1,7 +1,7 @@
 // Comings and goings for those who do not see the avatars: one sentence for a burst, and none while this person types.
 
 import { useEffect } from 'react';
-import { shownName } from '../../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { useSync } from '../../session/meeting-context.tsx';
 import { isPresent } from '../../session/people/use-people.ts';
 import type { PersonHere } from '../../session/sync-types.ts';

@@ -5,8 +5,8 @@ import { useEffect } from 'react';
 import { readItemFate } from '../../../shared/doc/item-fate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { shownName } from '../../../shared/domain/people/peer-colour.ts';
 import { agendaLines } from '../../../shared/domain/plan/find-item.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 

@@ -1,9 +1,9 @@
 import { Pause, Play, Square, StepForward } from 'lucide-react';
 import { Link } from 'wouter';
-import { titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import button from '../../ui/button.module.css';
 import { Button } from '../../ui/button.tsx';
@@ -82,7 +82,7 @@ export function MainPress(props: { readonly short?: boolean }) {
     : next
       ? ([<StepForward key="next" {...ICON} />, 'Next'] as const)
       : ([<Square key="end" {...ICON} />, `End ${runUnit(days)}`] as const);
-  const named = next ? `${verb}: ${titleOf(next.item)}` : verb;
+  const named = next ? `${verb}: ${shownTitle(next.item)}` : verb;
   return (
     <Button
       variant={leads ? 'primary' : 'quiet'}

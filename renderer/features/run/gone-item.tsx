@@ -6,7 +6,7 @@ import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { bringBackItem } from '../../../shared/doc/commands/items.ts';
 import { type ItemFate, readItemFate } from '../../../shared/doc/item-fate.ts';
-import { shownName } from '../../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { toWrite } from '../../session/run/to-write.ts';
 import { Button } from '../../ui/button.tsx';

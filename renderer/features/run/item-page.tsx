@@ -6,9 +6,10 @@ import { editItem } from '../../../shared/doc/commands/items.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { type FoundItem, titleOf } from '../../../shared/domain/plan/find-item.ts';
+import type { FoundItem } from '../../../shared/domain/plan/find-item.ts';
 import { heldOn } from '../../../shared/domain/run/project-day.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { TextEditor } from '../../editor/text-editor.tsx';
 import { useFileDesk } from '../../session/file-desk.tsx';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
@@ -40,7 +41,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
   const minutes = itemText(doc, item.id, 'minutes');
   const caret = useCaretKept(item.id);
   const carets = useCaretSource(item.id, 'minutes');
-  const title = titleOf(item);
+  const title = shownTitle(item);
   const { listOf } = useFileDesk();
   useOffered(useItemCommands(found));
   return (

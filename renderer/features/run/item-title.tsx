@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
-import { titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
 import { useIsFinding } from './find-in-run.tsx';
@@ -16,7 +16,7 @@ export function ItemTitle(props: {
   const { doc } = useOpenMeeting();
   const readOnly = useReadOnly();
   const isFinding = useIsFinding();
-  const title = titleOf(item);
+  const title = shownTitle(item);
   if (readOnly || isFinding || item.cancelled !== null) {
     return <Heading data-findable>{item.cancelled === null ? title : <s>{title}</s>}</Heading>;
   }
@@ -25,7 +25,7 @@ export function ItemTitle(props: {
       as={Heading}
       label="Item title"
       value={item.title}
-      placeholder={titleOf({ ...item, title: '' })}
+      placeholder={shownTitle({ ...item, title: '' })}
       onCommit={(text) => editItem(doc, item.id, { title: text })}
       onKeyExit={props.onRenamed}
     />

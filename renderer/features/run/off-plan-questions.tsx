@@ -4,13 +4,14 @@ import { useState } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { findItem, titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { dueEnd } from '../../../shared/domain/run/off-plan.ts';
 import { lengthInRun } from '../../../shared/domain/run/run-length.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { useSync } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -49,8 +50,8 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
         </>
       }
     >
-      {titleOf(found.item)} is planned for {day}. Today is {formatDate(wallTime(now(), zone).date, 'weekday')}
-      .
+      {shownTitle(found.item)} is planned for {day}. Today is{' '}
+      {formatDate(wallTime(now(), zone).date, 'weekday')}.
     </Dialog>
   );
 }
@@ -76,7 +77,7 @@ export function EndQuestion({ live, onClose }: { readonly live: RunItem; readonl
     >
       <div className={form.form}>
         <p>
-          {titleOf(live.item)} has been live since {momentWord(start, zone)}.
+          {shownTitle(live.item)} has been live since {momentWord(start, zone)}.
         </p>
         <MomentForm
           {...{ label: 'Ended at', act: `End ${runUnit(days)}`, zone, from: start, until: now, onAct: end }}
@@ -104,7 +105,7 @@ export function ItemEndQuestion(props: {
     <Dialog title="When did this item end?" isOpen onOpenChange={(isOpen) => !isOpen && onClose()} size="sm">
       <div className={form.form}>
         <p>
-          The timer for {titleOf(live.item)} has been running since {momentWord(start, zone)}.
+          The timer for {shownTitle(live.item)} has been running since {momentWord(start, zone)}.
         </p>
         <MomentForm
           label="Ended at"

@@ -4,7 +4,6 @@ import { momentOf } from '../../../shared/domain/calendar/day-clock.ts';
 import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
-import { titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { itemEstimate, type PlannedSlot } from '../../../shared/domain/plan/plan-times.ts';
 import type { ProjectedItem } from '../../../shared/domain/run/project-day.ts';
 import { lengthInRun } from '../../../shared/domain/run/run-length.ts';
@@ -17,6 +16,7 @@ import {
   minutes,
   type TimeZone,
 } from '../../../shared/domain/time.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { minutesWord } from '../../session/run/clock-words.ts';
 import { clockOf, expectedWord } from '../../session/run/pace-words.ts';
 
@@ -57,7 +57,7 @@ export function railLine(facts: {
     state: 'todo',
     isBreak: item.kind === 'break',
     isPinned: item.kind === 'break' && slot?.pinned === true,
-    title: titleOf(item),
+    title: shownTitle(item),
     time: start === null ? '' : formatClock(start),
     timeIsOld: false,
     length: item.kind === 'close' ? '' : lengthWord(item, state),

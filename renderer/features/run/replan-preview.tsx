@@ -1,7 +1,8 @@
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { findItem, titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { endWord } from '../../../shared/domain/run/pace-word.ts';
 import { isMoved, type Replan } from '../../../shared/domain/run/replan.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { clockOf, nearestMinute } from '../../session/run/pace-words.ts';
 import { cx } from '../../ui/cx.ts';
 import { useConnected } from './people/use-connected.ts';
@@ -36,7 +37,7 @@ export function ReplanPreview(props: {
           {leaving && (
             <tr>
               <th scope="row">
-                <s>{titleOf(leaving)}</s>
+                <s>{shownTitle(leaving)}</s>
               </th>
               <td />
               <td>{out.words}</td>
@@ -47,7 +48,7 @@ export function ReplanPreview(props: {
               key={one.item.id}
               className={cx(one.kept && !isMoved(one) && one.change === 0 && styles.quiet)}
             >
-              <th scope="row">{titleOf(one.item)}</th>
+              <th scope="row">{shownTitle(one.item)}</th>
               <td>{one.planned !== null && isMoved(one) && <s>{clockOf(one.planned, zone)}</s>}</td>
               <td className={cx(!one.reached && styles.over)}>
                 {clockOf(nearestMinute(one.start), zone)}

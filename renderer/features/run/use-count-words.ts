@@ -1,7 +1,8 @@
 import { useCallback, useEffect, useMemo } from 'react';
 import { itemText } from '../../../shared/doc/texts.ts';
 import { idsOf } from '../../../shared/domain/people/aliases.ts';
-import { agendaItems, titleOf } from '../../../shared/domain/plan/find-item.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import type { Finder } from '../../editor/find/find-words.ts';
 import { knownLines } from '../../editor/find/known-lines.ts';
 import type { FoundItem } from '../../editor/find/use-steps.ts';
@@ -25,9 +26,9 @@ export function useCountWords(): (find: Finder) => readonly FoundItem[] {
     (find) =>
       agendaItems(days).map((item) => {
         const texts = [itemText(doc, item.id, 'prep'), itemText(doc, item.id, 'minutes')];
-        const lines = [titleOf(item), ...texts.flatMap((text) => (text ? known.read(text) : []))];
+        const lines = [shownTitle(item), ...texts.flatMap((text) => (text ? known.read(text) : []))];
         const count = lines.reduce((sum, line) => sum + find(line).length, 0);
-        return { id: item.id, title: titleOf(item), count };
+        return { id: item.id, title: shownTitle(item), count };
       }),
     [doc, days, known],
   );

@@ -1,9 +1,9 @@
 // The rarer things that can be done to the run right now, once for the clock's menu and for the palette.
 
 import { useMemo } from 'react';
-import { titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import type { ViewCommand } from '../../ui/view-commands.tsx';
 import { useRun } from './run-context.tsx';
 import { TIMES } from './times-view.tsx';
@@ -16,13 +16,13 @@ export function useRunActs(): readonly ViewCommand[] {
     return [
       previous && {
         id: 'run-back',
-        label: `Back to ${titleOf(previous.item)}`,
+        label: `Back to ${shownTitle(previous.item)}`,
         keys: 'Ctrl Shift ↵',
         run: presses.back,
       },
       next && {
         id: 'run-skip',
-        label: `Skip ${titleOf(next.item)}`,
+        label: `Skip ${shownTitle(next.item)}`,
         keys: 'Ctrl Shift .',
         run: () => presses.skip(next.item.id),
       },

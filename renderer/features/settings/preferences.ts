@@ -10,6 +10,7 @@ import {
   setRegion,
 } from '../../../shared/domain/calendar/region.ts';
 import { isTimeZone } from '../../../shared/domain/calendar/zones.ts';
+import { isLanguage, type Language } from '../../../shared/domain/language.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
 
@@ -19,6 +20,8 @@ export type Density = 'compact' | 'normal' | 'roomy';
 export interface Preferences extends RegionChoices {
   /** '' until the person gave one. */
   readonly name: string;
+  /** `null` follows the system. */
+  readonly language: Language | null;
   readonly theme: Theme;
   readonly density: Density;
   /** `null` follows the computer. */
@@ -44,6 +47,7 @@ export interface KeptValues {
 
 const DEFAULTS: Preferences = {
   name: '',
+  language: null,
   theme: 'system',
   density: 'normal',
   zone: null,
@@ -64,6 +68,7 @@ export function readPreferences(kept: unknown): Preferences {
   const { name, theme, density, zone, relay, sound, notices, suggestions } = from;
   return {
     name: typeof name === 'string' ? name.slice(0, 200) : DEFAULTS.name,
+    language: isLanguage(from.language) ? from.language : null,
     theme: theme === 'light' || theme === 'dark' ? theme : DEFAULTS.theme,
     density: density === 'compact' || density === 'roomy' ? density : DEFAULTS.density,
     zone: typeof zone === 'string' && isTimeZone(zone) ? zone : DEFAULTS.zone,

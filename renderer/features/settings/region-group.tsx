@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { REGION_OPTIONS, type Region, regionOf } from '../../../shared/domain/calendar/region.ts';
 import { Select } from '../../ui/select.tsx';
+import { LanguageRow } from './language-row.tsx';
 import type { PreferencesStore } from './preferences.ts';
 import { Group, Row } from './settings-rows.tsx';
 import styles from './settings-view.module.css';
@@ -30,6 +31,7 @@ export function RegionGroup({ preferences }: { readonly preferences: Preferences
   const usual = regionOf(navigator.language);
   return (
     <Group id="region" name="Region">
+      <LanguageRow preferences={preferences} />
       {SETTINGS.map(([key, label]) => (
         <Row key={key} label={label}>
           <Select<string>

@@ -1,4 +1,4 @@
-import { shownName } from '../../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { roleOf } from '../../../shared/invite/invite.ts';
 import { usePeopleHere } from '../../session/meeting-context.tsx';
 import { markOf } from '../../session/people/use-people.ts';

@@ -1,5 +1,6 @@
-import { type PeerMark, shownName } from '../../../shared/domain/people/peer-colour.ts';
+import type { PeerMark } from '../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { useServices } from '../../session/services.tsx';
 import type { PersonHere } from '../../session/sync-types.ts';
 import { Avatar } from '../../ui/avatar.tsx';

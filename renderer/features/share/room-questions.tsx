@@ -1,7 +1,7 @@
 // Acts that change with whom one works. They ask, because undo would not bring the others back.
 
 import { type ReactNode, useState } from 'react';
-import { shownName } from '../../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { useSync, useSyncStatus } from '../../session/meeting-context.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';

@@ -5,11 +5,11 @@ import { useEffect } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { titleOf } from '../../../shared/domain/plan/find-item.ts';
 import { nextItem } from '../../../shared/domain/run/next-item.ts';
 import { isLeftRunning, isOtherDate } from '../../../shared/domain/run/off-plan.ts';
 import { placeOf, runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { appendPress, hasJustMoved } from '../../session/run/press.ts';
 import { useServices } from '../../session/services.tsx';
@@ -35,7 +35,7 @@ export function useTimersAnswered(): void {
       if (from === null && isOtherDate(turn.day, to, state, zone, now)) {
         const date = formatDate(turn.day.date, 'short');
         toasts.show({
-          text: `${titleOf(turn.item)} is planned for ${date}. Start it here.`,
+          text: `${shownTitle(turn.item)} is planned for ${date}. Start it here.`,
           subject: 'meeting',
         });
         return;
@@ -53,7 +53,7 @@ export function useTimersAnswered(): void {
       appendPress(open, services, press);
       const step = open.undo.last();
       toasts.show({
-        text: `${from === null ? 'Started' : 'Moved on to'} ${titleOf(turn.item)}`,
+        text: `${from === null ? 'Started' : 'Moved on to'} ${shownTitle(turn.item)}`,
         subject: 'meeting',
         undo: () => void (step && open.undo.undo(step)),
       });

@@ -1,8 +1,8 @@
 // What happened to the connection, in words: the lines of the Connection panel's log.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { shownName } from '../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import type { DroppedPeer, RelayView, TransportState } from '../../sync/transport.ts';
 import { nameList } from '../people/people-words.ts';

@@ -1,6 +1,7 @@
 // The pages of a PDF one below the other. A page is drawn when it comes near, and again when the zoom changes.
 
 import { useEffect, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { type OpenPdf, openPdf, type PageSize } from './pdf.ts';
 import styles from './pdf-view.module.css';
 import { useShownPage } from './use-shown-page.ts';
@@ -54,7 +55,7 @@ export function PdfView({ bytes, name, zoom, onProblem, embedded = false }: PdfV
       </section>
       {pdf && (
         <p className={styles.count} role="status">
-          Page {shown} of {pdf.pageCount}
+          {t('common.pdf.page', { page: shown, total: pdf.pageCount })}
         </p>
       )}
     </>
@@ -121,9 +122,7 @@ function Page(props: { readonly pdf: OpenPdf; readonly number: number; readonly 
 
 function whyNot(error: unknown): string {
   const cause = error instanceof Error ? error.name : '';
-  if (cause === 'PasswordException')
-    return 'This PDF asks for a password. Save it, and open it in another program.';
-  if (cause === 'NetworkError')
-    return 'The part of Quorum that shows PDFs could not be fetched. Reload Quorum once you are connected, or save the file.';
-  return 'This file cannot be shown: it is no PDF, or it is damaged.';
+  if (cause === 'PasswordException') return t('common.pdf.password');
+  if (cause === 'NetworkError') return t('common.pdf.notLoaded');
+  return t('common.pdf.damaged');
 }

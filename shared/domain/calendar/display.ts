@@ -3,11 +3,12 @@
 
 import { formatClock as format24Hours, parseClock } from '../plan/plan-times.ts';
 import { type CalendarDate, DAY_MINUTES, type TimeOfDay, timeOfDay } from '../time.ts';
-import { currentRegion } from './region.ts';
+import { currentRegion, displayLanguage } from './region.ts';
 import { addDays, formatDate as formatDateIn, formatDateRange as formatRangeIn } from './zones.ts';
 
-/** Month and weekday names are English, like the rest of the interface. */
-function dateLocale(): string {
+/** The locale for `Intl` dates. Of the interface languages, only English can put a month's name before the day. */
+export function dateLocale(): string {
+  if (displayLanguage() !== 'en') return displayLanguage();
   return currentRegion().dateOrder === 'month-first' ? 'en-US' : 'en-GB';
 }
 

@@ -61,3 +61,14 @@ export function setRegion(locale: string, choices: Partial<RegionChoices> = {}):
     paper: choices.paper ?? usual.paper,
   };
 }
+
+let language = 'en';
+
+/** The language of month, weekday and country names on the screen. */
+export function displayLanguage(): string {
+  return language;
+}
+
+export function setDisplayLanguage(tag: string): void {
+  language = tag;
+}

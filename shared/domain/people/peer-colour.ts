@@ -6,7 +6,7 @@ export function initials(name: string): string {
   return (first + last).toLocaleUpperCase();
 }
 
-/** What somebody is called on screen; who gave no name is somebody all the same. */
+/** The name with an English fallback. The interface uses the translated one in shared/i18n. */
 export function shownName(name: string): string {
   return name.trim() === '' ? 'Somebody' : name;
 }

@@ -23,6 +23,7 @@ export interface AppOptions {
   readonly colorScheme?: 'light' | 'dark';
   readonly viewport?: { width: number; height: number };
   readonly timezoneId?: string;
+  readonly locale?: string;
   /** A profile folder that outlives the app, for tests that open it again. */
   readonly profile?: string;
   /** Further flags of Chromium. */
@@ -45,7 +46,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     colorScheme: options.colorScheme ?? 'light',
     viewport: options.viewport ?? { width: 1440, height: 900 },
     timezoneId: options.timezoneId ?? 'Europe/Berlin',
-    locale: 'en-GB',
+    locale: options.locale ?? 'en-GB',
     serviceWorkers: options.keepsApp ? 'allow' : 'block',
   });
   const problems: string[] = [];

@@ -8,8 +8,8 @@ import { formatClock, formatDate } from '../../../../shared/domain/calendar/disp
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Comment } from '../../../../shared/domain/meeting.ts';
-import { shownName } from '../../../../shared/domain/people/peer-colour.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';

@@ -5,7 +5,7 @@ import { memo, type ReactNode, type RefObject, useEffect, useLayoutEffect, useRe
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
-import { titleOf } from '../../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useFileDesk } from '../../../session/file-desk.tsx';
 import { useOpenMeeting, useReadOnly } from '../../../session/meeting-context.tsx';
@@ -66,7 +66,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
       style={isMounted ? undefined : { height: height.current }}
       onFocusCapture={() => !isSelected && onSelect(item.id)}
     >
-      {isMounted ? <SectionBody {...props} /> : <h2>{titleOf(item)}</h2>}
+      {isMounted ? <SectionBody {...props} /> : <h2>{shownTitle(item)}</h2>}
     </div>
   );
 });
@@ -95,7 +95,7 @@ function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): 
           <TextEditor
             text={minutes}
             carets={carets}
-            label={`Minutes of ${titleOf(item)}`}
+            label={`Minutes of ${shownTitle(item)}`}
             placeholder="Add notes"
             people={people}
             {...services}

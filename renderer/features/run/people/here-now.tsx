@@ -1,7 +1,7 @@
 // Who is connected now, where they are and what they do there, with a way to follow them.
 
 import { useStore } from 'zustand';
-import { shownName } from '../../../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { useFollow } from '../../../session/people/follow.ts';
 import { doingWords, doubtWords, itemOf } from '../../../session/people/people-words.ts';
 import { markOf, useSeconds } from '../../../session/people/use-people.ts';

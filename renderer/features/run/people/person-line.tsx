@@ -1,4 +1,4 @@
-import { shownName } from '../../../../shared/domain/people/peer-colour.ts';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
 import styles from '../clock.module.css';
 
 /** One person in the column beside the minutes: who, and in one line what about them. */

@@ -19,6 +19,7 @@ const DEFAULTS = {
   dateOrder: null,
   firstWeekday: null,
   paper: null,
+  language: null,
 };
 
 /** A table of settings in memory that can tell of a change made in another window. */

@@ -1,0 +1,72 @@
+// A tour visits screens in the pseudo-locale and checks each for untranslated text, clipped text and accessibility.
+// QUORUM_LOCALE=de-DE takes it in another language, and QUORUM_SHOTS=folder saves a picture of each screen.
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { expect, onTestFinished } from 'vitest';
+import { loadTranslator, matchLanguage } from '../../../shared/i18n/load-translator.ts';
+import type { MessageKey, MessageValues } from '../../../shared/i18n/message.ts';
+import { type App, type AppOptions, startApp } from './app.ts';
+import { axeViolations } from './axe.ts';
+import { clippedText, plainWords } from './screen-text.ts';
+
+export const LOCALE = process.env.QUORUM_LOCALE ?? 'en-XA';
+const IS_PSEUDO = LOCALE === 'en-XA';
+
+export const t = (await loadTranslator(matchLanguage([LOCALE]))).format;
+
+/** The same in every language, or translated by React Aria, which has no pseudo-locale. */
+const UNTRANSLATED = 'Quorum Markdown min am pm Berlin Phoenix Dismiss'.split(' ');
+
+/** Marks text as the user's own, so that it does not count as untranslated. */
+export function own(text: string): string {
+  return IS_PSEUDO ? text.replace(/[aeiou]/g, (vowel) => `${vowel}\u0300`.normalize()) : text;
+}
+
+export function byRole(
+  within: Page | Locator,
+  role: Parameters<Page['getByRole']>[0],
+  key: MessageKey,
+  values?: MessageValues,
+): Locator {
+  return within.getByRole(role, { name: t(key, values) }).first();
+}
+
+const SAMPLE_TEXTS =
+  /("(?:title|series|label|value|details|name|organisation|remark|apology|presenterNote|text|carriedFrom|deferredTo|cancelled|requestNote|reason|author|mode|note)": ")(.*)/g;
+
+/** The app on Home, closed when the test ends. The sample meeting's text is marked with `own`. */
+export async function startTour(options: AppOptions = {}): Promise<{ app: App; page: Page }> {
+  const app = await startApp({ locale: LOCALE, viewport: { width: 1280, height: 800 }, ...options });
+  onTestFinished(app.close);
+  await app.context.route(/(sample-meeting|create-sample)-[^/]*\.js$/, async (route) => {
+    const response = await route.fetch();
+    const body = (await response.text())
+      .replace(SAMPLE_TEXTS, (_, key, text) => key + own(text))
+      .replace(/Platform leads(, spring review)?/g, own);
+    await route.fulfill({ response, body });
+  });
+  return { app, page: await app.open() };
+}
+
+/** From an empty Home to the sample meeting's Plan view. */
+export async function tourSample(page: Page): Promise<void> {
+  await byRole(page, 'button', 'library.openSample').click();
+  await page.getByRole('heading', { level: 1, name: own('spring review') }).waitFor();
+}
+
+export async function tourView(page: Page, view: 'plan' | 'run' | 'actions' | 'publish'): Promise<void> {
+  await byRole(page.getByRole('navigation'), 'link', `common.view.${view}`).click();
+}
+
+/** Wait for the screen's content first. `names` are words on it that no language translates. */
+export async function checkScreen(page: Page, screen: string, names: readonly string[] = []): Promise<void> {
+  const folder = process.env.QUORUM_SHOTS;
+  if (folder) await page.screenshot({ path: join(folder, `${screen}.png`), animations: 'disabled' });
+  if (!IS_PSEUDO) return;
+  const problems = [
+    ...(await axeViolations(page)),
+    ...(await page.evaluate(plainWords, [...UNTRANSLATED, ...names])).map((text) => `untranslated: ${text}`),
+    ...(await page.evaluate(clippedText)).map((text) => `clipped: ${text}`),
+  ];
+  expect.soft(problems, screen).toEqual([]);
+}
