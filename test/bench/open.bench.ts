@@ -33,10 +33,8 @@ async function benchOpening(big: BigMeeting): Promise<readonly BenchResult[]> {
     // The first start lists the meeting, which is new to it; nobody waits for that.
     await measureOpen(app, big, 0);
     const opens: number[] = [];
-    const starts: number[] = [];
     for (let round = 1; round <= ROUNDS; round += 1) {
       opens.push(await measureOpen(app, big, round));
-      starts.push(await measureStart(app, big, round));
     }
     return [
       figure('first paint, median', quantile(paints, 0.5), 'ms', 300),
@@ -44,7 +42,6 @@ async function benchOpening(big: BigMeeting): Promise<readonly BenchResult[]> {
       figure('36 items x 5,000 characters, stored', big.snapshot.byteLength / 1e6, 'MB'),
       figure('opened from the library to first editable text, median', quantile(opens, 0.5), 'ms', 500),
       figure('opened from the library to first editable text, worst', Math.max(...opens), 'ms', 500),
-      figure('app started on the meeting to first editable text, median', quantile(starts, 0.5), 'ms'),
     ];
   } finally {
     await app.close();
@@ -97,21 +94,6 @@ async function measureOpen(app: App, { items }: BigMeeting, round: number): Prom
     },
     { hash: `#/m/${MEETING}/run/${items[round]}`, editor: EDITOR },
   );
-  await page.close();
-  return time;
-}
-
-/** From the start of the page at the meeting's address, all code still to be fetched and compiled. */
-async function measureStart(app: App, { items }: BigMeeting, round: number): Promise<number> {
-  const page = await app.context.newPage();
-  await page.goto(`${app.url}#/m/${MEETING}/run/${items[round]}`, { waitUntil: 'commit' });
-  const time = await page.evaluate(async (editor) => {
-    for (;;) {
-      await new Promise((resolve) => requestAnimationFrame(resolve));
-      const texts = [...document.querySelectorAll(editor)];
-      if (texts.some((text) => (text.textContent ?? '').length > 1_000)) return performance.now();
-    }
-  }, EDITOR);
   await page.close();
   return time;
 }

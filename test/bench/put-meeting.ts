@@ -11,9 +11,13 @@ export async function putMeeting(page: Page, meeting: string, snapshot: Uint8Arr
       open.onsuccess = () => resolve(open.result);
       open.onerror = () => reject(open.error);
     });
-    const transaction = db.transaction(['meetings', 'snapshots', 'snapshotBytes'], 'readwrite');
+    const transaction = db.transaction(['meetings', 'updates', 'snapshots', 'snapshotBytes'], 'readwrite');
     const binary = Uint8Array.from(atob(bytes), (char) => char.charCodeAt(0));
     transaction.objectStore('meetings').put({ id, createdAt: at, deletedAt: null });
+    // The snapshot stands for row 1 of the log, so the app must not get that number for a new row.
+    const updates = transaction.objectStore('updates');
+    const reserved = updates.add({});
+    reserved.onsuccess = () => updates.delete(reserved.result);
     const head = { meeting: id, through: 1, kind: 'rolling', at, verified: 1, floor: 0, crc };
     const added = transaction.objectStore('snapshots').add(head);
     added.onsuccess = () => {
