@@ -4,6 +4,7 @@
 import { getTimeZones } from '@vvo/tzdb';
 import { foldName } from '../people/person-search.ts';
 import type { Instant, TimeZone } from '../time.ts';
+import { displayLanguage } from './region.ts';
 import { spellOffset, zoneCity } from './zones.ts';
 
 export interface KnownZone {
@@ -28,8 +29,11 @@ type Zone = ReturnType<typeof getTimeZones>[number];
 export function knownZones(at: Instant, chosen: TimeZone | null): readonly KnownZone[] {
   const zones = getTimeZones({ date: new Date(at), includeUtc: true, includeGmtOffsets: true });
   const own = zones.find(({ name, group }) => name !== chosen && group.some((each) => each === chosen));
+  // tzdb's own names are English.
+  const countryNames =
+    displayLanguage() === 'en' ? null : new Intl.DisplayNames(displayLanguage(), { type: 'region' });
   return [...zones, ...(own && chosen ? [{ ...own, name: chosen }] : [])]
-    .map(knownZone)
+    .map((zone) => knownZone(zone, countryNames))
     .sort((a, b) => a.label.localeCompare(b.label));
 }
 
@@ -42,22 +46,23 @@ const ALSO: Readonly<Record<string, readonly string[]>> = {
 /** Letters are English, and mean the zones of these countries where others have the same. */
 const AT_HOME = ['US', 'GB', 'IN', 'AU'];
 
-function knownZone(zone: Zone): KnownZone {
+function knownZone(zone: Zone, countryNames: Intl.DisplayNames | null): KnownZone {
   const id = zone.name as TimeZone;
-  const { countryName: country, countryCode, currentTimeOffsetInMinutes: offset } = zone;
+  const { countryName, countryCode, currentTimeOffsetInMinutes: offset } = zone;
+  const country = (countryCode && countryNames?.of(countryCode)) || countryName;
   const city = zoneCity(id);
   // tzdb may know of changes that Intl does not know yet, and gives some zones an offset for letters.
   const hasLetters = offset >= zone.rawOffsetInMinutes && /^[A-Za-z]+$/.test(zone.currentAbbreviation);
   const letters = hasLetters ? zone.currentAbbreviation : '';
   const spelled = `UTC${spellOffset(offset)}`;
   const places = zone.group.map(withoutArea);
-  const countries = [country, countryCode, ...(ALSO[countryCode] ?? [])];
+  const countries = [country, countryName, countryCode, ...(ALSO[countryCode] ?? [])];
   const clocks = [zone.abbreviation, zone.dstAbbreviation ?? '', zone.alternativeName];
   const names = new Set([city, ...zone.mainCities, ...countries, ...places, ...clocks]);
   return {
     id,
     label: country === '' || country === city ? city : `${city}, ${country}`,
-    description: country === '' ? 'No summer time' : letters === '' ? spelled : `${letters} (${spelled})`,
+    description: country === '' || letters === '' ? spelled : `${letters} (${spelled})`,
     letters,
     offset,
     names: [...names].filter((name) => name !== ''),

@@ -19,7 +19,7 @@ describe('a time zone is found', () => {
     ['PST', 'Los Angeles, United States: PST (UTC−8)'],
     ['GMT', 'London, United Kingdom: GMT (UTC+0)'],
     ['Eastern Standard Time', 'New York, United States: Eastern Time · EST (UTC−5)'],
-    ['UTC', 'UTC: No summer time'],
+    ['UTC', 'UTC: UTC+0'],
   ])('by a place or by letters: %s', (typed, first) => {
     expect(find(typed)[0]).toBe(first);
   });
