@@ -6,6 +6,7 @@ import './ui/tokens.css';
 import './ui/base.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { t } from '../shared/i18n/translate.ts';
 import { readTimerAddress } from '../shared/ipc/timer-window.ts';
 import { App } from './app/app.tsx';
 import { Failure } from './app/failure.tsx';
@@ -87,7 +88,7 @@ start(root).catch(async (error: unknown) => {
   }
   createRoot(root).render(
     <Failure
-      title="Quorum cannot open its storage."
+      title={t('desktop.safeMode.title')}
       text={advice}
       detail={detail}
       hideHome

@@ -4,6 +4,7 @@ import { mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { fail, ok } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import {
   BACKUP_LABEL,
   BACKUP_NAME,
@@ -40,7 +41,7 @@ export async function readBackup(
   const body = file.subarray(HASH_LENGTH);
   return file.toString('latin1', 0, HASH_LENGTH) === (await sha256(body))
     ? ok(new Uint8Array(body.subarray(body.indexOf('\n') + 1)))
-    : fail({ code: 'failed', message: 'The backup file is damaged.' });
+    : fail({ code: 'failed', message: t('desktop.backup.damaged') });
 }
 
 /** Older backups are rotated out only after the new one has been read back. */

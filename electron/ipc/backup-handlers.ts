@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { BackupChannel, BackupTarget } from '../../shared/ipc/backups.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { listBackups, readBackup, removeBackups, writeBackup } from '../backups/backup-files.ts';
@@ -24,11 +25,11 @@ export function backupHandlers(
     work: (root: string) => Promise<Result<T, IpcError>>,
   ): Promise<Result<T, IpcError>> {
     const root = target === 'export' ? exportFolder : backupFolder();
-    if (!root) return fail({ code: 'refused', message: 'Choose a folder first.' });
+    if (!root) return fail({ code: 'refused', message: t('desktop.backup.chooseFirst') });
     try {
       if (target === 'backups' && !settings.current.backupFolder) await mkdir(root, { recursive: true });
       if (!existsSync(root))
-        return fail({ code: 'folder-missing', message: `The folder ${root} is missing.` });
+        return fail({ code: 'folder-missing', message: t('desktop.backup.folderMissing', { folder: root }) });
       return await work(root);
     } catch (error) {
       return fail(fileProblem(error, (error as NodeJS.ErrnoException).path ?? root, act));
@@ -44,7 +45,7 @@ export function backupHandlers(
       const window = host.windowOf(sender);
       if (!window) return ok(false);
       const { canceled, filePaths } = await host.dialog.showOpenDialog(window, {
-        title: target === 'export' ? 'Export everything to' : 'Backup folder',
+        title: target === 'export' ? t('desktop.backup.exportTo') : t('desktop.backup.folderTitle'),
         properties: ['openDirectory', 'createDirectory'],
       });
       const [folder] = filePaths;

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import type { BrowserWindow, Dialog, WebContents } from 'electron';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { Answer, OpenedFile, RequestChannel } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { selectionProblem } from '../../shared/ipc/limits.ts';
@@ -11,7 +12,7 @@ import type { LargeSaves } from '../services/large-saves.ts';
 import type { OpenFile } from '../services/open-file.ts';
 import type { SaveFile } from '../services/save-file.ts';
 import type { ShowFile } from '../services/show-file.ts';
-import { filtersFor, OPEN_FILTERS } from './file-filters.ts';
+import { filtersFor, openFilters } from './file-filters.ts';
 import type { Handlers } from './handle.ts';
 
 export interface FileHost {
@@ -34,11 +35,11 @@ export function fileHandlers(host: FileHost): Pick<Handlers, FileChannels> {
   return {
     'file:open': async (_payload, sender) => {
       const window = host.windowOf(sender);
-      if (!window) return fail(WINDOW_GONE);
+      if (!window) return fail(windowGone());
       const chosen = await host.dialog.showOpenDialog(window, {
-        title: 'Import',
+        title: t('desktop.file.import'),
         properties: ['openFile', 'multiSelections'],
-        filters: OPEN_FILTERS,
+        filters: openFilters(),
       });
       return chosen.canceled ? ok(null) : openAll(host, chosen.filePaths);
     },
@@ -97,9 +98,9 @@ async function askWhere(
   name: string,
 ): Promise<Result<string | null, IpcError>> {
   const window = host.windowOf(sender);
-  if (!window) return fail(WINDOW_GONE);
+  if (!window) return fail(windowGone());
   const chosen = await host.dialog.showSaveDialog(window, {
-    title: `Save ${name}`,
+    title: t('desktop.file.save', { name }),
     defaultPath: join(host.documentsFolder(), name),
     filters: filtersFor(name),
     properties: ['createDirectory', 'showOverwriteConfirmation'],
@@ -107,4 +108,4 @@ async function askWhere(
   return ok(chosen.canceled || chosen.filePath === '' ? null : chosen.filePath);
 }
 
-const WINDOW_GONE: IpcError = { code: 'refused', message: 'The window is already closed.' };
+const windowGone = (): IpcError => ({ code: 'refused', message: t('desktop.error.windowClosed') });

@@ -3,6 +3,7 @@
 
 import type { IpcMain, IpcMainInvokeEvent, WebContents } from 'electron';
 import { fail } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { Answer, Payload, RequestChannel } from '../../shared/ipc/contract.ts';
 import { checkPayload } from '../../shared/ipc/payload-checks.ts';
 import { isAppUrl } from '../security/app-origin.ts';
@@ -36,15 +37,15 @@ export async function answerRequest<C extends RequestChannel>(
   report: Report,
 ): Promise<Answer<C>> {
   if (!isTrustedSender(event)) {
-    return fail({ code: 'refused', message: 'Only the app itself may ask for this.' });
+    return fail({ code: 'refused', message: t('desktop.error.untrusted') });
   }
   const checked = checkPayload(channel, payload);
-  if (!checked) return fail({ code: 'refused', message: 'Quorum did not understand this request.' });
+  if (!checked) return fail({ code: 'refused', message: t('desktop.error.invalidRequest') });
   try {
     return await handler(checked.payload, event.sender);
   } catch (error) {
     report(channel, error);
-    return fail({ code: 'failed', message: 'Something went wrong inside Quorum. Nothing was changed.' });
+    return fail({ code: 'failed', message: t('desktop.error.internal') });
   }
 }
 

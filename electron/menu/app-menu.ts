@@ -1,7 +1,8 @@
 // The application menu: what the system does itself is a role, what the page does is a command it is told of.
 
-import type { MenuItemConstructorOptions } from 'electron';
+import { t } from '../../shared/i18n/translate.ts';
 import type { MenuCommand } from '../../shared/ipc/menu-command.ts';
+import { type Item, role, SEPARATOR } from './menu-items.ts';
 
 export interface MenuOptions {
   readonly isMac: boolean;
@@ -12,8 +13,6 @@ export interface MenuOptions {
   pressUndo(way: 'undo' | 'redo'): void;
 }
 
-type Item = MenuItemConstructorOptions;
-
 export function appMenu(options: MenuOptions): Item[] {
   const command = (id: MenuCommand, label: string, accelerator?: string): Item => ({
     id,
@@ -21,36 +20,36 @@ export function appMenu(options: MenuOptions): Item[] {
     ...(accelerator && { accelerator }),
     click: () => options.choose(id),
   });
-  const settings = command('settings', 'Settings...', 'CmdOrCtrl+,');
-  const line: Item = { type: 'separator' };
+  const settings = command('settings', t('desktop.command.settings'), 'CmdOrCtrl+,');
+
   const appMenuOfMac: Item = {
     role: 'appMenu',
     submenu: [
-      { role: 'about' },
-      line,
+      role('about'),
+      SEPARATOR,
       settings,
-      line,
-      { role: 'services' },
-      line,
-      { role: 'hide' },
-      { role: 'hideOthers' },
-      { role: 'unhide' },
-      line,
-      { role: 'quit' },
+      SEPARATOR,
+      role('services'),
+      SEPARATOR,
+      role('hide'),
+      role('hideOthers'),
+      role('unhide'),
+      SEPARATOR,
+      role('quit'),
     ],
   };
   const file: Item = {
-    label: 'File',
+    label: t('desktop.menu.file'),
     submenu: [
-      command('new-meeting', 'New meeting', 'CmdOrCtrl+N'),
-      command('import', 'Import...', 'CmdOrCtrl+O'),
-      command('join', 'Join with an invite...'),
-      line,
-      command('share', 'Share this meeting...'),
-      command('save-pdf', 'Save as PDF...', 'CmdOrCtrl+P'),
-      line,
-      ...(options.isMac ? [] : [settings, line]),
-      { role: options.isMac ? 'close' : 'quit' },
+      command('new-meeting', t('desktop.command.new-meeting'), 'CmdOrCtrl+N'),
+      command('import', t('desktop.command.import'), 'CmdOrCtrl+O'),
+      command('join', t('desktop.command.join')),
+      SEPARATOR,
+      command('share', t('desktop.command.share')),
+      command('save-pdf', t('desktop.command.save-pdf'), 'CmdOrCtrl+P'),
+      SEPARATOR,
+      ...(options.isMac ? [] : [settings, SEPARATOR]),
+      role(options.isMac ? 'close' : 'quit'),
     ],
   };
   // Undo by the keys of the page: a text that others write in has one of its own, and so has the meeting. A Mac gives the menu
@@ -63,53 +62,62 @@ export function appMenu(options: MenuOptions): Item[] {
     click: () => options.pressUndo(way),
   });
   const undo: Item[] = options.isMac
-    ? [{ role: 'undo' }, { role: 'redo' }]
-    : [pressed('undo', 'Undo', 'Ctrl+Z'), pressed('redo', 'Redo', 'Ctrl+Shift+Z')];
+    ? [role('undo'), role('redo')]
+    : [
+        pressed('undo', t('desktop.role.undo'), 'Ctrl+Z'),
+        pressed('redo', t('desktop.role.redo'), 'Ctrl+Shift+Z'),
+      ];
   const edit: Item = {
-    label: 'Edit',
+    label: t('desktop.menu.edit'),
     submenu: [
       ...undo,
-      line,
-      { role: 'cut' },
-      { role: 'copy' },
-      { role: 'paste' },
-      { role: 'pasteAndMatchStyle' },
-      { role: 'selectAll' },
+      SEPARATOR,
+      role('cut'),
+      role('copy'),
+      role('paste'),
+      role('pasteAndMatchStyle'),
+      role('selectAll'),
     ],
   };
   const view: Item = {
-    label: 'View',
+    label: t('desktop.menu.view'),
     submenu: [
-      command('home', 'Home', 'CmdOrCtrl+Shift+L'),
-      command('plan', 'Plan', 'CmdOrCtrl+1'),
-      command('run', 'Run', 'CmdOrCtrl+2'),
-      command('actions', 'Actions', 'CmdOrCtrl+3'),
-      command('publish', 'Publish', 'CmdOrCtrl+4'),
-      line,
-      command('history', 'History', 'CmdOrCtrl+Shift+H'),
-      command('connection', 'Connection', 'CmdOrCtrl+Shift+C'),
-      line,
-      command('timer', 'Timer on a second screen', 'CmdOrCtrl+Shift+T'),
-      command('mini-timer', 'Small timer over all windows'),
-      line,
-      { role: 'resetZoom', label: 'Actual size' },
-      { role: 'zoomIn', label: 'Larger text' },
-      { role: 'zoomOut', label: 'Smaller text' },
+      command('home', t('common.home'), 'CmdOrCtrl+Shift+L'),
+      command('plan', t('common.view.plan'), 'CmdOrCtrl+1'),
+      command('run', t('common.view.run'), 'CmdOrCtrl+2'),
+      command('actions', t('common.view.actions'), 'CmdOrCtrl+3'),
+      command('publish', t('common.view.publish'), 'CmdOrCtrl+4'),
+      SEPARATOR,
+      command('history', t('common.view.history'), 'CmdOrCtrl+Shift+H'),
+      command('connection', t('desktop.command.connection'), 'CmdOrCtrl+Shift+C'),
+      SEPARATOR,
+      command('timer', t('desktop.command.timer'), 'CmdOrCtrl+Shift+T'),
+      command('mini-timer', t('desktop.command.mini-timer')),
+      SEPARATOR,
+      role('resetZoom'),
+      role('zoomIn'),
+      role('zoomOut'),
       // The role's own key needs Shift on a US keyboard and ignores the number pad.
-      { role: 'zoomIn', accelerator: 'CmdOrCtrl+=', visible: false },
-      { role: 'zoomIn', accelerator: 'CmdOrCtrl+numadd', visible: false },
-      { role: 'zoomOut', accelerator: 'CmdOrCtrl+numsub', visible: false },
-      line,
-      { role: 'togglefullscreen' },
-      ...(options.isPackaged ? [] : [line, { role: 'reload' } as Item, { role: 'toggleDevTools' } as Item]),
+      role('zoomIn', { accelerator: 'CmdOrCtrl+=', visible: false }),
+      role('zoomIn', { accelerator: 'CmdOrCtrl+numadd', visible: false }),
+      role('zoomOut', { accelerator: 'CmdOrCtrl+numsub', visible: false }),
+      SEPARATOR,
+      role('togglefullscreen'),
+      ...(options.isPackaged ? [] : [SEPARATOR, role('reload'), role('toggleDevTools')]),
     ],
   };
-  const help: Item = {
-    role: 'help',
+  const window = role('windowMenu', {
     submenu: [
-      command('shortcuts', 'Keyboard shortcuts', 'CmdOrCtrl+/'),
-      ...(options.isMac ? [] : [line, { role: 'about' } as Item]),
+      role('minimize'),
+      ...(options.isMac ? [role('zoom'), SEPARATOR, role('front')] : [role('close')]),
+    ],
+  });
+  const help: Item = {
+    ...role('help'),
+    submenu: [
+      command('shortcuts', t('desktop.command.shortcuts'), 'CmdOrCtrl+/'),
+      ...(options.isMac ? [] : [SEPARATOR, role('about')]),
     ],
   };
-  return [...(options.isMac ? [appMenuOfMac] : []), file, edit, view, { role: 'windowMenu' }, help];
+  return [...(options.isMac ? [appMenuOfMac] : []), file, edit, view, window, help];
 }

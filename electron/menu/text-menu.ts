@@ -1,8 +1,10 @@
 // The menu at the pointer or the caret, for texts and links: Electron has none of its own. What the page has menus for, it
 // shows itself.
 
-import type { ContextMenuParams, MenuItemConstructorOptions, WebContents } from 'electron';
+import type { ContextMenuParams, WebContents } from 'electron';
+import { t } from '../../shared/i18n/translate.ts';
 import { isAppUrl } from '../security/app-origin.ts';
+import { type Item, role, SEPARATOR } from './menu-items.ts';
 
 export interface TextMenuEffects {
   /** Puts this in the place of the misspelt word. */
@@ -17,7 +19,6 @@ type Asked = Pick<
   ContextMenuParams,
   'isEditable' | 'selectionText' | 'linkURL' | 'misspelledWord' | 'dictionarySuggestions' | 'editFlags'
 >;
-type Item = MenuItemConstructorOptions;
 
 /** Groups of items with a line between them; without any there is nothing to offer. */
 export function textMenu(asked: Asked, effects: TextMenuEffects): Item[] {
@@ -31,30 +32,32 @@ export function textMenu(asked: Asked, effects: TextMenuEffects): Item[] {
     word === ''
       ? []
       : [
-          ...(corrections.length > 0 ? corrections : [{ label: 'No suggestions', enabled: false }]),
-          { label: 'Add to the dictionary', click: () => effects.learn(word) },
+          ...(corrections.length > 0
+            ? corrections
+            : [{ label: t('desktop.menu.noSuggestions'), enabled: false }]),
+          { label: t('desktop.menu.addToDictionary'), click: () => effects.learn(word) },
         ],
     isLink
       ? [
-          { label: 'Open link', click: () => effects.openOutside(linkURL) },
-          { label: 'Copy link address', click: () => effects.copyText(linkURL) },
+          { label: t('desktop.menu.openLink'), click: () => effects.openOutside(linkURL) },
+          { label: t('desktop.menu.copyLink'), click: () => effects.copyText(linkURL) },
         ]
       : [],
     asked.isEditable
       ? [
-          { role: 'cut', enabled: editFlags.canCut },
-          { role: 'copy', enabled: editFlags.canCopy },
-          { role: 'paste', enabled: editFlags.canPaste },
-          { role: 'pasteAndMatchStyle', label: 'Paste as plain text', enabled: editFlags.canPaste },
-          { role: 'selectAll' },
+          role('cut', { enabled: editFlags.canCut }),
+          role('copy', { enabled: editFlags.canCopy }),
+          role('paste', { enabled: editFlags.canPaste }),
+          role('pasteAndMatchStyle', { enabled: editFlags.canPaste }),
+          role('selectAll'),
         ]
       : asked.selectionText.trim() === ''
         ? []
-        : [{ role: 'copy' }],
+        : [role('copy')],
   ];
   return groups
     .filter((group) => group.length > 0)
-    .flatMap((group, index) => (index === 0 ? group : [{ type: 'separator' }, ...group]));
+    .flatMap((group, index) => (index === 0 ? group : [SEPARATOR, ...group]));
 }
 
 /** `show` opens a menu at a place of the page: where the pointer is, or by keyboard the caret. */

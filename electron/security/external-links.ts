@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
 
@@ -9,13 +10,13 @@ export async function openLink(
 ): Promise<Result<null, IpcError>> {
   const url = safeHref(text);
   if (url === null) {
-    return fail({ code: 'link-refused', message: 'Only web, mail and phone addresses are opened.' });
+    return fail({ code: 'link-refused', message: t('desktop.link.refused') });
   }
   try {
     await open(url);
     return ok(null);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    return fail({ code: 'failed', message: `The address could not be opened: ${reason}` });
+    return fail({ code: 'failed', message: t('desktop.link.failed', { reason }) });
   }
 }

@@ -3,6 +3,7 @@
 
 import type { Session } from 'electron';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { isRelayAddress } from '../../shared/invite/relay-address.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { isAppUrl } from './app-origin.ts';
@@ -31,7 +32,7 @@ export function createRelayGate(): RelayGate {
     allow: (relays) => {
       const addresses = relays.map(relayOf);
       if (!addresses.every((address) => address !== null)) {
-        return fail({ code: 'refused', message: 'The invite names a relay that cannot be one.' });
+        return fail({ code: 'refused', message: t('desktop.error.invalidServer') });
       }
       for (const address of addresses) {
         allowed.delete(address);

@@ -1,19 +1,21 @@
 import { basename, dirname } from 'node:path';
+import type { MessageKey } from '../../shared/i18n/message.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { ErrorCode, IpcError } from '../../shared/ipc/errors.ts';
 
 type Act = 'written' | 'read';
 
 /** What the system's error codes mean to a person: our code for it, and the reason in words. */
-const PROBLEMS: ReadonlyMap<string, readonly [ErrorCode, string]> = new Map([
-  ['EACCES', ['no-permission', 'no permission']],
-  ['EPERM', ['no-permission', 'no permission']],
-  ['ENOSPC', ['disk-full', 'the disk is full']],
-  ['EDQUOT', ['disk-full', 'the disk is full']],
-  ['EROFS', ['read-only', 'that place can only be read']],
-  ['EBUSY', ['file-in-use', 'another program is using it']],
-  ['ETXTBSY', ['file-in-use', 'another program is using it']],
-  ['ENAMETOOLONG', ['failed', 'the name is too long']],
-  ['EISDIR', ['failed', 'a folder of that name is there']],
+const PROBLEMS: ReadonlyMap<string, readonly [ErrorCode, MessageKey]> = new Map([
+  ['EACCES', ['no-permission', 'desktop.file.noPermission']],
+  ['EPERM', ['no-permission', 'desktop.file.noPermission']],
+  ['ENOSPC', ['disk-full', 'desktop.file.diskFull']],
+  ['EDQUOT', ['disk-full', 'desktop.file.diskFull']],
+  ['EROFS', ['read-only', 'desktop.file.readOnly']],
+  ['EBUSY', ['file-in-use', 'desktop.file.inUse']],
+  ['ETXTBSY', ['file-in-use', 'desktop.file.inUse']],
+  ['ENAMETOOLONG', ['failed', 'desktop.file.nameTooLong']],
+  ['EISDIR', ['failed', 'desktop.file.isFolder']],
 ]);
 
 /** An error of the file system in the words of the screen; anything else is a bug and is thrown on. */
@@ -21,14 +23,14 @@ export function fileProblem(error: unknown, path: string, act: Act): IpcError {
   const cause = systemCode(error);
   if (cause === null) throw error;
   const name = basename(path);
-  const place = `${act === 'written' ? 'to' : 'from'} ${basename(dirname(path)) || dirname(path)}`;
+  const folder = basename(dirname(path)) || dirname(path);
   if (cause === 'ENOENT' || cause === 'ENOTDIR') {
     return act === 'written'
-      ? { code: 'folder-missing', message: `${name} could not be written: the folder is not there any more.` }
-      : { code: 'file-missing', message: `${name} is not there any more.` };
+      ? { code: 'folder-missing', message: t('desktop.file.folderGone', { name }) }
+      : { code: 'file-missing', message: t('desktop.file.gone', { name }) };
   }
-  const [code, reason] = PROBLEMS.get(cause) ?? ['failed', `the system says ${cause}`];
-  return { code, message: `${name} could not be ${act} ${place}: ${reason}.` };
+  const [code, reason] = PROBLEMS.get(cause) ?? ['failed', 'desktop.file.systemError'];
+  return { code, message: t(`desktop.file.not.${act}`, { name, folder, reason: t(reason, { cause }) }) };
 }
 
 function systemCode(error: unknown): string | null {

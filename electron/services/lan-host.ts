@@ -4,6 +4,7 @@
 
 import type { NetworkInterfaceInfo } from 'node:os';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { LanState, PeerState } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { lanHosts } from '../relay/lan-addresses.ts';
@@ -116,7 +117,7 @@ export function createLanHost(effects: LanEffects): LanService {
       announced = JSON.stringify(now);
       return problem === null
         ? ok(now)
-        : fail({ code: 'lan-failed', message: `Sharing did not start: ${problem}` });
+        : fail({ code: 'lan-failed', message: t('desktop.hosting.failed', { reason: problem }) });
     });
     // One that fails is told to who asked for it, not to all who come after.
     last = Promise.allSettled([turn]);

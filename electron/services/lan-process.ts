@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import type { UtilityProcess } from 'electron';
 import { fail, ok } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { Child, LanEffects } from './lan-host.ts';
 
 /** A slow disk and a virus scanner included. */
@@ -52,7 +53,7 @@ function supervise<T>(child: Process): Child<T> {
   const ready: Child<T>['ready'] = new Promise((resolve) => {
     const late = setTimeout(() => {
       child.kill();
-      resolve(fail({ portTaken: false, reason: 'it took too long.' }));
+      resolve(fail({ portTaken: false, reason: t('desktop.hosting.timedOut') }));
     }, START_MS);
     let output = '';
     child.stdout?.on('data', (chunk) => {
@@ -67,7 +68,7 @@ function supervise<T>(child: Process): Child<T> {
       resolve(
         fail({
           portTaken: code === PORT_TAKEN,
-          reason: errors.trim().split('\n').at(-1) || 'it ended at once.',
+          reason: errors.trim().split('\n').at(-1) || t('desktop.hosting.stopped'),
         }),
       );
     });

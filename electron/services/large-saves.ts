@@ -3,6 +3,7 @@
 
 import type { WebContents } from 'electron';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import type { SaveFile } from './save-file.ts';
 
@@ -21,8 +22,8 @@ interface Running {
   readonly saved: Promise<Saved>;
 }
 
-const NOTHING_BEGUN: IpcError = { code: 'refused', message: 'The file was not saved: it was not begun.' };
-const GIVEN_UP: IpcError = { code: 'failed', message: 'The file was not saved: it did not come completely.' };
+const GIVEN_UP = Symbol('given up');
+const interrupted = (code: IpcError['code']): Saved => fail({ code, message: t('desktop.file.interrupted') });
 
 export function createLargeSaves(): LargeSaves {
   const running = new Map<WebContents, Running>();
@@ -30,7 +31,7 @@ export function createLargeSaves(): LargeSaves {
   async function end(sender: WebContents, whole: boolean): Promise<Saved> {
     const { writer, saved } = running.get(sender) ?? {};
     running.delete(sender);
-    if (!writer || !saved) return fail(NOTHING_BEGUN);
+    if (!writer || !saved) return interrupted('refused');
     // When the disk refused a part, this is refused as well; why is in `saved`.
     (whole ? writer.close() : writer.abort(GIVEN_UP)).catch(() => {});
     return saved;
@@ -41,7 +42,7 @@ export function createLargeSaves(): LargeSaves {
       void end(sender, false);
       const { writable, readable } = new TransformStream<Uint8Array, Uint8Array>();
       const saved = saveFile(path, readable).catch((error: unknown) => {
-        if (error === GIVEN_UP) return fail(GIVEN_UP);
+        if (error === GIVEN_UP) return interrupted('failed');
         throw error;
       });
       running.set(sender, { writer: writable.getWriter(), saved });
@@ -49,7 +50,7 @@ export function createLargeSaves(): LargeSaves {
     },
     add: async (sender, part) => {
       const save = running.get(sender);
-      if (!save) return fail(NOTHING_BEGUN);
+      if (!save) return interrupted('refused');
       const taken = save.writer.write(part).then(
         () => ok(null),
         () => save.saved,

@@ -2,6 +2,7 @@ import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { mostToOpen } from '../../shared/ipc/limits.ts';
@@ -20,7 +21,7 @@ export async function openFile(
     const file = await open(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
     try {
       const facts = await file.stat();
-      if (!facts.isFile()) return fail({ code: 'failed', message: `${name} is not a file.` });
+      if (!facts.isFile()) return fail({ code: 'failed', message: t('desktop.file.notAFile', { name }) });
       if (facts.size > limit) return fail({ code: 'too-large', message: tooLarge(name, limit) });
       const bytes = new Uint8Array(await file.readFile());
       if (bytes.byteLength > limit) return fail({ code: 'too-large', message: tooLarge(name, limit) });
@@ -34,5 +35,5 @@ export async function openFile(
 }
 
 function tooLarge(name: string, limit: number): string {
-  return `${name} is larger than ${Math.floor(limit / 1024 / 1024)} MB, more than Quorum reads.`;
+  return t('desktop.file.tooLarge', { name, limit: Math.floor(limit / 1024 / 1024) });
 }

@@ -2,6 +2,7 @@
 // comes back: a window cannot read pages by it.
 
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { MAX_NODES, parseHtmlDocument } from '../../shared/import/tree/html-tree.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
@@ -21,7 +22,7 @@ export function createReadTitle(fetch: Fetch): ReadTitle {
   return async (address) => {
     const url = safeHref(address);
     if (!url || !/^https?:/i.test(url))
-      return fail({ code: 'link-refused', message: 'Only pages of the web have a title.' });
+      return fail({ code: 'link-refused', message: t('desktop.title.notWeb') });
     try {
       const response = await fetch(url, {
         credentials: 'omit',
@@ -33,10 +34,12 @@ export function createReadTitle(fetch: Fetch): ReadTitle {
       if (!isPage) await response.body?.cancel();
       const title = isPage ? titleOf(await readStart(response), type) : '';
       if (title !== '') return ok(title);
-      const reason = [401, 403].includes(response.status) ? 'It wants a sign-in.' : 'It has none.';
-      return fail({ code: 'empty', message: `The page did not say its title. ${reason}` });
+      const reason = [401, 403].includes(response.status)
+        ? t('desktop.title.needsSignIn')
+        : t('desktop.title.none');
+      return fail({ code: 'empty', message: reason });
     } catch {
-      return fail({ code: 'failed', message: 'The page could not be reached.' });
+      return fail({ code: 'failed', message: t('desktop.title.unreachable') });
     }
   };
 }

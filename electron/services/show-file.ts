@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { opensSafely } from '../../shared/domain/files/file-kinds.ts';
 import { fileName } from '../../shared/domain/files/file-name.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { FileToSave } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { fileProblem } from './file-problems.ts';
@@ -29,7 +30,7 @@ export function createShowFile(
     // The system goes by the name that it gets: of ".pdf" no ending is left.
     const given = fileName(name, 'file');
     if (!opensSafely(given)) {
-      const message = `${name} was not opened: files of its kind can run programs. Save it, and open it there if you trust it.`;
+      const message = t('desktop.file.unsafe', { name });
       return fail({ code: 'refused', message });
     }
     await emptied;
@@ -46,7 +47,7 @@ export function createShowFile(
     }
     const problem = await openPath(path);
     if (problem === '') return ok(null);
-    const message = `This computer has no program that opens ${name}. Save it instead.`;
+    const message = t('desktop.file.noApp', { name });
     return fail({ code: 'failed', message });
   };
 }

@@ -1,4 +1,5 @@
 import type { App, Dialog } from 'electron';
+import { t } from '../../shared/i18n/translate.ts';
 
 /** A start that failed shows no window: it says why and ends, instead of holding the only instance without a sign. */
 export function tellStartFailure(
@@ -7,9 +8,6 @@ export function tellStartFailure(
 ): void {
   console.error(error);
   const reason = error instanceof Error ? error.message : String(error);
-  dialog.showErrorBox(
-    'Quorum could not start',
-    `Your meetings are where they were. Start Quorum again; if this comes back, install it anew.\n\n${reason}`,
-  );
+  dialog.showErrorBox(t('desktop.start.failed'), `${t('desktop.start.advice')}\n\n${reason}`);
   app.exit(1);
 }

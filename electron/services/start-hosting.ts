@@ -2,8 +2,8 @@
 
 import { hostname, networkInterfaces } from 'node:os';
 import { app, BrowserWindow, dialog, utilityProcess } from 'electron';
+import { t } from '../../shared/i18n/translate.ts';
 import type { LanState } from '../../shared/ipc/contract.ts';
-import { PEER_NOTICE } from '../../shared/ipc/peer-notice.ts';
 import { createLanHost, type LanService } from './lan-host.ts';
 import { hostingProcesses } from './lan-process.ts';
 import type { SettingsFile } from './settings-file.ts';
@@ -33,13 +33,13 @@ export function startHosting(
     if (settings.current.peerMode !== 'off' || !window) return;
     const { response } = await dialog.showMessageBox(window, {
       type: 'question',
-      message: 'Connect to a meeting that is shared without a server?',
-      detail: PEER_NOTICE,
-      buttons: ['Not now', 'Connect'],
+      message: t('desktop.peer.ask'),
+      detail: t('desktop.peerNotice'),
+      buttons: [t('desktop.peer.notNow'), t('desktop.peer.connect')],
       cancelId: 0,
     });
     const started = response === 1 ? await lan.set({ peerMode: 'guest' }) : null;
-    if (started?.ok === false) dialog.showErrorBox('Could not connect', started.error.message);
+    if (started?.ok === false) dialog.showErrorBox(t('desktop.peer.failed'), started.error.message);
   };
   return {
     ...lan,

@@ -1,15 +1,6 @@
 // Keeps the one main window: opens it, brings it back, closes it when nothing is lost by that, revives its page.
 
-import type {
-  App,
-  BrowserWindow,
-  Dialog,
-  InputEvent,
-  MessageBoxOptions,
-  NativeTheme,
-  Screen,
-  WebContents,
-} from 'electron';
+import type { App, BrowserWindow, Dialog, InputEvent, NativeTheme, Screen, WebContents } from 'electron';
 import type { EventChannel, Events } from '../../shared/ipc/contract.ts';
 import { tell } from '../ipc/tell.ts';
 import { APP_URL } from '../security/app-origin.ts';
@@ -17,6 +8,7 @@ import type { LocalLog } from '../services/local-log.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
 import { type CloseGuard, createCloseGuard } from './close-guard.ts';
 import { openMainWindow, showWindow } from './main-window.ts';
+import { messageBox, type Question } from './questions.ts';
 import { recoverWindow } from './recovery.ts';
 import { placeWindow, rememberWindow } from './window-state.ts';
 
@@ -42,37 +34,6 @@ export interface OneWindowParts {
 /** How long a page may take to store what it has before the user is asked. */
 const ANSWER_TIME_MS = 5_000;
 
-const UNSAVED: MessageBoxOptions = {
-  type: 'warning',
-  message: 'Not everything is saved.',
-  detail: 'If you close Quorum now, the last changes are lost.',
-  buttons: ['Keep Quorum open', 'Close and lose them'],
-  defaultId: 0,
-  cancelId: 0,
-};
-const UNSENT: MessageBoxOptions = {
-  ...UNSAVED,
-  message: 'Some changes haven’t synced yet.',
-  detail: 'They are saved on this computer, but others may not see them until you open Quorum again.',
-  buttons: ['Keep Quorum open', 'Close anyway'],
-};
-const DIED: MessageBoxOptions = {
-  type: 'error',
-  message: 'Quorum stopped several times in a row.',
-  detail: 'Everything that was saved is safe on this computer.',
-  buttons: ['Try again', 'Quit'],
-  defaultId: 0,
-  cancelId: 1,
-};
-const UNRESPONSIVE: MessageBoxOptions = {
-  type: 'warning',
-  message: 'Quorum is not answering.',
-  detail: 'You can wait, or start the page again. Everything that was saved is kept.',
-  buttons: ['Wait', 'Start the page again'],
-  defaultId: 0,
-  cancelId: 0,
-};
-
 export function keepOneWindow(parts: OneWindowParts): OneWindow {
   let current: { readonly window: BrowserWindow; readonly guard: CloseGuard } | null = null;
   let quitting = false;
@@ -93,11 +54,11 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
       },
       mayClose: () => guard.mayClose(),
     });
-    const ask = async (options: MessageBoxOptions) =>
-      (await parts.dialog.showMessageBox(window, options)).response;
+    const ask = async (question: Question) =>
+      (await parts.dialog.showMessageBox(window, messageBox(question))).response;
     const guard = createCloseGuard({
       askPage: () => tell(window.webContents, 'window:closing', null),
-      askUser: async (about) => (await ask(about === 'unsent' ? UNSENT : UNSAVED)) === 1,
+      askUser: async (about) => (await ask(about)) === 1,
       close: () => (quitting ? parts.app.quit() : window.close()),
       stay: () => {
         quitting = false;
@@ -111,8 +72,8 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
       log: parts.log.write,
       now: Date.now,
       onGone: guard.forget,
-      askAfterDeaths: async () => (await ask(DIED)) === 0,
-      askUnresponsive: async () => (await ask(UNRESPONSIVE)) === 1,
+      askAfterDeaths: async () => (await ask('crashed')) === 0,
+      askUnresponsive: async () => (await ask('unresponsive')) === 1,
       giveUp: () => parts.app.quit(),
     });
     window.on('closed', () => {

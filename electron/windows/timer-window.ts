@@ -2,6 +2,7 @@
 // the meeting it was last asked for, comes back where it was, and closes with the window that asked for it.
 
 import { BrowserWindow, type BrowserWindowConstructorOptions, type Screen } from 'electron';
+import { t } from '../../shared/i18n/translate.ts';
 import { type TimerKind, type TimerWindow, timerAddress } from '../../shared/ipc/timer-window.ts';
 import type { Report } from '../ipc/handle.ts';
 import { APP_URL } from '../security/app-origin.ts';
@@ -44,7 +45,7 @@ export function createOpenTimer({ screen, settings, preload, report }: TimerWind
     const window = new BrowserWindow({
       ...bounds,
       ...(kind === 'mini' ? SMALL : { fullscreen: fullScreen }),
-      title: 'Timer',
+      title: t('desktop.timer'),
       show: false,
       autoHideMenuBar: true,
       backgroundColor: WALL_GROUND,

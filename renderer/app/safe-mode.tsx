@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { RestoreDialog } from '../features/settings/backups/restore-dialog.tsx';
 import type { Backups } from '../session/backups.ts';
 import { Button } from '../ui/button.tsx';
@@ -14,12 +15,12 @@ export function SafeMode(props: {
   return (
     <>
       <Failure
-        title="Quorum cannot open its storage."
-        text="Try again, or restore your backups into a new library. The old data stays on this computer."
+        title={t('desktop.safeMode.title')}
+        text={t('desktop.safeMode.text')}
         detail={props.detail}
         hideHome
         onRetry={() => location.reload()}
-        actions={<Button onPress={() => setRestoring(true)}>Restore…</Button>}
+        actions={<Button onPress={() => setRestoring(true)}>{t('desktop.restore.open')}</Button>}
       />
       {isRestoring && (
         <RestoreDialog

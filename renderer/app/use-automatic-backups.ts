@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { scheduleBackups } from '../session/backups.ts';
 import { useServices } from '../session/services.tsx';
 import { useToasts } from '../ui/toast.tsx';
@@ -9,7 +10,7 @@ export function useAutomaticBackups(): void {
   useEffect(() => {
     if (!backups) return;
     return scheduleBackups(backups, (message) =>
-      show({ text: `Backup failed. ${message} See Settings.`, tone: 'warn' }),
+      show({ text: t('desktop.backup.failedToast', { reason: message }), tone: 'warn' }),
     );
   }, [backups, show]);
 }

@@ -1,7 +1,9 @@
 // The desktop app's backups: when they run, and how the last run went. The work is loaded on demand.
 import { createStore, type StoreApi } from 'zustand';
 import type { MeetingId, NewId } from '../../shared/domain/ids.ts';
+import { errorText, t } from '../../shared/i18n/translate.ts';
 import type { BackupFolder, BackupTarget, MeetingBackups } from '../../shared/ipc/backups.ts';
+import { BackupError } from '../storage/backups/backup-error.ts';
 import type { Restored } from '../storage/backups/restore.ts';
 import { updateIndex } from '../storage/indexer.ts';
 import type { LibraryDb } from '../storage/library-db.ts';
@@ -27,6 +29,14 @@ export interface Backups {
 const FIRST_AFTER_MS = 30_000;
 const EVERY_MS = 5 * 60_000;
 
+function describe(error: unknown): string {
+  if (!(error instanceof BackupError)) return errorText(error);
+  return t('desktop.backup.meetingFailed', {
+    title: error.title || t('common.untitledMeeting'),
+    reason: errorText(error.cause),
+  });
+}
+
 export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => number, newId: NewId): Backups {
   const status = createStore<BackupStatus>(() => ({ doneAt: null, problem: null }));
   let queue: Promise<unknown> = Promise.resolve();
@@ -45,8 +55,9 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
           await backUpLibrary(db, folder, target, now());
           if (target === 'backups') status.setState({ doneAt: now(), problem: null });
         } catch (error) {
-          if (target === 'backups') status.setState({ problem: (error as Error).message });
-          throw error;
+          const problem = describe(error);
+          if (target === 'backups') status.setState({ problem });
+          throw new Error(problem, { cause: error });
         }
       }),
     list: async () => {

@@ -49,7 +49,7 @@ describe('closing the window', () => {
     await page.evaluate(() => window.desktop?.setUnsaved(true));
     await quit();
     await page.evaluate(() => window.desktop?.finishClosing(false));
-    await expect.poll(() => questionsAsked(app), SOON).toEqual(['Not everything is saved.']);
+    await expect.poll(() => questionsAsked(app), SOON).toEqual(['Some changes aren’t saved.']);
     expect(await windows()).toBe(1);
 
     await answerQuestions(app, 1);

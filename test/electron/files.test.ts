@@ -84,12 +84,12 @@ describe('saving a file', () => {
   test('that fails says why in words, and leaves nothing half-written', async () => {
     await answerSaveDialog(app, join(folder, 'gone', 'minutes.md'));
     expect(await save('minutes.md', 'x')).toBe(
-      'folder-missing: minutes.md could not be written: the folder is not there any more.',
+      'folder-missing: Couldn’t save minutes.md. The folder no longer exists.',
     );
     await mkdir(join(folder, 'taken.md'));
     await answerSaveDialog(app, join(folder, 'taken.md'));
     expect(await save('minutes.md', 'x')).toMatch(
-      /^failed: taken.md could not be written to .+: a folder of that name/,
+      /^failed: Couldn’t save taken.md to .+ A folder has the same name/,
     );
     expect((await readdir(folder)).filter((name) => name.includes('.tmp'))).toEqual([]);
   });

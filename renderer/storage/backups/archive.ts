@@ -2,6 +2,7 @@
 import { decodeAny, encodeAny } from 'lib0/buffer';
 import * as v from 'valibot';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { message, UserError } from '../../../shared/i18n/message.ts';
 
 const FORMAT = 1;
 /** Attachments are stored in parts of this size, so that none is in memory whole. */
@@ -58,10 +59,9 @@ export function encodeArchive(rows: Readonly<Record<keyof Archive, unknown>>): U
 
 export function decodeArchive(encoded: Uint8Array): Archive {
   const rows = decodeAny(encoded);
-  if (rows?.format > FORMAT)
-    throw new Error('This backup is from a newer version. Update Quorum to restore it.');
+  if (rows?.format > FORMAT) throw new UserError(message('desktop.backup.tooNew'));
   const parsed = v.safeParse(ARCHIVE, rows);
-  if (!parsed.success) throw new Error('The backup file is damaged.');
+  if (!parsed.success) throw new UserError(message('desktop.backup.damaged'));
   // The keys in these are views too.
   const { room, signingKey } = parsed.output;
   return { ...parsed.output, ...decodeAny(encodeAny({ room, signingKey })) };

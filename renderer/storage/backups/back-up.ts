@@ -1,6 +1,7 @@
 // Writes every meeting that changed since its newest backup.
 import { encodeAny } from 'lib0/buffer';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { message, UserError } from '../../../shared/i18n/message.ts';
 import {
   type BackupFolder,
   type BackupTarget,
@@ -12,6 +13,7 @@ import { type LibraryDb, type MeetingRow, rowsAfter, snapshotsFrom } from '../li
 import { isVerified } from '../load-meeting.ts';
 import { roomKey } from '../meeting-rows.ts';
 import { encodeArchive, IDENTITY, PART_BYTES, partNames, SIGNING_KEY } from './archive.ts';
+import { BackupError } from './backup-error.ts';
 
 /** A meeting that fails does not hold up the others; the first failure is thrown at the end. */
 export async function backUpLibrary(
@@ -60,20 +62,16 @@ export async function backUpLibrary(
       identity,
       signingKey,
     });
-    if (bytes.length > MAX_BACKUP_BYTES) throw new Error('Its history is larger than 256 MB.');
+    if (bytes.length > MAX_BACKUP_BYTES) throw new UserError(message('desktop.backup.tooLarge'));
     // Newest even when the clock was set back.
     const name = `${Math.max(Math.round(now), (before?.times[0] ?? 0) + 1)}.backup`;
     await folder.write({ target, meeting, name, label: { title, state, deleted }, bytes });
   }
 
   for (const row of await db.meetings.toArray()) {
-    const title = (
-      (await db.summaries.get(row.id))?.summary.title ||
-      row.invitedAs ||
-      'Untitled meeting'
-    ).slice(0, 200);
+    const title = ((await db.summaries.get(row.id))?.summary.title || row.invitedAs || '').slice(0, 200);
     await backUp(row, title, existing.get(row.id)).catch((cause: Error) => {
-      failures.push(new Error(`“${title}” was not backed up. ${cause.message}`, { cause }));
+      failures.push(new BackupError(title, cause));
     });
   }
   if (failures[0]) throw failures[0];
@@ -118,6 +116,6 @@ async function readRows(
   const current = [...base, ...rows.updates.filter(({ seq = 0 }) => seq > (base[0]?.through ?? 0))];
   // A damaged meeting must not rotate its good backups away.
   if (current.some(({ bytes, crc }) => crc32(bytes) !== crc))
-    throw new Error('Its data is damaged: open it, or restore it.');
+    throw new UserError(message('desktop.backup.meetingDamaged'));
   return rows;
 }

@@ -33,10 +33,10 @@ test('a misspelt word in a text can be corrected, or learnt', () => {
     misspelledWord: 'minuts',
     dictionarySuggestions: ['minutes', 'mints'],
   });
-  expect(names.slice(0, 4)).toEqual(['minutes', 'mints', 'Add to the dictionary', '---']);
+  expect(names.slice(0, 4)).toEqual(['minutes', 'mints', 'Add to dictionary', '---']);
   expect(names.slice(4)).toEqual(['cut', 'copy', 'paste', 'Paste as plain text', 'selectAll']);
   expect(did).toEqual(['correct minutes', 'correct mints', 'learn minuts']);
-  expect(menu({ misspelledWord: 'Rüya' }).names).toEqual(['No suggestions', 'Add to the dictionary']);
+  expect(menu({ misspelledWord: 'Rüya' }).names).toEqual(['No suggestions', 'Add to dictionary']);
 });
 
 test('what cannot be done now is shown as such', () => {
@@ -46,6 +46,6 @@ test('what cannot be done now is shown as such', () => {
 
 test('a link outside can be opened and copied, a selection copied', () => {
   const { names, did } = menu({ linkURL: 'https://example.org/', selectionText: 'agenda' });
-  expect(names).toEqual(['Open link', 'Copy link address', '---', 'copy']);
+  expect(names).toEqual(['Open link', 'Copy link address', '---', 'Copy']);
   expect(did).toEqual(['open https://example.org/', 'copy https://example.org/']);
 });

@@ -146,7 +146,7 @@ describe('hosting', () => {
   test('that fails says why, and is neither left half running nor remembered', async () => {
     const { lan, events, current } = hostWith({}, { 'tunnel 4718': 'no network.' });
     expect(await lan.set({ peerMode: 'host' })).toEqual(
-      fail({ code: 'lan-failed', message: 'Sharing did not start: no network.' }),
+      fail({ code: 'lan-failed', message: 'Couldn’t start sharing. no network.' }),
     );
     expect([events.at(-1), current.peerMode]).toEqual(['stop relay 127.0.0.1 4718', 'off']);
   });

@@ -33,7 +33,7 @@ describe('opening a file', () => {
   test('says of a missing one that it is missing', async () => {
     expect(await openFile(join(folder, 'gone.md'))).toEqual({
       ok: false,
-      error: { code: 'file-missing', message: 'gone.md is not there any more.' },
+      error: { code: 'file-missing', message: 'gone.md no longer exists.' },
     });
   });
 

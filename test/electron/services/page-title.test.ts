@@ -43,10 +43,10 @@ describe('the title of a page', () => {
       return answer.ok ? null : answer.error.message;
     };
     expect(await message(answering('<title>Sign in</title>', { status: 401, headers: HTML }))).toBe(
-      'The page did not say its title. It wants a sign-in.',
+      'Couldn’t get the title. The page requires sign-in.',
     );
     expect(await message(answering('%PDF', { headers: { 'content-type': 'application/pdf' } }))).toBe(
-      'The page did not say its title. It has none.',
+      'The page has no title.',
     );
     expect(await message(createReadTitle(() => Promise.reject(new TypeError('fetch failed'))))).toBe(
       'The page could not be reached.',

@@ -68,11 +68,11 @@ describe('saving a file', () => {
   });
 
   test.each([
-    ['ENOSPC', 'disk-full', 'the disk is full'],
-    ['EACCES', 'no-permission', 'no permission'],
-    ['EROFS', 'read-only', 'that place can only be read'],
-    ['EBUSY', 'file-in-use', 'another program is using it'],
-    ['EIO', 'failed', 'the system says EIO'],
+    ['ENOSPC', 'disk-full', 'The disk is full'],
+    ['EACCES', 'no-permission', 'You don’t have permission'],
+    ['EROFS', 'read-only', 'The location is read-only'],
+    ['EBUSY', 'file-in-use', 'Another app is using it'],
+    ['EIO', 'failed', 'System error: EIO'],
   ])('that ends in %s says so in words and leaves the old one', async (cause, code, words) => {
     const path = join(folder, 'minutes.pdf');
     await writeFile(path, 'old');
@@ -86,7 +86,7 @@ describe('saving a file', () => {
     const saved = await saveFile(path, text('new'), writer);
     expect(saved).toMatchObject({ ok: false, error: { code } });
     if (!saved.ok)
-      expect(saved.error.message).toMatch(new RegExp(`^minutes.pdf could not be written to .*: ${words}`));
+      expect(saved.error.message).toMatch(new RegExp(`^Couldn’t save minutes.pdf to .* ${words}`));
     expect(await readFile(path, 'utf8')).toBe('old');
     expect(await readdir(folder)).toEqual(['minutes.pdf']);
   });
@@ -103,7 +103,7 @@ describe('saving a file', () => {
       ok: false,
       error: {
         code: 'folder-missing',
-        message: 'a.md could not be written: the folder is not there any more.',
+        message: 'Couldn’t save a.md. The folder no longer exists.',
       },
     });
   });

@@ -24,7 +24,7 @@ const showFile = () =>
     return answer;
   });
 
-test('another program gets a copy that nobody writes into by mistake', async () => {
+test('Another app gets a copy that nobody writes into by mistake', async () => {
   const show = showFile();
   const file = { name: 'Slides.pdf', type: 'application/pdf', bytes };
   expect(await show(file)).toMatchObject({ ok: true });
@@ -47,5 +47,5 @@ test('what could run is never opened, whatever the page says of it', async () =>
 test('a system without a program for it says so', async () => {
   answer = 'No application';
   const shown = await showFile()({ name: 'talk.odp', type: 'application/octet-stream', bytes });
-  expect(shown).toMatchObject({ ok: false, error: { message: expect.stringContaining('no program') } });
+  expect(shown).toMatchObject({ ok: false, error: { message: expect.stringContaining('No app') } });
 });

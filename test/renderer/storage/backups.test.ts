@@ -121,7 +121,7 @@ test('a full disk, a bad write, a damaged meeting and a missing folder are repor
   const good = files('backup');
   await writeRows(db, ['c'], now, doc);
   writer.writeNew = () => Promise.reject(Object.assign(new Error(), { code: 'ENOSPC' }));
-  await expect(backups.run('backups')).rejects.toThrow('the disk is full');
+  await expect(backups.run('backups')).rejects.toThrow('The disk is full');
   writer.writeNew = (path, bytes, mode) => diskWriter.writeNew(path, flipBit(bytes as Uint8Array), mode);
   await expect(backups.run('backups')).rejects.toThrow('backup file is damaged');
   await db.updates.update(1, { crc: 0 });

@@ -1,13 +1,16 @@
 import { useState } from 'react';
+import { dateLocale } from '../../../../shared/domain/calendar/display.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import type { BackupEntry } from '../../../session/backups.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Select } from '../../../ui/select.tsx';
 import styles from './backups.module.css';
 
 export const backupTime = (time: number): string =>
-  new Date(time).toLocaleString(navigator.language, { dateStyle: 'medium', timeStyle: 'short' });
+  new Date(time).toLocaleString(dateLocale(), { dateStyle: 'medium', timeStyle: 'short' });
 
-export const backupTitle = ({ label }: BackupEntry): string => label?.title ?? 'Unknown meeting';
+export const backupTitle = ({ label }: BackupEntry): string =>
+  label ? label.title || t('common.untitledMeeting') : t('desktop.restore.unknown');
 
 export function BackupRow(props: {
   readonly entry: BackupEntry;
@@ -20,33 +23,33 @@ export function BackupRow(props: {
   const [isDeleting, setDeleting] = useState(false);
   const time = entry.times.find((each) => each === chosen) ?? entry.times[0] ?? 0;
   const title = backupTitle(entry);
-  const state = entry.inLibrary ? 'In your library' : 'Not in your library';
+  const state = entry.inLibrary ? t('desktop.restore.present') : t('desktop.restore.missing');
   return (
     <li className={styles.entry} aria-label={title}>
       <span className={styles.title}>
         {title}
-        <span className={styles.note}>{entry.label?.deleted ? 'Deleted when last backed up' : state}</span>
+        <span className={styles.note}>{entry.label?.deleted ? t('desktop.restore.deleted') : state}</span>
       </span>
       {isDeleting ? (
         <Button variant="danger" isPending={busy} onPress={props.onDelete}>
-          Delete all its backups permanently
+          {t('desktop.restore.deleteAll')}
         </Button>
       ) : (
         <>
           <Select
-            label={`Backup of ${title}`}
+            label={t('desktop.restore.backupOf', { title })}
             hideLabel
             items={entry.times.map((each) => ({ id: String(each), label: backupTime(each) }))}
             value={String(time)}
             onChange={(id) => setChosen(Number(id))}
           />
           <Button isPending={busy} onPress={() => props.onRestore(time)}>
-            {entry.inLibrary ? 'Restore a copy' : 'Restore'}
+            {entry.inLibrary ? t('desktop.restore.copy') : t('common.restore')}
           </Button>
         </>
       )}
       <Button variant="quiet" onPress={() => setDeleting(!isDeleting)}>
-        {isDeleting ? 'Cancel' : 'Delete…'}
+        {isDeleting ? t('common.cancel') : t('desktop.restore.delete')}
       </Button>
     </li>
   );

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { t } from '../../../../shared/i18n/translate.ts';
 import type { BackupSettings } from '../../../../shared/ipc/backups.ts';
 import type { Backups } from '../../../session/backups.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -31,41 +32,40 @@ export function BackupsGroup({ backups }: { readonly backups: Backups }) {
   const exportAll = async (): Promise<string> => {
     if (!(await folder.choose('export'))) return '';
     await backups.run('export');
-    return 'Exported. To open it on another computer, choose that folder under Restore.';
+    return t('desktop.backup.exported');
   };
-  const lastRun = doneAt ? `Up to date as of ${backupTime(doneAt)}` : 'Not checked yet';
+  const lastRun = doneAt
+    ? t('desktop.backup.upToDate', { time: backupTime(doneAt) })
+    : t('desktop.backup.notChecked');
   return (
-    <Group id="backups" name="Backups">
-      <Row
-        label="Automatic backups"
-        hint="Every five minutes, with attachments and history. Backups are not encrypted and include your invite keys."
-      >
+    <Group id="backups" name={t('desktop.backup.title')}>
+      <Row label={t('desktop.backup.automatic')} hint={t('desktop.backup.automaticHint')}>
         <Switch
-          label="Automatic backups"
+          label={t('desktop.backup.automatic')}
           hideLabel
           checked={settings?.enabled ?? true}
           onChange={(on) => change(() => folder.settings(on))}
         />
       </Row>
-      <Row label="Folder" hint={<span className={styles.title}>{settings?.folder}</span>}>
+      <Row label={t('desktop.backup.folder')} hint={<span className={styles.title}>{settings?.folder}</span>}>
         <Button isPending={task.busy} onPress={() => change(chooseFolder)}>
-          Change folder…
+          {t('desktop.backup.changeFolder')}
         </Button>
       </Row>
       <Row
-        label={problem ? 'Backup failed' : 'Status'}
+        label={problem ? t('desktop.backup.failed') : t('desktop.backup.status')}
         hint={<span role="status">{task.message || problem || lastRun}</span>}
       >
         <Button isPending={task.busy} onPress={() => change(() => backups.run('backups'))}>
-          Back up now
+          {t('desktop.backup.now')}
         </Button>
       </Row>
-      <Row label="Restore or move your meetings">
+      <Row label={t('desktop.backup.restoreOrMove')}>
         <div className={styles.buttons}>
           <Button isPending={task.busy} onPress={() => void task.run(exportAll)}>
-            Export everything…
+            {t('desktop.backup.exportAll')}
           </Button>
-          <Button onPress={() => setRestoring(true)}>Restore…</Button>
+          <Button onPress={() => setRestoring(true)}>{t('desktop.restore.open')}</Button>
         </div>
       </Row>
       {isRestoring && (

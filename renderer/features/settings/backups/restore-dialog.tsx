@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { BackupEntry, Backups } from '../../../session/backups.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -17,7 +18,7 @@ export function RestoreDialog(props: {
   const refresh = useCallback(async (): Promise<string> => {
     const found = await backups.list();
     setEntries(found);
-    return found.length === 0 ? 'There are no backups in this folder.' : '';
+    return found.length === 0 ? t('desktop.restore.empty') : '';
   }, [backups]);
   useEffect(() => void run(refresh), [run, refresh]);
 
@@ -30,18 +31,18 @@ export function RestoreDialog(props: {
         count += 1;
         hasRestored.current = true;
         if (lostFiles > 0)
-          problems.push(`“${backupTitle(entry)}”: ${lostFiles} of its attachments could not be restored.`);
+          problems.push(t('desktop.restore.lostFiles', { title: backupTitle(entry), count: lostFiles }));
       } catch (error) {
-        problems.push(`“${backupTitle(entry)}”: ${(error as Error).message}`);
+        problems.push(t('desktop.restore.failed', { title: backupTitle(entry), reason: errorText(error) }));
       }
     }
     await refresh();
-    return [`Restored ${count} of ${wanted.length}.`, ...problems].join(' ');
+    return [t('desktop.restore.done', { count, total: wanted.length }), ...problems].join(' ');
   };
   const missing = entries.filter(({ inLibrary, label }) => !inLibrary && !label?.deleted);
   return (
     <Dialog
-      title="Restore from backup"
+      title={t('desktop.restore.title')}
       size="lg"
       isOpen
       onOpenChange={() => busy || props.onClose(hasRestored.current)}
@@ -51,7 +52,7 @@ export function RestoreDialog(props: {
             isPending={busy}
             onPress={() => void run(() => backups.folder.choose('backups').then(refresh))}
           >
-            Change backup folder…
+            {t('desktop.restore.changeFolder')}
           </Button>
           <Button
             variant="primary"
@@ -60,12 +61,14 @@ export function RestoreDialog(props: {
               missing.length > 0 ? void run(() => restore(missing)) : props.onClose(hasRestored.current)
             }
           >
-            {missing.length > 0 ? `Restore all missing (${missing.length})` : 'Done'}
+            {missing.length > 0
+              ? t('desktop.restore.allMissing', { count: missing.length })
+              : t('common.done')}
           </Button>
         </>
       }
     >
-      <p role="status">{message || 'Restoring never overwrites a meeting in your library.'}</p>
+      <p role="status">{message || t('desktop.restore.hint')}</p>
       <ul className={styles.list}>
         {entries.map((entry) => (
           <BackupRow

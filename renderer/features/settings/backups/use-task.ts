@@ -1,4 +1,5 @@
 import { useCallback, useState } from 'react';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
 
 export interface Task {
   readonly busy: boolean;
@@ -10,8 +11,8 @@ export interface Task {
 export function useTask(): Task {
   const [state, setState] = useState({ busy: false, message: '' });
   const run = useCallback(async (work: () => Promise<string>) => {
-    setState({ busy: true, message: 'Working…' });
-    setState({ busy: false, message: await work().catch((error: Error) => error.message) });
+    setState({ busy: true, message: t('desktop.working') });
+    setState({ busy: false, message: await work().catch(errorText) });
   }, []);
   return { ...state, run };
 }
