@@ -75,7 +75,7 @@ if (!root) throw new Error('The page has no #root');
 start(root).catch(async (error: unknown) => {
   console.error(error);
   await switchLanguage(null);
-  const { code, advice, detail } = saveProblem(error);
+  const { code, detail } = saveProblem(error);
   const name = `${DATABASE_NAME}-${now()}`;
   const backups = code === 'storage-broken' && backupsOf(name);
   if (backups) {
@@ -89,7 +89,7 @@ start(root).catch(async (error: unknown) => {
   createRoot(root).render(
     <Failure
       title={t('desktop.safeMode.title')}
-      text={advice}
+      text={t(`app.storage.advice.${code}`)}
       detail={detail}
       hideHome
       onRetry={() => location.reload()}

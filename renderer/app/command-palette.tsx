@@ -8,6 +8,7 @@ import { Header } from 'react-aria-components/Header';
 import { Input } from 'react-aria-components/Input';
 import { Menu, MenuItem, MenuSection } from 'react-aria-components/Menu';
 import { TextField } from 'react-aria-components/TextField';
+import { t } from '../../shared/i18n/translate.ts';
 import { useMeetings } from '../session/use-meetings.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { Kbd } from '../ui/kbd.tsx';
@@ -62,18 +63,18 @@ export function CommandPalette(props: CommandPaletteProps) {
         id: command.id,
         label: command.label,
         keys: command.keys?.[0],
-        icon: group === 'Do' ? <Zap /> : <CornerDownLeft />,
+        icon: group === 'action' ? <Zap /> : <CornerDownLeft />,
         run: command.run,
       }));
     const offered: readonly Line[] = findCommands(here, text).map((act) => ({ ...act, icon: <Zap /> }));
     const written: readonly Line[] = texts.map((line) => ({ ...line, run: () => onGo(line.path) }));
     return [
-      { name: 'Here', lines: offered },
-      { name: 'Agenda items', lines: text ? goals(items, <ListOrdered />) : [] },
-      { name: 'Meetings', lines: goals(meetings, <Calendar />) },
-      { name: 'Go to', lines: asked('Go to') },
-      { name: 'Do', lines: asked('Do') },
-      { name: 'In the texts', lines: written },
+      { name: t('app.palette.thisView'), lines: offered },
+      { name: t('app.palette.items'), lines: text ? goals(items, <ListOrdered />) : [] },
+      { name: t('library.meetings'), lines: goals(meetings, <Calendar />) },
+      { name: t('app.palette.goTo'), lines: asked('navigation') },
+      { name: t('app.palette.commands'), lines: asked('action') },
+      { name: t('app.palette.matches'), lines: written },
     ].filter((group) => group.lines.length > 0);
   }, [text, commands, meetings, items, texts, here, onGo]);
 
@@ -90,29 +91,21 @@ export function CommandPalette(props: CommandPaletteProps) {
   };
 
   return (
-    <Dialog title="Command palette" isOpen onOpenChange={(open) => !open && onClose()} bare size="md">
+    <Dialog title={t('app.palette.title')} isOpen onOpenChange={(open) => !open && onClose()} bare size="md">
       {/* What is found is decided above, by words; the filter of Autocomplete would only see labels. */}
       <Autocomplete inputValue={text} onInputChange={setText}>
         <div className={styles.head} onKeyDownCapture={takeFirst}>
           <Search />
-          <TextField
-            aria-label="Search commands, meetings and texts"
-            autoFocus
-            className={styles.field ?? ''}
-          >
-            <Input
-              ref={takeFocus}
-              className={styles.input ?? ''}
-              placeholder="Search commands, meetings and texts"
-            />
+          <TextField aria-label={t('app.palette.field')} autoFocus className={styles.field ?? ''}>
+            <Input ref={takeFocus} className={styles.input ?? ''} placeholder={t('app.palette.field')} />
           </TextField>
         </div>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and what is in it has the focus of the field */}
         <div className={styles.scroller} tabIndex={0}>
           <Menu
-            aria-label="Found"
+            aria-label={t('app.palette.results')}
             className={styles.list ?? ''}
-            renderEmptyState={() => <div className={styles.none}>Nothing found</div>}
+            renderEmptyState={() => <div className={styles.none}>{t('common.nothingFound')}</div>}
           >
             {groups.map((group) => (
               <MenuSection key={group.name} id={group.name}>

@@ -17,7 +17,7 @@ export interface Command {
     | 'focus-next'
     | 'focus-previous';
   readonly label: string;
-  readonly group: 'Go to' | 'Do';
+  readonly group: 'navigation' | 'action';
   /** As written in menus: "Ctrl Shift L". Further keys that do the same stand behind it. */
   readonly keys?: readonly string[] | undefined;
   /** Keys that type something, and must wait until no text has the focus. */

@@ -2,6 +2,7 @@
 // part of the page took itself (an attachment on an item) are left alone.
 
 import { useCallback, useEffect, useState } from 'react';
+import { errorText, t } from '../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import { droppedFiles, readForImport } from '../platform/read-files.ts';
 import { useToasts } from '../ui/toast.tsx';
@@ -24,17 +25,15 @@ export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) 
       droppedFiles(data)
         .then(readForImport)
         .then(
-          (source) =>
-            source
-              ? onSource(source)
-              : show({ text: 'This folder has no files that can be imported.', tone: 'warn' }),
-          (error: Error) => show({ text: error.message, tone: 'warn' }),
+          (source) => (source ? onSource(source) : show({ text: t('app.drop.emptyFolder'), tone: 'warn' })),
+          (error: Error) => show({ text: errorText(error), tone: 'warn' }),
         );
     },
     [onSource, show],
   );
 
   useEffect(() => {
+    // i18n-ignore: a DataTransfer type
     const holdsFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
     const dragOver = (event: DragEvent) => {
       const isTaken = event.defaultPrevented || !holdsFiles(event);
@@ -76,7 +75,7 @@ export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) 
     return () => document.removeEventListener('paste', paste);
   }, [onSource, take, onInvite, takesPaste]);
 
-  return over ? <div className={styles.overlay}>Drop to import</div> : null;
+  return over ? <div className={styles.overlay}>{t('app.drop.hint')}</div> : null;
 }
 
 /** An invite by itself or in a mail; a page to import may link to one as well, and is longer. */
@@ -91,7 +90,7 @@ function readPaste(data: DataTransfer | null): OpenedFile | DataTransfer | null 
   if (data?.files.length && !isPicture) return data;
   const html = data?.getData('text/html') ?? '';
   const text = data?.getData('text/plain') ?? '';
-  if (html.trim()) return { name: 'Pasted page.html', bytes: new TextEncoder().encode(html) };
-  if (text.trim()) return { name: 'Pasted text.md', bytes: new TextEncoder().encode(text) };
+  if (html.trim()) return { name: `${t('app.drop.pastedPage')}.html`, bytes: new TextEncoder().encode(html) };
+  if (text.trim()) return { name: `${t('app.drop.pastedText')}.md`, bytes: new TextEncoder().encode(text) };
   return null;
 }

@@ -1,4 +1,5 @@
 import { Component, type ErrorInfo, type ReactNode } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { Failure } from './failure.tsx';
 
 interface Props {
@@ -33,8 +34,8 @@ export class ErrorBoundary extends Component<Props, State> {
     if (!error) return this.props.children;
     return (
       <Failure
-        title="This page stopped working."
-        text="What you wrote is saved up to the last moment it said so. Open the page again, or go home."
+        title={t('app.crash.title')}
+        text={t('app.crash.text')}
         detail={error.stack ?? error.message}
         onRetry={() => this.setState({ error: null })}
       />

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { copyText } from '../platform/copy-text.ts';
 import { Button } from '../ui/button.tsx';
 import styles from './failure.module.css';
@@ -23,7 +24,7 @@ export function Failure(props: {
           {props.actions}
           {props.onRetry && (
             <Button variant="primary" onPress={props.onRetry}>
-              Open again
+              {t('common.tryAgain')}
             </Button>
           )}
           {!props.hideHome && (
@@ -32,16 +33,16 @@ export function Failure(props: {
                 location.hash = '#/';
               }}
             >
-              Go home
+              {t('app.failure.home')}
             </Button>
           )}
         </div>
         {detail && (
           <details className={styles.details}>
-            <summary>Details</summary>
-            <pre>{detail}</pre>
+            <summary>{t('app.failure.details')}</summary>
+            <pre translate="no">{detail}</pre>
             <Button size="sm" onPress={() => void copyText(detail)}>
-              Copy report
+              {t('app.failure.copy')}
             </Button>
           </details>
         )}

@@ -6,6 +6,7 @@ import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { deriveRun } from '../../shared/domain/run/run-state.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { FilesProvider, preloadFiles } from '../features/attachments/files-provider.tsx';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { FollowProvider } from '../features/presence/follow-provider.tsx';
@@ -36,7 +37,7 @@ import { ErrorBoundary } from './error-boundary.tsx';
 import { MeetingStrips } from './meeting-strips.tsx';
 import { MeetingViewOf, type MeetingViewProps, preloadView } from './meeting-views.tsx';
 import { NotOpened } from './not-opened.tsx';
-import { HOME, historyPath, type MeetingPlace, meetingPath, VIEW_NAMES } from './paths.ts';
+import { HOME, historyPath, type MeetingPlace, meetingPath } from './paths.ts';
 import { TopBar } from './top-bar.tsx';
 import { useLineShown } from './use-line-shown.ts';
 import { useMeetingKeys } from './use-meeting-keys.ts';
@@ -112,7 +113,7 @@ function Entrance(props: MeetingFrameProps) {
 }
 
 function Waiting({ title }: { readonly title: string }) {
-  usePageTitle(title || 'Waiting for the others');
+  usePageTitle(title || t('library.state.waiting'));
   return <LazyView code={WAITING} props={{ homeHref: `#${HOME}` }} waiting={<Busy />} />;
 }
 
@@ -129,7 +130,7 @@ function OpenFrame(props: MeetingFrameProps) {
     if (isOutOfPlace) go(meetingPath(place.id, 'plan'), { replace: true });
   }, [isOutOfPlace, place.id, go]);
   const title = useMeeting((meeting) => meeting.meta.title);
-  usePageTitle(`${title || 'Untitled meeting'}, ${VIEW_NAMES[place.view]}`);
+  usePageTitle(`${title || t('common.untitledMeeting')}, ${t(`common.view.${place.view}`)}`);
   useMeetingKeys();
   useTimersAnswered();
   useTaskbar();

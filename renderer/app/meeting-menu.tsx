@@ -1,5 +1,6 @@
 import { Copy, History, LayoutTemplate, Link2, Redo2, Trash, Undo2 } from 'lucide-react';
 import { useLocation } from 'wouter';
+import { t } from '../../shared/i18n/translate.ts';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { copyText } from '../platform/copy-text.ts';
 import { useMeeting, useOpenMeeting, useReadOnly, useUndoState } from '../session/meeting-context.tsx';
@@ -19,12 +20,12 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
   const [, go] = useLocation();
   return (
     <MenuButton
-      label="More for this meeting"
+      label={t('app.menu.label')}
       icon={<Ellipsis />}
       items={[
         {
           id: 'undo',
-          label: 'Undo',
+          label: t('common.undo'),
           icon: <Undo2 />,
           shortcut: 'Ctrl Z',
           disabled: readOnly || !canUndo,
@@ -32,7 +33,7 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
         },
         {
           id: 'redo',
-          label: 'Redo',
+          label: t('app.redo'),
           icon: <Redo2 />,
           shortcut: 'Ctrl Shift Z',
           disabled: readOnly || !canRedo,
@@ -40,22 +41,22 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
         },
         {
           id: 'history',
-          label: 'History',
+          label: t('common.view.history'),
           icon: <History />,
           shortcut: KEYS.history,
           onAction: () => go(historyPath(place.id)),
         },
         {
           id: 'link',
-          label: 'Copy link',
+          label: t('app.menu.copyLink'),
           icon: <Link2 />,
           separated: true,
           onAction: () => {
             void copyText(location.href).then((copied) =>
               show(
                 copied
-                  ? { text: 'Link copied' }
-                  : { text: 'This browser does not let pages copy. Copy the address above.', tone: 'warn' },
+                  ? { text: t('app.menu.linkCopied') }
+                  : { text: t('app.menu.copyBlocked'), tone: 'warn' },
               ),
             );
           },
@@ -64,7 +65,7 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
           ? [
               {
                 id: 'copy',
-                label: 'Copy',
+                label: t('common.duplicate'),
                 icon: <Copy />,
                 onAction: () => acts.adaptTemplate({ kind: 'own', id: place.id }),
               },
@@ -72,20 +73,20 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
           : [
               {
                 id: 'duplicate',
-                label: 'Duplicate…',
+                label: t('library.duplicate'),
                 icon: <Copy />,
                 onAction: () => acts.duplicate(place.id),
               },
               {
                 id: 'template',
-                label: 'Save as template',
+                label: t('library.saveAsTemplate'),
                 icon: <LayoutTemplate />,
                 onAction: () => acts.saveAsTemplate(place.id),
               },
             ]),
         {
           id: 'delete',
-          label: 'Delete',
+          label: t('common.delete'),
           icon: <Trash />,
           danger: true,
           separated: true,

@@ -3,22 +3,15 @@
 
 import { Check, Lock, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { ENDED_WORDS } from '../features/share/access-words.ts';
+import { errorText, t } from '../../shared/i18n/translate.ts';
 import { useAccess, useOpenMeeting, useSaveState } from '../session/meeting-context.tsx';
 import { useServices } from '../session/services.tsx';
 import { Button } from '../ui/button.tsx';
+import { rich } from '../ui/rich-message.ts';
 import { Strip } from '../ui/strip.tsx';
 import { useToasts } from '../ui/toast.tsx';
 
-const FROZEN = 'This copy no longer updates. To edit it, keep it as your own under Share.';
-const READ_ONLY = {
-  'newer-version': 'This meeting was written by a newer Quorum. You can read it; update to edit.',
-  damaged: 'This is the whole copy of a damaged meeting. You can read it and export it, not edit it.',
-  'view-only': 'You can view this meeting. To make changes, ask for an edit link.',
-  removed: `${ENDED_WORDS.removed} ${FROZEN}`,
-  expired: `${ENDED_WORDS.expired} ${FROZEN}`,
-  deleted: `${ENDED_WORDS.deleted} ${FROZEN}`,
-} as const;
+const strong = (text: ReactNode): ReactNode => <strong>{text}</strong>;
 
 export function MeetingStrips(props: { readonly onShowHistory: () => void; readonly children: ReactNode }) {
   const [repaired, setRepaired] = useState(false);
@@ -37,12 +30,12 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
           <>
             <ExportCopy />
             <Button size="sm" onPress={retry}>
-              Try again
+              {t('common.tryAgain')}
             </Button>
           </>
         }
       >
-        <strong>{problem.message}</strong> {problem.advice}
+        <strong>{t(`app.save.problem.${problem.code}`)}</strong> {t(`app.save.advice.${problem.code}`)}
       </Strip>
     );
   }
@@ -60,7 +53,7 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
     return (
       <Notice>
         <Strip tone={access.reason === 'view-only' ? 'neutral' : 'warn'} icon={<Lock />}>
-          {READ_ONLY[access.reason]}
+          {t(`app.readOnly.${access.reason}`)}
         </Strip>
       </Notice>
     );
@@ -82,7 +75,7 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
 
 /** Part of no other region of the page, and found as one. */
 function Notice({ children }: { readonly children: ReactNode }) {
-  return <section aria-label="Notice">{children}</section>;
+  return <section aria-label={t('app.notice')}>{children}</section>;
 }
 
 function RepairedStrip(props: { readonly onShowHistory: () => void; readonly onClose: () => void }) {
@@ -94,15 +87,15 @@ function RepairedStrip(props: { readonly onShowHistory: () => void; readonly onC
       actions={
         <>
           <Button size="sm" onPress={props.onShowHistory}>
-            History
+            {t('common.view.history')}
           </Button>
           <Button size="sm" variant="quiet" onPress={props.onClose}>
-            Close
+            {t('common.close')}
           </Button>
         </>
       }
     >
-      <strong>Repaired.</strong> What it was before is kept in its history.
+      <strong>{t('app.repair.done')}</strong> {t('app.repair.doneHint')}
     </Strip>
   );
 }
@@ -111,8 +104,7 @@ function RepairedStrip(props: { readonly onShowHistory: () => void; readonly onC
 function CameSpoilt({ problem }: { readonly problem: string }) {
   return (
     <Strip tone="warn" icon={<TriangleAlert />} actions={<ExportCopy />}>
-      <strong>The copy that came is damaged:</strong> {problem}. You can read it. Whoever had this meeting
-      whole can repair it on their computer; the repair comes here by itself.
+      {rich('app.repair.received', { problem, b: strong })}
     </Strip>
   );
 }
@@ -126,9 +118,9 @@ function SpoiltStrip(props: { readonly problem: string; readonly onRepaired: () 
     setFailed('');
     try {
       if (await repair()) onRepaired();
-      else setFailed('A part of it could not be repaired. Export a copy to keep what is there.');
+      else setFailed(t('app.repair.incomplete'));
     } catch (error) {
-      setFailed(error instanceof Error ? error.message : String(error));
+      setFailed(errorText(error));
     }
   };
   return (
@@ -139,13 +131,13 @@ function SpoiltStrip(props: { readonly problem: string; readonly onRepaired: () 
         <>
           <ExportCopy />
           <Button size="sm" onPress={() => void run()}>
-            Repair
+            {t('app.repair.action')}
           </Button>
         </>
       }
     >
-      <strong>What came in from others spoilt this meeting:</strong> {problem}. It is not sent on. Repairing
-      goes back to the last good state where that is needed; both states are kept.{failed && ` ${failed}`}
+      {rich('app.repair.needed', { problem, b: strong })}
+      {failed && ` ${failed}`}
     </Strip>
   );
 }
@@ -160,14 +152,14 @@ function ExportCopy() {
       const { exportCopy } = await import('./export-copy.ts');
       await exportCopy(host, open);
     } catch (error) {
-      setFailed(error instanceof Error ? error.message : String(error));
+      setFailed(errorText(error));
     }
   };
   return (
     <>
       {failed && <span>{failed}</span>}
       <Button size="sm" variant="danger" onPress={() => void run()}>
-        Export a copy
+        {t('app.exportCopy')}
       </Button>
     </>
   );

@@ -1,4 +1,7 @@
+import { t, translate } from '../../shared/i18n/translate.ts';
+import { useServices } from '../session/services.tsx';
 import { Button } from '../ui/button.tsx';
+import { damageAdvice } from './damage-advice.ts';
 import { Failure } from './failure.tsx';
 import type { Opening, OpeningMode } from './use-opening.ts';
 
@@ -8,28 +11,24 @@ export function NotOpened(props: {
   readonly onReopen: (mode: OpeningMode) => void;
 }) {
   const { error, onReopen } = props;
+  const { ownZone } = useServices();
   switch (error.code) {
     case 'not-found':
-      return (
-        <Failure
-          title={error.message}
-          text="The link may be from another computer, or the meeting was deleted here for good."
-        />
-      );
+      return <Failure title={translate(error.reason)} text={t('app.open.notFoundHint')} />;
     case 'damaged':
       return (
         <Failure
-          title={error.message}
-          text={error.advice}
-          detail={`${error.damage.unreadable.length} parts cannot be read`}
+          title={translate(error.reason)}
+          text={damageAdvice(error.damage, ownZone)}
+          detail={t('app.open.unreadable', { count: error.damage.unreadable.length })}
           actions={
             <>
               {error.damage.wholeUntil !== null && (
                 <Button variant="primary" onPress={() => onReopen('whole-copy')}>
-                  Open the whole copy
+                  {t('app.open.intactCopy')}
                 </Button>
               )}
-              <Button onPress={() => onReopen('recovered')}>Open all that can be read</Button>
+              <Button onPress={() => onReopen('recovered')}>{t('app.open.recover')}</Button>
             </>
           }
         />
@@ -37,8 +36,8 @@ export function NotOpened(props: {
     case 'storage':
       return (
         <Failure
-          title={error.message}
-          text={error.problem.advice}
+          title={translate(error.reason)}
+          text={t(`app.storage.advice.${error.problem.code}`)}
           detail={error.problem.detail}
           onRetry={() => onReopen('normal')}
         />

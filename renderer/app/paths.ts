@@ -6,14 +6,6 @@ export const MEETING_VIEWS = ['plan', 'run', 'actions', 'publish'] as const;
 /** The four that the top bar has, and what lies over them. */
 export type MeetingView = (typeof MEETING_VIEWS)[number] | 'history';
 
-export const VIEW_NAMES: Readonly<Record<MeetingView, string>> = {
-  plan: 'Plan',
-  run: 'Run',
-  actions: 'Actions',
-  publish: 'Publish',
-  history: 'History',
-};
-
 export const HOME = '/';
 export const MEETINGS = '/meetings';
 export const TEMPLATES = '/templates';

@@ -1,5 +1,6 @@
 import { Calendar, House, LayoutTemplate, Search, Settings, SquareCheck, TextSearch } from 'lucide-react';
 import { Link } from 'wouter';
+import { t } from '../../shared/i18n/translate.ts';
 import type { MeetingSummary } from '../features/library/meeting-summary.ts';
 import { Avatar } from '../ui/avatar.tsx';
 import { Button } from '../ui/button.tsx';
@@ -18,7 +19,7 @@ export function PlaceNav(props: {
   const meetings = props.meetings.filter(({ template }) => !template);
   const series = seriesOf(meetings);
   return (
-    <nav aria-label="Places" className={styles.nav}>
+    <nav aria-label={t('app.nav.label')} className={styles.nav}>
       <div className={styles.brand}>
         <span className={styles.logo} aria-hidden>
           Q
@@ -26,26 +27,32 @@ export function PlaceNav(props: {
         <span>Quorum</span>
       </div>
       <Button className={styles.search} icon={<Search />} onPress={props.onSearch}>
-        <span className={styles.searchText}>Search</span>
+        <span className={styles.searchText}>{t('search.title')}</span>
         <Kbd keys="Ctrl K" />
       </Button>
-      <Place path={HOME} at={path} icon={<House />} name="Home" />
-      <Place path={MEETINGS} at={path} icon={<Calendar />} name="Meetings" count={meetings.length} />
-      <Place path={REPORT} at={path} icon={<SquareCheck />} name="Task report" />
+      <Place path={HOME} at={path} icon={<House />} name={t('common.home')} />
+      <Place
+        path={MEETINGS}
+        at={path}
+        icon={<Calendar />}
+        name={t('library.meetings')}
+        count={meetings.length}
+      />
+      <Place path={REPORT} at={path} icon={<SquareCheck />} name={t('app.nav.report')} />
       <Place
         path={TEMPLATES}
         at={path}
         icon={<LayoutTemplate />}
-        name="Templates"
+        name={t('library.templates')}
         count={props.meetings.length - meetings.length}
       />
       <Place
         path={SEARCH}
         at={readSearchPath(path) === null ? path : SEARCH}
         icon={<TextSearch />}
-        name="Search everything"
+        name={t('search.everything')}
       />
-      {series.length > 0 && <h3 className={styles.heading}>Series</h3>}
+      {series.length > 0 && <h3 className={styles.heading}>{t('app.nav.series')}</h3>}
       {series.map((entry) => (
         <Place
           key={entry.name}
@@ -58,16 +65,14 @@ export function PlaceNav(props: {
       ))}
       <div className={styles.foot}>
         {meetings.length > 0 && (
-          <p className={styles.kept}>
-            {meetings.length === 1 ? '1 meeting' : `${meetings.length} meetings`} on this computer
-          </p>
+          <p className={styles.kept}>{t('app.nav.meetingCount', { count: meetings.length })}</p>
         )}
         <Place
           path={SETTINGS}
           at={path}
           icon={name ? <Avatar name={name} size="sm" /> : <Settings />}
-          name={name || 'Settings'}
-          about={name && 'Settings'}
+          name={name || t('common.settings')}
+          about={name && t('common.settings')}
         />
       </div>
     </nav>
@@ -94,7 +99,7 @@ function Place(props: {
       <span className={styles.name}>
         {props.name} {props.about && <span className={styles.about}>{props.about}</span>}
       </span>
-      {props.live && <span className={styles.live}>Live</span>}
+      {props.live && <span className={styles.live}>{t('library.state.live')}</span>}
       {Boolean(props.count) && <span className={styles.count}>{props.count}</span>}
     </Link>
   );

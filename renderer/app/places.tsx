@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { MeetingId } from '../../shared/domain/ids.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import { type LibraryPlace, LibraryView } from '../features/library/library-view.tsx';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
@@ -75,7 +76,7 @@ export function Places(props: PlacesProps) {
   }
   if (path === IMPORT) {
     return (
-      <Single title="Import">
+      <Single title={t('library.import')}>
         <LazyView
           code={IMPORTING}
           props={{
@@ -92,7 +93,7 @@ export function Places(props: PlacesProps) {
   }
   if (path === JOIN || readJoinPath(path) !== null) {
     return (
-      <Single title="Join a meeting">
+      <Single title={t('app.joinTitle')}>
         <LazyView
           key={invite.key}
           code={JOINING}
@@ -109,7 +110,7 @@ export function Places(props: PlacesProps) {
   }
   if (path === SETTINGS) {
     return (
-      <Single title="Settings">
+      <Single title={t('common.settings')}>
         <LazyView code={SETTING} props={{ preferences, homeHref: `#${HOME}` }} waiting={<Busy />} />
       </Single>
     );
@@ -124,10 +125,10 @@ function Single(props: { readonly title: string; readonly children: ReactNode })
 }
 
 const PLACE_TITLES = {
-  home: 'Home',
-  meetings: 'Meetings',
-  templates: 'Templates',
-  deleted: 'Deleted meetings',
+  home: 'common.home',
+  meetings: 'library.meetings',
+  templates: 'library.templates',
+  deleted: 'library.deleted.title',
 } as const;
 
 /** `null` for an address that is none of the library's. */
@@ -147,7 +148,7 @@ function LibraryPlaces(props: PlacesProps) {
   const meetings = kept?.meetings;
   const place = libraryPlace(path);
   const asked = readSearchPath(path);
-  usePageTitle(asked === null ? titleOf(path, place) : 'Search');
+  usePageTitle(asked === null ? titleOf(path, place) : t('search.title'));
   return (
     <div className={styles.library}>
       <PlaceNav meetings={meetings ?? []} path={path} name={me.name} onSearch={props.onSearch} />
@@ -156,10 +157,7 @@ function LibraryPlaces(props: PlacesProps) {
       ) : path === REPORT ? (
         <LazyView code={REPORTING} props={{ lineHref }} waiting={<Busy />} />
       ) : !place ? (
-        <Failure
-          title="There is nothing at this address."
-          text="The link may be incomplete, or from another version of Quorum."
-        />
+        <Failure title={t('app.notFound.title')} text={t('app.notFound.text')} />
       ) : kept ? (
         <LibraryView
           {...kept}
@@ -170,14 +168,14 @@ function LibraryPlaces(props: PlacesProps) {
           deletedHref={`#${DELETED}`}
         />
       ) : (
-        <Busy text="Reading the library..." />
+        <Busy text={t('app.loadingMeetings')} />
       )}
     </div>
   );
 }
 
 function titleOf(path: string, place: LibraryPlace | null): string {
-  if (path === REPORT) return 'Task report';
+  if (path === REPORT) return t('app.nav.report');
   if (place === null) return 'Quorum';
-  return place.kind === 'series' ? place.name : PLACE_TITLES[place.kind];
+  return place.kind === 'series' ? place.name : t(PLACE_TITLES[place.kind]);
 }

@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { useSaveWords } from '../session/use-save-words.ts';
 import { cx } from '../ui/cx.ts';
 import type { MeetingView } from './paths.ts';
@@ -12,13 +13,17 @@ export function SaveChip({ view }: { readonly view: MeetingView }) {
   const { state, words } = useSaveWords();
   const isWide = useWide();
   if (view === 'run' && isWide) return null;
-  const [short, ...rest] = words.split(' on ');
+
   return (
     <span className={cx(styles.chip, styles[state])} data-state={state} title={words}>
-      <span>
-        {short}
-        {rest.length > 0 && <span className="visually-hidden"> on {rest.join(' on ')}</span>}
-      </span>
+      {state === 'saved' ? (
+        <span>
+          <span aria-hidden>{t('app.save.short')}</span>
+          <span className="visually-hidden">{words}</span>
+        </span>
+      ) : (
+        <span>{words}</span>
+      )}
     </span>
   );
 }

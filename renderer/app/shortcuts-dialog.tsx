@@ -1,3 +1,4 @@
+import { t } from '../../shared/i18n/translate.ts';
 import { LINE_KINDS, REMARK_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { Kbd } from '../ui/kbd.tsx';
@@ -11,56 +12,56 @@ interface ShortcutGroup {
 }
 
 /** Keys that belong to a view or to the text, not to the list of commands. */
-const OF_THE_VIEWS: readonly ShortcutGroup[] = [
+const viewShortcuts = (): readonly ShortcutGroup[] => [
   {
-    name: 'In a meeting',
+    name: t('app.keys.meeting'),
     rows: [
-      { label: 'Undo, mine only', keys: ['Ctrl Z'] },
-      { label: 'Redo', keys: ['Ctrl Shift Z'] },
-      { label: 'Previous or next merged change', keys: ['[', ']'] },
-      { label: 'Move item or proposal', keys: ['Alt Shift Up', 'Alt Shift Down'] },
-      { label: 'Proposal into the day shown', keys: ['Alt Shift Left'] },
-      { label: 'Item into a round, out of it', keys: ['Alt Shift Right', 'Alt Shift Left'] },
-      { label: 'Select items', keys: ['Shift Up', 'Shift Down'] },
-      { label: 'Select the block, then the day', keys: ['Ctrl A'] },
+      { label: t('app.keys.undo'), keys: ['Ctrl Z'] },
+      { label: t('app.redo'), keys: ['Ctrl Shift Z'] },
+      { label: t('app.keys.mergedChange'), keys: ['[', ']'] },
+      { label: t('app.keys.moveItem'), keys: ['Alt Shift Up', 'Alt Shift Down'] },
+      { label: t('app.keys.schedule'), keys: ['Alt Shift Left'] },
+      { label: t('app.keys.round'), keys: ['Alt Shift Right', 'Alt Shift Left'] },
+      { label: t('app.keys.select'), keys: ['Shift Up', 'Shift Down'] },
+      { label: t('app.keys.selectAll'), keys: ['Ctrl A'] },
     ],
   },
   {
-    name: 'While it runs',
+    name: t('app.keys.running'),
     rows: [
-      { label: 'Next item', keys: [KEYS.next] },
-      { label: 'Back to the item before', keys: [KEYS.back] },
-      { label: 'Skip the item on screen, or the next', keys: [KEYS.skip] },
-      { label: 'Start or pause', keys: [KEYS.pause] },
-      { label: 'Add 5 min', keys: [KEYS.addFive] },
-      { label: 'Take 5 min', keys: [KEYS.takeFive] },
-      { label: 'Previous or next item on screen', keys: [KEYS.itemAbove, KEYS.itemBelow] },
-      { label: 'Add or take 1 min', keys: [KEYS.addOne, KEYS.takeOne] },
-      { label: 'Back to the live item', keys: [KEYS.liveItem] },
-      { label: 'Take attendance', keys: [KEYS.attendance] },
-      { label: 'Hide left or right column', keys: [KEYS.leftColumn, KEYS.rightColumn] },
+      { label: t('app.keys.next'), keys: [KEYS.next] },
+      { label: t('app.keys.back'), keys: [KEYS.back] },
+      { label: t('app.keys.skip'), keys: [KEYS.skip] },
+      { label: t('app.keys.pause'), keys: [KEYS.pause] },
+      { label: t('app.keys.addFive'), keys: [KEYS.addFive] },
+      { label: t('app.keys.subtractFive'), keys: [KEYS.takeFive] },
+      { label: t('app.keys.viewItem'), keys: [KEYS.itemAbove, KEYS.itemBelow] },
+      { label: t('app.keys.oneMinute'), keys: [KEYS.addOne, KEYS.takeOne] },
+      { label: t('app.keys.currentItem'), keys: [KEYS.liveItem] },
+      { label: t('app.keys.attendance'), keys: [KEYS.attendance] },
+      { label: t('app.keys.columns'), keys: [KEYS.leftColumn, KEYS.rightColumn] },
     ],
   },
   {
-    name: 'In the minutes',
+    name: t('app.keys.minutes'),
     rows: [
-      { label: 'Action item, by keys or as typed', keys: ['Ctrl Shift A', 'a:'] },
-      { label: 'Decision, by keys or as typed', keys: ['Ctrl Shift D', 'd:'] },
+      { label: t('search.kind.action'), keys: ['Ctrl Shift A', 'a:'] },
+      { label: t('common.decision'), keys: ['Ctrl Shift D', 'd:'] },
       ...REMARK_KINDS.map((kind) => ({
-        label: `${LINE_KINDS[kind].name}, as typed`,
+        label: LINE_KINDS[kind].name,
         keys: [typedPrefix(kind)],
       })),
-      { label: 'Bullet list, as typed', keys: ['-'] },
-      { label: 'A name; in an action item, who does it', keys: ['@'] },
-      { label: 'Insert; in an action item, when and state', keys: ['/'] },
-      { label: 'Correct the line above, as typed', keys: ['s/wrong/right/'] },
-      { label: 'Move the line with all below it', keys: ['Alt Shift Up', 'Alt Shift Down'] },
-      { label: 'Take what is offered at the end of a line, or not', keys: ['Alt ↵', 'Esc'] },
-      { label: 'Nest or lift a bullet', keys: ['Tab', 'Shift Tab'] },
-      { label: 'Bold, italic, strike', keys: ['Ctrl B', 'Ctrl I', 'Ctrl Shift X'] },
-      { label: 'Link', keys: ['Ctrl Shift K'] },
-      { label: 'Find, replace', keys: [KEYS.find, KEYS.replace] },
-      { label: 'Leave the text: one, then the other', keys: ['Esc', 'Tab'] },
+      { label: t('app.keys.bullets'), keys: ['-'] },
+      { label: t('app.keys.mention'), keys: ['@'] },
+      { label: t('app.keys.insert'), keys: ['/'] },
+      { label: t('app.keys.correct'), keys: [t('app.keys.correctExample')] },
+      { label: t('app.keys.moveLine'), keys: ['Alt Shift Up', 'Alt Shift Down'] },
+      { label: t('app.keys.suggestion'), keys: ['Alt ↵', 'Esc'] },
+      { label: t('app.keys.indent'), keys: ['Tab', 'Shift Tab'] },
+      { label: t('app.keys.format'), keys: ['Ctrl B', 'Ctrl I', 'Ctrl Shift X'] },
+      { label: t('app.keys.link'), keys: ['Ctrl Shift K'] },
+      { label: t('app.keys.find'), keys: [KEYS.find, KEYS.replace] },
+      { label: t('app.keys.leave'), keys: ['Esc', 'Tab'] },
     ],
   },
 ];
@@ -75,9 +76,9 @@ export function ShortcutsDialog(props: {
       keys: [...(command.keys ?? []), ...(command.bareKeys ?? [])],
     }))
     .filter((row) => row.keys.length > 0);
-  const groups: readonly ShortcutGroup[] = [{ name: 'Everywhere', rows }, ...OF_THE_VIEWS];
+  const groups: readonly ShortcutGroup[] = [{ name: t('app.keys.general'), rows }, ...viewShortcuts()];
   return (
-    <Dialog title="Keyboard shortcuts" isOpen onOpenChange={(open) => !open && props.onClose()} size="lg">
+    <Dialog title={t('app.keys.title')} isOpen onOpenChange={(open) => !open && props.onClose()} size="lg">
       <div className={styles.groups}>
         {groups.map((group) => (
           <section key={group.name}>

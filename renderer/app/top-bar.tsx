@@ -2,6 +2,7 @@ import { ChevronLeft, Link2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { formatDateRange } from '../../shared/domain/calendar/display.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { PeopleBar } from '../features/presence/people-bar.tsx';
 import { StatusChip } from '../features/share/status-chip.tsx';
@@ -12,7 +13,7 @@ import { Chip } from '../ui/chip.tsx';
 import segmented from '../ui/segmented.module.css';
 import type { BesideMeeting } from './beside.ts';
 import { MeetingMenu } from './meeting-menu.tsx';
-import { HOME, MEETING_VIEWS, type MeetingPlace, meetingPath, VIEW_NAMES } from './paths.ts';
+import { HOME, MEETING_VIEWS, type MeetingPlace, meetingPath } from './paths.ts';
 import { SaveChip } from './save-chip.tsx';
 import styles from './top-bar.module.css';
 
@@ -28,16 +29,16 @@ export function TopBar(props: {
   const isTemplate = useMeeting((meeting) => meeting.meta.template);
   return (
     <header className={styles.bar}>
-      <Link href={HOME} className={styles.back} aria-label="Home">
+      <Link href={HOME} className={styles.back} aria-label={t('common.home')}>
         <ChevronLeft />
       </Link>
       <span className={styles.logo} aria-hidden>
         Q
       </span>
-      <span className={styles.title}>{title || 'Untitled meeting'}</span>
-      {isTemplate ? <Chip tone="accent">Template</Chip> : <DatesChip />}
+      <span className={styles.title}>{title || t('common.untitledMeeting')}</span>
+      {isTemplate ? <Chip tone="accent">{t('library.template')}</Chip> : <DatesChip />}
       {!isTemplate && (
-        <nav aria-label="Views of the meeting" className={styles.views}>
+        <nav aria-label={t('app.meetingViews')} className={styles.views}>
           {MEETING_VIEWS.map((view) => (
             <Link
               key={view}
@@ -45,7 +46,7 @@ export function TopBar(props: {
               className={segmented.segment}
               {...(view === place.view && { 'aria-current': 'page' as const })}
             >
-              {VIEW_NAMES[view]}
+              {t(`common.view.${view}`)}
             </Link>
           ))}
         </nav>
@@ -55,16 +56,16 @@ export function TopBar(props: {
       <StatusChip isOpen={beside?.kind === 'connection'} onPress={() => toggle({ kind: 'connection' })} />
       <PeopleBar />
       <Button
-        aria-label="Share"
+        aria-label={t('app.share')}
         icon={<Link2 />}
         className={styles.share}
         onPress={() => show({ kind: 'share' })}
       >
-        <span className={styles.shareWord}>Share</span>
+        <span className={styles.shareWord}>{t('app.share')}</span>
       </Button>
       {isTemplate && (
         <Button variant="primary" onPress={() => acts.newFrom({ kind: 'own', id: place.id })}>
-          New meeting…
+          {t('library.templates.use')}
         </Button>
       )}
       <BarPlace className={styles.slot} />

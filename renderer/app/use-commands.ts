@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import type { TimerKind } from '../../shared/ipc/timer-window.ts';
 import { KEYS } from '../ui/shortcuts.ts';
 import type { Command } from './commands.ts';
@@ -14,7 +15,6 @@ import {
   SEARCH,
   SETTINGS,
   TEMPLATES,
-  VIEW_NAMES,
 } from './paths.ts';
 import { focusRegion } from './regions.ts';
 
@@ -56,49 +56,68 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
   return useMemo(() => {
     const at = readMeetingPath(path);
     const everywhere: readonly Command[] = [
-      { id: 'new-meeting', label: 'New meeting', group: 'Do', keys: [KEYS.newMeeting], run: newMeeting },
-      { id: 'import', label: 'Import a page or file', group: 'Do', keys: [KEYS.import], run: importFile },
-      { id: 'start-now', label: 'Start a meeting now', group: 'Do', run: startNow },
-      { id: 'join', label: 'Join with an invite', group: 'Do', run: () => go(JOIN) },
-      { id: 'sample', label: 'Look at a sample meeting', group: 'Do', run: openSample },
-      { id: 'home', label: 'Home', group: 'Go to', keys: [KEYS.home], run: () => go(HOME) },
-      { id: 'meetings', label: 'All meetings', group: 'Go to', run: () => go(MEETINGS) },
+      {
+        id: 'new-meeting',
+        label: t('library.newMeeting'),
+        group: 'action',
+        keys: [KEYS.newMeeting],
+        run: newMeeting,
+      },
+      { id: 'import', label: t('app.command.import'), group: 'action', keys: [KEYS.import], run: importFile },
+      { id: 'start-now', label: t('app.command.startNow'), group: 'action', run: startNow },
+      { id: 'join', label: t('library.join'), group: 'action', run: () => go(JOIN) },
+      { id: 'sample', label: t('app.command.sample'), group: 'action', run: openSample },
+      { id: 'home', label: t('common.home'), group: 'navigation', keys: [KEYS.home], run: () => go(HOME) },
+      { id: 'meetings', label: t('app.command.meetings'), group: 'navigation', run: () => go(MEETINGS) },
       {
         id: 'report',
-        label: 'Task report: action items and decisions',
-        group: 'Go to',
+        label: t('app.command.report'),
+        group: 'navigation',
         run: () => go(REPORT),
       },
-      { id: 'templates', label: 'Templates', group: 'Go to', run: () => go(TEMPLATES) },
+      { id: 'templates', label: t('library.templates'), group: 'navigation', run: () => go(TEMPLATES) },
       {
         id: 'search',
-        label: 'Search everything',
-        group: 'Go to',
+        label: t('search.everything'),
+        group: 'navigation',
         keys: [KEYS.search],
         run: () => go(SEARCH),
       },
-      { id: 'settings', label: 'Settings', group: 'Go to', keys: [KEYS.settings], run: () => go(SETTINGS) },
+      {
+        id: 'settings',
+        label: t('common.settings'),
+        group: 'navigation',
+        keys: [KEYS.settings],
+        run: () => go(SETTINGS),
+      },
       {
         id: 'shortcuts',
-        label: 'Keyboard shortcuts',
-        group: 'Do',
+        label: t('app.keys.title'),
+        group: 'action',
         keys: [KEYS.help, 'F1'],
         bareKeys: ['?'],
         run: showShortcuts,
       },
-      { id: 'palette', label: 'Search', group: 'Do', keys: [KEYS.palette], keysOnly: true, run: showPalette },
+      {
+        id: 'palette',
+        label: t('search.title'),
+        group: 'action',
+        keys: [KEYS.palette],
+        keysOnly: true,
+        run: showPalette,
+      },
       {
         id: 'focus-next',
-        label: 'Next region',
-        group: 'Go to',
+        label: t('app.command.nextRegion'),
+        group: 'navigation',
         keys: ['F6'],
         keysOnly: true,
         run: () => focusRegion(1),
       },
       {
         id: 'focus-previous',
-        label: 'Previous region',
-        group: 'Go to',
+        label: t('app.command.previousRegion'),
+        group: 'navigation',
         keys: ['Shift F6'],
         keysOnly: true,
         run: () => focusRegion(-1),
@@ -109,32 +128,38 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
       ...MEETING_VIEWS.map(
         (view): Command => ({
           id: view,
-          label: VIEW_NAMES[view],
-          group: 'Go to',
+          label: t(`common.view.${view}`),
+          group: 'navigation',
           keys: [KEYS[view]],
           run: () => go(meetingPath(at.id, view)),
         }),
       ),
       {
         id: 'history',
-        label: 'History',
-        group: 'Go to',
+        label: t('common.view.history'),
+        group: 'navigation',
         keys: [KEYS.history],
         run: () => go(historyPath(at.id)),
       },
-      { id: 'save-pdf', label: 'Save as PDF', group: 'Do', keys: [KEYS.savePdf], run: savePdf },
-      { id: 'share', label: 'Share this meeting', group: 'Do', run: share },
+      {
+        id: 'save-pdf',
+        label: t('app.command.savePdf'),
+        group: 'action',
+        keys: [KEYS.savePdf],
+        run: savePdf,
+      },
+      { id: 'share', label: t('app.command.share'), group: 'action', run: share },
       {
         id: 'connection',
-        label: 'Connection',
-        group: 'Go to',
+        label: t('settings.connection'),
+        group: 'navigation',
         keys: [KEYS.connection],
         run: showConnection,
       },
       {
         id: 'timer',
-        label: 'Timer on a second screen',
-        group: 'Do',
+        label: t('app.command.timer'),
+        group: 'action',
         keys: [KEYS.timer],
         run: () => openTimer('timer'),
       },
@@ -142,8 +167,8 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
         ? [
             {
               id: 'mini-timer',
-              label: 'Small timer over all windows',
-              group: 'Do',
+              label: t('app.command.miniTimer'),
+              group: 'action',
               run: () => openTimer('mini'),
             } as const,
           ]

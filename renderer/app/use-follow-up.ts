@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { MeetingId } from '../../shared/domain/ids.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { showNotice } from '../platform/system-notice.ts';
 import type { FollowUp, FollowUpContext } from '../session/series/follow-up.ts';
@@ -18,9 +19,9 @@ export function useFollowUp(openMeeting: MeetingId | null, preferences: Preferen
       openMeeting,
       // Without the tasks' wording: the screen may be shared, and a task confidential.
       onDue: ({ length }) => {
-        const title = length === 1 ? 'You have 1 task due' : `You have ${length} tasks due`;
-        const text = 'See the task report on Home.';
-        toasts.show({ text: `${title}. ${text}`, subject: 'due tasks' });
+        const title = t('app.due.title', { count: length });
+        const text = t('app.due.text');
+        toasts.show({ text: `${title}. ${text}`, subject: 'due-tasks' });
         if (preferences.getState().notices) showNotice({ title, text, name: 'quorum:due' });
       },
     }),

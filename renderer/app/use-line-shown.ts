@@ -2,6 +2,7 @@
 // marks it for a moment. Whoever presses, types or scrolls meanwhile has other plans, and is left in peace.
 
 import { useEffect } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { announce } from '../ui/live-region.tsx';
 import { findLine } from './find-line.ts';
 import type { MeetingPlace } from './paths.ts';
@@ -26,7 +27,7 @@ export function useLineShown({ item, line, words }: MeetingPlace): void {
           ? texts && findLine(texts, words ?? '')
           : document.querySelector(`main [data-id="${CSS.escape(line)}"]`);
       if (!found) return;
-      if (!shown) announce(`Found: ${words ?? found.textContent}`);
+      if (!shown) announce(t('app.lineFound', { text: words ?? found.textContent }));
       shown = found;
       mark(found);
     };

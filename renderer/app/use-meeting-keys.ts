@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { tinykeys } from 'tinykeys';
+import { t } from '../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../session/meeting-context.tsx';
 import { announce } from '../ui/live-region.tsx';
 import { IS_MAC } from '../ui/shortcuts.ts';
@@ -25,13 +26,17 @@ export function useMeetingKeys(): void {
         drop('meeting');
         announce(done);
       } else if (way === 'undo' ? canUndo : canRedo) {
-        show({ text: `Nothing left to ${way}: it was changed or taken back since.` });
+        show({ text: t(way === 'undo' ? 'common.cannotUndo' : 'app.cannotRedo') });
       }
     };
-    const redo = step('redo', 'Redone.');
+    const redo = step('redo', t('app.redone'));
     return tinykeys(
       window,
-      { '$mod+z': step('undo', 'Undone.'), '$mod+Shift+z': redo, ...(!IS_MAC && { '$mod+y': redo }) },
+      {
+        '$mod+z': step('undo', t('common.undone')),
+        '$mod+Shift+z': redo,
+        ...(!IS_MAC && { '$mod+y': redo }),
+      },
       // Before the editor sees them; the library's own rule leaves out texts.
       { capture: true, ignore: (event) => event.isComposing || event.repeat },
     );

@@ -1,5 +1,6 @@
 import { useCallback } from 'react';
 import type { MeetingId } from '../../shared/domain/ids.ts';
+import { errorText } from '../../shared/i18n/translate.ts';
 import type { TimerKind } from '../../shared/ipc/timer-window.ts';
 import { useServices } from '../session/services.tsx';
 import { useToasts } from '../ui/toast.tsx';
@@ -11,7 +12,9 @@ export function useOpenTimer(meeting: MeetingId | undefined): (kind: TimerKind) 
   return useCallback(
     (kind) => {
       if (!meeting) return;
-      host.openTimer({ kind, meeting }).catch((error: Error) => show({ text: error.message, tone: 'warn' }));
+      host
+        .openTimer({ kind, meeting })
+        .catch((error: Error) => show({ text: errorText(error), tone: 'warn' }));
     },
     [host, show, meeting],
   );

@@ -5,6 +5,7 @@ import { announce } from '../ui/live-region.tsx';
 export function usePageTitle(place: string): void {
   const said = useRef('');
   useEffect(() => {
+    // i18n-ignore: the product name
     document.title = place === 'Quorum' ? place : `${place} - Quorum`;
     if (said.current && said.current !== place) announce(place);
     said.current = place;

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { formatDate, formatDateRange } from '../../shared/domain/calendar/display.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { MeetingSummary } from '../features/library/meeting-summary.ts';
 import { useCurrentMeeting } from './current-meeting.tsx';
 import { meetingPath } from './paths.ts';
@@ -37,12 +38,12 @@ export function usePaletteGoals(meetings: readonly MeetingSummary[] | null): rea
     () =>
       (meetings ?? []).map((meeting) => ({
         id: meeting.id,
-        label: meeting.title || 'Untitled meeting',
+        label: meeting.title || t('common.untitledMeeting'),
         detail: meeting.template
-          ? 'template'
+          ? t('library.template')
           : meeting.firstDay && meeting.lastDay
             ? formatDateRange(meeting.firstDay, meeting.lastDay)
-            : 'no date',
+            : t('search.noDate'),
         path: meetingPath(meeting.id, meeting.live ? 'run' : 'plan'),
       })),
     [meetings],

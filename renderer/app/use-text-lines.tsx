@@ -1,5 +1,6 @@
 import { TextSearch } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { KINDS } from '../features/search/kinds.tsx';
 import { Marked } from '../features/search/marked.tsx';
 import { writeQuery } from '../features/search/search-query.ts';
@@ -47,13 +48,13 @@ export function useTextLines(text: string): readonly TextLine[] {
         id: `text ${index}`,
         label: text,
         marked: <Marked text={text} marks={marks} />,
-        detail: `${KINDS[hit.kind].name}, ${of.title || 'Untitled meeting'}`,
+        detail: `${KINDS[hit.kind].name}, ${of.title || t('common.untitledMeeting')}`,
         icon: KINDS[hit.kind].icon,
         path: hitPath(hit),
       };
     });
     const all = writeQuery({ words: question.words, kind: null, person: null, series: null, time: null });
-    const label = `Search everything for “${question.words}”`;
+    const label = t('app.palette.searchAll', { query: question.words });
     return [...lines, { id: 'text all', label, icon: <TextSearch />, path: searchPath(all) }];
   }, [question, answer, open]);
 }

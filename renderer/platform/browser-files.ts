@@ -1,5 +1,6 @@
 // Files in a browser: its file pickers where it has them, else a file input and a download.
 
+import { t } from '../../shared/i18n/translate.ts';
 import { IMPORT_EXTENSIONS } from '../../shared/import/import-formats.ts';
 import type { OpenedFile, SaveOutcome } from '../../shared/ipc/contract.ts';
 import { HostError, type SavedFile } from './host.ts';
@@ -59,16 +60,16 @@ async function writeTo(handle: FileSystemFileHandle, file: SavedFile): Promise<v
 function writeProblem(cause: string, name: string): ConstructorParameters<typeof HostError>[0] {
   switch (cause) {
     case 'NotAllowedError':
-      return { code: 'no-permission', message: `${name} could not be written: no permission.` };
+      return { code: 'no-permission', message: t('app.file.noPermission', { name }) };
     case 'QuotaExceededError':
-      return { code: 'disk-full', message: `${name} could not be written: the disk is full.` };
+      return { code: 'disk-full', message: t('app.file.diskFull', { name }) };
     case 'NotFoundError':
       return {
         code: 'folder-missing',
-        message: `${name} could not be written: the folder is not there any more.`,
+        message: t('app.file.folderMissing', { name }),
       };
     default:
-      return { code: 'failed', message: `${name} could not be written: the browser says ${cause}.` };
+      return { code: 'failed', message: t('app.file.notSaved', { name, cause }) };
   }
 }
 

@@ -1,6 +1,7 @@
 // The host in an ordinary browser: the desktop host's twin on web APIs.
 
 import { createDisposer } from '../../shared/base/disposer.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { timerAddress } from '../../shared/ipc/timer-window.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
 import { openThroughBrowser, saveThroughBrowser } from './browser-files.ts';
@@ -8,7 +9,6 @@ import { createScreenLock } from './browser-screen-lock.ts';
 import { type Host, HostError } from './host.ts';
 
 const TIMER_FEATURES = 'popup,width=960,height=600';
-const TIMER_BLOCKED = 'The browser blocked the timer window. Allow pop-ups for this page, then try again.';
 
 export function createBrowserHost(): Host {
   let unsaved = false;
@@ -46,7 +46,7 @@ export function createBrowserHost(): Host {
       // Named, so that a second press finds the window again.
       const name = `quorum-${timer.kind}-${timer.meeting}`;
       const opened = window.open(`#${timerAddress(timer)}`, name, TIMER_FEATURES);
-      if (!opened) throw new HostError({ code: 'refused', message: TIMER_BLOCKED });
+      if (!opened) throw new HostError({ code: 'refused', message: t('app.timerBlocked') });
       opened.focus();
     },
     onResumed: (listener) => {

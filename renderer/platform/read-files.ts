@@ -1,5 +1,6 @@
 // Files from a dialog, a drop or a paste, read for the import.
 
+import { t } from '../../shared/i18n/translate.ts';
 import { importFormatOf } from '../../shared/import/import-formats.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import type { FileSelection } from '../../shared/ipc/file-selection.ts';
@@ -10,7 +11,7 @@ import { HostError } from './host.ts';
 export async function readForImport(files: readonly File[]): Promise<FileSelection | null> {
   const large = files.find(({ name, size }) => size > mostToOpen(name));
   if (large) {
-    const message = `${large.name} is larger than ${mostToOpen(large.name) / 1024 / 1024} MB, more than Quorum reads.`;
+    const message = t('app.file.tooLarge', { name: large.name, limit: mostToOpen(large.name) / 1024 / 1024 });
     throw new HostError({ code: 'too-large', message });
   }
   const message = selectionProblem(files.map(({ size }) => size));
@@ -26,7 +27,7 @@ async function readFile(file: File): Promise<OpenedFile> {
     if (!(error instanceof DOMException)) throw error;
     throw new HostError({
       code: 'file-missing',
-      message: `${file.name} could not be read: it was moved or changed.`,
+      message: t('app.file.moved', { name: file.name }),
     });
   }
 }

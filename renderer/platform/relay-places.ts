@@ -1,10 +1,11 @@
 // What the address of a relay says about the place it is at.
 
+import { t } from '../../shared/i18n/translate.ts';
 import { isPeerAddress } from '../../shared/invite/peer-address.ts';
 
 /** The host and port of a relay's address: what people know it by. */
 export function relayName(url: string): string {
-  if (isPeerAddress(url)) return 'the host’s desktop app';
+  if (isPeerAddress(url)) return t('app.hostApp');
   return /^wss?:\/\/([^/?]+)/i.exec(url)?.[1] ?? url;
 }
 

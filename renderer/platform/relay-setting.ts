@@ -1,4 +1,7 @@
+import { t } from '../../shared/i18n/translate.ts';
 import { isRelayAddress } from '../../shared/invite/relay-address.ts';
+
+export const EXAMPLE_ADDRESS = 'wss://sync.example.org/signal';
 
 export type RelaySetting =
   | { readonly ok: true; readonly relay: string }
@@ -17,6 +20,6 @@ export function readRelaySetting(text: string): RelaySetting {
   if (isRelayAddress(relay)) return { ok: true, relay };
   return {
     ok: false,
-    problem: 'This is no address of a relay. It looks like wss://relay.example.org/signal.',
+    problem: t('settings.server.invalid', { example: EXAMPLE_ADDRESS }),
   };
 }

@@ -3,12 +3,13 @@
 
 import type * as Y from 'yjs';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { checkDocument, problemWords } from '../../shared/doc/check-document.ts';
 import { readRecord } from '../../shared/doc/record.ts';
 import { checkVersion, upgrade } from '../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
+import { t, translate } from '../../shared/i18n/translate.ts';
 import { derive } from '../storage/derived.ts';
 import { storageError } from '../storage/open-error.ts';
+import { describeDamage } from './health.ts';
 import { noteOwnWriting } from './note-writer.ts';
 import { isReadOnly, readRoomMemory, roomKey } from './room/room-memory.ts';
 import type { Services } from './services.tsx';
@@ -27,11 +28,9 @@ export type EditMeeting = (
   act: (doc: Y.Doc) => boolean,
 ) => Promise<Result<StoredEdit, string>>;
 
-const GONE = 'Not changed: it is no longer in the minutes.';
-
 /** The same for the meeting that is open: its session saves and sends. */
 export function editOpen(doc: Y.Doc): EditMeeting {
-  return async (_, act) => (act(doc) ? ok({ shared: false }) : fail(GONE));
+  return async (_, act) => (act(doc) ? ok({ shared: false }) : fail(t('app.edit.gone')));
 }
 
 /** One after the other: each then sees, and keeps in the registers, what the one before it did. */
@@ -56,29 +55,28 @@ async function openAndEdit(
 ): Promise<Result<StoredEdit, string>> {
   const opened = await services.library.open(id);
   if (!opened.ok) {
-    const { code, message } = opened.error;
-    return fail(code === 'damaged' ? `${message} Open the meeting to choose what to keep of it.` : message);
+    const { code, reason } = opened.error;
+    return fail(code === 'damaged' ? t('app.open.recoverFirst') : translate(reason));
   }
   const stored = opened.value;
   const { doc } = stored;
   try {
     await stored.catchUp();
-    if (isReadOnly((await readMemory(services.library, id)).room))
-      return fail('You can only view this meeting.');
+    if (isReadOnly((await readMemory(services.library, id)).room)) return fail(t('app.edit.viewOnly'));
     const refusal = refusalOf(doc);
     if (refusal) return fail(refusal);
     upgrade(doc);
     const offWriting = noteOwnWriting(doc, () => services.me);
     const found = act(doc);
     offWriting();
-    if (!found) return fail(GONE);
+    if (!found) return fail(t('app.edit.gone'));
     const { problem } = await stored.settled();
-    if (problem) return fail(`${problem.message} It is safe in memory, and tried again.`);
+    if (problem) return fail(t('app.edit.retrying', { problem: t(`app.save.problem.${problem.code}`) }));
     await stored.putDerived(derive(id, readRecord(doc), services.now()));
     return ok({ shared: await noteUnsent(services, id) });
   } catch (error) {
     console.error(error);
-    return fail(storageError(error).message);
+    return fail(translate(storageError(error).reason));
   } finally {
     await stored.close();
   }
@@ -88,12 +86,12 @@ async function openAndEdit(
 function refusalOf(doc: Y.Doc): string {
   switch (checkVersion(doc)) {
     case 'newer':
-      return 'This meeting was written by a newer Quorum. You can read it; update to edit.';
+      return t('app.readOnly.newer-version');
     case 'empty':
-      return 'Nothing of this meeting has arrived yet.';
+      return t('app.open.notSynced');
     default: {
-      const wrong = problemWords(checkDocument(doc));
-      return wrong && `This meeting has to be repaired first: ${wrong}. Open it to do so.`;
+      const wrong = describeDamage(doc);
+      return wrong && t('app.edit.repairFirst', { problem: wrong });
     }
   }
 }

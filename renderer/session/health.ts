@@ -3,11 +3,12 @@
 
 import type * as Y from 'yjs';
 import type { Dispose } from '../../shared/base/disposer.ts';
-import { checkDocument, problemWords } from '../../shared/doc/check-document.ts';
+import { checkDocument } from '../../shared/doc/check-document.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { whenIdle } from './when-idle.ts';
 
 export interface Health {
-  /** What is wrong, for people: "texts were missing or replaced by something else"; '' while nothing is. */
+  /** What is wrong, for people: "missing or overwritten text"; '' while nothing is. */
   readonly problem: string;
   /** Looks now. */
   check(): void;
@@ -18,6 +19,12 @@ export interface Health {
 const CALM = 1_000;
 const PATIENCE = 10_000;
 
+/** Lists what is wrong with a document; '' if nothing is. */
+export function describeDamage(doc: Y.Doc): string {
+  const kinds = new Set(checkDocument(doc).map(({ kind }) => kind));
+  return [...kinds].map((kind) => t(`app.damage.${kind}`)).join(', ');
+}
+
 /** `isWhole`: all of the document has come. `onChange`: it fell ill, or is well again. */
 export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (problem: string) => void): Health {
   let problem = '';
@@ -27,7 +34,7 @@ export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (probl
 
   function check(): void {
     if (ended || !isWhole()) return;
-    const next = problemWords(checkDocument(doc));
+    const next = describeDamage(doc);
     if (next === problem) return;
     problem = next;
     onChange(problem);

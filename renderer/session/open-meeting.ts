@@ -11,6 +11,7 @@ import { repairDocument } from '../../shared/doc/repair-document.ts';
 import type { EventId, MeetingId } from '../../shared/domain/ids.ts';
 import type { Meeting } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { OpenMode } from '../storage/library.ts';
 import type { OpenError } from '../storage/open-error.ts';
 import type { StoredMeeting } from '../storage/stored-meeting.ts';
@@ -157,7 +158,7 @@ function keepBeforeNewer(access: StoreApi<Access>, versions: OwnVersions): Dispo
   const off = access.subscribe((next, before) => {
     if (before.kind !== 'edit' || next.kind !== 'read-only' || next.reason !== 'newer-version') return;
     off();
-    versions.keepForRepair('a newer Quorum changed it').then((good) => good?.destroy(), console.error);
+    versions.keepForRepair(t('app.repair.newerVersion')).then((good) => good?.destroy(), console.error);
   });
   return off;
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { errorText } from '../../shared/i18n/translate.ts';
 import type { LanState } from '../../shared/ipc/contract.ts';
 import type { LanHost } from '../platform/host.ts';
 import { useServices } from './services.tsx';
@@ -27,8 +28,7 @@ export function useLan(): Lan {
     setProgress({ busy: true, problem: '' });
     action(lan).then(
       () => setProgress({ busy: false, problem: '' }),
-      (error: unknown) =>
-        setProgress({ busy: false, problem: error instanceof Error ? error.message : String(error) }),
+      (error: unknown) => setProgress({ busy: false, problem: errorText(error) }),
     );
   };
   return { state, ...progress, change };

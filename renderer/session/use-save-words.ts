@@ -1,7 +1,8 @@
+import { t } from '../../shared/i18n/translate.ts';
 import { useSaveState } from './meeting-context.tsx';
 
 /** What is true about saving, in the words of the screen. */
-const WORDS = { saved: 'Saved on this computer', saving: 'Saving...', failed: 'Not saved' } as const;
+const WORDS = { saved: 'app.save.saved', saving: 'app.save.saving', failed: 'app.save.failed' } as const;
 
 export interface SaveWords {
   readonly state: keyof typeof WORDS;
@@ -10,5 +11,5 @@ export interface SaveWords {
 
 export function useSaveWords(): SaveWords {
   const { state } = useSaveState();
-  return { state, words: WORDS[state] };
+  return { state, words: t(WORDS[state]) };
 }

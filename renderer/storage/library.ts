@@ -10,6 +10,7 @@ import { checkVersion } from '../../shared/doc/upgrade.ts';
 import type { MeetingId, NewId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { message, UserError } from '../../shared/i18n/message.ts';
 import { crc32 } from './checksum.ts';
 import { type Compactor, createCompactor } from './compactor.ts';
 import { derive, derivedTables, putDerived } from './derived.ts';
@@ -21,7 +22,7 @@ import { readLogEnd, watchMeetings } from './meeting-index.ts';
 import { type Joining, joinMeeting, purgeMeeting } from './meeting-rows.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './meeting-shelf.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
-import { damagedError, type OpenError, storageError } from './open-error.ts';
+import { damagedError, notFoundError, type OpenError, storageError } from './open-error.ts';
 import { type AllRegisters, watchRegisters } from './registers.ts';
 import { openSafetyCopies } from './safety/safety-copies.ts';
 import { createSearch, type Search } from './search/search.ts';
@@ -129,13 +130,12 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   /** Uses the document of a meeting that is whole. */
   async function withWhole<T>(id: MeetingId, use: (doc: Y.Doc) => T | Promise<T>): Promise<T> {
     const loaded = await loadMeeting(db, id);
-    if (!loaded) throw new Error(`No meeting ${id} on this computer`);
+    if (!loaded) throw new UserError(message('app.open.error.not-found'));
     try {
-      if (loaded.damage?.lost) throw new Error('Its file is damaged: open it first and choose what to keep.');
+      if (loaded.damage?.lost) throw new UserError(message('app.open.recoverFirst'));
       const version = checkVersion(loaded.doc);
-      if (version === 'newer') throw new Error('It is of a newer Quorum: update Quorum, then copy it.');
-      if (version === 'empty')
-        throw new Error('Nothing of it has arrived yet: wait for the others, then copy it.');
+      if (version === 'newer') throw new UserError(message('app.open.updateToCopy'));
+      if (version === 'empty') throw new UserError(message('app.open.notSynced'));
       return await use(loaded.doc);
     } finally {
       loaded.doc.destroy();
@@ -172,7 +172,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     if (kept) return ok(kept);
     try {
       const loaded = await loadMeeting(db, id, { wholeOnly: how === 'whole-copy' });
-      if (!loaded) return fail({ code: 'not-found', message: 'This meeting is not on this computer.' });
+      if (!loaded) return fail(notFoundError());
       const { damage } = loaded;
       if (damage?.lost && how === 'normal') return fail(damagedError(damage));
       const part = how === 'whole-copy' ? 'still' : how === 'follow' ? 'follow' : 'write';

@@ -5,6 +5,7 @@ import * as Y from 'yjs';
 import { LOADED } from '../../shared/doc/origins.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { message, UserError } from '../../shared/i18n/message.ts';
 import { crc32 } from './checksum.ts';
 import { dayOf } from './compaction.ts';
 import type { Compactor } from './compactor.ts';
@@ -67,8 +68,6 @@ export const COMPACT_LATEST = 3_000;
 const PAUSE_MS = 5_000;
 /** Sooner when a meeting has just been opened; its first screen is made in the same pause. */
 const COMPACT_AT_OPENING = 100;
-
-const NOT_KEPT = 'This version could not be kept on this computer. Try again, or export a copy.';
 
 export function openStoredMeeting(
   db: LibraryDb,
@@ -208,13 +207,15 @@ export function openStoredMeeting(
     },
     keepVersion: async (keep) => {
       const { state, problem } = await log.settled();
-      if (state === 'failed') throw new Error(`${problem?.message} ${problem?.advice}`);
+      if (state === 'failed')
+        throw new UserError(message(`app.save.problem.${problem?.code ?? 'storage-broken'}`));
       await compacting;
       const once = () => compactor(id, { minRows: Number.POSITIVE_INFINITY, keep });
       let outcome = await once();
       // Where there are no locks (compaction.ts), another window may have been at it.
       if (outcome === 'superseded') outcome = await once();
-      if (outcome !== 'compacted' && outcome !== 'not-needed') throw new Error(NOT_KEPT);
+      if (outcome !== 'compacted' && outcome !== 'not-needed')
+        throw new UserError(message('app.version.notSaved'));
     },
     keepBeforeMerge: () => keepBeforeMerge(db, id, doc, now()),
     makeVersions: async () => {

@@ -8,6 +8,7 @@ import { metaOf, SCHEMA_VERSION } from '../../shared/doc/schema.ts';
 import { checkVersion } from '../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { message, UserError } from '../../shared/i18n/message.ts';
 import { crc32 } from './checksum.ts';
 import { type KeptRow, type LibraryDb, type SnapshotRow, snapshotsFrom } from './library-db.ts';
 import { isVerified } from './load-meeting.ts';
@@ -71,8 +72,8 @@ async function loadVersion(db: LibraryDb, id: string): Promise<{ meeting: Meetin
   const [row, bytes] = await Promise.all(
     isKept ? [db.kept.get(key), db.keptBytes.get(key)] : [db.snapshots.get(key), db.snapshotBytes.get(key)],
   );
-  if (!row || !bytes) throw new Error('This version is not kept any more.');
-  if (crc32(bytes.bytes) !== row.crc) throw new Error('The file of this version is damaged.');
+  if (!row || !bytes) throw new UserError(message('app.version.gone'));
+  if (crc32(bytes.bytes) !== row.crc) throw new UserError(message('app.version.damaged'));
   const doc = new Y.Doc();
   Y.applyUpdateV2(doc, bytes.bytes);
   return { meeting: row.meeting, doc };
@@ -89,7 +90,7 @@ export async function copyVersion(
 ): Promise<{ readonly meeting: MeetingId; readonly fill: (to: Y.Doc) => void }> {
   const { meeting, doc: from } = await loadVersion(db, id);
   const version = checkVersion(from);
-  if (version === 'newer') throw new Error('It is of a newer Quorum: update Quorum, then copy it.');
+  if (version === 'newer') throw new UserError(message('app.open.updateToCopy'));
   const fill = (to: Y.Doc): void => {
     copyMeeting(from, to, now);
     // Nobody else has this copy, so there is nobody whom a wrong version could mislead.

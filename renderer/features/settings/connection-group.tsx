@@ -3,9 +3,10 @@
 
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { t } from '../../../shared/i18n/translate.ts';
 import { checkRelay, type RelayCheck } from '../../platform/check-relay.ts';
 import { relayName } from '../../platform/relay-places.ts';
-import { readRelaySetting } from '../../platform/relay-setting.ts';
+import { EXAMPLE_ADDRESS, readRelaySetting } from '../../platform/relay-setting.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
@@ -16,7 +17,7 @@ import styles from './settings-view.module.css';
 
 export function ConnectionGroup({ preferences }: { readonly preferences: PreferencesStore }) {
   return (
-    <Group id="connection" name="Connection">
+    <Group id="connection" name={t('settings.connection')}>
       <RelayRow preferences={preferences} />
       <LanRow />
       <PeerRow />
@@ -53,25 +54,22 @@ function RelayRow({ preferences }: { readonly preferences: PreferencesStore }) {
     }
   };
   return (
-    <Row
-      label="Sync server for new invites"
-      hint="Keeps shared meetings in sync, end-to-end encrypted. If empty, the server of this page is used."
-    >
+    <Row label={t('settings.server')} hint={t('settings.server.hint')}>
       <div className={styles.relay}>
         <TextField
-          label="Sync server for new invites"
+          label={t('settings.server')}
           hideLabel
           className={styles.field}
           value={text}
           onChange={change}
-          placeholder="wss://relay.example.org/signal"
+          placeholder={EXAMPLE_ADDRESS}
           autoComplete="off"
           spellCheck="false"
           type="url"
           error={read.ok ? '' : read.problem}
         />
         <Button isDisabled={!read.ok || read.relay === '' || asked === 'asking'} onPress={() => void check()}>
-          Check
+          {t('settings.server.check')}
         </Button>
       </div>
       <p className={styles.answer} role="status" data-good={typeof asked === 'number' || undefined}>
@@ -87,18 +85,18 @@ function readsAs(text: string, relay: string): boolean {
 }
 
 function answerWords(asked: Asked, relay: string): string {
-  if (typeof asked === 'number') return `${relayName(relay)} answers, in ${asked} ms.`;
+  if (typeof asked === 'number') return t('settings.server.ok', { server: relayName(relay), ms: asked });
   switch (asked) {
     case 'asking':
-      return `Asking ${relayName(relay)}...`;
+      return t('settings.server.checking', { server: relayName(relay) });
     case 'unreachable':
-      return `${relayName(relay)} is not reached: wrong address, not running, or blocked by this network.`;
+      return t('settings.server.unreachable', { server: relayName(relay) });
     case 'silent':
-      return `${relayName(relay)} is there, but it is no relay of Quorum: it gave no answer.`;
+      return t('settings.server.silent', { server: relayName(relay) });
     case 'no-word':
-      return `${relayName(relay)} lets in only addresses that end with ?token= and its word. Ask whoever runs it for the whole address.`;
+      return t('settings.server.needsToken', { server: relayName(relay) });
     case 'blocked':
-      return 'This page may not reach that address. A page over https needs a wss:// relay.';
+      return t('settings.server.blocked');
     default:
       return '';
   }

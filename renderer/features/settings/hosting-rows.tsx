@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
-import { PEER_NOTICE } from '../../../shared/ipc/peer-notice.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+
 import { useLan } from '../../session/use-lan.ts';
 import { Button } from '../../ui/button.tsx';
 import { Row } from './settings-rows.tsx';
@@ -8,16 +9,11 @@ export function LanRow(): ReactNode {
   const { state, busy, problem, change } = useLan();
   if (state === null) return null;
   const page = state.addresses[0]?.page;
-  const on = page
-    ? `On, at ${page}. It resumes whenever Quorum starts.`
-    : 'On, but this computer isn’t on a network.';
+  const on = page ? t('settings.hosting.on', { address: page }) : t('settings.hosting.noNetwork');
   return (
-    <Row
-      label="Hosting on this network"
-      hint={problem || (state.running ? on : 'Off. It starts when you share a meeting on this network.')}
-    >
+    <Row label={t('settings.hosting')} hint={problem || (state.running ? on : t('settings.hosting.off'))}>
       <Button isDisabled={busy} onPress={() => change((lan) => (state.running ? lan.stop() : lan.start()))}>
-        {state.running ? 'Stop hosting' : 'Start hosting'}
+        {state.running ? t('settings.hosting.stop') : t('settings.hosting.start')}
       </Button>
     </Row>
   );
@@ -28,11 +24,14 @@ export function PeerRow(): ReactNode {
   if (state === null) return null;
   return (
     <Row
-      label="Sharing over the internet without a server"
-      hint={problem || `${state.peer ? 'On' : 'Off'}. ${PEER_NOTICE}`}
+      label={t('settings.peer')}
+      hint={
+        problem ||
+        `${state.peer ? t('settings.peer.on') : t('settings.peer.off')}. ${t('desktop.peerNotice')}`
+      }
     >
       <Button isDisabled={busy} onPress={() => change((lan) => lan.setPeerMode(state.peer ? 'off' : 'host'))}>
-        {state.peer ? 'Turn off' : 'Turn on'}
+        {state.peer ? t('settings.peer.turnOff') : t('settings.peer.turnOn')}
       </Button>
     </Row>
   );

@@ -2,16 +2,12 @@
 
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { t } from '../../../shared/i18n/translate.ts';
 import { allowNotices } from '../../platform/system-notice.ts';
 import { playTone } from '../../platform/tone.ts';
 import { Switch } from '../../ui/switch.tsx';
 import type { PreferencesStore } from './preferences.ts';
 import { Group, Row } from './settings-rows.tsx';
-
-const NOTICES_HINT =
-  'When time runs out, your own item is near or a task of yours is due, while another window is in front. Your own item is always announced in Quorum too.';
-const REFUSED =
-  'This computer does not allow notifications from Quorum. Allow them in its settings, then switch this on.';
 
 export function NoticesGroup({ preferences }: { readonly preferences: PreferencesStore }) {
   const sound = useStore(preferences, (chosen) => chosen.sound);
@@ -29,16 +25,22 @@ export function NoticesGroup({ preferences }: { readonly preferences: Preference
     if (on) playTone().catch(console.warn);
   };
   return (
-    <Group id="notices" name="Timer and notifications">
-      <Row label="Soft tone" hint="At wrap-up, at the last minute and when time is up, on this computer only">
-        <Switch label="Soft tone" hideLabel checked={sound} onChange={switchSound} />
+    <Group id="notices" name={t('settings.timer')}>
+      <Row label={t('settings.sound')} hint={t('settings.sound.hint')}>
+        <Switch label={t('settings.sound')} hideLabel checked={sound} onChange={switchSound} />
       </Row>
       <Row
-        label="Notifications on this computer"
-        hint={isRefused ? <span role="status">{REFUSED}</span> : NOTICES_HINT}
+        label={t('settings.notifications')}
+        hint={
+          isRefused ? (
+            <span role="status">{t('settings.notifications.blocked')}</span>
+          ) : (
+            t('settings.notifications.hint')
+          )
+        }
       >
         <Switch
-          label="Notifications on this computer"
+          label={t('settings.notifications')}
           hideLabel
           checked={notices}
           onChange={(on) => void switchNotices(on)}

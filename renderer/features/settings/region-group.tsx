@@ -1,46 +1,39 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { REGION_OPTIONS, type Region, regionOf } from '../../../shared/domain/calendar/region.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Select } from '../../ui/select.tsx';
 import { LanguageRow } from './language-row.tsx';
 import type { PreferencesStore } from './preferences.ts';
 import { Group, Row } from './settings-rows.tsx';
 import styles from './settings-view.module.css';
 
-const SETTINGS: readonly (readonly [keyof Region, string])[] = [
-  ['clock', 'Time format'],
-  ['dateOrder', 'Date order'],
-  ['firstWeekday', 'First day of the week'],
-  ['paper', 'Paper size'],
+const SETTINGS: readonly (readonly [keyof Region, MessageKey])[] = [
+  ['clock', 'settings.region.clock'],
+  ['dateOrder', 'settings.region.dateOrder'],
+  ['firstWeekday', 'settings.region.firstWeekday'],
+  ['paper', 'settings.region.paper'],
 ];
-
-const LABELS: Readonly<Record<Region[keyof Region], string>> = {
-  12: '12-hour',
-  24: '24-hour',
-  'month-first': 'Month first',
-  'day-first': 'Day first',
-  saturday: 'Saturday',
-  sunday: 'Sunday',
-  monday: 'Monday',
-  A4: 'A4',
-  Letter: 'Letter',
-};
 
 export function RegionGroup({ preferences }: { readonly preferences: PreferencesStore }): ReactNode {
   const chosen = useStore(preferences);
   const usual = regionOf(navigator.language);
   return (
-    <Group id="region" name="Region">
+    <Group id="region" name={t('settings.region')}>
       <LanguageRow preferences={preferences} />
       {SETTINGS.map(([key, label]) => (
-        <Row key={key} label={label}>
+        <Row key={key} label={t(label)}>
           <Select<string>
-            label={label}
+            label={t(label)}
             hideLabel
             className={styles.field}
             items={[
-              { id: 'auto', label: `Automatic (${LABELS[usual[key]]})` },
-              ...REGION_OPTIONS[key].map((id) => ({ id, label: LABELS[id] })),
+              {
+                id: 'auto',
+                label: t('settings.region.automatic', { value: t(`settings.region.option.${usual[key]}`) }),
+              },
+              ...REGION_OPTIONS[key].map((id) => ({ id, label: t(`settings.region.option.${id}`) })),
             ]}
             value={chosen[key] ?? 'auto'}
             onChange={(id) => preferences.setState({ [key]: id === 'auto' ? null : id })}

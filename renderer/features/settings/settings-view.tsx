@@ -12,6 +12,7 @@ import {
   UsersRound,
 } from 'lucide-react';
 import { useStore } from 'zustand';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { Switch } from '../../ui/switch.tsx';
@@ -26,16 +27,8 @@ import { RegionGroup } from './region-group.tsx';
 import { Group, GroupLink, Row } from './settings-rows.tsx';
 import styles from './settings-view.module.css';
 
-const THEMES: readonly { id: Theme; label: string }[] = [
-  { id: 'system', label: 'System' },
-  { id: 'light', label: 'Light' },
-  { id: 'dark', label: 'Dark' },
-];
-const DENSITIES: readonly { id: Density; label: string }[] = [
-  { id: 'compact', label: 'Compact' },
-  { id: 'normal', label: 'Normal' },
-  { id: 'roomy', label: 'Roomy' },
-];
+const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
+const DENSITIES: readonly Density[] = ['compact', 'normal', 'roomy'];
 
 /** Set by the build from package.json. */
 const version = String(import.meta.env.QUORUM_VERSION);
@@ -47,27 +40,27 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
   return (
     <div className={styles.page}>
       <header className={styles.bar}>
-        <a href={props.homeHref} className={styles.back} aria-label="Home">
+        <a href={props.homeHref} className={styles.back} aria-label={t('common.home')}>
           <ChevronLeft />
         </a>
-        <h1>Settings</h1>
+        <h1>{t('common.settings')}</h1>
       </header>
-      <nav className={styles.groups} aria-label="Groups of settings">
-        <GroupLink to="you" icon={<UsersRound />} name="You" />
-        <GroupLink to="look" icon={<Monitor />} name="Appearance" />
-        <GroupLink to="region" icon={<Globe />} name="Region" />
-        <GroupLink to="writing" icon={<PenLine />} name="Writing" />
-        <GroupLink to="notices" icon={<Bell />} name="Timer and notifications" />
-        <GroupLink to="connection" icon={<Radio />} name="Connection" />
-        {backups && <GroupLink to="backups" icon={<Archive />} name="Backups" />}
-        <GroupLink to="about" icon={<FileText />} name="About" />
+      <nav className={styles.groups} aria-label={t('settings.sections')}>
+        <GroupLink to="you" icon={<UsersRound />} name={t('settings.profile')} />
+        <GroupLink to="look" icon={<Monitor />} name={t('settings.appearance')} />
+        <GroupLink to="region" icon={<Globe />} name={t('settings.region')} />
+        <GroupLink to="writing" icon={<PenLine />} name={t('settings.writing')} />
+        <GroupLink to="notices" icon={<Bell />} name={t('settings.timer')} />
+        <GroupLink to="connection" icon={<Radio />} name={t('settings.connection')} />
+        {backups && <GroupLink to="backups" icon={<Archive />} name={t('settings.backups')} />}
+        <GroupLink to="about" icon={<FileText />} name={t('settings.about')} />
       </nav>
       <main className={styles.main}>
         <div className={styles.column}>
-          <Group id="you" name="You">
-            <Row label="Name" hint="Others see it beside what you write and do in meetings you share">
+          <Group id="you" name={t('settings.profile')}>
+            <Row label={t('common.name')} hint={t('common.yourNameHint')}>
               <TextField
-                label="Name"
+                label={t('common.name')}
                 hideLabel
                 className={styles.field}
                 value={chosen.name}
@@ -77,46 +70,45 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
               />
             </Row>
             <Row
-              label="Your time zone"
-              hint={chosen.zone ? 'Chosen here' : `Follows this computer: ${computerZone()}`}
+              label={t('settings.zone')}
+              hint={
+                chosen.zone ? t('settings.zone.manual') : t('settings.zone.device', { zone: computerZone() })
+              }
             >
               <ZoneBox
-                label="Your time zone"
+                label={t('settings.zone')}
                 hideLabel
                 className={styles.field}
                 value={chosen.zone}
-                none="As this computer"
+                none={t('settings.zone.automatic')}
                 at={now()}
                 onZone={(zone) => preferences.setState({ zone })}
               />
             </Row>
           </Group>
-          <Group id="look" name="Appearance">
-            <Row label="Theme">
+          <Group id="look" name={t('settings.appearance')}>
+            <Row label={t('settings.theme')}>
               <Segmented
-                label="Theme"
-                options={THEMES}
+                label={t('settings.theme')}
+                options={THEMES.map((id) => ({ id, label: t(`settings.theme.${id}`) }))}
                 value={chosen.theme}
                 onChange={(theme) => preferences.setState({ theme })}
               />
             </Row>
-            <Row label="Density" hint="Rows of agenda and tables">
+            <Row label={t('settings.density')} hint={t('settings.density.hint')}>
               <Segmented
-                label="Density"
-                options={DENSITIES}
+                label={t('settings.density')}
+                options={DENSITIES.map((id) => ({ id, label: t(`settings.density.${id}`) }))}
                 value={chosen.density}
                 onChange={(density) => preferences.setState({ density })}
               />
             </Row>
           </Group>
           <RegionGroup preferences={preferences} />
-          <Group id="writing" name="Writing">
-            <Row
-              label="Suggestions"
-              hint="Offers to make a line like “Agreed that ...” a decision, and “Mara to ... by Friday” an action item"
-            >
+          <Group id="writing" name={t('settings.writing')}>
+            <Row label={t('settings.suggestions')} hint={t('settings.suggestions.hint')}>
               <Switch
-                label="Suggestions"
+                label={t('settings.suggestions')}
                 hideLabel
                 checked={chosen.suggestions}
                 onChange={(suggestions) => preferences.setState({ suggestions })}
@@ -126,14 +118,13 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
           <NoticesGroup preferences={preferences} />
           <ConnectionGroup preferences={preferences} />
           {backups && <BackupsGroup backups={backups} />}
-          <Group id="about" name="About">
-            <Row label={`Quorum ${version}`} hint="Plan, run, minute and publish meetings. MIT licence.">
-              <span className={styles.hint}>{host.kind === 'desktop' ? 'Desktop app' : 'In a browser'}</span>
+          <Group id="about" name={t('settings.about')}>
+            <Row label={t('settings.about.version', { version })} hint={t('settings.about.hint')}>
+              <span className={styles.hint}>
+                {host.kind === 'desktop' ? t('settings.about.desktop') : t('settings.about.browser')}
+              </span>
             </Row>
-            <Row
-              label="Where your meetings are"
-              hint="On this computer, in the storage of this app. A meeting goes to others only when you share it."
-            >
+            <Row label={t('settings.about.data')} hint={t('settings.about.dataHint')}>
               {null}
             </Row>
           </Group>

@@ -82,7 +82,9 @@ describe('an action item of a meeting that is not open', () => {
     const open = await session.open();
     open.doc.transact(() => metaOf(open.doc).set('schema', SCHEMA_VERSION + 1));
     await open.dispose();
-    expect(await finish(session, session.item)).toMatchObject({ error: /newer Quorum/ });
+    expect(await finish(session, session.item)).toMatchObject({
+      error: expect.stringMatching(/newer version of Quorum/),
+    });
     expect(await finish(session, session.item, 'unknown' as MeetingId)).toMatchObject({ ok: false });
     expect(session.status()).toBe('open');
   });
@@ -90,7 +92,9 @@ describe('an action item of a meeting that is not open', () => {
   test('that the disk refuses is kept, tried again, and not called saved', async () => {
     const session = await withAction();
     const allow = refuseWrites('QuotaExceededError');
-    expect(await finish(session, session.item)).toMatchObject({ error: /disk is full/ });
+    expect(await finish(session, session.item)).toMatchObject({
+      error: expect.stringMatching(/disk is full/),
+    });
     allow();
     const { doc } = await session.open();
     expect(toXml(itemText(doc, session.item, 'minutes'))).toContain('status="done"');

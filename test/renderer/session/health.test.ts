@@ -42,7 +42,7 @@ describe('the health of a document', () => {
     vi.advanceTimersByTime(900);
     expect(found).toEqual([]);
     vi.advanceTimersByTime(200);
-    expect(found).toEqual(['fields held what they cannot hold']);
+    expect(found).toEqual(['invalid values']);
   });
 
   test('is not judged while something that came builds on what has not', () => {
@@ -66,6 +66,6 @@ describe('the health of a document', () => {
       step(() => editMeta(there, { series: 'A' })),
     );
     vi.advanceTimersByTime(12_000);
-    expect(found).toEqual(['fields held what they cannot hold']);
+    expect(found).toEqual(['invalid values']);
   });
 });

@@ -38,7 +38,7 @@ describe('an open meeting', () => {
     const allow = refuseWrites('QuotaExceededError');
     editMeta(open.doc, { title: 'Changed' });
     await vi.waitUntil(() => open.saving.getState().state === 'failed');
-    expect(open.saving.getState().problem?.message).toBe('Not saved: the disk is full.');
+    expect(open.saving.getState().problem?.code).toBe('disk-full');
     allow();
     open.saving.getState().retry();
     await vi.waitUntil(() => open.saving.getState().state === 'saved');

@@ -1,10 +1,11 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import * as Y from 'yjs';
+import { describeDamage } from '../../../renderer/session/health.ts';
 import { KEPT_ROWS } from '../../../renderer/storage/kept-versions.ts';
 import { type Library, openLibrary } from '../../../renderer/storage/library.ts';
 import { LibraryDb } from '../../../renderer/storage/library-db.ts';
 import type { StoredMeeting } from '../../../renderer/storage/stored-meeting.ts';
-import { checkDocument, problemWords } from '../../../shared/doc/check-document.ts';
+import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { repairDocument } from '../../../shared/doc/repair-document.ts';
@@ -37,7 +38,7 @@ async function openMeeting() {
 
 /** What a session does when it finds problems. */
 async function repair(stored: StoredMeeting): Promise<void> {
-  const good = await stored.keepVersions(problemWords(checkDocument(stored.doc)));
+  const good = await stored.keepVersions(describeDamage(stored.doc));
   repairDocument(stored.doc, good);
   good?.destroy();
 }
@@ -71,7 +72,7 @@ describe('versions that are kept', () => {
       { why: 'spoilt', at: clock.now() },
       { why: 'good', at: clock.now() - 60_000 },
     ]);
-    expect(kept[0]?.name).toMatch(/version could not be read, .*replaced/);
+    expect(kept[0]?.name).toMatch(/unreadable format version, .*overwritten/);
   });
 
   test('open as meetings of their own, both of which can be worked with', async () => {
@@ -106,12 +107,12 @@ describe('versions that are kept', () => {
     stored.doc.getMap('meta').set('schema', SCHEMA_VERSION + 1);
     await repair(stored);
     const [newer, good] = await repairs(library, id);
-    await expect(library.copyOfVersion(newer?.id ?? '')).rejects.toThrow(/update Quorum/);
+    await expect(library.copyOfVersion(newer?.id ?? '')).rejects.toThrow(/Update Quorum/);
     const key = Number(good?.id.slice(1));
     const bytes = (await db.keptBytes.get(key))?.bytes ?? new Uint8Array();
     await db.keptBytes.update(key, { bytes: flipBit(bytes) });
     await expect(library.copyOfVersion(good?.id ?? '')).rejects.toThrow(/damaged/);
-    await expect(library.copyOfVersion('k999')).rejects.toThrow(/not kept any more/);
+    await expect(library.copyOfVersion('k999')).rejects.toThrow(/no longer available/);
     expect(await db.meetings.count()).toBe(1);
   });
 

@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as Y from 'yjs';
+import { damageAdvice } from '../../../renderer/app/damage-advice.ts';
 import { compact } from '../../../renderer/storage/compaction.ts';
 import { derive } from '../../../renderer/storage/derived.ts';
 import { DELETED_KEPT, type Library, openLibrary } from '../../../renderer/storage/library.ts';
@@ -180,8 +181,8 @@ describe('the library', () => {
       initMeeting('Planning')(doc);
       doc.getMap('meta').set('schema', 99);
     });
-    await expect(library.duplicate(id)).rejects.toThrow(/newer Quorum: update/);
-    await expect(library.read(id)).rejects.toThrow(/newer Quorum: update/);
+    await expect(library.duplicate(id)).rejects.toThrow(/Update Quorum to copy/);
+    await expect(library.read(id)).rejects.toThrow(/Update Quorum to copy/);
     expect(await db.meetings.count()).toBe(1);
   });
 
@@ -410,7 +411,9 @@ describe('a damaged meeting', () => {
       error: { code: 'damaged', message: 'This meeting’s file is damaged.' },
     });
     if (opened.ok || opened.error.code !== 'damaged') throw new Error('Not damaged');
-    expect(opened.error.advice).toMatch(/^The copy of .*09.03.* is whole and misses at most 3 minutes\.$/);
+    expect(damageAdvice(opened.error.damage, 'UTC' as TimeZone)).toMatch(
+      /^The last intact copy is from .*, 09:03\. It is missing up to 3 minutes of changes\.$/,
+    );
   });
 
   test('is not duplicated without what is lost', async () => {

@@ -133,7 +133,7 @@ describe('the update log', () => {
     await disk.refuse();
     type('c');
     expect(log.status.state).toBe('failed');
-    expect(log.status.problem).toMatchObject({ code: 'disk-full', message: 'Not saved: the disk is full.' });
+    expect(log.status.problem).toMatchObject({ code: 'disk-full' });
     expect(disk.pending).toHaveLength(0);
     log.retry();
     await disk.finish();

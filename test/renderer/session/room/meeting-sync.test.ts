@@ -333,7 +333,7 @@ describe('a meeting that somebody spoilt', () => {
     await until(() => open.access.getState().kind === 'read-only');
     expect(open.access.getState()).toMatchObject({
       reason: 'spoilt',
-      problem: expect.stringContaining('replaced'),
+      problem: expect.stringContaining('overwritten'),
     });
     await until(() => mesh.left);
     expect(status(open).state).toBe('offline');
