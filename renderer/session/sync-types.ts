@@ -6,6 +6,7 @@ import type { ItemId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { Invite, MemberRole } from '../../shared/invite/invite.ts';
 import type { Member } from '../sync/relay/records.ts';
+import type { BanReason, SignallingState } from '../sync/transport.ts';
 
 /** Device scope: which room this copy of the meeting is in. */
 export interface Room {
@@ -148,11 +149,11 @@ export interface SyncDetails {
   readonly digest: string;
   readonly relays: readonly {
     readonly url: string;
-    readonly state: string;
+    readonly state: SignallingState;
     readonly members: number | null;
   }[];
   readonly counters: Readonly<Record<string, number>>;
-  readonly dropped: readonly { readonly device: string; readonly name: string; readonly reason: string }[];
+  readonly dropped: readonly { readonly device: string; readonly name: string; readonly reason: BanReason }[];
 }
 
 export interface MeetingSync {

@@ -63,12 +63,19 @@ export interface RemotePeer {
   readonly queuedBytes: number;
 }
 
+export type BanReason =
+  | 'invalid-message'
+  | 'invalid-update'
+  | 'incomplete-update'
+  | 'invalid-presence'
+  | 'too-many-requests'
+  | 'wrong-file';
+
 /** Somebody we stopped listening to, for this session or until allowed again. */
 export interface DroppedPeer {
   readonly device: string;
   readonly name: string;
-  /** For the user: "sent data that is not valid". */
-  readonly reason: string;
+  readonly reason: BanReason;
   /** `performance.now()`. */
   readonly at: number;
 }

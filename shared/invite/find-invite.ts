@@ -7,9 +7,6 @@ import { decodeCode, encodeInvite } from './invite-code.ts';
 
 export interface InviteProblem {
   readonly code: 'nothing-found' | 'cut-off' | 'newer-version' | 'damaged';
-  readonly message: string;
-  /** What to do. */
-  readonly advice: string;
 }
 
 /** `pageBase` is the address of the app's page. The invite stands behind its `#`, which no server gets to see. */
@@ -29,25 +26,6 @@ const MARKER = /(?:\/join\/|quorum:)\S{0,20}\s{0,3}$/;
 /** Shorter ones are versions of something else, unless they stand where an invite stands. */
 const MIN_LETTERS = 16;
 
-const WORDS: Readonly<Record<InviteProblem['code'], Omit<InviteProblem, 'code'>>> = {
-  'nothing-found': {
-    message: 'There is no invite in this text.',
-    advice: 'Copy the whole link or code that you were sent, and paste it here.',
-  },
-  'cut-off': {
-    message: 'The end of this invite is missing.',
-    advice: 'Copy it once more, up to its last letter, or ask for it to be sent again.',
-  },
-  'newer-version': {
-    message: 'This invite is of a newer Quorum.',
-    advice: 'Update Quorum, then open it again.',
-  },
-  damaged: {
-    message: 'This invite is damaged: some of its letters are missing or wrong.',
-    advice: 'Copy and paste it instead of typing it, or ask for it to be sent again.',
-  },
-};
-
 export function decodeInvite(text: string): Result<Invite, InviteProblem> {
   const plain = decodeEscapes(text.slice(0, MAX_TEXT));
   const found = new Set<InviteProblem['code']>();
@@ -63,7 +41,7 @@ export function decodeInvite(text: string): Result<Invite, InviteProblem> {
   if (found.size === 0 && /\/join\/?[\s>]*$|quorum:(?:join)?[#/]*[\s>]*$/.test(plain)) found.add('cut-off');
   const order = ['newer-version', 'cut-off', 'damaged'] as const;
   const code = order.find((each) => found.has(each)) ?? 'nothing-found';
-  return fail({ code, ...WORDS[code] });
+  return fail({ code });
 }
 
 /** Percent-encoding, once or twice over, and quoted-printable of mails. */

@@ -256,7 +256,7 @@ describe('with others played by the test', () => {
         ]);
         window.fake.details({
           relays: [{ url: relay, state: 'up', members: 3 }],
-          dropped: [{ device: 'device-9', name: 'Tomo Kimura', reason: 'sent data that is not valid' }],
+          dropped: [{ device: 'device-9', name: 'Tomo Kimura', reason: 'invalid-update' }],
           counters: { strikes: 3 },
         });
       }, RELAY);

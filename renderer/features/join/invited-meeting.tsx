@@ -1,19 +1,19 @@
 import { Calendar, TriangleAlert } from 'lucide-react';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';
 import { isLoopback, relayName } from '../../platform/relay-places.ts';
 import styles from './join-view.module.css';
 import type { CopyHere } from './use-copy-here.ts';
 
-const WORDS: Readonly<Record<CopyHere, string>> = {
-  asking: '',
-  none: '',
-  deleted: 'You deleted it on this computer. Joining brings your copy back, and the two become one.',
-  awaited: 'You still wait for it with another invite. Joining waits with this one instead.',
-  unshared:
-    'You have a copy that is connected with nobody. Joining connects it: your copy and theirs become one.',
-  'same-room': 'You are in this meeting already.',
-  'other-room':
-    'You have a copy that is connected through another invite. Joining moves it to this one: your copy and theirs become one, and those with only the other invite get nothing more from you.',
+const WORDS: Readonly<Record<CopyHere, MessageKey | null>> = {
+  asking: null,
+  none: null,
+  deleted: 'share.join.copy.deleted',
+  awaited: 'share.join.copy.awaited',
+  unshared: 'share.join.copy.unshared',
+  'same-room': 'share.join.copy.sameInvite',
+  'other-room': 'share.join.copy.otherInvite',
 };
 
 /** Which meeting an invite is for, where its people meet, and what of it is here. */
@@ -21,28 +21,27 @@ export function InvitedMeeting(props: { readonly invite: Invite; readonly copy: 
   const { invite, copy } = props;
   const blocked = location.protocol === 'https:' && invite.relays.every((relay) => /^ws:/i.test(relay));
   return (
-    <section aria-label="Invited to" aria-live="polite" className={styles.meeting}>
+    <section aria-label={t('share.join.invitedTo')} aria-live="polite" className={styles.meeting}>
       <Calendar />
       <div>
-        <p className={styles.title}>{invite.title || 'Untitled meeting'}</p>
+        <p className={styles.title}>{invite.title || t('common.untitledMeeting')}</p>
         <p className={styles.where}>
-          {invite.writeKey ? 'You can view' : 'You can edit'} · Syncs through{' '}
-          {invite.relays.map((relay) => (isLoopback(relay) ? 'this computer' : relayName(relay))).join(', ')}
+          {t(invite.writeKey ? 'share.join.canView' : 'share.join.canEdit', {
+            servers: invite.relays
+              .map((relay) => (isLoopback(relay) ? t('share.join.localServer') : relayName(relay)))
+              .join(', '),
+          })}
         </p>
         {invite.series && (
           <p className={styles.copy}>
-            This invite is for the series: you get each next meeting
-            {!invite.series.writeKey && ', and its members get the ones you plan'}.
+            {t(invite.series.writeKey ? 'share.join.seriesView' : 'share.join.seriesEdit')}
           </p>
         )}
-        {WORDS[copy] && <p className={styles.copy}>{WORDS[copy]}</p>}
+        {WORDS[copy] && <p className={styles.copy}>{t(WORDS[copy])}</p>}
         {blocked && (
           <p className={styles.warning}>
             <TriangleAlert />
-            <span>
-              This page came over https and may not reach that address. Open the invite at the address it came
-              with, or in the desktop app.
-            </span>
+            <span>{t('share.join.insecure')}</span>
           </p>
         )}
       </div>

@@ -4,6 +4,7 @@
 import { ChevronLeft, Link2 } from 'lucide-react';
 import { type FormEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { decodeInvite } from '../../../shared/invite/find-invite.ts';
 import { joinByInvite, prefetchConnection, reachRelays } from '../../session/join-meeting.ts';
 import { useServices } from '../../session/services.tsx';
@@ -56,7 +57,7 @@ export function JoinView(props: JoinViewProps) {
       props.onJoined(invite.meeting);
     } catch (error) {
       setBusy(false);
-      setProblem(error instanceof Error ? error.message : String(error));
+      setProblem(errorText(error));
     }
   };
 
@@ -64,16 +65,14 @@ export function JoinView(props: JoinViewProps) {
     <main className={styles.page}>
       <form className={styles.box} onSubmit={(event) => void enter(event)} noValidate>
         <a href={props.homeHref} className={styles.home}>
-          <ChevronLeft /> Home
+          <ChevronLeft /> {t('common.home')}
         </a>
-        <h1>Join a meeting</h1>
+        <h1>{t('share.join.title')}</h1>
         <p className={styles.lead}>
-          {host.kind === 'browser'
-            ? 'Nothing to install, no account. The meeting is kept in this browser.'
-            : 'You get a whole copy on this computer.'}
+          {host.kind === 'browser' ? t('share.join.leadBrowser') : t('share.join.leadDesktop')}
         </p>
         <TextField
-          label="Invite"
+          label={t('share.invite')}
           multiline
           rows={3}
           inputRef={inviteField}
@@ -88,7 +87,7 @@ export function JoinView(props: JoinViewProps) {
           autoFocus={!invite}
           spellCheck="false"
           autoComplete="off"
-          placeholder="Paste the link or the code, or the whole mail it came in"
+          placeholder={t('share.join.placeholder')}
           error={inviteError(read, pressed)}
           className={styles.invite}
         />
@@ -98,20 +97,20 @@ export function JoinView(props: JoinViewProps) {
           value={name}
           onChange={setName}
           autoFocus={Boolean(invite)}
-          error={pressed && invite && noName ? 'Say who you are: others see it beside what you write.' : ''}
+          error={pressed && invite && noName ? t('share.join.nameRequired') : ''}
         />
         {problem && (
           <Strip boxed tone="warn" role="status">
-            <strong>Joining did not work.</strong> {problem}
+            <strong>{t('share.join.failed')}</strong> {problem}
           </Strip>
         )}
         <div className={styles.acts}>
           <Button type="submit" variant="primary" size="lg" icon={<Link2 />} isDisabled={busy}>
-            {copy === 'same-room' ? 'Open the meeting' : 'Join'}
+            {copy === 'same-room' ? t('share.join.open') : t('share.join.submit')}
           </Button>
           {invite && (copy === 'other-room' || copy === 'unshared') && (
             <Button size="lg" onPress={() => props.onJoined(invite.meeting)}>
-              Open my copy as it is
+              {t('share.join.openCopy')}
             </Button>
           )}
         </div>
@@ -121,6 +120,6 @@ export function JoinView(props: JoinViewProps) {
 }
 
 function inviteError(read: ReturnType<typeof decodeInvite> | null, pressed: boolean): string {
-  if (read === null) return pressed ? 'Paste the invite that you were sent.' : '';
-  return read.ok ? '' : `${read.error.message} ${read.error.advice}`;
+  if (read === null) return pressed ? t('share.join.inviteRequired') : '';
+  return read.ok ? '' : t(`share.join.problem.${read.error.code}`);
 }

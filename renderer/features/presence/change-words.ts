@@ -1,3 +1,4 @@
+import { t } from '../../../shared/i18n/translate.ts';
 import { nameList } from '../../session/people/people-words.ts';
 
 /** Names of the people who are here, by user. */
@@ -9,8 +10,8 @@ export function changeWords(before: Names, now: Names): string {
     [...some].flatMap(([user, name]) => (others.has(user) ? [] : [name]));
   const [came, went] = [only(now, before), only(before, now)];
   const sentences = [
-    came.length > 0 && `${nameList(came)} joined.`,
-    went.length > 0 && `${nameList(went)} left.`,
+    came.length > 0 && t('share.presence.joined', { names: nameList(came), count: came.length }),
+    went.length > 0 && t('share.presence.left', { names: nameList(went), count: went.length }),
   ];
   return sentences.filter(Boolean).join(' ');
 }

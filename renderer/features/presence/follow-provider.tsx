@@ -83,6 +83,7 @@ function pathOf({ id, meeting }: OpenMeeting, person: PersonHere | undefined): s
 }
 
 const VIEWS: readonly string[] = ['plan', 'run', 'actions', 'publish'];
+// i18n-ignore: KeyboardEvent.key values
 const SCROLL_KEYS: readonly string[] = ['PageUp', 'PageDown', 'ArrowUp', 'ArrowDown', 'Home', 'End'];
 
 /** Calls `stop` when this person types or scrolls. */

@@ -6,6 +6,7 @@ import { useLocation } from 'wouter';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useFollow } from '../../session/people/follow.ts';
 import { firstName } from '../../session/people/people-words.ts';
@@ -75,7 +76,7 @@ function MoveStrip(props: {
         icon={<ArrowRight />}
         actions={
           <Button size="sm" onPress={goAlong}>
-            Follow
+            {t('share.presence.follow')}
           </Button>
         }
       >
@@ -86,8 +87,12 @@ function MoveStrip(props: {
 }
 
 function moveWords({ by, started }: Move, title: string): string {
-  if (by) return `${firstName(by)} ${started ? 'started' : 'moved on to'} ${title}`;
-  return `${started ? 'Started' : 'Moved on to'} ${title}`;
+  if (by)
+    return t(started ? 'share.presence.startedBy' : 'share.presence.movedOnBy', {
+      name: firstName(by),
+      title,
+    });
+  return t(started ? 'share.presence.started' : 'share.presence.movedOn', { title });
 }
 
 /** The last move of the clock that the view did not make along; gone after a while, or once it is there. */

@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useIsOffline, useOpenMeeting, usePeopleHere } from '../../session/meeting-context.tsx';
 import { useFollow } from '../../session/people/follow.ts';
 import { doingWords, doubtWords, firstName } from '../../session/people/people-words.ts';
@@ -47,7 +48,7 @@ export function PeopleBar() {
   return (
     <>
       <FollowChip offered={people.find(({ user }) => user === offered)} />
-      <ul aria-label="People here" className={styles.people}>
+      <ul aria-label={t('share.presence.here')} className={styles.people}>
         {shown.map((person) => (
           <li key={person.user}>
             <PersonButton person={person} words={words(person)} onPress={() => go(person.user)} />
@@ -56,14 +57,14 @@ export function PeopleBar() {
         {rest.length > 0 && (
           <li>
             <Popover
-              label="More people here"
+              label={t('share.presence.moreHere')}
               placement="bottom end"
               trigger={
                 <Button
                   variant="quiet"
                   size="sm"
                   className={styles.more}
-                  aria-label={`${rest.length} more people`}
+                  aria-label={t('share.presence.more', { count: rest.length })}
                 >
                   +{rest.length}
                 </Button>
@@ -145,11 +146,11 @@ function FollowChip({ offered }: { readonly offered: PersonHere | undefined }) {
       <Button
         size="sm"
         className={styles.following}
-        aria-label={`Stop following ${shownName(followed.name)}`}
+        aria-label={t('share.presence.stopFollowing', { name: shownName(followed.name) })}
         preventFocusOnPress
         onPress={follow.stop}
       >
-        Following {firstName(followed.name)} <X size={14} aria-hidden />
+        {t('share.presence.following', { name: firstName(followed.name) })} <X size={14} aria-hidden />
       </Button>
     );
   }
@@ -157,11 +158,11 @@ function FollowChip({ offered }: { readonly offered: PersonHere | undefined }) {
   return (
     <Button
       size="sm"
-      aria-label={`Follow ${shownName(offered.name)}`}
+      aria-label={t('share.presence.followNamed', { name: shownName(offered.name) })}
       preventFocusOnPress
       onPress={() => follow.follow(offered.user)}
     >
-      Follow {firstName(offered.name)}
+      {t('share.presence.followNamed', { name: firstName(offered.name) })}
     </Button>
   );
 }

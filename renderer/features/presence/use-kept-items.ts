@@ -7,6 +7,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { agendaLines } from '../../../shared/domain/plan/find-item.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 
@@ -25,7 +26,7 @@ export function useKeptItems(): void {
         const fate = readItemFate(doc, item);
         if (!fate || fate.removed || fate.own) continue;
         // In place of the message that it was removed.
-        const text = `${fate.title} stays on the agenda: ${shownName(fate.by)} still works on it`;
+        const text = t('share.presence.itemKept', { title: fate.title, name: shownName(fate.by) });
         show({ text, subject: 'meeting' });
       }
       returned.clear();

@@ -1,8 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { MemberRole } from '../../../shared/invite/invite.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { Room } from '../../session/sync-types.ts';
-
-export const ROLE_WORDS: Readonly<Record<MemberRole, string>> = { edit: 'Can edit', view: 'Can view' };
 
 export const ENDED_WORDS: Readonly<Record<NonNullable<Room['ended']>, string>> = {
   removed: 'The owner removed you from this meeting.',
@@ -19,14 +18,14 @@ export function isOwner(room: Room): boolean {
   return !room.invite.writeKey && (!room.invite.owner || ownerKey(room) === room.self);
 }
 
-const FAILURES: Readonly<Partial<Record<string, string>>> = {
-  offline: 'The sync server cannot be reached, or is too old for this. Try again when it is connected.',
-  forbidden: 'Only the owner can do this.',
-  'storage-full': 'The sync server is out of space.',
-  'stale-policy': 'Access was just changed from another window. Try again.',
+const FAILURES: Readonly<Partial<Record<string, MessageKey>>> = {
+  offline: 'share.error.offline',
+  forbidden: 'share.error.ownerOnly',
+  'storage-full': 'share.hint.server-full.title',
+  'stale-policy': 'share.error.accessChanged',
 };
 
 export function failureWords(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  return ('code' in error && FAILURES[String(error.code)]) || error.message;
+  if (!(error instanceof Error && 'code' in error && typeof error.code === 'string')) return errorText(error);
+  return t(FAILURES[error.code] ?? 'share.error.refused', { code: error.code });
 }

@@ -1,5 +1,8 @@
 import { Copy } from 'lucide-react';
 import { useState } from 'react';
+import { shownName } from '../../../shared/i18n/display-names.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { formatNumber, t } from '../../../shared/i18n/translate.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { useSync } from '../../session/meeting-context.tsx';
@@ -12,16 +15,16 @@ import { relayState } from './relay-words.ts';
 import { useSyncDetails } from './use-sync-facts.ts';
 
 /** What is counted, in words; others stand there by the names of the code. */
-const COUNTERS: Readonly<Record<string, string>> = {
-  directLinks: 'Direct links in use',
-  serverLink: 'Link to the sync server',
-  framesSent: 'Changes and requests sent',
-  framesReceived: 'Changes and requests received',
-  framesSuppressed: 'Not sent, because others had it',
-  bytesSent: 'Bytes sent',
-  bytesReceived: 'Bytes received',
-  beatsSent: 'Signs of life sent',
-  resyncs: 'Asked again for what was missing',
+const COUNTERS: Readonly<Record<string, MessageKey>> = {
+  directLinks: 'share.details.directLinks',
+  serverLink: 'share.details.serverLink',
+  framesSent: 'share.details.framesSent',
+  framesReceived: 'share.details.framesReceived',
+  framesSuppressed: 'share.details.framesSuppressed',
+  bytesSent: 'share.details.bytesSent',
+  bytesReceived: 'share.details.bytesReceived',
+  beatsSent: 'share.details.beatsSent',
+  resyncs: 'share.details.resyncs',
 };
 
 /** Diagnostics for who looks for the fault: closed at first, and read only while open. */
@@ -29,7 +32,7 @@ export function ConnectionDetails() {
   const [isOpen, setOpen] = useState(false);
   return (
     <details className={styles.details} onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>Details</summary>
+      <summary>{t('share.details.title')}</summary>
       {isOpen && <OpenDetails />}
     </details>
   );
@@ -54,16 +57,16 @@ function OpenDetails() {
     const copied = await copyText(report);
     show(
       copied
-        ? { text: 'Report copied: no names and no text of the meeting in it', tone: 'ok' }
-        : { text: 'This browser does not let pages copy', tone: 'warn' },
+        ? { text: t('share.details.reportCopied'), tone: 'ok' }
+        : { text: t('share.details.copyBlocked'), tone: 'warn' },
     );
   };
   return (
     <>
       {details.relays.length === 0 && counters.length === 0 && (
-        <p className={styles.note}>Nothing connects now.</p>
+        <p className={styles.note}>{t('share.details.none')}</p>
       )}
-      {details.relays.length > 0 && <h4>Sync servers</h4>}
+      {details.relays.length > 0 && <h4>{t('share.details.servers')}</h4>}
       <dl className={styles.table}>
         {details.relays.map((relay) => (
           <div key={relay.url} style={{ display: 'contents' }}>
@@ -72,38 +75,36 @@ function OpenDetails() {
           </div>
         ))}
       </dl>
-      {details.dropped.length > 0 && <h4>Not listened to</h4>}
+      {details.dropped.length > 0 && <h4>{t('share.details.blocked')}</h4>}
       <ul>
         {details.dropped.map(({ device, name, reason }) => (
           <li key={device} className={styles.dropped}>
-            <span>
-              {name || 'Somebody'}: {reason}
-            </span>
+            <span>{t(`share.blocked.${reason}`, { name: shownName(name) })}</span>
             <Button size="sm" onPress={() => sync.allow(device)}>
-              Listen again
+              {t('share.details.unblock')}
             </Button>
           </li>
         ))}
       </ul>
-      {counters.length > 0 && <h4>Counters</h4>}
+      {counters.length > 0 && <h4>{t('share.details.counters')}</h4>}
       <dl className={styles.table}>
         {counters.map(([name, count]) => (
           <div key={name} style={{ display: 'contents' }}>
-            <dt>{COUNTERS[name] ?? name}</dt>
-            <dd data-counter={name}>{count.toLocaleString()}</dd>
+            <dt>{COUNTERS[name] ? t(COUNTERS[name]) : <code translate="no">{name}</code>}</dt>
+            <dd data-counter={name}>{formatNumber(count)}</dd>
           </div>
         ))}
       </dl>
       {details.digest !== '' && (
         <>
-          <h4>Digest, the same on computers that have the same</h4>
-          <div className={styles.digest} data-digest={details.digest}>
+          <h4>{t('share.details.checksum')}</h4>
+          <div className={styles.digest} data-digest={details.digest} translate="no">
             {details.digest}
           </div>
         </>
       )}
       <Button size="sm" icon={<Copy size={14} />} className={styles.report} onPress={() => void copy()}>
-        Copy report
+        {t('share.details.copyReport')}
       </Button>
     </>
   );

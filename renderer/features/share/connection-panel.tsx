@@ -4,9 +4,11 @@
 import { Check, Circle, Clock, RotateCw, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { t } from '../../../shared/i18n/translate.ts';
 import { usePeopleHere, useSync } from '../../session/meeting-context.tsx';
-import { clockAt, nameList } from '../../session/people/people-words.ts';
+import { clockAt } from '../../session/people/people-words.ts';
 import { useSeconds } from '../../session/people/use-people.ts';
+import { mergeWords } from '../../session/room/sync-log.ts';
 import { useServices } from '../../session/services.tsx';
 import { useSaveWords } from '../../session/use-save-words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -16,7 +18,7 @@ import { ConnectionDetails } from './connection-details.tsx';
 import styles from './connection-panel.module.css';
 import { PeopleRows } from './people-rows.tsx';
 import { SidePanel } from './side-panel.tsx';
-import { asksForAct, changes, clockWords, HINTS, stateSentence } from './sync-words.ts';
+import { asksForAct, clockWords, hintWords, stateSentence } from './sync-words.ts';
 import { useSyncFacts } from './use-sync-facts.ts';
 
 export interface ConnectionPanelProps {
@@ -29,10 +31,10 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
   const facts = useSyncFacts();
   const sync = useSync();
   const { status, shared, byChoice } = facts;
-  const hint = status.hint && HINTS[status.hint];
+  const hint = status.hint && hintWords(status.hint);
   const needsAct = status.hint !== null && asksForAct(status.hint);
   return (
-    <SidePanel title="Connection" onClose={props.onClose}>
+    <SidePanel title={t('share.panel.title')} onClose={props.onClose}>
       <p className={styles.sentence}>{stateSentence(status, facts)}</p>
       {hint && (
         <Strip boxed tone={needsAct ? 'warn' : 'neutral'} className={styles.hint}>
@@ -49,16 +51,16 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
         <>
           <div className={styles.acts}>
             <Switch
-              label="Work offline"
+              label={t('share.panel.workOffline')}
               checked={byChoice}
               onChange={(offline) => void sync.setOffline(offline)}
               className={styles.offline}
             />
             <Button size="sm" icon={<RotateCw size={14} />} isDisabled={byChoice} onPress={sync.tryNow}>
-              Try now
+              {t('share.tryNow')}
             </Button>
             <Button size="sm" onPress={props.onShare}>
-              Share...
+              {t('share.panel.share')}
             </Button>
           </div>
           <PeopleList />
@@ -68,7 +70,7 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
         </>
       ) : (
         <Button variant="primary" onPress={props.onShare}>
-          Share this meeting
+          {t('share.title')}
         </Button>
       )}
     </SidePanel>
@@ -104,29 +106,23 @@ function EvictionFact() {
       Promise.resolve(navigator.storage?.persisted?.()).then((kept) => setAtRisk(!kept), console.warn);
   }, [host]);
   if (!atRisk) return null;
-  return (
-    <Fact icon={<TriangleAlert className={styles.quiet} />}>
-      This browser may clear its copy when space runs low; Safari does after seven days without a visit. Keep
-      your invite link, or export a copy.
-    </Fact>
-  );
+  return <Fact icon={<TriangleAlert className={styles.quiet} />}>{t('share.panel.eviction')}</Fact>;
 }
 
 function ConfirmedFact() {
   const { status, onTheWay } = useSyncFacts();
   const { ownZone } = useServices();
   const { unsent, lastConfirmedAt } = status;
-  const last = lastConfirmedAt === null ? '' : `, last confirmed ${clockAt(lastConfirmedAt, ownZone)}`;
-  if (unsent === 0 && onTheWay === 0 && lastConfirmedAt !== null) {
-    return (
-      <Fact icon={<Check className={styles.good} />}>Every change of yours is on another computer{last}</Fact>
-    );
-  }
+  const isSynced = unsent === 0 && onTheWay === 0 && lastConfirmedAt !== null;
   return (
-    <Fact icon={<Circle className={styles.quiet} />}>
-      {unsent > 0
-        ? `${changes(unsent)} only here${last}`
-        : `No change of yours is known to be elsewhere${last}`}
+    <Fact icon={isSynced ? <Check className={styles.good} /> : <Circle className={styles.quiet} />}>
+      {isSynced
+        ? t('share.panel.synced')
+        : unsent > 0
+          ? t('share.unsent', { count: unsent })
+          : t('share.panel.unconfirmed')}
+      {lastConfirmedAt !== null &&
+        ` · ${t('share.panel.lastSynced', { time: clockAt(lastConfirmedAt, ownZone) })}`}
     </Fact>
   );
 }
@@ -136,22 +132,18 @@ function ClockFact() {
   useSeconds(true);
   return (
     <Fact icon={<Clock className={styles.quiet} />}>
-      {`Clock: ${lowerFirst(clockWords(clock.uncertaintyMs(), clock.offsetMs()))}`}
+      {clockWords(clock.uncertaintyMs(), clock.offsetMs())}
     </Fact>
   );
-}
-
-function lowerFirst(text: string): string {
-  return text.slice(0, 1).toLocaleLowerCase() + text.slice(1);
 }
 
 function PeopleList() {
   const people = usePeopleHere();
   return (
     <section aria-labelledby="connection-people" className={styles.section}>
-      <h3 id="connection-people">People</h3>
+      <h3 id="connection-people">{t('common.people')}</h3>
       <PeopleRows />
-      {people.length === 0 && <p className={styles.note}>Others are listed here once they were here.</p>}
+      {people.length === 0 && <p className={styles.note}>{t('share.members.empty')}</p>}
     </section>
   );
 }
@@ -162,16 +154,14 @@ function Merges({ onShowMerge }: Pick<ConnectionPanelProps, 'onShowMerge'>) {
   if (merges.length === 0) return null;
   return (
     <section aria-labelledby="connection-merges" className={styles.section}>
-      <h3 id="connection-merges">Merged</h3>
+      <h3 id="connection-merges">{t('share.panel.merged')}</h3>
       <ul>
         {merges.toReversed().map((merge) => (
           <li key={merge.id} className={styles.line}>
             <time>{clockAt(merge.at, ownZone)}</time>
-            <span>
-              {changes(merge.changes.length)} from {nameList(merge.authors) || 'others'}
-            </span>
+            <span>{mergeWords(merge)}</span>
             <Button size="sm" variant="quiet" onPress={() => onShowMerge(merge.id)}>
-              Show
+              {t('common.show')}
             </Button>
           </li>
         ))}
@@ -188,7 +178,7 @@ function Log() {
   if (lines.length === 0) return null;
   return (
     <section aria-labelledby="connection-log" className={styles.section}>
-      <h3 id="connection-log">What happened</h3>
+      <h3 id="connection-log">{t('share.panel.log')}</h3>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and keys must be able to scroll it */}
       <ul className={styles.log} tabIndex={0} aria-labelledby="connection-log">
         {lines

@@ -17,6 +17,7 @@ export interface ReportFacts {
  */
 export function buildReport(facts: ReportFacts): string {
   const { status, details } = facts;
+  // i18n-ignore: a diagnostic log for support
   const lines = [
     `Quorum connection report, ${new Date(facts.at).toISOString()}`,
     `shell: ${facts.host}`,

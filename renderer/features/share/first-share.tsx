@@ -3,6 +3,7 @@
 
 import { Server } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useSync } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
@@ -26,7 +27,7 @@ export function FirstShare(props: {
     try {
       await sync.share(relays);
     } catch (error) {
-      setProblem(error instanceof Error ? error.message : String(error));
+      setProblem(errorText(error));
     }
   };
   const own = point.ownState === 'answers' && point.own ? [point.own.relay] : [];
@@ -47,18 +48,18 @@ export function FirstShare(props: {
         tone="warn"
         actions={
           <Button size="sm" onPress={() => void share(known)}>
-            Try again
+            {t('common.tryAgain')}
           </Button>
         }
       >
-        <strong>The invite could not be made.</strong> {problem}
+        <strong>{t('share.first.failed')}</strong> {problem}
       </Strip>
     );
   }
   if (isAsking || isKnown) {
     return (
       <p className={styles.making} role="status">
-        Making an invite...
+        {t('share.first.creating')}
       </p>
     );
   }
@@ -72,27 +73,18 @@ function Choices(props: {
 }) {
   return (
     <div className={styles.first}>
-      <p className={styles.lead}>How should people connect? Every option is end-to-end encrypted.</p>
+      <p className={styles.lead}>{t('share.first.lead')}</p>
       <ul className={styles.ways}>
         <HostingWays relays={[]} onAdd={props.onShare} />
-        <Way
-          icon={<Server />}
-          name="Your team’s sync server"
-          text="Keeps syncing while this computer is off."
-        >
+        <Way icon={<Server />} name={t('share.first.teamServer')} text={t('share.first.teamServerHint')}>
           <a href={props.settingsHref} className={styles.settings}>
-            Set a sync server...
+            {t('share.first.setServer')}
           </a>
         </Way>
       </ul>
-      {props.point.ownState === 'no-relay' && (
-        <p className={styles.note}>This website isn’t a sync server.</p>
-      )}
+      {props.point.ownState === 'no-relay' && <p className={styles.note}>{t('share.first.notAServer')}</p>}
       {props.point.ownState === 'no-word' && (
-        <p className={styles.note}>
-          This website’s sync server needs a token. Ask its administrator for the address that ends with
-          ?token=, and enter it in Settings.
-        </p>
+        <p className={styles.note}>{t('share.first.needsToken', { suffix: '?token=' })}</p>
       )}
     </div>
   );

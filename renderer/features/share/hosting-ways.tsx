@@ -2,7 +2,7 @@
 
 import { Globe, Network } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { PEER_NOTICE } from '../../../shared/ipc/peer-notice.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { LanHost } from '../../platform/host.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { useServices } from '../../session/services.tsx';
@@ -18,13 +18,7 @@ interface HostingProps {
 
 export function HostingWays(props: HostingProps): ReactNode {
   if (useServices().host.lan === null) {
-    return (
-      <Way
-        icon={<Network />}
-        name="Without a server"
-        text="The desktop app can share without a server. A browser can’t."
-      />
-    );
+    return <Way icon={<Network />} name={t('share.hosting.title')} text={t('share.hosting.desktopOnly')} />;
   }
   return (
     <>
@@ -39,18 +33,17 @@ function LanWay({ relays, onAdd }: HostingProps): ReactNode {
   const shared = state?.addresses.find(({ relay }) => relays.includes(relay));
   const share = async (lan: LanHost): Promise<void> => {
     const { addresses } = await lan.start();
-    if (addresses.length === 0)
-      throw new Error('This computer isn’t on a network. Connect it and try again.');
+    if (addresses.length === 0) throw new Error(t('share.hosting.noNetwork'));
     await onAdd(addresses.map(({ relay }) => relay));
   };
   const text = shared
-    ? `Hosted here, at ${relayName(shared.relay)}. Turn it off in Settings.`
-    : 'For people on the same Wi-Fi or office network. They only need a browser.';
+    ? t('share.hosting.lanOn', { address: relayName(shared.relay) })
+    : t('share.hosting.lanHint');
   return (
-    <Way icon={<Network />} name="This network" text={text} problem={problem}>
+    <Way icon={<Network />} name={t('share.hosting.lan')} text={text} problem={problem}>
       {!shared && (
         <Button isDisabled={busy || !state} onPress={() => change(share)}>
-          Share on this network
+          {t('share.hosting.shareLan')}
         </Button>
       )}
     </Way>
@@ -65,13 +58,13 @@ function InternetWay({ relays, onAdd }: HostingProps): ReactNode {
     if (peer?.address) await onAdd([peer.address]);
   };
   const text = shared
-    ? 'Hosted here. Changes sync while Quorum is open on this computer. Turn it off in Settings.'
-    : `Everyone needs the desktop app, and changes sync while yours is open. ${PEER_NOTICE}`;
+    ? t('share.hosting.internetOn')
+    : t('share.hosting.internetHint', { notice: t('share.peerNotice') });
   return (
-    <Way icon={<Globe />} name="Over the internet, without a server" text={text} problem={problem}>
+    <Way icon={<Globe />} name={t('share.hosting.internet')} text={text} problem={problem}>
       {!shared && (
         <Button isDisabled={busy || !state} onPress={() => change(share)}>
-          Share over the internet
+          {t('share.hosting.shareInternet')}
         </Button>
       )}
     </Way>

@@ -1,5 +1,6 @@
 import { Check, Copy, Eye, Shield, TriangleAlert } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { type Invite, roleOf, withSeries } from '../../../shared/invite/invite.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { useSync } from '../../session/meeting-context.tsx';
@@ -9,20 +10,12 @@ import { keyNames } from '../../ui/kbd.tsx';
 import { announce } from '../../ui/live-region.tsx';
 import { Select } from '../../ui/select.tsx';
 import { TextField } from '../../ui/text-field.tsx';
-import { failureWords, isOwner, ROLE_WORDS } from './access-words.ts';
+import { failureWords, isOwner } from './access-words.ts';
 import { addressOfInvite, isOnlyLocal, type OwnPage } from './invite-address.ts';
 import { QrCode } from './qr-code.tsx';
 import styles from './share-dialog.module.css';
 
 const COPIED_MS = 2_500;
-const ROLES = [
-  { id: 'edit', label: ROLE_WORDS.edit },
-  { id: 'view', label: ROLE_WORDS.view },
-] as const;
-const SCOPES = [
-  { id: 'meeting', label: 'This meeting' },
-  { id: 'series', label: 'The series', description: 'This meeting and each next one' },
-] as const;
 
 /** The link to hand out, and what it allows. */
 export function InvitePart({ room, own }: { readonly room: Room; readonly own: OwnPage | null }) {
@@ -42,21 +35,27 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
     setRefused(!done);
     if (!done) return field.current?.select();
     setCopied(link);
-    announce('Invite link copied.');
+    announce(t('share.link.copiedAnnouncement'));
   };
   return (
-    <section aria-label="Invite" className={styles.invite}>
+    <section aria-label={t('share.invite')} className={styles.invite}>
       <div className={styles.choices}>
         <Select
-          label="Anyone with this link"
-          items={ROLES}
+          label={t('share.link.role')}
+          items={[
+            { id: 'edit', label: t('share.role.edit') },
+            { id: 'view', label: t('share.role.view') },
+          ]}
           value={choice.role}
           isDisabled={roleOf(room.invite) === 'view'}
           onChange={(role) => setChoice({ ...choice, role })}
         />
         <Select
-          label="Gives access to"
-          items={SCOPES}
+          label={t('share.link.scope')}
+          items={[
+            { id: 'meeting', label: t('share.link.meeting') },
+            { id: 'series', label: t('share.link.series'), description: t('share.link.seriesHint') },
+          ]}
           value={choice.scope}
           isDisabled={!room.invite.series && !isOwner(room)}
           onChange={(scope) => setChoice({ ...choice, scope })}
@@ -64,7 +63,7 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
       </div>
       <div className={styles.linkRow}>
         <TextField
-          label="Invite link"
+          label={t('share.link.label')}
           value={link}
           isReadOnly
           inputRef={field}
@@ -78,38 +77,37 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
           className={styles.copy}
           onPress={() => void copy()}
         >
-          {copied === link ? 'Copied' : 'Copy link'}
+          {copied === link ? t('share.link.copied') : t('share.link.copy')}
         </Button>
       </div>
       {(refused || problem) && (
         <p className={styles.refused} role="status">
-          {problem ||
-            `This browser does not let pages copy. The link is selected: press ${keyNames('Ctrl C')}.`}
+          {problem || t('share.link.copyBlocked', { keys: keyNames('Ctrl C') })}
         </p>
       )}
       <ul className={styles.notes}>
         {isOnlyLocal(room.invite) && (
           <li className={styles.warning}>
             <TriangleAlert />
-            <span>This link only works on this computer. To invite others, see Network details below.</span>
+            <span>{t('share.link.localOnly')}</span>
           </li>
         )}
         <li>
           <Eye />
           <span>
-            Everyone invited can read confidential items, and can pass the link on.
-            {choice.scope === 'series' && ' They also get every meeting shared in this series so far.'}
+            {t('share.link.confidential')}
+            {choice.scope === 'series' && ` ${t('share.link.pastMeetings')}`}
           </span>
         </li>
         <li>
           <Shield />
-          <span>End-to-end encrypted. Each choice above has its own link.</span>
+          <span>{t('share.link.encrypted')}</span>
         </li>
       </ul>
       {!isOnlyLocal(room.invite) && (
         <details className={styles.disclosure}>
-          <summary>QR code</summary>
-          {invite && <QrCode text={link} label="The invite link as a code for a camera" />}
+          <summary>{t('share.link.qr')}</summary>
+          {invite && <QrCode text={link} label={t('share.link.qrLabel')} />}
         </details>
       )}
     </section>

@@ -1,4 +1,5 @@
 import { shownName } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../shared/invite/invite.ts';
 import { usePeopleHere } from '../../session/meeting-context.tsx';
 import { markOf } from '../../session/people/use-people.ts';
@@ -6,7 +7,7 @@ import { useServices } from '../../session/services.tsx';
 import type { Member, Room } from '../../session/sync-types.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Button } from '../../ui/button.tsx';
-import { isOwner, ownerKey, ROLE_WORDS } from './access-words.ts';
+import { isOwner, ownerKey } from './access-words.ts';
 import row from './person-row.module.css';
 import styles from './share-dialog.module.css';
 
@@ -31,10 +32,10 @@ export function MemberList({
     .map(({ user, name }): Member => ({ key: user, user, name, role: 'edit' }));
   return (
     <section aria-labelledby="share-members">
-      <h3 id="share-members">People with access</h3>
+      <h3 id="share-members">{t('share.members.title')}</h3>
       <ul className={styles.members}>
         {[self, ...listed, ...unlisted].map((member) => {
-          const name = member === self ? me.name || 'You' : shownName(member.name);
+          const name = member === self ? me.name || t('common.you') : shownName(member.name);
           const isOnline = here.some(({ user, liveness }) => user === member.user && liveness === 'live');
           return (
             <li key={member.key} className={styles.member}>
@@ -42,29 +43,31 @@ export function MemberList({
               <span className={row.who}>
                 <span className={row.name}>{name}</span>
                 <span className={row.how}>
-                  {member === self ? 'This computer' : isOnline ? 'Here now' : 'Not here now'}
+                  {member === self
+                    ? t('share.thisDevice')
+                    : isOnline
+                      ? t('share.members.here')
+                      : t('share.members.away')}
                 </span>
               </span>
               {isOwner(room) && listed.includes(member) && (
                 <Button
                   size="sm"
                   variant="quiet"
-                  aria-label={`Remove ${name}`}
+                  aria-label={t('common.removeNamed', { name })}
                   onPress={() => onRemove(member)}
                 >
-                  Remove
+                  {t('common.remove')}
                 </Button>
               )}
               <span className={styles.role}>
-                {member.key === ownerKey(room) ? 'Owner' : ROLE_WORDS[member.role]}
+                {member.key === ownerKey(room) ? t('share.role.owner') : t(`share.role.${member.role}`)}
               </span>
             </li>
           );
         })}
       </ul>
-      {listed.length + unlisted.length === 0 && (
-        <p className={styles.note}>People appear here when they join.</p>
-      )}
+      {listed.length + unlisted.length === 0 && <p className={styles.note}>{t('share.members.empty')}</p>}
     </section>
   );
 }

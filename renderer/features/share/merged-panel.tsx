@@ -5,8 +5,10 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useSync } from '../../session/meeting-context.tsx';
-import { clockAt, nameList } from '../../session/people/people-words.ts';
+import { clockAt } from '../../session/people/people-words.ts';
+import { mergeWords } from '../../session/room/sync-log.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Merge, MergedChange } from '../../session/sync-types.ts';
 import { IconButton } from '../../ui/button.tsx';
@@ -15,7 +17,6 @@ import { cx } from '../../ui/cx.ts';
 import { useSteps } from '../../ui/use-steps.ts';
 import styles from './merged-panel.module.css';
 import { SidePanel } from './side-panel.tsx';
-import { changes } from './sync-words.ts';
 
 export interface MergedPanelProps {
   readonly merge: string;
@@ -26,11 +27,11 @@ export interface MergedPanelProps {
 export function MergedPanel({ merge: id, itemHref, onClose }: MergedPanelProps) {
   const merge = useStore(useSync().merges, ({ merges }) => merges.find((entry) => entry.id === id));
   return (
-    <SidePanel title="Changes merged" onClose={onClose}>
+    <SidePanel title={t('share.merge.title')} onClose={onClose}>
       {merge ? (
         <MergedChanges key={id} merge={merge} itemHref={itemHref} />
       ) : (
-        <p className={styles.words}>This merge is no longer kept.</p>
+        <p className={styles.words}>{t('share.merge.gone')}</p>
       )}
     </SidePanel>
   );
@@ -50,14 +51,13 @@ function MergedChanges({ merge, itemHref }: { readonly merge: Merge } & Pick<Mer
     <>
       <div className={styles.bar}>
         <p className={styles.words}>
-          {changes(count)} from {nameList(merge.authors) || 'others'} at {clockAt(merge.at, ownZone)}. Nothing
-          was lost.
+          {mergeWords(merge)} · {clockAt(merge.at, ownZone)}
         </p>
         <span className={styles.count} role="status">
-          {at >= 0 && `${at + 1} of ${count}`}
+          {at >= 0 && t('common.partOf', { part: at + 1, total: count })}
         </span>
         <IconButton
-          label="Previous change"
+          label={t('share.merge.previous')}
           shortcut="["
           size="sm"
           icon={<ChevronLeft />}
@@ -65,7 +65,7 @@ function MergedChanges({ merge, itemHref }: { readonly merge: Merge } & Pick<Mer
           onPress={() => step(-1)}
         />
         <IconButton
-          label="Next change"
+          label={t('share.merge.next')}
           shortcut="]"
           size="sm"
           icon={<ChevronRight />}
@@ -77,7 +77,7 @@ function MergedChanges({ merge, itemHref }: { readonly merge: Merge } & Pick<Mer
         <section key={key} aria-label={place} className={styles.place}>
           <div className={styles.head}>
             <h3>{place}</h3>
-            {item && <a href={itemHref(item)}>Open item</a>}
+            {item && <a href={itemHref(item)}>{t('share.merge.openItem')}</a>}
           </div>
           <ul>
             {list.map((change) => {
@@ -102,7 +102,6 @@ function MergedChanges({ merge, itemHref }: { readonly merge: Merge } & Pick<Mer
 }
 
 const SIGNS = { added: '+', removed: '−', changed: '~' } as const;
-const KINDS = { added: 'Added', removed: 'Removed', changed: 'Changed' } as const;
 
 function Change({ change }: { readonly change: MergedChange }) {
   const { kind, before, after } = change;
@@ -112,7 +111,7 @@ function Change({ change }: { readonly change: MergedChange }) {
         {SIGNS[kind]}
       </span>
       <span>
-        <span className="visually-hidden">{KINDS[kind]}: </span>
+        <span className="visually-hidden">{t(`share.merge.kind.${kind}`)} </span>
         <ChangedWords before={before} after={after} />
       </span>
     </>
@@ -137,7 +136,7 @@ function byPlace(list: readonly MergedChange[]): readonly Place[] {
   }
   return [...groups].map(([key, group]) => ({
     key,
-    place: group[0]?.place || 'Meeting',
+    place: group[0]?.place || t('common.meeting'),
     item: group[0]?.item ?? null,
     list: group,
   }));

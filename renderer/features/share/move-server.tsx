@@ -1,4 +1,6 @@
 import { type ReactNode, useState } from 'react';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { checkRelay, type RelayCheck } from '../../platform/check-relay.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { readRelaySetting } from '../../platform/relay-setting.ts';
@@ -8,11 +10,11 @@ import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './move-server.module.css';
 
-const PROBLEMS: Readonly<Record<Exclude<RelayCheck['state'], 'answers'>, string>> = {
-  unreachable: 'Can’t reach that server. Check the address.',
-  silent: 'That isn’t a Quorum sync server.',
-  'no-word': 'That server needs a token. Ask its administrator for the full address.',
-  blocked: 'This page can only use a secure (wss://) server.',
+const PROBLEMS: Readonly<Record<Exclude<RelayCheck['state'], 'answers'>, MessageKey>> = {
+  unreachable: 'share.move.unreachable',
+  silent: 'share.move.notAServer',
+  'no-word': 'share.move.needsToken',
+  blocked: 'share.move.insecure',
 };
 
 /** Moves the meeting to another sync server, once that server has answered. */
@@ -27,7 +29,7 @@ export function MoveServer(): ReactNode {
     if (!address.ok) return { problem: address.problem };
     await host.allowRelays([address.relay]);
     const { state } = await checkRelay(address.relay);
-    if (state !== 'answers') return { problem: PROBLEMS[state] };
+    if (state !== 'answers') return { problem: t(PROBLEMS[state]) };
     await sync.setRelays([address.relay]);
     return { movedTo: relayName(address.relay) };
   };
@@ -41,11 +43,11 @@ export function MoveServer(): ReactNode {
         // The button stays enabled meanwhile, so that it keeps the focus.
         if (outcome.busy) return;
         setOutcome({ busy: true });
-        move().then(setOutcome, (error: Error) => setOutcome({ problem: error.message }));
+        move().then(setOutcome, (error: unknown) => setOutcome({ problem: errorText(error) }));
       }}
     >
       <TextField
-        label="Move to another sync server"
+        label={t('share.move.label')}
         placeholder="relay.example.org"
         autoComplete="off"
         spellCheck="false"
@@ -53,12 +55,11 @@ export function MoveServer(): ReactNode {
         onChange={setText}
       />
       <Button type="submit" isDisabled={text.trim() === ''}>
-        {outcome.busy ? 'Checking...' : 'Move'}
+        {outcome.busy ? t('share.move.checking') : t('share.move.submit')}
       </Button>
       <p aria-live="polite" className={outcome.problem && styles.problem}>
         {outcome.problem}
-        {outcome.movedTo &&
-          `Moved to ${outcome.movedTo}. People follow automatically if the old server is still running. Otherwise, send them the new link.`}
+        {outcome.movedTo && t('share.move.done', { server: outcome.movedTo })}
       </p>
     </form>
   );

@@ -1,3 +1,4 @@
+import { t } from '../../../shared/i18n/translate.ts';
 import { useIsOffline, usePeopleDetails } from '../../session/meeting-context.tsx';
 import { markOf, useSeconds } from '../../session/people/use-people.ts';
 import { useServices } from '../../session/services.tsx';
@@ -11,7 +12,10 @@ export function PeopleRows() {
   const now = useSeconds(true);
   return (
     <ul>
-      <PersonRow name={me.name || 'You'} words={me.name ? 'you, this computer' : 'this computer'} />
+      <PersonRow
+        name={me.name || t('common.you')}
+        words={me.name ? t('share.person.self') : t('share.thisDevice')}
+      />
       {people.map((person) => (
         <PersonRow
           key={person.user}

@@ -1,6 +1,7 @@
 import type { PeerMark } from '../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import type { PersonHere } from '../../session/sync-types.ts';
 import { Avatar } from '../../ui/avatar.tsx';
@@ -34,8 +35,8 @@ export function PersonRow(props: PersonRowProps) {
         </span>
       </span>
       {person && isHere && person.rttMs !== null && (
-        <span className={styles.rtt} title="There and back">
-          {Math.max(1, Math.round(person.rttMs))} ms
+        <span className={styles.rtt} title={t('share.person.latency')}>
+          {t('share.person.milliseconds', { count: Math.max(1, Math.round(person.rttMs)) })}
         </span>
       )}
     </li>

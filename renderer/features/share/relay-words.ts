@@ -1,17 +1,10 @@
+import { t } from '../../../shared/i18n/translate.ts';
 import type { SyncDetails } from '../../session/sync-types.ts';
 
 type Relay = SyncDetails['relays'][number];
 
 /** "connected, 3 connections to this meeting": two windows are two connections. */
 export function relayState({ state, members }: Pick<Relay, 'state' | 'members'>): string {
-  const words = STATES[state] ?? state;
-  if (state !== 'up' || members === null) return words;
-  return members === 1 ? `${words}, nobody else there` : `${words}, ${members} connections to this meeting`;
+  if (state !== 'up' || members === null) return t(`share.server.state.${state}`);
+  return t('share.server.connections', { count: members });
 }
-
-const STATES: Readonly<Record<string, string>> = {
-  up: 'connected',
-  trying: 'trying to connect',
-  down: 'not connected',
-  refused: 'refuses this computer',
-};

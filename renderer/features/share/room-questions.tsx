@@ -2,6 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { shownName } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useSync, useSyncStatus } from '../../session/meeting-context.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
@@ -9,7 +10,6 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { failureWords } from './access-words.ts';
 import styles from './share-dialog.module.css';
-import { changes } from './sync-words.ts';
 
 function Question(props: {
   readonly title: string;
@@ -39,7 +39,7 @@ function Question(props: {
       size="sm"
       footer={
         <>
-          <Button onPress={props.onClose}>Cancel</Button>
+          <Button onPress={props.onClose}>{t('common.cancel')}</Button>
           <Button variant="primary" isDisabled={busy} onPress={() => void run()}>
             {props.act}
           </Button>
@@ -50,7 +50,7 @@ function Question(props: {
         {props.children}
         {problem && (
           <p className={styles.wrong} role="status">
-            That did not work: {problem}
+            {problem}
           </p>
         )}
       </div>
@@ -67,25 +67,21 @@ export function ResetQuestion(props: {
   const sync = useSync();
   const { show } = useToasts();
   const name = remove && shownName(remove.name);
-  const what = props.isSeries ? 'any meeting of this series' : 'this meeting';
+  const scope = props.isSeries ? 'series' : 'meeting';
   return (
     <Question
-      title={name ? `Remove ${name}?` : 'Reset invite links?'}
-      act={name ? 'Remove' : 'Reset links'}
+      title={name ? t('share.remove.title', { name }) : t('share.reset.title')}
+      act={name ? t('common.remove') : t('share.reset.confirm')}
       onClose={onClose}
       run={async () => {
         await sync.resetLinks(remove);
-        show({ text: name ? `${name} was removed.` : 'Links reset.', tone: 'ok' });
+        show({ text: name ? t('share.remove.done', { name }) : t('share.reset.done'), tone: 'ok' });
         onClose();
       }}
     >
-      {name && (
-        <p>
-          {name} is told, and keeps what they already have, but can no longer see or make changes in {what}.
-        </p>
-      )}
-      <p>Existing links to {what} stop working. Anyone who hasn’t joined yet needs a new link.</p>
-      <p>Everyone {name && 'else'} who has joined keeps their access, even if they are offline now.</p>
+      {name && <p>{t('share.remove.effect', { name, scope })}</p>}
+      <p>{t('share.reset.effect', { scope })}</p>
+      <p>{t(name ? 'share.remove.others' : 'share.reset.others')}</p>
     </Question>
   );
 }
@@ -95,19 +91,16 @@ export function StopQuestion({ onClose }: { readonly onClose: () => void }) {
   const { show } = useToasts();
   return (
     <Question
-      title="Stop sharing this meeting?"
-      act="Stop sharing"
+      title={t('share.stop.title')}
+      act={t('share.stop.confirm')}
       onClose={onClose}
       run={async () => {
         await sync.stopSharing();
-        show({ text: 'Sharing stopped. The meeting was deleted from the sync server.' });
+        show({ text: t('share.stop.done') });
       }}
     >
-      <p>The meeting and its attachments are deleted from the sync server, and its links stop working.</p>
-      <p>
-        Everyone keeps the copy on their computer. Changes and attachments that haven’t reached you yet won’t
-        arrive.
-      </p>
+      <p>{t('share.stop.effect')}</p>
+      <p>{t('share.stop.copies')}</p>
     </Question>
   );
 }
@@ -118,20 +111,17 @@ export function LeaveQuestion({ onClose }: { readonly onClose: () => void }) {
   const { show } = useToasts();
   return (
     <Question
-      title="Leave the others?"
-      act="Leave"
+      title={t('share.leave.title')}
+      act={t('share.leave.confirm')}
       onClose={onClose}
       run={async () => {
         await sync.leaveRoom();
-        show({ text: 'Left. The meeting is only on this computer now.' });
+        show({ text: t('share.leave.done') });
       }}
     >
-      <p>
-        The meeting stays on this computer, with everything in it. It is no longer connected: changes of
-        others do not come here, and yours do not go to them.
-      </p>
-      {unsent > 0 && <p className={styles.wrong}>{changes(unsent)} of yours nobody else has yet.</p>}
-      <p>With the invite you can join again; copy it first if you may want to.</p>
+      <p>{t('share.leave.effect')}</p>
+      {unsent > 0 && <p className={styles.wrong}>{t('share.state.unsent', { count: unsent })}</p>}
+      <p>{t('share.leave.rejoin')}</p>
     </Question>
   );
 }

@@ -1,10 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useSync } from '../../session/meeting-context.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { ENDED_WORDS, isOwner } from './access-words.ts';
+import { isOwner } from './access-words.ts';
 import { FirstShare } from './first-share.tsx';
 import { InvitePart } from './invite-part.tsx';
 import { MemberList } from './member-list.tsx';
@@ -38,20 +39,17 @@ export function ShareDialog(props: ShareDialogProps) {
   if (hasLeft) return null;
   return (
     <>
-      <Dialog
-        title="Share this meeting"
-        size="md"
-        isOpen
-        onOpenChange={(isOpen) => !isOpen && props.onClose()}
-      >
+      <Dialog title={t('share.title')} size="md" isOpen onOpenChange={(isOpen) => !isOpen && props.onClose()}>
         <div className={styles.name}>
           <NamePart onName={props.onName} />
         </div>
         {room?.ended ? (
           <div className={styles.sections}>
-            <p>{ENDED_WORDS[room.ended]} You can keep what you have as a copy of your own, and edit that.</p>
+            <p>
+              {t(`share.ended.${room.ended}`)} {t('share.ended.keepHint')}
+            </p>
             <div>
-              <Button onPress={() => setAsks('leave')}>Keep as my own copy...</Button>
+              <Button onPress={() => setAsks('leave')}>{t('share.ended.keep')}</Button>
             </div>
           </div>
         ) : room ? (
@@ -59,22 +57,22 @@ export function ShareDialog(props: ShareDialogProps) {
             <InvitePart room={room} own={point.own} />
             <MemberList room={room} onRemove={setAsks} />
             <details className={styles.disclosure}>
-              <summary>Network details</summary>
+              <summary>{t('share.network.title')}</summary>
               <WaysPart room={room} />
             </details>
             <div className={styles.acts}>
               {isOwner(room) && (
                 <>
                   <Button size="sm" onPress={() => setAsks('reset')}>
-                    Reset links...
+                    {t('share.reset.open')}
                   </Button>
                   <Button size="sm" onPress={() => setAsks('stop')}>
-                    Stop sharing...
+                    {t('share.stop.open')}
                   </Button>
                 </>
               )}
               <Button size="sm" onPress={() => setAsks('leave')}>
-                Leave...
+                {t('share.leave.open')}
               </Button>
             </div>
           </div>

@@ -3,6 +3,7 @@
 
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useRef } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { IconButton } from '../../ui/button.tsx';
 import styles from './side-panel.module.css';
 import { useBesideClock } from './use-beside-clock.ts';
@@ -36,7 +37,7 @@ export function SidePanel(props: {
       <div className={styles.head}>
         <h2 id={id}>{title}</h2>
         {props.aside}
-        <IconButton label="Close" icon={<X size={16} />} hideTooltip onPress={onClose} />
+        <IconButton label={t('common.close')} icon={<X size={16} />} hideTooltip onPress={onClose} />
       </div>
       <div className={styles.body}>{props.children}</div>
     </section>

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { Button } from 'react-aria-components/Button';
+import { t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../../ui/cx.ts';
 import { announce } from '../../ui/live-region.tsx';
 import styles from './status-chip.module.css';
@@ -38,11 +39,11 @@ function useAnnounced({ status, shared, ended }: SyncFacts): void {
     if (!shared || ended || state === said.current) return;
     const words =
       state === 'offline'
-        ? 'You are offline. Everything is saved here.'
+        ? t('share.announce.offline')
         : state === 'degraded'
-          ? 'The connection needs a look.'
+          ? t('share.state.degraded')
           : state === 'live'
-            ? `${peers + 1} online.`
+            ? t('share.announce.online', { count: peers + 1 })
             : '';
     if (!words) return;
     const timer = setTimeout(() => {

@@ -1,12 +1,14 @@
 import type { Instant } from '../../../shared/domain/time.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { nameList } from '../../session/people/people-words.ts';
 import type { Merge } from '../../session/sync-types.ts';
-import { changes, people } from './sync-words.ts';
+import type { BanReason } from '../../sync/transport.ts';
 
 export type SyncStrip =
   | { readonly kind: 'offline'; readonly since: Instant | null }
   | { readonly kind: 'merged'; readonly merge: Merge }
-  | { readonly kind: 'dropped'; readonly device: string; readonly name: string; readonly reason: string }
+  | { readonly kind: 'dropped'; readonly device: string; readonly name: string; readonly reason: BanReason }
   | { readonly kind: 'version'; readonly name: string; readonly version: 'older' | 'newer' };
 
 export interface StripWords {
@@ -19,33 +21,28 @@ export function stripWords(strip: SyncStrip): StripWords {
   switch (strip.kind) {
     case 'offline':
       return {
-        lead: 'You are offline.',
-        text: 'Keep writing: everything is saved here and merges when you are back.',
+        lead: t('share.notice.offline'),
+        text: t('share.notice.offlineHint'),
       };
     case 'merged': {
       const { authors, returned, changes: list } = strip.merge;
-      const back = returned.length === 1 ? 'is back.' : 'are back.';
+
       // Where they are the ones who came back, it is clear whose changes these are.
-      const from = authors.length > returned.length ? ` from ${people(authors.length)}` : '';
+      const people = authors.length > returned.length ? authors.length : 0;
       return {
-        lead: returned.length > 0 ? `${nameList(returned)} ${back}` : 'Back online.',
-        text: `${changes(list.length)}${from} merged.`,
+        lead:
+          returned.length > 0
+            ? t('share.notice.returned', { names: nameList(returned), count: returned.length })
+            : t('share.notice.backOnline'),
+        text: t('share.notice.merged', { count: list.length, people }),
       };
     }
     case 'dropped':
       return {
-        lead: `${strip.name || 'Somebody'} was dropped:`,
-        text: `${strip.reason}. The meeting is whole; Quorum no longer listens to that computer.`,
+        lead: t(`share.blocked.${strip.reason}`, { name: shownName(strip.name) }),
+        text: t('share.notice.blockedHint'),
       };
-    case 'version': {
-      const whose = strip.name ? `${strip.name}’s` : 'Somebody’s';
-      return {
-        lead: '',
-        text:
-          strip.version === 'older'
-            ? `${whose} app is older and can only read this meeting.`
-            : `${whose} app is newer. Update this one to write together.`,
-      };
-    }
+    case 'version':
+      return { lead: '', text: t(`share.notice.version.${strip.version}`, { name: shownName(strip.name) }) };
   }
 }

@@ -2,6 +2,7 @@
 // leaves after twelve seconds and stays in the panel's log; being offline stays in the chip.
 
 import { Check, TriangleAlert, WifiOff } from 'lucide-react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useSync } from '../../session/meeting-context.tsx';
 import { clockAt } from '../../session/people/people-words.ts';
 import { useServices } from '../../session/services.tsx';
@@ -22,7 +23,7 @@ export function SyncStrips(props: SyncStripsProps) {
   if (!strip) return <div />;
   return (
     <section
-      aria-label="Notice"
+      aria-label={t('share.notice.label')}
       onPointerEnter={() => hold(true)}
       onPointerLeave={() => hold(false)}
       onFocus={() => hold(true)}
@@ -60,23 +61,25 @@ function Acts(props: SyncStripsProps & { readonly strip: SyncStrip; readonly clo
       return (
         <>
           {strip.since !== null && (
-            <span className={styles.since}>Since {clockAt(strip.since, ownZone)}</span>
+            <span className={styles.since}>
+              {t('share.notice.since', { time: clockAt(strip.since, ownZone) })}
+            </span>
           )}
           <Button size="sm" onPress={sync.tryNow}>
-            Try now
+            {t('share.tryNow')}
           </Button>
         </>
       );
     case 'merged':
       return (
         <Button size="sm" onPress={leaving(() => props.onShowMerge(strip.merge.id))}>
-          Show changes
+          {t('share.notice.showChanges')}
         </Button>
       );
     case 'dropped':
       return (
         <Button size="sm" onPress={leaving(props.onShowConnection)}>
-          Show details
+          {t('share.notice.showDetails')}
         </Button>
       );
     case 'version':

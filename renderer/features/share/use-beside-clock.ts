@@ -4,7 +4,7 @@ const GAP = 12;
 /** Narrower than this beside the clock, the panel goes under the bar that then shows it. */
 const ROOM = 420;
 
-const CLOCKS = '[aria-label="Clock and people"], [aria-label="Clock"]';
+const CLOCKS = '[data-clock-region]';
 
 interface Place {
   readonly top: number;

@@ -2,14 +2,14 @@
 
 import { ChevronLeft, RotateCw } from 'lucide-react';
 import { useStore } from 'zustand';
+import { t } from '../../../shared/i18n/translate.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { useSync, useSyncStatus } from '../../session/meeting-context.tsx';
 import type { SyncStatus } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
-import { ENDED_WORDS } from './access-words.ts';
 import { relayState } from './relay-words.ts';
-import { HINTS } from './sync-words.ts';
+import { hintWords } from './sync-words.ts';
 import { useSyncDetails } from './use-sync-facts.ts';
 import styles from './waiting-screen.module.css';
 
@@ -18,17 +18,17 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
   const status = useSyncStatus();
   const room = useStore(sync.room, ({ room }) => room);
   const details = useSyncDetails();
-  const hint = status.hint && HINTS[status.hint];
+  const hint = status.hint && hintWords(status.hint);
   const { what, advice } = room?.ended
-    ? { what: ENDED_WORDS[room.ended], advice: '' }
+    ? { what: t(`share.ended.${room.ended}`), advice: '' }
     : waitingWords(status, room?.offline ?? false);
   return (
     <main className={styles.page}>
       <div className={styles.box}>
         <a href={homeHref} className={styles.home}>
-          <ChevronLeft /> Back
+          <ChevronLeft /> {t('share.waiting.back')}
         </a>
-        <h1>{room?.ended ? 'No access' : 'Waiting for the others'}</h1>
+        <h1>{room?.ended ? t('share.waiting.noAccess') : t('share.waiting.title')}</h1>
         {room?.invite.title && <p className={styles.title}>{room.invite.title}</p>}
         <p className={styles.what} role="status">
           {what}
@@ -44,8 +44,8 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
             const relay = details.relays.find((entry) => entry.url === url);
             return (
               <div key={url}>
-                <dt>Sync server: {relayName(url)}</dt>
-                <dd>{relay ? relayState(relay) : 'not connected'}</dd>
+                <dt>{t('share.server.named', { server: relayName(url) })}</dt>
+                <dd>{relay ? relayState(relay) : t('share.server.state.down')}</dd>
               </div>
             );
           })}
@@ -53,11 +53,11 @@ export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {
         <div className={styles.acts}>
           {room?.ended ? null : room?.offline ? (
             <Button variant="primary" onPress={() => void sync.setOffline(false)}>
-              Go online
+              {t('share.waiting.goOnline')}
             </Button>
           ) : (
             <Button variant="primary" icon={<RotateCw />} onPress={sync.tryNow}>
-              Try now
+              {t('share.tryNow')}
             </Button>
           )}
         </div>
@@ -70,27 +70,26 @@ function waitingWords(
   status: SyncStatus,
   byChoice: boolean,
 ): { readonly what: string; readonly advice: string } {
-  if (byChoice)
-    return { what: 'You work offline, so nothing can come.', advice: 'Go online to get the meeting.' };
-  const stays = 'You can leave this page: the meeting arrives in the background.';
+  if (byChoice) return { what: t('share.waiting.offline'), advice: t('share.waiting.offlineHint') };
+  const stays = t('share.waiting.background');
   switch (status.state) {
     case 'connecting':
     case 'live':
-      return { what: 'Somebody is there. The meeting is coming.', advice: 'This takes a moment.' };
+      return { what: t('share.waiting.downloading'), advice: t('share.waiting.moment') };
     case 'degraded':
-      return { what: 'Others are there, but this computer does not reach them.', advice: stays };
+      return { what: t('share.waiting.blocked'), advice: stays };
     case 'looking':
-      if (!status.relayUp) return { what: 'Connecting to the sync server...', advice: stays };
+      if (!status.relayUp) return { what: t('share.state.connectingToServer'), advice: stays };
       return status.nobodyElse
         ? {
-            what: 'The meeting hasn’t reached the sync server yet.',
-            advice: `Ask whoever sent you the invite to open the meeting; it comes by itself then. ${stays}`,
+            what: t('share.waiting.notUploaded'),
+            advice: t('share.waiting.askHost', { note: stays }),
           }
-        : { what: 'The sync server answers. Looking for somebody who has the meeting.', advice: stays };
+        : { what: t('share.state.looking'), advice: stays };
     default:
       return {
-        what: 'No sync server answers.',
-        advice: `Check that this computer is online, and on the same network if the invite is for one. ${stays}`,
+        what: t('share.waiting.noServer'),
+        advice: t('share.waiting.checkNetwork', { note: stays }),
       };
   }
 }

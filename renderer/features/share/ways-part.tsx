@@ -2,6 +2,7 @@
 
 import { Route, Server } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import { isLoopback, relayName } from '../../platform/relay-places.ts';
@@ -11,7 +12,6 @@ import { HostingWays } from './hosting-ways.tsx';
 import { MoveServer } from './move-server.tsx';
 import { relayState } from './relay-words.ts';
 import styles from './share-dialog.module.css';
-import { people } from './sync-words.ts';
 import { useSyncDetails } from './use-sync-facts.ts';
 import { Way } from './way.tsx';
 
@@ -27,15 +27,15 @@ export function WaysPart({ room }: { readonly room: Room }): ReactNode {
   const stateOf = (url: string): string => {
     const relay = details.relays.find((entry) => entry.url === url);
     const state = room.offline
-      ? 'not used while you work offline'
+      ? t('share.server.unused')
       : relay
         ? relayState(relay)
-        : 'not connected';
-    return isLoopback(url) ? `${state} · only reached from this computer` : state;
+        : t('share.server.state.down');
+    return isLoopback(url) ? t('share.server.localOnly', { state }) : state;
   };
   const add = async (added: readonly string[]): Promise<void> => {
     const all = [...new Set([...relays, ...added])];
-    if (all.length > MAX_RELAYS) throw new Error('This meeting already has too many sync servers.');
+    if (all.length > MAX_RELAYS) throw new Error(t('share.network.tooMany'));
     await sync.setRelays(all);
   };
 
@@ -43,10 +43,19 @@ export function WaysPart({ room }: { readonly room: Room }): ReactNode {
     <>
       <ul className={styles.ways}>
         {relays.map((url) => (
-          <Way key={url} icon={<Server />} name={`Sync server: ${relayName(url)}`} text={stateOf(url)} />
+          <Way
+            key={url}
+            icon={<Server />}
+            name={t('share.server.named', { server: relayName(url) })}
+            text={stateOf(url)}
+          />
         ))}
         {viaTurn.length > 0 && (
-          <Way icon={<Route />} name="TURN server" text={`Used to reach ${people(viaTurn.length)}`} />
+          <Way
+            icon={<Route />}
+            name={t('share.network.turn')}
+            text={t('share.network.turnUse', { count: viaTurn.length })}
+          />
         )}
         {canEdit && <HostingWays relays={relays} onAdd={add} />}
       </ul>

@@ -3,6 +3,7 @@
 
 import type { StoreApi } from 'zustand/vanilla';
 import { createDisposer } from '../../../shared/base/disposer.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { Host } from '../../platform/host.ts';
 import type { FollowedFiles } from '../files.ts';
 import type { Me } from '../services.tsx';
@@ -85,7 +86,7 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
   }
 
   function failed(error: unknown): void {
-    const words = `The connection could not be made: ${error instanceof Error ? error.message : error}`;
+    const words = t('share.log.failed', { reason: errorText(error) });
     if (words !== failure) options.onFailure(words);
     failure = words;
     if (!closed) again = setTimeout(settle, AGAIN_AFTER);

@@ -4,6 +4,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createDisposer } from '../../../shared/base/disposer.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
+import { message, UserError } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { type Invite, MAX_TITLE, SECRET_LENGTH } from '../../../shared/invite/invite.ts';
 import type { StoredMeeting } from '../../storage/stored-meeting.ts';
 import { followFiles, type MeetingFiles } from '../files.ts';
@@ -47,8 +49,6 @@ export interface SyncOptions {
 
 const MAX_RELAYS = 8;
 const MERGES_KEPT = 20;
-const WAITS_FOR_SERIES =
-  'This meeting will be shared with its series as soon as the sync server can be reached.';
 
 export function openSync(services: SyncServices, options: SyncOptions): SessionSync {
   const { library, host, now, newId, me } = services;
@@ -101,7 +101,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
 
   /** Takes a function because relays change the stored room too. */
   async function keep(change: (room: Room | null) => Room | null): Promise<void> {
-    if (wholeCopy) throw new Error('The whole copy of a damaged meeting cannot be shared');
+    if (wholeCopy) throw new UserError(message('share.error.recoveryCopy'));
     keeping += 1;
     enter(change(room.getState().room));
     try {
@@ -147,7 +147,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
       keeper.flush(),
     ]);
     const { room: current } = await readMemory(library, id);
-    if (!hub || !current) throw new Error('This meeting is not shared through a sync server.');
+    if (!hub || !current) throw new UserError(message('share.error.notShared'));
     return { ...code, hub, current };
   }
 
@@ -161,7 +161,8 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     share: async (relays) => {
       const { room: current } = room.getState();
       // A room of its own would part it from the members of its series.
-      if (!current && (await waitsForSeries(library, id))) throw new Error(WAITS_FOR_SERIES);
+      if (!current && (await waitsForSeries(library, id)))
+        throw new UserError(message('share.error.waitsForSeries'));
       if (!current) return makeRoom(relays);
       const all = [...new Set([...current.invite.relays, ...relays])].slice(0, MAX_RELAYS);
       const invite = { ...current.invite, relays: all };
@@ -181,13 +182,13 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     setRelays: (relays) => managing().then(({ setRelays, hub }) => setRelays(hub, id, relays, now())),
     leaveRoom: async () => {
       await keep(() => null);
-      log.add('Left the room: this copy stays on this computer, no longer connected.');
+      log.add(t('share.leave.done'));
     },
     setOffline: async (offline) => {
       const { room: current } = room.getState();
       if (!current || current.offline === offline) return;
       await keep((kept) => kept && { ...kept, offline });
-      log.add(offline ? 'Working offline, as chosen' : 'Connecting again, as chosen');
+      log.add(offline ? t('share.log.workingOffline') : t('share.log.reconnecting'));
     },
     tryNow: () => {
       monitor.startOver();
@@ -209,7 +210,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     files: files.files,
     me: lifecycle.me,
     pause: (paused) => {
-      if (paused) log.add('Somebody spoilt this meeting: not connected until it is repaired');
+      if (paused) log.add(t('share.log.paused'));
       lifecycle.pause(paused);
     },
     close: async () => {

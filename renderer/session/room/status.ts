@@ -126,11 +126,13 @@ function judge(
   if (hint === 'peer-dropped' || mesh.problem) return { state: 'degraded', hint };
   if (!relayUp(mesh)) {
     const refused = mesh.relays.length > 0 && mesh.relays.every(({ state }) => state === 'refused');
+    // i18n-ignore: a code
     if (refused) return { state: 'degraded', hint: 'relay-refused' };
     const starting = facts.online && triedSince !== null && at - triedSince < STARTING;
     return { state: starting ? 'looking' : 'offline', hint: null };
   }
   if (!facts.online) return { state: 'offline', hint: null };
+  // i18n-ignore: a code
   if (isUnreached && !mesh.forwarded) return { state: 'degraded', hint: 'needs-turn' };
   return { state: others.length > 0 || (around ?? 0) > 0 ? 'connecting' : 'looking', hint: null };
 }

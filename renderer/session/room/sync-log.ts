@@ -3,6 +3,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import type { DroppedPeer, RelayView, TransportState } from '../../sync/transport.ts';
 import { nameList } from '../people/people-words.ts';
@@ -37,25 +38,17 @@ export function statusWords(
 ): readonly string[] {
   const lines: string[] = [];
   if (after.state !== before.state && after.state === 'live')
-    lines.push(names.length > 0 ? `Live with ${nameList(names.map(shownName))}` : 'Live');
-  if (after.state !== before.state && after.state === 'offline') lines.push('Offline');
-  if (after.hint !== null && after.hint !== before.hint) lines.push(HINTS[after.hint]);
-  if (after.state === 'live' && after.hint === null && before.hint !== null) lines.push('All is well again');
+    lines.push(
+      names.length > 0
+        ? t('share.log.liveWith', { names: nameList(names.map(shownName)) })
+        : t('share.log.live'),
+    );
+  if (after.state !== before.state && after.state === 'offline') lines.push(t('share.status.offline'));
+  if (after.hint !== null && after.hint !== before.hint) lines.push(t(`share.hint.${after.hint}.title`));
+  if (after.state === 'live' && after.hint === null && before.hint !== null)
+    lines.push(t('share.log.resolved'));
   return lines;
 }
-
-const HINTS: Readonly<Record<NonNullable<SyncStatus['hint']>, string>> = {
-  'some-unreached': 'Somebody is in the room, but there is no way to them',
-  'needs-turn': 'Others are in the room, but there is no way to them',
-  'use-team-server': 'More computers in the room than work well directly',
-  'doc-too-big': 'The meeting is larger than works well',
-  'relay-refused': 'The sync server does not let this computer in',
-  'server-quota': 'The meeting is over its size limit on the sync server',
-  'server-full': 'The sync server is out of space',
-  'peer-dropped': 'Somebody is not listened to any more',
-  'other-version': 'Somebody has another version of Quorum',
-  'copies-differ': 'A copy of somebody else stays different from this one',
-};
 
 export function peopleWords(before: readonly PersonHere[], after: readonly PersonHere[]): readonly string[] {
   const known = new Map(before.map((person) => [person.user, person.liveness]));
@@ -63,8 +56,11 @@ export function peopleWords(before: readonly PersonHere[], after: readonly Perso
     const was = known.get(user) ?? 'away';
     const who = shownName(name);
     if (was === liveness) return [];
-    if (liveness === 'live') return [was === 'doubtful' ? `${who} is heard again` : `${who} is here`];
-    return [liveness === 'doubtful' ? `Nothing heard of ${who}` : `${who} left`];
+    if (liveness === 'live')
+      return [was === 'doubtful' ? t('share.log.back', { name: who }) : t('share.log.here', { name: who })];
+    return [
+      liveness === 'doubtful' ? t('share.log.silent', { name: who }) : t('share.log.left', { name: who }),
+    ];
   });
 }
 
@@ -80,16 +76,18 @@ export function meshWords(before: TransportState | null, after: TransportState):
 function relayWords(before: RelayView['state'] | undefined, { url, state }: RelayView): readonly string[] {
   if (before === state) return [];
   const name = relayName(url);
-  if (state === 'up') return [`Connected to the sync server ${name}`];
-  if (state === 'refused') return [`The sync server ${name} refuses this computer`];
-  return before === 'up' ? [`Lost the sync server ${name}`] : [];
+  if (state === 'up') return [t('share.log.serverUp', { server: name })];
+  if (state === 'refused') return [t('share.log.serverRefused', { server: name })];
+  return before === 'up' ? [t('share.log.serverDown', { server: name })] : [];
 }
 
 function dropWords({ name, reason }: DroppedPeer): string {
-  return `${shownName(cleanName(name))} is not listened to any more: ${reason}`;
+  return t(`share.blocked.${reason}`, { name: shownName(cleanName(name)) });
 }
 
 export function mergeWords({ changes, authors }: Merge): string {
-  const count = changes.length === 1 ? '1 change' : `${changes.length} changes`;
-  return authors.length === 0 ? `${count} merged` : `${count} from ${nameList(authors)} merged`;
+  const count = changes.length;
+  return authors.length === 0
+    ? t('share.merge.summary', { count })
+    : t('share.merge.summaryBy', { count, names: nameList(authors) });
 }

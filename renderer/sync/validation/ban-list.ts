@@ -2,23 +2,23 @@
 // allows it again.
 
 import type { Hello } from '../link/link-types.ts';
-import type { DroppedPeer } from '../transport.ts';
+import type { BanReason, DroppedPeer } from '../transport.ts';
 
 const STRIKES = 3;
 /** A fault that long ago says nothing of a device that stays for days. */
 const FORGIVEN_MS = 10 * 60_000;
 
-/** Faults that honest apps do not commit, and what the user reads when it was the last straw. */
+/** Faults that honest apps do not commit, and the reason given for the ban. */
 const FAULTS = {
-  'bad frame': 'sent messages that are not valid',
-  'bad beat': 'sent messages that are not valid',
-  'bad update': 'sent changes that are not valid',
-  'failing update': 'sent changes that are not valid',
-  'changes without ground': 'sent changes whose beginning never came',
-  'bad presence': 'sent presence data that is not valid',
-  'too many requests': 'asked for the whole meeting too often',
-  'bad file message': 'sent messages that are not valid',
-  'wrong file': 'sent files that are not what they are said to be',
+  'bad frame': 'invalid-message',
+  'bad beat': 'invalid-message',
+  'bad update': 'invalid-update',
+  'failing update': 'invalid-update',
+  'changes without ground': 'incomplete-update',
+  'bad presence': 'invalid-presence',
+  'too many requests': 'too-many-requests',
+  'bad file message': 'invalid-message',
+  'wrong file': 'wrong-file',
 } as const;
 
 export type Fault = keyof typeof FAULTS;
@@ -37,7 +37,7 @@ export type Refusal =
 export interface BanList {
   refuse(what: Refusal): void;
   strike(who: Hello, fault: Fault): void;
-  drop(device: string, name: string, reason: string): void;
+  drop(device: string, name: string, reason: BanReason): void;
   allow(device: string): void;
   isDropped(device: string): boolean;
   readonly dropped: readonly DroppedPeer[];
@@ -51,7 +51,7 @@ export function createBanList(now: () => number, onDrop: (device: string) => voi
   const refused = new Map<string, number>();
 
   const count = (what: string) => refused.set(what, (refused.get(what) ?? 0) + 1);
-  const drop = (device: string, name: string, reason: string) => {
+  const drop = (device: string, name: string, reason: BanReason) => {
     if (dropped.has(device)) return;
     dropped.set(device, { device, name, reason, at: now() });
     onDrop(device);

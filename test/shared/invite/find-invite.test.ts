@@ -80,7 +80,7 @@ describe('an invite', () => {
     expect(problemOf(`Hello\n${wrapped(ofVersion(23), 50, '\n')}\nRegards`)).toBe('newer-version');
     expect(problemOf(`v2.${CODE.slice(3)}`)).toBe('damaged');
     const damaged = decodeInvite(`v2.${CODE.slice(3)}`);
-    expect(!damaged.ok && damaged.error).toMatchObject({ message: /damaged/, advice: /paste it/ });
+    expect(!damaged.ok && damaged.error).toEqual({ code: 'damaged' });
   });
 
   test('with relays that are none is refused, even where its checksum fits', () => {

@@ -15,7 +15,7 @@ test('a report has what helps, and no name, no secret and no address beyond the 
       digest: 'abc123',
       relays: [{ url: 'wss://relay.example.org/signal?token=secret', state: 'up', members: 2 }],
       counters: { strikes: 3 },
-      dropped: [{ device: 'device-9', name: 'Tomo Kimura', reason: 'sent data that is not valid' }],
+      dropped: [{ device: 'device-9', name: 'Tomo Kimura', reason: 'invalid-update' }],
     },
   });
   expect(report.split('\n')).toEqual([
@@ -27,7 +27,7 @@ test('a report has what helps, and no name, no secret and no address beyond the 
     'digest: abc123',
     'person 1: live, direct, 41 ms, up to date, same version',
     'relay wss://relay.example.org/signal: up, members 2',
-    'dropped: sent data that is not valid',
+    'dropped: invalid-update',
     'strikes: 3',
     '',
   ]);

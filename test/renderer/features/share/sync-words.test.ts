@@ -20,31 +20,31 @@ function chip(status: Partial<SyncStatus>, onTheWay: number | null = 0, shared =
 
 describe('the chip', () => {
   test('tells a meeting that was never shared from one where nobody else is', () => {
-    expect(chip({}, 0, false)).toBe('Only on this computer');
+    expect(chip({}, 0, false)).toBe('Only on this device');
     expect(chip({})).toBe('Nobody else here');
-    expect(chip({ state: 'looking' })).toBe('Looking for the others...');
+    expect(chip({ state: 'looking' })).toBe('Looking for others...');
     expect(chip({ state: 'looking', nobodyElse: true })).toBe('Nobody else here');
     const alone = { state: 'looking', nobodyElse: true, unsent: 2 } as const;
-    expect(chip(alone)).toBe('Nobody else here · 2 changes not sent yet');
+    expect(chip(alone)).toBe('Nobody else here · 2 changes not synced');
   });
 
   test('says confirmed only of what is confirmed, and nothing while it changes', () => {
     expect(chip({ state: 'live', peers: 3 })).toBe('4 online · Synced');
-    expect(chip({ state: 'live', peers: 3, unsent: 1 }, 1)).toBe('4 online · 1 change on its way');
-    expect(chip({ state: 'live', peers: 1, unsent: 2 }, 2)).toBe('2 online · 2 changes on their way');
+    expect(chip({ state: 'live', peers: 3, unsent: 1 }, 1)).toBe('4 online · Syncing 1 change');
+    expect(chip({ state: 'live', peers: 1, unsent: 2 }, 2)).toBe('2 online · Syncing 2 changes');
     expect(chip({ state: 'live', peers: 3, unsent: 2 }, null)).toBe('4 online');
   });
 
   test('counts what nobody else has while offline', () => {
-    expect(chip({ state: 'offline', unsent: 12 })).toBe('Offline · 12 changes nobody else has yet');
-    expect(chip({ state: 'offline', unsent: 1 })).toBe('Offline · 1 change nobody else has yet');
+    expect(chip({ state: 'offline', unsent: 12 })).toBe('Offline · 12 changes not synced');
+    expect(chip({ state: 'offline', unsent: 1 })).toBe('Offline · 1 change not synced');
     expect(chip({ state: 'offline' })).toBe('Offline');
   });
 
   test('never says live before a first exchange', () => {
     for (const state of ['alone', 'offline', 'looking', 'connecting'] as const)
       expect(chip({ state, peers: 2 })).not.toContain('online');
-    expect(chip({ state: 'degraded', hint: 'needs-turn' })).toBe('Not syncing · no direct way');
+    expect(chip({ state: 'degraded', hint: 'needs-turn' })).toBe('Not syncing · blocked by the network');
   });
 
   test('changes its shape where a hint asks somebody to do something, and else leaves it to the panel', () => {
@@ -54,7 +54,7 @@ describe('the chip', () => {
     expect(live('peer-dropped')).toEqual({
       shape: 'alert',
       main: '4 online',
-      rest: 'somebody was dropped',
+      rest: 'device blocked',
     });
   });
 
@@ -68,11 +68,8 @@ describe('the chip', () => {
 describe('the sentence', () => {
   test('tells being offline by choice from being cut off', () => {
     const offline: SyncStatus = { ...ALONE, state: 'offline', unsent: 2 };
-    expect(stateSentence(offline, { shared: true, byChoice: true })).toMatch(/^You chose to work offline/);
+    expect(stateSentence(offline, { shared: true, byChoice: true })).toMatch(/^You’re working offline/);
     expect(stateSentence(offline, { shared: true, byChoice: false })).toMatch(/^No connection. Keep writing/);
-    expect(stateSentence(offline, { shared: true, byChoice: false })).toContain(
-      '2 changes of yours are not with anyone else yet.',
-    );
   });
 });
 
@@ -80,7 +77,7 @@ test('a sync server answers only once it does', () => {
   const facts = { shared: true, byChoice: false };
   expect(stateSentence({ ...ALONE, state: 'looking' }, facts)).toMatch(/^Connecting to the sync server/);
   expect(stateSentence({ ...ALONE, state: 'looking', relayUp: true }, facts)).toMatch(
-    /^The sync server answers/,
+    /^Connected to the sync server/,
   );
 });
 
@@ -94,9 +91,9 @@ describe('a person', () => {
     );
 
   test('is described by the way to them and by what they have', () => {
-    expect(words({})).toBe('direct, has everything');
-    expect(words({ path: 'relayed', upToDate: false })).toBe('through the relay, no direct way, catching up');
-    expect(words({ version: 'older' })).toBe('direct, has everything, older app, can only read');
+    expect(words({})).toBe('direct, up to date');
+    expect(words({ path: 'relayed', upToDate: false })).toBe('through a TURN server, catching up');
+    expect(words({ version: 'older' })).toBe('direct, up to date, older version, view only');
   });
 
   test('is not called present on old news', () => {
@@ -107,16 +104,16 @@ describe('a person', () => {
 });
 
 test('the clock names its accuracy, and this computer only when it is off by a second', () => {
-  expect(clockWords(null, 0)).toContain('own clock');
-  expect(clockWords(null, 7_000)).toContain('Carried on');
-  expect(clockWords(3.2, 40)).toBe('The same for all, within 4 ms.');
-  expect(clockWords(3.2, 1_840)).toBe('The same for all, within 4 ms; this computer is 1.8 s behind.');
+  expect(clockWords(null, 0)).toContain('this device’s clock');
+  expect(clockWords(null, 7_000)).toContain('last synced');
+  expect(clockWords(3.2, 40)).toBe('Clocks in sync within 4 ms');
+  expect(clockWords(3.2, 1_840)).toBe('Clocks in sync within 4 ms (this device is 1.8 s behind)');
   expect(clockWords(3.2, -61_000)).toContain('61.0 s ahead');
 });
 
 test('a relay counts connections, as two windows are two', () => {
   expect(relayState({ state: 'up', members: 3 })).toBe('connected, 3 connections to this meeting');
   expect(relayState({ state: 'up', members: 1 })).toBe('connected, nobody else there');
-  expect(relayState({ state: 'trying', members: 3 })).toBe('trying to connect');
-  expect(relayState({ state: 'refused', members: null })).toBe('refuses this computer');
+  expect(relayState({ state: 'trying', members: 3 })).toBe('connecting');
+  expect(relayState({ state: 'refused', members: null })).toBe('connection refused');
 });

@@ -185,7 +185,12 @@ describe('the status', () => {
   test.each([
     [
       'peer-dropped',
-      { mesh: { peers: [peer('ines')], dropped: [{ device: 'd', name: 'X', reason: 'r', at: 0 }] } },
+      {
+        mesh: {
+          peers: [peer('ines')],
+          dropped: [{ device: 'd', name: 'X', reason: 'invalid-update' as const, at: 0 }],
+        },
+      },
     ],
     ['other-version', { mesh: { peers: [peer('ines', { hello: { schema: 2 } })] } }],
     ['copies-differ', { mesh: { peers: [peer('ines', { equal: false, differs: true })] } }],
@@ -198,7 +203,7 @@ describe('the status', () => {
   });
 
   test('is degraded where the only other is not listened to', () => {
-    const dropped = [{ device: 'd', name: 'X', reason: 'r', at: 0 }];
+    const dropped = [{ device: 'd', name: 'X', reason: 'invalid-update' as const, at: 0 }];
     const status = story()(0, { mesh: { relays: [{ ...UP, members: 2 }], dropped } });
     expect(status).toMatchObject({ state: 'degraded', hint: 'peer-dropped' });
   });
@@ -224,7 +229,7 @@ describe('the status', () => {
     const mesh = (now: number) => ({
       relays: [{ ...UP, members: 4 }],
       peers: [peer('ines', { lastHeard: now }), peer('mara', { hello: { session: 'mara-2' } })],
-      dropped: [{ device: 'd', name: 'X', reason: 'r', at: 0 }],
+      dropped: [{ device: 'd', name: 'X', reason: 'invalid-update' as const, at: 0 }],
     });
     look(0, { mesh: mesh(0) });
     expect(look(60_000, { mesh: mesh(60_000) })).toMatchObject({ state: 'live', hint: 'peer-dropped' });

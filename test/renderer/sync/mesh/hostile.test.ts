@@ -221,29 +221,21 @@ describe('in a room with Mallory', () => {
     [
       'noise',
       () => world.net.inject('mallory', 'victim', 'frame', Uint8Array.of(9, 9, 9)),
-      'sent messages that are not valid',
+      'invalid-message',
     ],
     [
       'bad heartbeats',
       () => world.net.inject('mallory', 'victim', 'beat', Uint8Array.of(9)),
-      'sent messages that are not valid',
+      'invalid-message',
     ],
-    [
-      'changes that are no changes',
-      () => sendPart('update', Uint8Array.of(1, 2, 3)),
-      'sent changes that are not valid',
-    ],
-    [
-      'a state vector that is none',
-      () => sendPart('step1', Uint8Array.of(5)),
-      'sent messages that are not valid',
-    ],
+    ['changes that are no changes', () => sendPart('update', Uint8Array.of(1, 2, 3)), 'invalid-update'],
+    ['a state vector that is none', () => sendPart('step1', Uint8Array.of(5)), 'invalid-message'],
     [
       'presence that is no JSON',
       () => sendPart('presence', writePresence([{ client: 1, clock: 1, state: '{' }])),
-      'sent presence data that is not valid',
+      'invalid-presence',
     ],
-  ])('%s, three times: dropped, with the reason in words; the others go on', async (_, attack, reason) => {
+  ])('%s, three times: dropped, with the reason; the others go on', async (_, attack, reason) => {
     attack();
     attack();
     expect(dropped()).toEqual([]);
@@ -385,7 +377,7 @@ describe('in a room with Mallory', () => {
 
   it('asking for the whole document again and again is a fault', () => {
     for (let turn = 0; turn < 20; turn += 1) sendPart('step1', Uint8Array.of(0));
-    expect(dropped()).toEqual([['mallory', 'asked for the whole meeting too often']]);
+    expect(dropped()).toEqual([['mallory', 'too-many-requests']]);
   });
 
   it('changes whose beginning never comes are waited for, asked about, and then held against the sender', async () => {
