@@ -3,12 +3,6 @@ import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { Room } from '../../session/sync-types.ts';
 
-export const ENDED_WORDS: Readonly<Record<NonNullable<Room['ended']>, string>> = {
-  removed: 'The owner removed you from this meeting.',
-  expired: 'This invite link no longer works. Ask for a new one.',
-  deleted: 'The owner stopped sharing this meeting.',
-};
-
 export function ownerKey({ invite }: Room): string | null {
   return invite.owner ? bytesToHex(invite.owner) : null;
 }

@@ -59,7 +59,7 @@ function InternetWay({ relays, onAdd }: HostingProps): ReactNode {
   };
   const text = shared
     ? t('share.hosting.internetOn')
-    : t('share.hosting.internetHint', { notice: t('share.peerNotice') });
+    : t('share.hosting.internetHint', { notice: t('desktop.peerNotice') });
   return (
     <Way icon={<Globe />} name={t('share.hosting.internet')} text={text} problem={problem}>
       {!shared && (

@@ -99,7 +99,7 @@ export async function startDevice(name: string) {
     },
     join: (invite: Invite): Promise<void> => {
       const decoded = decodeInvite(encodeInvite(invite));
-      if (!decoded.ok) throw new Error(decoded.error.message);
+      if (!decoded.ok) throw new Error(decoded.error.code);
       return joinByInvite(services, decoded.value);
     },
     edit: editStored(services),
