@@ -48,7 +48,7 @@ export function useTextLines(text: string): readonly TextLine[] {
         id: `text ${index}`,
         label: text,
         marked: <Marked text={text} marks={marks} />,
-        detail: `${KINDS[hit.kind].name}, ${of.title || t('common.untitledMeeting')}`,
+        detail: `${t(KINDS[hit.kind].name)}, ${of.title || t('common.untitledMeeting')}`,
         icon: KINDS[hit.kind].icon,
         path: hitPath(hit),
       };

@@ -6,6 +6,7 @@ import type { Dispose } from '../../shared/base/disposer.ts';
 import type { ItemId } from '../../shared/domain/ids.ts';
 import type { AgendaItem, Meeting } from '../../shared/domain/meeting.ts';
 import { agendaItems } from '../../shared/domain/plan/find-item.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { useOpenMeeting } from './meeting-context.tsx';
 import { type Services, useServices } from './services.tsx';
 import { whenIdle } from './when-idle.ts';
@@ -47,7 +48,7 @@ export function EarlierTalkProvider({ children }: { readonly children: ReactNode
       asking.abort();
       asking = new AbortController();
       const found = await search.earlier(id, topics, asking.signal);
-      setTalks(new Map(topics.map(({ item }, index) => [item, found[index] ?? NONE])));
+      setTalks(new Map(topics.map(({ item }, index) => [item, found[index]?.map(withStatusText) ?? NONE])));
     };
     // Without it an item has one fact less; the search page says what is wrong.
     const look = () => void ask().catch(() => undefined);
@@ -64,6 +65,16 @@ export function EarlierTalkProvider({ children }: { readonly children: ReactNode
     };
   }, [search, id, meeting, isBuilt]);
   return <EarlierTalkContext value={talks}>{children}</EarlierTalkContext>;
+}
+
+/** A topic that was never discussed shows its status in place of a decision. */
+function withStatusText(talk: EarlierTalk): EarlierTalk {
+  const { status } = talk;
+  if (!status) return talk;
+  return {
+    ...talk,
+    outcome: t(status === 'cancelled' ? 'common.status.cancelled' : `search.outcome.${status}`),
+  };
 }
 
 /** Whether all meetings can be found by now. Has the index built, in good time. */

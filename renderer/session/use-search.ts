@@ -43,6 +43,7 @@ export function useSearch(question: SearchQuestion | null): Found {
       (answer) => setFound({ answer, question, problem: null }),
       (error: unknown) => {
         if (asking.signal.aborted) return;
+        console.warn('Search failed', error);
         setFound({ answer: null, question, problem: error instanceof Error ? error.message : String(error) });
       },
     );

@@ -18,7 +18,7 @@ export interface Derived {
 }
 
 /** Goes up when what is derived changes its form: everything that was kept in another form is made anew. */
-export const DERIVED_FORM = 6;
+export const DERIVED_FORM = 7;
 
 export function derive(id: MeetingId, record: MeetingRecord, updatedAt: Instant): Derived {
   return {

@@ -3,7 +3,7 @@
 import { isRawMaterial } from '../domain/files/import-source.ts';
 import type { Day, MeetingRecord, RecordItem } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
-import { BUILT_IN_TEMPLATES } from '../domain/plan/templates.ts';
+import { TEMPLATE_HINTS } from '../domain/plan/template-hints.ts';
 import { plainText } from '../domain/registers/registers.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../text/rich-text.ts';
 import { type Translate, translator } from './labels/labels.ts';
@@ -14,12 +14,6 @@ export interface Cut {
   /** What the switches removed, in words: "preparation notes". */
   readonly leftOut: readonly string[];
 }
-
-const TEMPLATE_HINTS: ReadonlySet<string> = new Set(
-  BUILT_IN_TEMPLATES.flatMap(({ days }) =>
-    days.flat().flatMap(({ items }) => items.flatMap(({ prep }) => prep ?? [])),
-  ),
-);
 
 export function cutRecord(
   record: MeetingRecord,

@@ -1,5 +1,7 @@
+import { t } from '../../../shared/i18n/translate.ts';
 import { useBroughtBack } from '../../session/use-brought-back.ts';
 import { Button } from '../../ui/button.tsx';
+import { rich } from '../../ui/rich-message.ts';
 import { Strip } from '../../ui/strip.tsx';
 import styles from './library-view.module.css';
 
@@ -16,18 +18,11 @@ export function BroughtBackStrip() {
       className={styles.notice}
       actions={
         <Button size="sm" onPress={close}>
-          Close
+          {t('common.close')}
         </Button>
       }
     >
-      <strong>
-        Quorum’s storage on this computer was damaged.{' '}
-        {count === 1
-          ? 'Your meeting is back from its safety copy'
-          : `Your ${count} meetings are back from their safety copies`}
-        ,
-      </strong>{' '}
-      but the last minute of writing, attached files and earlier versions may be missing.
+      {rich('library.recovered', { count, b: (text) => <strong>{text}</strong> })}
     </Strip>
   );
 }

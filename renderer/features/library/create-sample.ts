@@ -13,6 +13,7 @@ import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { readMeetingJson } from '../../../shared/import/meeting-json.ts';
 import type { Services } from '../../session/services.tsx';
 
+// i18n-ignore: the sample meeting is in English
 const NEW = { title: 'Platform leads, spring review', series: 'Platform leads' } as const;
 
 /** Makes a meeting with everything in it, to look at; it begins today, or on Monday. Like any other: edit it, delete it. */

@@ -2,6 +2,7 @@ import { Trash } from 'lucide-react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { keptUntil } from '../../session/use-meetings.ts';
 import { Button } from '../../ui/button.tsx';
@@ -21,29 +22,36 @@ export function DeletedMeetings(props: {
     return (
       <Empty
         icon={<Trash size={20} />}
-        title="Nothing deleted"
-        text="A meeting or template that you delete is kept here for 30 days."
+        title={t('library.deleted.empty')}
+        text={t('library.deleted.emptyHint')}
       />
     );
   }
   const dateOf = (at: Instant) => formatDate(wallTime(at, ownZone).date, 'short');
   return (
-    <section aria-label="Deleted" className={lists.section}>
+    <section aria-label={t('library.deleted.title')} className={lists.section}>
       <ul className={lists.list}>
         {props.deleted.map(({ id, title, template, deletedAt }) => {
-          const name = title || (template ? 'Untitled template' : 'Untitled meeting');
+          const name = title || (template ? t('library.untitledTemplate') : t('common.untitledMeeting'));
           return (
             <li key={id} className={styles.row}>
               <div className={lists.text}>
                 <span className={lists.title}>{name}</span>
                 <div className={lists.second}>
-                  {template && 'Template · '}
+                  {template && `${t('library.template')} · `}
                   {deletedAt !== null &&
-                    `Deleted ${dateOf(deletedAt)}, kept until ${dateOf(keptUntil(deletedAt))}`}
+                    t('library.deleted.dates', {
+                      deleted: dateOf(deletedAt),
+                      until: dateOf(keptUntil(deletedAt)),
+                    })}
                 </div>
               </div>
-              <Button size="sm" aria-label={`Restore ${name}`} onPress={() => props.acts.restore(id, name)}>
-                Restore
+              <Button
+                size="sm"
+                aria-label={t('library.deleted.restore', { name })}
+                onPress={() => props.acts.restore(id, name)}
+              >
+                {t('common.restore')}
               </Button>
             </li>
           );

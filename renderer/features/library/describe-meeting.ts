@@ -1,8 +1,14 @@
 // The words of one line of Home: when, what, and in which state. Pure.
 
-import { formatClock, formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import {
+  dateLocale,
+  formatClock,
+  formatDate,
+  formatDateRange,
+} from '../../../shared/domain/calendar/display.ts';
 import { addDays, instantOf, wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { Tone } from '../../ui/chip.tsx';
 import type { MeetingSummary } from './meeting-summary.ts';
 
@@ -13,29 +19,33 @@ export interface StateWords {
 
 /** What state the agenda is in, or after the meeting the minutes. */
 export function stateOf(meeting: MeetingSummary, past: boolean): StateWords {
-  if (meeting.waiting) return { text: 'Waiting for the first copy', tone: 'neutral' };
-  if (meeting.live) return { text: 'Live', tone: 'over' };
-  if (past) return MINUTES[meeting.minutes];
-  return { text: meeting.itemCount === 0 ? 'No agenda yet' : 'Planned', tone: 'neutral' };
+  if (meeting.waiting) return { text: t('library.state.waiting'), tone: 'neutral' };
+  if (meeting.live) return { text: t('library.state.live'), tone: 'over' };
+  if (past) return { text: t(`library.minutes.${meeting.minutes}`), tone: MINUTES_TONES[meeting.minutes] };
+  return {
+    text: meeting.itemCount === 0 ? t('library.state.noAgenda') : t('library.state.planned'),
+    tone: 'neutral',
+  };
 }
 
-const MINUTES: Readonly<Record<MeetingSummary['minutes'], StateWords>> = {
-  none: { text: 'Agenda only', tone: 'neutral' },
-  draft: { text: 'Minutes not published', tone: 'warn' },
-  published: { text: 'Published', tone: 'ok' },
-  amended: { text: 'Changed since published', tone: 'warn' },
+const MINUTES_TONES: Readonly<Record<MeetingSummary['minutes'], Tone>> = {
+  none: 'neutral',
+  draft: 'warn',
+  published: 'ok',
+  amended: 'warn',
 };
 
 /** "Mon 18:15–19:00 (10:15 Los Angeles)": in one's own zone, the meeting's in brackets when they differ. */
 export function whenOf(meeting: MeetingSummary, ownZone: TimeZone): string {
   const { firstDay, lastDay, dayCount, timeZone, startMinutes, endMinutes } = meeting;
-  if (meeting.waiting) return 'Joined with an invite';
-  if (firstDay === null || lastDay === null) return 'No date yet';
-  if (dayCount > 1) return `${formatDateRange(firstDay, lastDay)}, ${dayCount} days`;
+  if (meeting.waiting) return t('library.joined');
+  if (firstDay === null || lastDay === null) return t('library.noDate');
+  if (dayCount > 1)
+    return `${formatDateRange(firstDay, lastDay)}, ${t('library.count.days', { count: dayCount })}`;
   if (startMinutes === null) return formatDate(firstDay, 'weekday');
   const end = endMinutes ?? startMinutes;
   if (timeZone === null) {
-    return `${weekday(firstDay)} ${clockRange(startMinutes, end)}, no time zone yet`;
+    return t('library.noZone', { day: weekday(firstDay), time: clockRange(startMinutes, end) });
   }
   const startsAt = instantOf(firstDay, startMinutes, timeZone);
   const own = wallTime(startsAt, ownZone);
@@ -65,34 +75,32 @@ export function dateMark(meeting: MeetingSummary, ownZone: TimeZone): { day: str
       ? wallTime(instantOf(meeting.firstDay, start, meeting.timeZone), ownZone).date
       : addDays(meeting.firstDay, 0);
   const [, month = '', day = ''] = date.split('-');
-  const name = new Intl.DateTimeFormat('en-GB', { month: 'short', timeZone: 'UTC' });
+  const name = new Intl.DateTimeFormat(dateLocale(), { month: 'short', timeZone: 'UTC' });
   return { day: String(Number(day)), month: name.format(new Date(Date.UTC(2000, Number(month) - 1, 1))) };
 }
 
 /** "6 items, 3 actions, 1 decision"; after a meeting how many actions are done. */
 export function contentsOf(meeting: MeetingSummary, past: boolean): string {
-  if (meeting.waiting) return 'nothing of it has come yet';
+  if (meeting.waiting) return t('library.noContent');
   const { itemCount, actionCount, actionsDone, decisionCount, peopleCount } = meeting;
-  const parts = [count(itemCount, 'item')];
-  if (actionCount > 0) parts.push(past ? actionsOf(actionCount, actionsDone) : count(actionCount, 'action'));
-  if (decisionCount > 0) parts.push(count(decisionCount, 'decision'));
-  if (!past && peopleCount > 0) parts.push(peopleCount === 1 ? '1 person' : `${peopleCount} people`);
+  const parts = [t('common.itemCount', { count: itemCount })];
+  if (actionCount > 0) parts.push(actionsOf(actionCount, past ? actionsDone : 0));
+  if (decisionCount > 0) parts.push(t('library.count.decisions', { count: decisionCount }));
+  if (!past && peopleCount > 0) parts.push(t('library.count.people', { count: peopleCount }));
   return parts.join(', ');
 }
 
 /** "3 days, 24 items, 18 people". */
 export function templateWords({ dayCount, itemCount, peopleCount, series }: MeetingSummary): string {
-  const parts = [count(dayCount, 'day'), count(itemCount, 'item')];
-  if (peopleCount > 0) parts.push(peopleCount === 1 ? '1 person' : `${peopleCount} people`);
+  const parts = [t('common.itemCount', { count: itemCount })];
+  if (dayCount > 1) parts.unshift(t('library.count.days', { count: dayCount }));
+  if (peopleCount > 0) parts.push(t('library.count.people', { count: peopleCount }));
   return `${parts.join(', ')}${series && ` · ${series}`}`;
 }
 
-function actionsOf(all: number, done: number): string {
-  if (done === 0) return count(all, 'action');
-  if (done === all) return all === 1 ? '1 action, done' : `${all} actions, all done`;
-  return `${count(all, 'action')}, ${done} done`;
-}
-
-function count(n: number, word: string): string {
-  return n === 1 ? `1 ${word}` : `${n} ${word}s`;
+function actionsOf(count: number, done: number): string {
+  if (done === 0) return t('library.count.actions', { count });
+  return done === count
+    ? t('library.count.allDone', { count })
+    : t('library.count.someDone', { count, done });
 }

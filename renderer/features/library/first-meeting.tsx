@@ -16,55 +16,47 @@ export function FirstMeeting(props: { readonly acts: LibraryActs; readonly aside
   return (
     <main className={styles.page}>
       <div className={styles.box}>
-        <h1>Plan your first meeting</h1>
-        <p className={styles.lead}>
-          Agenda, clock and minutes in one place, on your computer. Invite others when you like; it works
-          without a network too.
-        </p>
+        <h1>{t('library.first.title')}</h1>
+        <p className={styles.lead}>{t('library.first.lead')}</p>
         <Way
-          name="Start now"
-          text="Start the timer and take notes"
+          name={t('library.startNow')}
+          text={t('library.first.startNowHint')}
           icon={<Play size={20} />}
           first
           onPress={acts.startNow}
         />
         <Way
-          name="New meeting"
-          text="Write an agenda first"
+          name={t('library.newMeeting')}
+          text={t('library.first.newMeetingHint')}
           keys={KEYS.newMeeting}
           icon={<Plus size={20} />}
           onPress={acts.newMeeting}
         />
         <Way
-          name="Start from a template"
-          text="A weekly hour, days across time zones, a board, a retrospective"
+          name={t('library.first.template')}
+          text={t('library.first.templateHint')}
           icon={<LayoutTemplate size={20} />}
           onPress={acts.showTemplates}
         />
         <Way
-          name="Import a page"
-          text="An agenda or minutes you have: choose, drop or paste a wiki page, Markdown, or a Quorum file"
+          name={t('library.first.import')}
+          text={t('library.first.importHint')}
           keys={KEYS.import}
           icon={<ArrowDownToLine size={20} />}
           onPress={acts.importFile}
         />
         <Way
-          name="Join with an invite"
-          text={
-            host.kind === 'browser'
-              ? 'Paste the link or code anywhere here, or open the link in this browser'
-              : 'Paste the link or code anywhere here'
-          }
+          name={t('library.join')}
+          text={host.kind === 'browser' ? t('library.first.joinHintBrowser') : t('library.first.joinHint')}
           keys="Ctrl V"
           icon={<Link2 size={20} />}
           onPress={acts.join}
         />
         <p className={styles.sample}>
-          Or{' '}
+          {t('library.first.sampleHint')}{' '}
           <Button variant="quiet" onPress={acts.openSample}>
             {t('library.openSample')}
           </Button>
-          , three days with everything in it.
         </p>
         {aside && <p className={styles.sample}>{aside}</p>}
       </div>

@@ -5,6 +5,7 @@ import { ArrowDownToLine, Calendar, CalendarPlus, Link2, Play } from 'lucide-rea
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Empty } from '../../ui/empty.tsx';
@@ -52,7 +53,9 @@ export function LibraryView(props: LibraryViewProps) {
   const { ownZone } = useServices();
   const now: Instant = useClock(60_000);
   const today = wallTime(now, ownZone).date;
-  const deletedLink = props.deleted.length > 0 && <a href={props.deletedHref}>Deleted meetings</a>;
+  const deletedLink = props.deleted.length > 0 && (
+    <a href={props.deletedHref}>{t('library.deleted.title')}</a>
+  );
   if (place.kind !== 'templates' && place.kind !== 'deleted' && meetings.every(isTemplate))
     return <FirstMeeting acts={acts} aside={deletedLink} />;
 
@@ -71,21 +74,21 @@ export function LibraryView(props: LibraryViewProps) {
           <h1>{titleOf(place, today)}</h1>
           {latest ? (
             <Button icon={<CalendarPlus />} onPress={() => acts.planNext(latest.id)}>
-              Plan the next one
+              {t('library.planNext')}
             </Button>
           ) : (
             <>
               <Button icon={<Link2 />} onPress={acts.join}>
-                Join with an invite
+                {t('library.join')}
               </Button>
               <Button icon={<ArrowDownToLine />} onPress={acts.importFile}>
-                Import
+                {t('library.import')}
               </Button>
             </>
           )}
           {place.kind === 'home' && (
             <Button icon={<Play />} onPress={acts.startNow}>
-              Start now
+              {t('library.startNow')}
             </Button>
           )}
           <NewMeetingButton templates={templatesOf(meetings)} acts={acts} />
@@ -126,26 +129,30 @@ function MeetingLists(
       {props.isEmpty && (
         <Empty
           icon={<Calendar size={20} />}
-          title="No meetings in this series"
-          text="Give a meeting this series in its plan, and it is listed here."
+          title={t('library.series.empty')}
+          text={t('library.series.emptyHint')}
         />
       )}
       <MeetingList
-        title="Upcoming"
+        title={t('library.upcoming')}
         meetings={upcoming}
         past={false}
         acts={acts}
         hrefOf={hrefOf}
-        aside={`Times in ${zoneCity(ownZone)}, your zone`}
+        aside={t('library.zoneNote', { city: zoneCity(ownZone) })}
       />
-      <MeetingList title="No date yet" meetings={undated} past={false} acts={acts} hrefOf={hrefOf} />
+      <MeetingList title={t('library.noDate')} meetings={undated} past={false} acts={acts} hrefOf={hrefOf} />
       <MeetingList
-        title="Past"
+        title={t('library.past')}
         meetings={recent}
         past
         acts={acts}
         hrefOf={hrefOf}
-        aside={recent.length < past.length && <a href={props.allHref}>All {past.length}</a>}
+        aside={
+          recent.length < past.length && (
+            <a href={props.allHref}>{t('library.showAll', { count: past.length })}</a>
+          )
+        }
       />
     </>
   );
@@ -156,11 +163,11 @@ function titleOf(place: LibraryPlace, today: CalendarDate): string {
     case 'home':
       return formatDate(today, 'weekday');
     case 'meetings':
-      return 'Meetings';
+      return t('library.meetings');
     case 'templates':
-      return 'Templates';
+      return t('library.templates');
     case 'deleted':
-      return 'Deleted meetings';
+      return t('library.deleted.title');
     case 'series':
       return place.name;
   }

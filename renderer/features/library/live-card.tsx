@@ -7,6 +7,7 @@ import { paceWord } from '../../../shared/domain/run/pace-word.ts';
 import { type ClockPhase, clockAt, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import { elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import { type Duration, type Instant, MINUTE } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { useSharingStates } from '../../session/sharing/use-sharing-states.ts';
 import { cx } from '../../ui/cx.ts';
@@ -40,14 +41,19 @@ export function LiveCard(props: {
         );
   const sharing = useSharingStates()(meeting.id);
   return (
-    <section className={cx(styles.card, clock.phase === 'over' && styles.over)} aria-label="Live now">
+    <section
+      className={cx(styles.card, clock.phase === 'over' && styles.over)}
+      aria-label={t('library.live.now')}
+    >
       <div>
         <div className={styles.live}>
           <span className={styles.pulse} aria-hidden />
-          Live now{meeting.dayCount > 1 && ` · day ${day} of ${meeting.dayCount}`}
+          {meeting.dayCount > 1
+            ? t('library.live.day', { day, total: meeting.dayCount })
+            : t('library.live.now')}
           <SyncBadge state={sharing} />
         </div>
-        <h2>{meeting.title || 'Untitled meeting'}</h2>
+        <h2>{meeting.title || t('common.untitledMeeting')}</h2>
         <p className={styles.item}>{live.item}</p>
       </div>
       <div className={styles.clock}>
@@ -62,9 +68,9 @@ export function LiveCard(props: {
       </div>
       <DayLine live={live} now={now} />
       <div className={styles.foot}>
-        <span>{meeting.peopleCount > 0 && `${meeting.peopleCount} people expected`}</span>
+        <span>{meeting.peopleCount > 0 && t('library.live.expected', { count: meeting.peopleCount })}</span>
         <a href={props.href} className={styles.open}>
-          Open <ArrowRight />
+          {t('common.open')} <ArrowRight />
         </a>
       </div>
     </section>
@@ -74,14 +80,14 @@ export function LiveCard(props: {
 function clockWord(phase: ClockPhase): string {
   switch (phase) {
     case 'over':
-      return 'over';
+      return t('library.live.over');
     case 'paused':
-      return 'left, paused';
+      return t('library.live.paused');
     case 'untimed':
     case 'before':
-      return 'so far';
+      return t('library.live.elapsed');
     default:
-      return 'left';
+      return t('library.live.left');
   }
 }
 
@@ -92,7 +98,7 @@ function Behind({ by }: { readonly by: Duration }) {
   return (
     <>
       {' · '}
-      <span className={cx(tone === 'over' && styles.behind)}>{text.toLowerCase()}</span>
+      <span className={cx(tone === 'over' && styles.behind)}>{text}</span>
     </>
   );
 }

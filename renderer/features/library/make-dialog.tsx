@@ -6,6 +6,7 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { shiftDays } from '../../../shared/domain/plan/shift-dates.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 import { useServices } from '../../session/services.tsx';
 import { useMeetings } from '../../session/use-meetings.ts';
@@ -37,7 +38,7 @@ export function MakeDialog(props: MakeDialogProps) {
     const from = question.kind === 'new-from' ? question.source : { kind: 'own' as const, id: question.id };
     readSource(services, from).then(
       (read) => isOpen && setSource(read),
-      (error: unknown) => isOpen && setProblem(wordsOf(error)),
+      (error: unknown) => isOpen && setProblem(errorText(error)),
     );
     return () => {
       isOpen = false;
@@ -45,7 +46,7 @@ export function MakeDialog(props: MakeDialogProps) {
   }, [services, question]);
   return (
     <Dialog
-      title={question.kind === 'duplicate' ? 'Duplicate' : 'New from template'}
+      title={question.kind === 'duplicate' ? t('common.duplicate') : t('library.newFromTemplate')}
       size="sm"
       isOpen
       onOpenChange={(isOpen) => !isOpen && onClose()}
@@ -56,10 +57,7 @@ export function MakeDialog(props: MakeDialogProps) {
   );
 }
 
-const TAKEN = [
-  { id: 'plan', label: 'The plan' },
-  { id: 'everything', label: 'Everything' },
-] as const;
+const SCOPES = ['plan', 'everything'] as const;
 
 function MakeForm(
   props: MakeDialogProps & { readonly source: Source; readonly meetings: readonly MeetingSummary[] },
@@ -71,7 +69,7 @@ function MakeForm(
   const [text, setText] = useState<string>(() =>
     suggestFirstDay(source, props.meetings, wallTime(services.now(), services.ownZone).date),
   );
-  const [taken, setTaken] = useState<(typeof TAKEN)[number]['id']>('plan');
+  const [taken, setTaken] = useState<(typeof SCOPES)[number]>('plan');
   const [proposals, setProposals] = useState(true);
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
@@ -92,7 +90,7 @@ function MakeForm(
       props.onClose();
     } catch (error) {
       setBusy(false);
-      setProblem(wordsOf(error));
+      setProblem(errorText(error));
     }
   };
   return (
@@ -105,28 +103,33 @@ function MakeForm(
     >
       {isCopy && (
         <div className={styles.taken}>
-          <Segmented label="Take along" options={TAKEN} value={taken} onChange={setTaken} />
+          <Segmented
+            label={t('library.create.include')}
+            options={SCOPES.map((id) => ({ id, label: t(`library.create.scope.${id}`) }))}
+            value={taken}
+            onChange={setTaken}
+          />
           <p className={styles.hint}>
-            {isWhole
-              ? 'An exact copy with its minutes, actions, files and dates. Only the run begins anew.'
-              : 'People, ways to join, agenda and preparation. Not the minutes, actions and files.'}
+            {isWhole ? t('library.create.everythingHint') : t('library.create.planHint')}
           </p>
         </div>
       )}
       {!isWhole && (
         <>
-          <TextField label="Title" value={title} onChange={setTitle} autoFocus={!isCopy} />
+          <TextField label={t('common.title')} value={title} onChange={setTitle} autoFocus={!isCopy} />
           {hasDays && (
-            <TextField label="First day" type="date" value={text} onChange={setText} autoFocus={isCopy} />
+            <TextField
+              label={source.dates.length > 1 ? t('library.create.firstDay') : t('common.date')}
+              type="date"
+              value={text}
+              onChange={setText}
+              autoFocus={isCopy}
+            />
           )}
           {hasDays && <Days dates={date ? shiftDays(source.dates, date) : []} />}
           {isCopy && source.openProposals > 0 && (
             <Switch
-              label={
-                source.openProposals === 1
-                  ? 'The open proposal too'
-                  : `The ${source.openProposals} open proposals too`
-              }
+              label={t('library.create.proposals', { count: source.openProposals })}
               checked={proposals}
               onChange={setProposals}
             />
@@ -136,7 +139,7 @@ function MakeForm(
       {problem !== '' && <Problem text={problem} />}
       <div className={styles.foot}>
         <Button type="submit" variant="primary" isDisabled={busy || (!isWhole && hasDays && !date)}>
-          {isCopy ? 'Duplicate' : 'Create meeting'}
+          {isCopy ? t('common.duplicate') : t('library.create.submit')}
         </Button>
       </div>
     </form>
@@ -153,7 +156,9 @@ function Days({ dates }: { readonly dates: ReturnType<typeof shiftDays> }) {
   const more = dates.length - shown.length;
   return (
     <p className={styles.days} aria-live="polite">
-      {dates.length === 0 ? 'Not a date yet' : [...shown, ...(more > 0 ? [`${more} more`] : [])].join(', ')}
+      {dates.length === 0
+        ? t('library.create.invalidDate')
+        : [...shown, ...(more > 0 ? [t('library.create.moreDays', { count: more })] : [])].join(', ')}
     </p>
   );
 }
@@ -161,11 +166,7 @@ function Days({ dates }: { readonly dates: ReturnType<typeof shiftDays> }) {
 function Problem({ text }: { readonly text: string }) {
   return (
     <Strip boxed tone="warn" role="status">
-      <strong>No meeting was made.</strong> {text}
+      <strong>{t('library.failed.create')}</strong> {text}
     </Strip>
   );
-}
-
-function wordsOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

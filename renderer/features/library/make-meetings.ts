@@ -10,6 +10,7 @@ import { buildFromTemplate } from '../../../shared/domain/plan/templates.ts';
 import { type PlanAgain, planAgain } from '../../../shared/domain/series/plan-again.ts';
 import { nextFirstDay } from '../../../shared/domain/series/series.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { Services } from '../../session/services.tsx';
 import type { TemplateSource } from './library-question.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
@@ -59,8 +60,8 @@ function builtIn(
     const last = list.at(-1);
     return [...list, last === undefined ? first : workingDayFrom(addDays(last, 1))];
   }, []);
-  const use = { title: template.title, timeZone: ownZone, dates, template: true, createdAt: now() };
-  return buildFromTemplate(template, use, newId);
+  const use = { title: t(template.title), timeZone: ownZone, dates, template: true, createdAt: now() };
+  return buildFromTemplate(template, use, newId, t);
 }
 
 export interface MadeAgain {

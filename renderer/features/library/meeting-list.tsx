@@ -1,5 +1,6 @@
 import { Copy, LayoutTemplate, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { RoomMemory } from '../../session/room/room-memory.ts';
 import { useServices } from '../../session/services.tsx';
 import { useSharingStates } from '../../session/sharing/use-sharing-states.ts';
@@ -63,7 +64,7 @@ function MeetingLine(props: {
   const row = useFocusBeside<HTMLLIElement>();
   const mark = dateMark(meeting, ownZone);
   const state = stateOf(meeting, past);
-  const title = meeting.title || 'Untitled meeting';
+  const title = meeting.title || t('common.untitledMeeting');
   const when = past && meeting.dayCount < 2 ? '' : `${whenOf(meeting, ownZone)} · `;
   return (
     <li ref={row} className={styles.row}>
@@ -89,7 +90,7 @@ function MeetingLine(props: {
         {past && meeting.actionCount > 0 && (
           <>
             <Meter
-              label="Actions done"
+              label={t('library.actionsDone')}
               value={meeting.actionsDone}
               max={meeting.actionCount}
               className={styles.meter}
@@ -103,24 +104,24 @@ function MeetingLine(props: {
       </div>
       <span className={styles.menu}>
         <MenuButton
-          label={`More for ${title}`}
+          label={t('library.options', { title })}
           icon={<Ellipsis />}
           items={[
             {
               id: 'duplicate',
-              label: 'Duplicate…',
+              label: t('library.duplicate'),
               icon: <Copy />,
               onAction: () => acts.duplicate(meeting.id),
             },
             {
               id: 'template',
-              label: 'Save as template',
+              label: t('library.saveAsTemplate'),
               icon: <LayoutTemplate />,
               onAction: () => acts.saveAsTemplate(meeting.id),
             },
             {
               id: 'delete',
-              label: 'Delete',
+              label: t('common.delete'),
               icon: <Trash />,
               danger: true,
               separated: true,

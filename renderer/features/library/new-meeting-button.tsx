@@ -1,5 +1,6 @@
 import { LayoutTemplate, Plus, Settings2 } from 'lucide-react';
 import { BUILT_IN_TEMPLATES } from '../../../shared/domain/plan/templates.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import type { MeetingSummary } from './meeting-summary.ts';
@@ -15,30 +16,30 @@ export function NewMeetingButton(props: {
   return (
     <span className={styles.pair}>
       <Button variant="primary" icon={<Plus />} onPress={acts.newMeeting} className={styles.first}>
-        New meeting
+        {t('library.newMeeting')}
       </Button>
       <MenuButton
-        label="New from template"
+        label={t('library.newFromTemplate')}
         icon={<LayoutTemplate />}
         variant="primary"
         className={styles.second}
         items={[
           ...templates.map(({ id, title }) => ({
             id,
-            label: title || 'Untitled template',
+            label: title || t('library.untitledTemplate'),
             icon: <LayoutTemplate />,
             onAction: () => acts.newFrom({ kind: 'own', id }),
           })),
           ...BUILT_IN_TEMPLATES.map((template, i) => ({
             id: `built-in-${template.id}`,
-            label: template.title,
+            label: t(template.title),
             icon: <LayoutTemplate />,
             separated: i === 0 && templates.length > 0,
             onAction: () => acts.newFrom({ kind: 'built-in', template }),
           })),
           {
             id: 'all',
-            label: 'All templates',
+            label: t('library.templates.all'),
             icon: <Settings2 />,
             separated: true,
             onAction: acts.showTemplates,

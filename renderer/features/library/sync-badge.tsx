@@ -1,3 +1,4 @@
+import { t } from '../../../shared/i18n/translate.ts';
 import { type RoomMemory, unsentIn } from '../../session/room/room-memory.ts';
 import { Chip } from '../../ui/chip.tsx';
 
@@ -6,12 +7,14 @@ export function SyncBadge({ state }: { readonly state: RoomMemory }) {
   if (!state.room) return null;
   if (state.room.ended)
     return (
-      <Chip tone="warn">{state.room.ended === 'removed' ? 'You were removed' : 'No longer shared'}</Chip>
+      <Chip tone="warn">
+        {state.room.ended === 'removed' ? t('library.sync.removed') : t('library.sync.ended')}
+      </Chip>
     );
   return (
     <>
-      {state.unseen && <Chip tone="accent">New changes</Chip>}
-      {unsentIn(state) > 0 && <Chip tone="warn">Not synced</Chip>}
+      {state.unseen && <Chip tone="accent">{t('library.sync.newChanges')}</Chip>}
+      {unsentIn(state) > 0 && <Chip tone="warn">{t('library.sync.notSynced')}</Chip>}
     </>
   );
 }

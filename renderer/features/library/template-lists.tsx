@@ -3,6 +3,7 @@
 import { Copy, LayoutTemplate, Pencil, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { BUILT_IN_TEMPLATES } from '../../../shared/domain/plan/templates.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { Empty } from '../../ui/empty.tsx';
@@ -23,7 +24,7 @@ export interface TemplateListsProps {
 export function TemplateLists({ templates, acts, hrefOf }: TemplateListsProps) {
   return (
     <>
-      <List title="Yours">
+      <List title={t('library.templates.yours')}>
         {templates.map((template) => (
           <OwnLine key={template.id} template={template} acts={acts} href={hrefOf(template)} />
         ))}
@@ -31,26 +32,26 @@ export function TemplateLists({ templates, acts, hrefOf }: TemplateListsProps) {
       {templates.length === 0 && (
         <Empty
           icon={<LayoutTemplate size={20} />}
-          title="No templates of your own yet"
-          text="Save as template, in the menu of any meeting, keeps its people, ways to join, agenda and preparation. Or adapt one of these."
+          title={t('library.templates.empty')}
+          text={t('library.templates.emptyHint')}
         />
       )}
-      <List title="From Quorum">
+      <List title={t('library.templates.builtIn')}>
         {BUILT_IN_TEMPLATES.map((template) => (
           <li key={template.id} className={styles.row}>
             <div className={lists.text}>
-              <span className={lists.title}>{template.title}</span>
-              <div className={lists.second}>{template.about}</div>
+              <span className={lists.title}>{t(template.title)}</span>
+              <div className={lists.second}>{t(template.about)}</div>
             </div>
             <Button
               size="sm"
-              aria-label={`Adapt ${template.title}`}
+              aria-label={t('library.templates.customizeNamed', { title: t(template.title) })}
               icon={<Pencil size={14} />}
               onPress={() => acts.adaptTemplate({ kind: 'built-in', template })}
             >
-              Adapt
+              {t('library.templates.customize')}
             </Button>
-            <NewFrom name={template.title} onPress={() => acts.newFrom({ kind: 'built-in', template })} />
+            <NewFrom name={t(template.title)} onPress={() => acts.newFrom({ kind: 'built-in', template })} />
           </li>
         ))}
       </List>
@@ -66,7 +67,7 @@ function OwnLine(props: {
   const { template, acts } = props;
   const { id } = template;
   const row = useFocusBeside<HTMLLIElement>();
-  const title = template.title || 'Untitled template';
+  const title = template.title || t('library.untitledTemplate');
   return (
     <li ref={row} className={styles.row}>
       <div className={lists.text}>
@@ -77,18 +78,18 @@ function OwnLine(props: {
       </div>
       <NewFrom name={title} onPress={() => acts.newFrom({ kind: 'own', id })} />
       <MenuButton
-        label={`More for ${title}`}
+        label={t('library.options', { title })}
         icon={<Ellipsis />}
         items={[
           {
             id: 'copy',
-            label: 'Copy',
+            label: t('common.duplicate'),
             icon: <Copy />,
             onAction: () => acts.adaptTemplate({ kind: 'own', id }),
           },
           {
             id: 'delete',
-            label: 'Delete',
+            label: t('common.delete'),
             icon: <Trash />,
             danger: true,
             separated: true,
@@ -102,8 +103,8 @@ function OwnLine(props: {
 
 function NewFrom({ name, onPress }: { readonly name: string; readonly onPress: () => void }) {
   return (
-    <Button size="sm" aria-label={`New meeting from ${name}`} onPress={onPress}>
-      New meeting…
+    <Button size="sm" aria-label={t('library.templates.useNamed', { title: name })} onPress={onPress}>
+      {t('library.templates.use')}
     </Button>
   );
 }

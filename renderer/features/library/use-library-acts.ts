@@ -7,6 +7,7 @@ import { addEmptyDay, startWithoutAgenda } from '../../../shared/doc/commands/qu
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { deleteMeeting } from '../../session/delete-meeting.ts';
 import { useServices } from '../../session/services.tsx';
@@ -54,31 +55,30 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
     const told = (act: () => Promise<void>, failed: string) => () => {
       act().catch((error: unknown) => {
         console.error(error);
-        show({ text: `${failed} ${error instanceof Error ? error.message : ''}`.trim(), tone: 'warn' });
+        show({ text: `${failed} ${errorText(error)}`.trim(), tone: 'warn' });
       });
     };
     const remove = (id: MeetingId, title: string) =>
       told(async () => {
         const { problem, unsent, restore } = await deleteMeeting(services, id);
-        const undo = told(restore, 'The meeting could not be brought back.');
-        const lost = unsent === 1 ? '1 change' : `${unsent} changes`;
-        const words = `Deleted ${title || 'Untitled meeting'}${unsent > 0 ? `, with ${lost} nobody else has yet` : ''}`;
-        show({ text: problem ? `${words}. What it had taken over stays deferred: ${problem}` : words, undo });
-      }, 'The meeting could not be deleted.')();
+        const undo = told(restore, t('library.failed.restore'));
+        const words = t('library.toast.deleted', { title: title || t('common.untitledMeeting'), unsent });
+        show({ text: problem ? t('library.toast.stillDeferred', { deleted: words, problem }) : words, undo });
+      }, t('library.failed.delete'))();
     return {
       startNow: told(async () => {
         const at = now();
         let item: ItemId | null = null;
         const id = await library.create((doc) => {
           createMeeting(doc, {
-            title: `Meeting on ${formatDate(wallTime(at, ownZone).date, 'long')}`,
+            title: t('library.defaultTitle', { date: formatDate(wallTime(at, ownZone).date, 'long') }),
             timeZone: ownZone,
             createdAt: at,
           });
           item = startWithoutAgenda(doc, newId, { at, by: me.name, zone: ownZone });
         });
         if (item) onStarted(id, item);
-      }, 'The meeting could not be started.'),
+      }, t('library.failed.start')),
       newMeeting: told(async () => {
         const fields = { title: '', timeZone: ownZone, createdAt: now() };
         onMade(
@@ -87,43 +87,46 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
             addEmptyDay(doc, newId, wallTime(fields.createdAt, ownZone).date);
           }),
         );
-      }, 'The meeting could not be made.'),
+      }, t('library.failed.create')),
       newFrom: (source) => onAsk({ kind: 'new-from', source }),
       showTemplates: onTemplates,
       importFile: told(async () => {
         const file = await host.openFile();
         if (file) onImport(file);
-      }, 'The file could not be read.'),
+      }, t('library.failed.read')),
       join: onJoin,
       openSample: told(async () => {
         const { createSample } = await import('./create-sample.ts');
         onMade(await createSample(services));
-      }, 'The sample meeting could not be made.'),
+      }, t('library.failed.create')),
       duplicate: (id) => onAsk({ kind: 'duplicate', id }),
       planNext: (id) =>
         told(async () => {
           const { planNextStored } = await import('../../session/series/plan-next.ts');
           onMade(await planNextStored(services, id));
-        }, 'The next meeting could not be created.')(),
+        }, t('library.failed.planNext'))(),
       saveAsTemplate: (id) =>
         told(async () => {
           const { readSource, saveTemplate } = await import('./make-meetings.ts');
           const source = await readSource(services, { kind: 'own', id });
           const template = await saveTemplate(services, source);
-          const undo = told(() => library.remove(template), 'The template could not be taken back.');
-          show({ text: `Saved as a template: ${source.title || 'Untitled meeting'}`, undo });
-        }, 'The template could not be made.')(),
+          const undo = told(() => library.remove(template), t('library.failed.deleteTemplate'));
+          show({
+            text: t('library.toast.templateSaved', { title: source.title || t('common.untitledMeeting') }),
+            undo,
+          });
+        }, t('library.failed.saveTemplate'))(),
       adaptTemplate: (from) =>
         told(async () => {
           const { readSource, saveTemplate } = await import('./make-meetings.ts');
           onMade(await saveTemplate(services, await readSource(services, from)));
-        }, 'The template could not be copied.')(),
+        }, t('library.failed.copyTemplate'))(),
       remove,
       restore: (id, title) =>
         told(async () => {
           await library.restore(id);
-          show({ text: `Restored ${title}`, tone: 'ok' });
-        }, 'The meeting could not be brought back.')(),
+          show({ text: t('library.toast.restored', { title }), tone: 'ok' });
+        }, t('library.failed.restore'))(),
     };
   }, [services, show, onMade, onStarted, onAsk, onTemplates, onImport, onJoin]);
 }

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import { memo, useEffect, useState } from 'react';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import type { HitKind } from '../../session/use-search.ts';
 import { Button } from '../../ui/button.tsx';
@@ -22,33 +23,33 @@ export const Filters = memo(function Filters(props: {
   const { series, years } = props.choices;
   const isNarrowed = chosen.kind || chosen.person || chosen.series || chosen.time;
   return (
-    <fieldset className={styles.filters} aria-label="Only">
+    <fieldset className={styles.filters} aria-label={t('search.filters')}>
       <Filter
-        label="Kind"
-        any="All kinds"
+        label={t('search.filter.type')}
+        any={t('search.filter.allTypes')}
         value={chosen.kind}
-        choices={Object.entries(KINDS).map(([id, { name }]) => ({ id: id as HitKind, label: name }))}
+        choices={Object.entries(KINDS).map(([id, { name }]) => ({ id: id as HitKind, label: t(name) }))}
         onChange={(kind) => onChange({ kind })}
       />
       <Filter
-        label="Person"
-        any="Anyone"
+        label={t('search.filter.person')}
+        any={t('search.filter.anyone')}
         value={chosen.person}
         choices={people}
         onChange={(person) => onChange({ person })}
       />
       <Filter
-        label="Series"
-        any="All series"
+        label={t('common.series')}
+        any={t('search.filter.allSeries')}
         value={chosen.series}
         choices={series}
         onChange={(name) => onChange({ series: name })}
       />
       <Filter
-        label="Time"
-        any="Any time"
+        label={t('common.date')}
+        any={t('search.filter.anyTime')}
         value={chosen.time}
-        choices={[...RECENT, ...years]}
+        choices={[...RECENT.map((id) => ({ id, label: t(`search.recent.${id}`) })), ...years]}
         onChange={(time) => onChange({ time })}
       />
       {isNarrowed && (
@@ -58,7 +59,7 @@ export const Filters = memo(function Filters(props: {
           icon={<X size={14} />}
           onPress={() => onChange({ kind: null, person: null, series: null, time: null })}
         >
-          Clear
+          {t('common.clearFilters')}
         </Button>
       )}
     </fieldset>
@@ -94,11 +95,7 @@ function Filter<Id extends string>(props: {
   );
 }
 
-const RECENT: readonly Choice<SearchTime>[] = [
-  { id: '30d', label: 'Last 30 days' },
-  { id: '90d', label: 'Last 3 months' },
-  { id: '365d', label: 'Last 12 months' },
-];
+const RECENT = ['30d', '90d', '365d'] as const;
 
 function usePeopleNamed(): readonly Choice[] {
   const { search } = useServices().library;

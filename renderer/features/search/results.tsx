@@ -2,11 +2,13 @@
 
 import { memo } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { MeetingHits, SearchHit } from '../../session/use-search.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { KINDS } from './kinds.tsx';
 import { Marked } from './marked.tsx';
 import styles from './search-view.module.css';
+import { outcomeText } from './search-words.ts';
 
 export interface HitPaths {
   readonly meeting: (of: MeetingHits) => string;
@@ -26,14 +28,14 @@ function MeetingGroup({ of, hrefs }: { readonly of: MeetingHits; readonly hrefs:
   const itself = of.hits.find(({ kind }) => kind === 'meeting');
   const hits = of.hits.filter((hit) => hit !== itself);
   return (
-    <section className={styles.group} aria-label={title || 'Untitled meeting'}>
+    <section className={styles.group} aria-label={title || t('common.untitledMeeting')}>
       <h2 className={styles.meeting}>
         <a data-hit href={hrefs.meeting(of)}>
-          {itself?.title.text ? <Marked {...itself.title} /> : title || 'Untitled meeting'}
+          {itself?.title.text ? <Marked {...itself.title} /> : title || t('common.untitledMeeting')}
         </a>
-        {live && <Chip tone="over">Live</Chip>}
+        {live && <Chip tone="over">{t('library.state.live')}</Chip>}
         <span className={styles.when}>
-          {date ? formatDate(date, 'long') : 'No date'}
+          {date ? formatDate(date, 'long') : t('search.noDate')}
           {series && !title.includes(series) && ` · ${series}`}
         </span>
       </h2>
@@ -52,20 +54,22 @@ function MeetingGroup({ of, hrefs }: { readonly of: MeetingHits; readonly hrefs:
 }
 
 function Hit({ hit, href }: { readonly hit: SearchHit; readonly href: string }) {
-  const { kind, title, excerpt, people, outcome } = hit;
+  const { kind, title, excerpt, people } = hit;
   const { name, icon } = KINDS[kind];
   // A title is what was found, or where that is.
   const isTitled = kind === 'item' || kind === 'proposal' || kind === 'file';
   const where = isTitled ? null : title.text;
-  const facts = [kind === 'action' ? people.join(', ') : '', outcome].filter(Boolean).join(', ');
+  const facts = [kind === 'action' ? people.join(', ') : '', outcomeText(hit)].filter(Boolean).join(' · ');
   return (
     <a data-hit href={href} className={styles.hit}>
       <span className={styles.kind} data-kind={kind}>
         {icon}
-        {name}
+        {t(name)}
       </span>
       <span className={styles.said}>
-        {isTitled && <span className={styles.title}>{title.text ? <Marked {...title} /> : 'Untitled'}</span>}
+        {isTitled && (
+          <span className={styles.title}>{title.text ? <Marked {...title} /> : t('search.untitled')}</span>
+        )}
         {excerpt.text && (!isTitled || excerpt.marks.length > 0) && (
           <span className={styles.excerpt}>
             <Marked {...excerpt} />

@@ -3,6 +3,7 @@
 import { Search, X } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { useSearch, useSearchProgress } from '../../session/use-search.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
@@ -54,13 +55,13 @@ export function SearchView({ asked, onAsked, choices, hrefs }: SearchViewProps) 
   return (
     <main className={styles.page} onKeyDown={walkHits}>
       <div className={styles.column}>
-        <h1>Search</h1>
+        <h1>{t('search.title')}</h1>
         <div className={styles.field}>
           <Search aria-hidden />
           <input
             type="search"
-            aria-label="Search everything"
-            placeholder="Titles, minutes, decisions, action items, people"
+            aria-label={t('search.everything')}
+            placeholder={t('search.placeholder')}
             // biome-ignore lint/a11y/noAutofocus: one comes here to type
             autoFocus
             spellCheck={false}
@@ -70,7 +71,7 @@ export function SearchView({ asked, onAsked, choices, hrefs }: SearchViewProps) 
           {query.words !== '' && (
             <IconButton
               size="sm"
-              label="Clear"
+              label={t('search.clear')}
               icon={<X size={14} />}
               onPress={(event) => {
                 change({ words: '' });
@@ -82,13 +83,11 @@ export function SearchView({ asked, onAsked, choices, hrefs }: SearchViewProps) 
         <Filters chosen={chosen} choices={choices} onChange={change} />
         {progress && progress.ready < progress.all && (
           <p className={styles.building}>
-            <progress max={progress.all} value={progress.ready} aria-label="Reading the meetings" />
+            <progress max={progress.all} value={progress.ready} aria-label={t('search.indexing')} />
             {progressWords(progress)}
           </p>
         )}
-        {problem !== null && (
-          <Empty title="Search does not work just now." text={`${problem}. Start Quorum again to mend it.`} />
-        )}
+        {problem !== null && <Empty title={t('search.failed')} text={t('search.failedHint')} />}
         {!question && <Hints />}
         {question && answer && answer.total === 0 && <Nothing query={query} onChange={change} />}
         {question && answer && answer.total > 0 && (
@@ -97,7 +96,7 @@ export function SearchView({ asked, onAsked, choices, hrefs }: SearchViewProps) 
             <Results meetings={answer.meetings} hrefs={hrefs} />
             {answer.total > limit && (
               <Button className={styles.more} onPress={() => setLimit(limit + PAGE)}>
-                Show more
+                {t('search.showMore')}
               </Button>
             )}
           </>
@@ -129,13 +128,7 @@ function useQuery(asked: string, onAsked: (asked: string) => void) {
 }
 
 function Hints() {
-  return (
-    <Empty
-      icon={<Search size={20} />}
-      title="Everything that was ever written here"
-      text="Some letters of each word are enough, accents and small slips do not matter. Words in “quotes” must stand together."
-    />
-  );
+  return <Empty icon={<Search size={20} />} title={t('search.intro')} text={t('search.introHint')} />;
 }
 
 function Nothing(props: {
@@ -146,16 +139,12 @@ function Nothing(props: {
   const isNarrowed = kind || person || series || time;
   return (
     <Empty
-      title="Nothing found"
-      text={
-        isNarrowed
-          ? 'It may be in another kind, series or time.'
-          : 'Try fewer words, or another word for the same. Deleted meetings are not searched.'
-      }
+      title={t('common.nothingFound')}
+      text={isNarrowed ? t('search.noneFiltered') : t('search.noneHint')}
       action={
         isNarrowed && (
           <Button onPress={() => props.onChange({ kind: null, person: null, series: null, time: null })}>
-            Search everything
+            {t('search.everything')}
           </Button>
         )
       }

@@ -1,13 +1,21 @@
-import type { SearchAnswer, SearchProgress } from '../../session/use-search.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import type { SearchAnswer, SearchHit, SearchProgress } from '../../session/use-search.ts';
 
-/** "12 found", and what is to be thought of them where nothing was as it was asked for. */
-export function foundWords({ total, match }: SearchAnswer): string {
-  const count = `${total.toLocaleString('en-GB')} found`;
-  if (total === 0) return 'Nothing found';
-  if (match === 'near') return `${count}, with words spelt nearly like that`;
-  return match === 'some' ? `Nothing has all of these words; ${count} with some of them` : count;
+/** "12 results", with a note if they are not exact matches. */
+export function foundWords({ total: count, match }: SearchAnswer): string {
+  if (count === 0) return t('common.nothingFound');
+  if (match === 'near') return t('search.results.similar', { count });
+  return match === 'some' ? t('search.results.partial', { count }) : t('search.results', { count });
+}
+
+export function outcomeText({ outcome, due }: Pick<SearchHit, 'outcome' | 'due'>): string {
+  if (due) return t('search.due', { date: formatDate(due, 'long') });
+  if (outcome === 'scheduled' || outcome === 'merged' || outcome === 'declined')
+    return t(`search.outcome.${outcome}`);
+  return outcome && t(`common.status.${outcome}`);
 }
 
 export function progressWords({ ready, all }: SearchProgress): string {
-  return `Reading the meetings: ${ready} of ${all} can be found by now`;
+  return t('search.progress', { ready, total: all });
 }

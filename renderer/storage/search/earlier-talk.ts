@@ -16,9 +16,8 @@ const SAME_SERIES = 1.3;
 /** How much it says that two titles share a word, by its number. */
 type Weigh = (word: number) => number;
 
-interface Talk {
+interface Talk extends Pick<EarlierTalk, 'outcome' | 'status'> {
   readonly entry: Entry;
-  readonly outcome: string;
 }
 
 /** For each topic what was said of it in meetings before the first day of `meeting`, best first; [] where nothing fits. */
@@ -63,10 +62,12 @@ function talksOf(entries: readonly Entry[]): readonly Talk[] {
     const { kind, item, text, outcome } = entry.passage;
     if (kind === 'decision') return [{ entry, outcome: text }];
     if (kind === 'proposal' && (outcome === '' || outcome === 'declined')) {
-      return [{ entry, outcome: outcome || 'proposed' }];
+      return [{ entry, outcome: '', status: outcome || 'proposed' }];
     }
-    const came = kind === 'item' ? (outcomes.get(item) ?? (outcome || null)) : null;
-    return came === null ? [] : [{ entry, outcome: came }];
+    if (kind !== 'item') return [];
+    const decided = outcomes.get(item);
+    if (decided !== undefined) return [{ entry, outcome: decided }];
+    return outcome === 'cancelled' ? [{ entry, outcome: '', status: outcome }] : [];
   });
 }
 
@@ -114,8 +115,17 @@ function withoutRepeats(talks: readonly Talk[]): readonly Talk[] {
 
 const dateOf = ({ passage, meeting }: Entry) => passage.date ?? meeting.firstDay ?? '';
 
-function toEarlier({ entry: { meeting, passage }, outcome }: Talk): EarlierTalk {
+function toEarlier({ entry: { meeting, passage }, outcome, status }: Talk): EarlierTalk {
   const { item, proposal, title } = passage;
   const date = passage.date ?? meeting.firstDay;
-  return { meeting: meeting.id, meetingTitle: meeting.title, item, proposal, title, date, outcome };
+  return {
+    meeting: meeting.id,
+    meetingTitle: meeting.title,
+    item,
+    proposal,
+    title,
+    date,
+    outcome,
+    ...(status && { status }),
+  };
 }

@@ -114,9 +114,9 @@ function answer(
 }
 
 function toHit({ meeting, passage }: Entry, isAsked: (word: string) => boolean): SearchHit {
-  const { kind, item, proposal, people, outcome, date } = passage;
+  const { kind, item, proposal, people, outcome, due, date } = passage;
   const { line, excerpt } = bestLine(passage.text, isAsked);
   const inText = kind === 'minutes' || kind === 'preparation' || kind === 'decision' || kind === 'action';
-  const about = { meeting: meeting.id, kind, item, proposal, people, outcome, date };
+  const about = { meeting: meeting.id, kind, item, proposal, people, outcome, due, date };
   return { ...about, title: markText(passage.title, isAsked), excerpt, line: inText ? line : '' };
 }

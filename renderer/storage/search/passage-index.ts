@@ -94,7 +94,7 @@ export function createPassageIndex(): PassageIndex {
     places: (word) => places[word] ?? [],
     put: (meeting, passages) => {
       const { id, title, series, firstDay: date } = meeting;
-      const nobody = { people: [], tickets: [], outcome: '' };
+      const nobody = { people: [], tickets: [], outcome: '' } as const;
       const whole = { kind: 'meeting', item: null, proposal: null, title, text: series, date } as const;
       const next = [{ ...whole, ...nobody }, ...passages].map((passage) => toEntry(meeting, passage));
       remove(id);

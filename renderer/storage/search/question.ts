@@ -15,7 +15,7 @@ export interface AskedWords {
 export function readQuestion(text: string): AskedWords {
   const words: string[] = [];
   const together: [number, number][] = [];
-  for (const [all, quoted] of text.matchAll(/"([^"]+)"?|[^\s"]+/g)) {
+  for (const [all, quoted] of text.replace(/[“”„«»]/g, '"').matchAll(/"([^"]+)"?|[^\s"]+/g)) {
     const first = words.length;
     for (const { word } of searchWords(quoted ?? all)) if (words.length < MOST_WORDS) words.push(word);
     if (words.length > first + 1) together.push([first, words.length - 1]);

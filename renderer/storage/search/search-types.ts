@@ -1,7 +1,7 @@
 // What can be asked of search, and what it answers. Plain data: it travels between the page and the search's worker.
 
 import type { ItemId, MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
-import type { PassageKind } from '../../../shared/domain/search/passages.ts';
+import type { Passage, PassageKind } from '../../../shared/domain/search/passages.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 
 /** `meeting` is the meeting itself: its title or series. */
@@ -39,7 +39,8 @@ export interface SearchHit {
   /** The words to look for in the text that it leads to; '' where the title is the place. */
   readonly line: string;
   readonly people: readonly string[];
-  readonly outcome: string;
+  readonly outcome: Passage['outcome'];
+  readonly due?: CalendarDate | undefined;
   readonly date: CalendarDate | null;
 }
 
@@ -76,8 +77,10 @@ export interface EarlierTalk {
   readonly proposal: ProposalId | null;
   readonly title: string;
   readonly date: CalendarDate | null;
-  /** What came of it: a decision, or in a word that it was declined or cancelled; '' where nothing was noted. */
+  /** The decision that came of it; '' if there was none. */
   readonly outcome: string;
+  /** Why it was never discussed. */
+  readonly status?: 'proposed' | 'declined' | 'cancelled';
 }
 
 /** How much of the library can be found by now. */

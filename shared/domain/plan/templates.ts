@@ -1,6 +1,7 @@
 // The patterns that Quorum brings along, and a meeting made of one. What a person saves as a template is a meeting of its
 // own with `meta.template`; this file is about those that are nobody's.
 
+import { ENGLISH, type MessageKey, type Translator } from '../../i18n/message.ts';
 import { EMPTY_RICH_DOC, type RichDoc } from '../../text/rich-text.ts';
 import type { BlockId, DayId, ItemId, NewId } from '../ids.ts';
 import type { Day, ItemKind, MeetingRecord, RecordItem } from '../meeting.ts';
@@ -8,37 +9,38 @@ import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../time.ts';
 
 export interface BuiltInTemplate {
   readonly id: string;
-  readonly title: string;
+  readonly title: MessageKey;
   /** What it is for, in a line. */
-  readonly about: string;
+  readonly about: MessageKey;
   readonly days: readonly (readonly PatternBlock[])[];
 }
 
 interface PatternBlock {
-  readonly title: string;
+  readonly title: MessageKey | '';
   readonly items: readonly PatternItem[];
 }
 
 interface PatternItem {
-  readonly title: string;
+  readonly title: MessageKey | '';
   /** As one would write it in a plan; '' takes no time. */
   readonly minutes: string;
   readonly kind?: ItemKind;
   /** Hour of a pinned start. */
   readonly at?: number;
-  readonly prep?: string;
+  /** A hint for the organizer, which exports leave out. Add its wordings to template-hints.ts. */
+  readonly prep?: MessageKey;
 }
 
-const pause = (minutes: string, title = 'Break'): PatternItem => ({ title, minutes, kind: 'break' });
-const close = (title = 'Close'): PatternItem => ({ title, minutes: '', kind: 'close' });
+const pause = (minutes: string): PatternItem => ({ title: 'common.kind.break', minutes, kind: 'break' });
+const close = (): PatternItem => ({ title: 'common.kind.close', minutes: '', kind: 'close' });
 
 const virtualDay = (first: PatternItem, last: PatternItem): readonly PatternBlock[] => [
   {
-    title: 'First block',
+    title: 'library.builtIn.firstBlock',
     items: [{ ...first, at: 9 }, { title: '', minutes: '45' }, { title: '', minutes: '30' }, pause('20')],
   },
   {
-    title: 'Second block',
+    title: 'library.builtIn.secondBlock',
     items: [{ title: '', minutes: '45' }, { title: '', minutes: '30' }, last, close()],
   },
 ];
@@ -46,22 +48,27 @@ const virtualDay = (first: PatternItem, last: PatternItem): readonly PatternBloc
 export const BUILT_IN_TEMPLATES: readonly BuiltInTemplate[] = [
   {
     id: 'weekly',
-    title: 'Weekly meeting',
-    about: 'An hour: open actions, a round, the topics of the week',
+    title: 'library.builtIn.weekly',
+    about: 'library.builtIn.weekly.about',
     days: [
       [
         {
           title: '',
           items: [
-            { title: 'Open actions', minutes: '10', at: 9, prep: 'Only what is late or stuck.' },
             {
-              title: 'Round',
+              title: 'library.builtIn.openActions',
+              minutes: '10',
+              at: 9,
+              prep: 'library.builtIn.openActions.hint',
+            },
+            {
+              title: 'library.builtIn.round',
               minutes: '15',
               kind: 'round',
-              prep: 'What the others should know, a minute or two each.',
+              prep: 'library.builtIn.round.hint',
             },
-            { title: 'Topics', minutes: '25' },
-            { title: 'Any other business', minutes: '10' },
+            { title: 'library.builtIn.topics', minutes: '25' },
+            { title: 'library.builtIn.otherBusiness', minutes: '10' },
             close(),
           ],
         },
@@ -70,55 +77,64 @@ export const BUILT_IN_TEMPLATES: readonly BuiltInTemplate[] = [
   },
   {
     id: 'multi-day',
-    title: 'Multi-day virtual meeting',
-    about: 'Three half days in two blocks with a break, for people in many time zones',
+    title: 'library.builtIn.multiDay',
+    about: 'library.builtIn.multiDay.about',
     days: [
       virtualDay(
-        { title: 'Welcome and aims', minutes: '15' },
-        { title: 'Summary of the day', minutes: '10', prep: 'Decisions and actions of today, read out.' },
+        { title: 'library.builtIn.welcome', minutes: '15' },
+        { title: 'library.builtIn.summary', minutes: '10', prep: 'library.builtIn.summary.hint' },
       ),
       virtualDay(
-        { title: 'Where we stand', minutes: '10' },
-        { title: 'Summary of the day', minutes: '10', prep: 'Decisions and actions of today, read out.' },
+        { title: 'library.builtIn.recap', minutes: '10' },
+        { title: 'library.builtIn.summary', minutes: '10', prep: 'library.builtIn.summary.hint' },
       ),
       virtualDay(
-        { title: 'Where we stand', minutes: '10' },
+        { title: 'library.builtIn.recap', minutes: '10' },
         {
-          title: 'Wrap-up and next meetings',
+          title: 'library.builtIn.wrapUp',
           minutes: '20',
-          prep: 'All actions with names and dates; when and where we meet next.',
+          prep: 'library.builtIn.wrapUp.hint',
         },
       ),
     ],
   },
   {
     id: 'board',
-    title: 'Board meeting',
-    about: 'Two hours in formal order, from apologies to the date of the next meeting',
+    title: 'library.builtIn.board',
+    about: 'library.builtIn.board.about',
     days: [
       [
         {
-          title: 'Opening',
+          title: 'library.builtIn.opening',
           items: [
-            { title: 'Apologies and conflicts of interest', minutes: '5', at: 9, prep: 'Is there a quorum?' },
             {
-              title: 'Minutes of the previous meeting',
+              title: 'library.builtIn.apologies',
               minutes: '5',
-              prep: 'Approved, or corrected and approved.',
+              at: 9,
+              prep: 'library.builtIn.apologies.hint',
             },
-            { title: 'Matters arising', minutes: '10' },
+            {
+              title: 'library.builtIn.previousMinutes',
+              minutes: '5',
+              prep: 'library.builtIn.previousMinutes.hint',
+            },
+            { title: 'library.builtIn.mattersArising', minutes: '10' },
           ],
         },
         {
-          title: 'Reports',
-          items: [{ title: 'Chair', minutes: '15' }, { title: 'Finance', minutes: '20' }, pause('10')],
+          title: 'library.builtIn.reports',
+          items: [
+            { title: 'library.builtIn.chair', minutes: '15' },
+            { title: 'library.builtIn.finance', minutes: '20' },
+            pause('10'),
+          ],
         },
         {
-          title: 'For decision',
+          title: 'library.builtIn.forDecision',
           items: [
-            { title: '', minutes: '40', prep: 'The motion in the words it is to be decided in.' },
-            { title: 'Any other business', minutes: '10' },
-            { title: 'Date of the next meeting', minutes: '5' },
+            { title: '', minutes: '40', prep: 'library.builtIn.motion.hint' },
+            { title: 'library.builtIn.otherBusiness', minutes: '10' },
+            { title: 'library.builtIn.nextDate', minutes: '5' },
             close(),
           ],
         },
@@ -127,27 +143,27 @@ export const BUILT_IN_TEMPLATES: readonly BuiltInTemplate[] = [
   },
   {
     id: 'retrospective',
-    title: 'Retrospective',
-    about: 'An hour and a half: what went well, what did not, what to change',
+    title: 'library.builtIn.retrospective',
+    about: 'library.builtIn.retrospective.about',
     days: [
       [
         {
           title: '',
           items: [
-            { title: 'Check-in', minutes: '5', kind: 'round', at: 14 },
+            { title: 'library.builtIn.checkIn', minutes: '5', kind: 'round', at: 14 },
             {
-              title: 'Actions of the last retrospective',
+              title: 'library.builtIn.lastActions',
               minutes: '10',
-              prep: 'What was done, and did it help?',
+              prep: 'library.builtIn.lastActions.hint',
             },
             {
-              title: 'What went well, what did not',
+              title: 'library.builtIn.review',
               minutes: '20',
-              prep: 'Write first, alone; then read out.',
+              prep: 'library.builtIn.review.hint',
             },
-            { title: 'Choose what to speak about', minutes: '10' },
-            { title: 'Causes and changes', minutes: '35' },
-            { title: 'Actions', minutes: '10', prep: 'Few, each with a name and a date.' },
+            { title: 'library.builtIn.chooseTopics', minutes: '10' },
+            { title: 'library.builtIn.causes', minutes: '35' },
+            { title: 'library.builtIn.actions', minutes: '10', prep: 'library.builtIn.actions.hint' },
             close(),
           ],
         },
@@ -166,16 +182,21 @@ export interface TemplateUse {
   readonly createdAt: Instant;
 }
 
-/** A day without a date is left out. */
-export function buildFromTemplate(template: BuiltInTemplate, use: TemplateUse, newId: NewId): MeetingRecord {
+/** A day without a date is left out. `format` decides the language. */
+export function buildFromTemplate(
+  template: BuiltInTemplate,
+  use: TemplateUse,
+  newId: NewId,
+  format: Translator['format'] = ENGLISH.format,
+): MeetingRecord {
   const days = template.days.flatMap((blocks, i): Day<RecordItem>[] => {
     const date = use.dates[i];
     if (date === undefined) return [];
     const built = blocks.map(({ title, items }) => ({
       id: newId() as BlockId,
-      title,
+      title: title && format(title),
       moderators: [],
-      items: items.map((item) => buildItem(item, newId)),
+      items: items.map((item) => buildItem(item, newId, format)),
     }));
     return [{ id: newId() as DayId, date, title: '', blocks: built }];
   });
@@ -195,11 +216,15 @@ export function buildFromTemplate(template: BuiltInTemplate, use: TemplateUse, n
   };
 }
 
-function buildItem({ title, minutes, kind = 'topic', at, prep }: PatternItem, newId: NewId): RecordItem {
+function buildItem(
+  { title, minutes, kind = 'topic', at, prep }: PatternItem,
+  newId: NewId,
+  format: Translator['format'],
+): RecordItem {
   return {
     id: newId() as ItemId,
     kind,
-    title,
+    title: title && format(title),
     presenters: [],
     presenterNote: '',
     start: at === undefined ? null : ((at * 60) as TimeOfDay),
@@ -208,7 +233,7 @@ function buildItem({ title, minutes, kind = 'topic', at, prep }: PatternItem, ne
     confidential: false,
     tickets: [],
     slots: [],
-    prep: prep === undefined ? EMPTY_RICH_DOC : paragraph(prep),
+    prep: prep === undefined ? EMPTY_RICH_DOC : paragraph(format(prep)),
     minutes: EMPTY_RICH_DOC,
   };
 }

@@ -3,7 +3,7 @@
 
 import type { ActionItemNode, RichBlock, RichDoc } from '../../text/rich-text.ts';
 import { textLines } from '../../text/text-lines.ts';
-import { formatDate } from '../calendar/zones.ts';
+
 import { isTranscript, type TranscriptSpan, transcriptSpans } from '../files/transcript.ts';
 import type { ItemId, PersonId, ProposalId } from '../ids.ts';
 import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
@@ -40,8 +40,10 @@ export interface Passage {
   readonly people: readonly string[];
   /** As written in the plan: "ARCH-118", an address. */
   readonly tickets: readonly string[];
-  /** What became of it, in a word or two: "done", "declined"; '' where there is nothing to say. */
-  readonly outcome: string;
+  /** The status of an action item, a decided proposal or a cancelled item; otherwise ''. */
+  readonly outcome: ActionItemNode['attrs']['status'] | RecordProposal['state'] | '';
+  /** Of an open action item. */
+  readonly due?: CalendarDate;
   /** On the passage of a transcript's file: what the search needs to read and split it. */
   readonly transcript?: { readonly sha256: string; readonly spans: readonly TranscriptSpan[] };
 }
@@ -93,7 +95,7 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
         .filter((entry) => entry.item === id)
         .map(({ action }): Part => {
           const people = namesOf([...action.attrs.assignees, ...action.attrs.helpers]);
-          return { kind: 'action', ...at, people, text: actionWords(action), outcome: stateWords(action) };
+          return { kind: 'action', ...at, people, text: actionWords(action), ...actionState(action) };
         }),
       ...item.slots.flatMap((slot) => ofItem(slot, date)),
     ];
@@ -166,9 +168,8 @@ function actionWords(action: ActionItemNode): string {
     .join('\n');
 }
 
-function stateWords({ attrs: { status, due } }: ActionItemNode): string {
-  if (status !== 'open') return status === 'in-progress' ? 'in progress' : status;
-  return due === null ? 'open' : `due ${formatDate(due, 'long')}`;
+function actionState({ attrs: { status, due } }: ActionItemNode): Pick<Passage, 'outcome' | 'due'> {
+  return { outcome: status, ...(status === 'open' && due && { due }) };
 }
 
 function planWords({ days, logistics, next }: MeetingRecord): string {

@@ -9,7 +9,15 @@ import type { CalendarDate } from '../../../shared/domain/time.ts';
 
 const TODAY = '2026-03-10' as CalendarDate;
 const MEETING = { id: 'm' as MeetingId, title: '', series: '', firstDay: null, live: false };
-const NOWHERE = { item: null, proposal: null, title: '', date: null, people: [], tickets: [], outcome: '' };
+const NOWHERE = {
+  item: null,
+  proposal: null,
+  title: '',
+  date: null,
+  people: [],
+  tickets: [],
+  outcome: '' as const,
+};
 const anyText = fc.oneof(
   fc.string({ unit: 'grapheme', maxLength: 60 }),
   fc.string({ unit: 'binary', maxLength: 60 }),

@@ -191,7 +191,7 @@ describe('the library', () => {
     const id = await library.create(initMeeting('Planning'));
     const stored = await openStored(library, id);
     expect(await library.read(id)).toEqual(readRecord(stored.doc));
-    await expect(library.read('nobody' as MeetingId)).rejects.toThrow(/No meeting/);
+    await expect(library.read('nobody' as MeetingId)).rejects.toThrow(/not on this device/);
   });
 
   test('lists a template as one, never as live, and what an older Quorum listed as none', async () => {
@@ -365,7 +365,7 @@ describe('a meeting that was joined', () => {
   test('of which nothing has come is not copied, compacted or lost by a new index', async () => {
     const { library, db } = await openTestLibrary();
     await library.join(JOINED, 'Board of March', inRoom);
-    await expect(library.duplicate(JOINED)).rejects.toThrow(/Nothing of it has arrived/);
+    await expect(library.duplicate(JOINED)).rejects.toThrow(/hasn’t synced yet/);
     expect(await compact(db, JOINED, { minRows: 0 })).toBe('not-needed');
     const before = await nextList(library, (list) => list.length === 1);
     await library.rebuildIndex();
@@ -418,8 +418,8 @@ describe('a damaged meeting', () => {
 
   test('is not duplicated without what is lost', async () => {
     const { library, db, id } = await damaged();
-    await expect(library.duplicate(id)).rejects.toThrow(/damaged: open it first/);
-    await expect(library.read(id)).rejects.toThrow(/damaged: open it first/);
+    await expect(library.duplicate(id)).rejects.toThrow(/damaged. Open the meeting/);
+    await expect(library.read(id)).rejects.toThrow(/damaged. Open the meeting/);
     expect(await db.meetings.count()).toBe(1);
   });
 

@@ -49,8 +49,8 @@ describe('a meeting that was joined and has not come', () => {
   test('is no empty draft', () => {
     const joined = aSummary({ waiting: true, firstDay: null, lastDay: null, itemCount: 0 });
     expect(whenOf(joined, berlin)).toBe('Joined with an invite');
-    expect(contentsOf(joined, false)).toBe('nothing of it has come yet');
-    expect(stateOf(joined, false).text).toBe('Waiting for the first copy');
+    expect(contentsOf(joined, false)).toBe('No content yet');
+    expect(stateOf(joined, false).text).toBe('Waiting to sync');
   });
 });
 
@@ -65,9 +65,9 @@ describe('what a meeting holds', () => {
     const past = (actionCount: number, actionsDone: number) =>
       contentsOf(aSummary({ actionCount, actionsDone, decisionCount: 1 }), true);
     expect(past(3, 0)).toBe('6 items, 3 actions, 1 decision');
-    expect(past(3, 2)).toBe('6 items, 3 actions, 2 done, 1 decision');
-    expect(past(2, 2)).toBe('6 items, 2 actions, all done, 1 decision');
-    expect(past(1, 1)).toBe('6 items, 1 action, done, 1 decision');
+    expect(past(3, 2)).toBe('6 items, 3 actions (2 done), 1 decision');
+    expect(past(2, 2)).toBe('6 items, 2 actions (all done), 1 decision');
+    expect(past(1, 1)).toBe('6 items, 1 action (done), 1 decision');
   });
 });
 
@@ -76,7 +76,7 @@ describe('a template', () => {
     expect(templateWords(aSummary({ dayCount: 3, itemCount: 24, peopleCount: 1 }))).toBe(
       '3 days, 24 items, 1 person',
     );
-    expect(templateWords(aSummary({ itemCount: 1, series: 'Leads' }))).toBe('1 day, 1 item · Leads');
+    expect(templateWords(aSummary({ itemCount: 1, series: 'Leads' }))).toBe('1 item · Leads');
   });
 });
 
@@ -91,6 +91,6 @@ describe('the state of a meeting', () => {
     expect(words('none')).toBe('Agenda only');
     expect(words('draft')).toBe('Minutes not published');
     expect(words('published')).toBe('Published');
-    expect(words('amended')).toBe('Changed since published');
+    expect(words('amended')).toBe('Edited since publishing');
   });
 });

@@ -82,7 +82,10 @@ describe('a template', () => {
     expect(source.record.meta.timeZone).toBe('Europe/Berlin');
     expect(suggestFirstDay(source, [], date('2026-03-13'))).toBe('2026-03-16');
     const own = await saveTemplate(all, source);
-    expect((await all.library.read(own)).meta).toMatchObject({ template: true, title: days.title });
+    expect((await all.library.read(own)).meta).toMatchObject({
+      template: true,
+      title: 'Multi-day virtual meeting',
+    });
   });
 });
 

@@ -3,9 +3,14 @@ import * as Y from 'yjs';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { NewId } from '../../../../shared/domain/ids.ts';
+import { LANGUAGES } from '../../../../shared/domain/language.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { TEMPLATE_HINTS } from '../../../../shared/domain/plan/template-hints.ts';
 import { BUILT_IN_TEMPLATES, buildFromTemplate } from '../../../../shared/domain/plan/templates.ts';
+import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import type { CalendarDate, Instant } from '../../../../shared/domain/time.ts';
+import { loadTranslator } from '../../../../shared/i18n/load-translator.ts';
 
 const first = '2026-03-10' as CalendarDate;
 
@@ -17,7 +22,7 @@ const LENGTHS: Readonly<Record<string, readonly number[]>> = {
   retrospective: [90],
 };
 
-describe.each(BUILT_IN_TEMPLATES)('the template $title', (template) => {
+describe.each(BUILT_IN_TEMPLATES)('the template $id', (template) => {
   let made = 0;
   const newId: NewId = () => {
     made += 1;
@@ -32,6 +37,15 @@ describe.each(BUILT_IN_TEMPLATES)('the template $title', (template) => {
     writeRecord(doc, record);
     expect(readRecord(doc)).toEqual(record);
     expect(record.meta).toMatchObject({ title: 'Mine', template: false });
+  });
+
+  test.each(LANGUAGES)('is written in %s, with hints that exports recognize', async (language) => {
+    const { format } = await loadTranslator(language);
+    const items = agendaItems(buildFromTemplate(template, use, newId, format).days);
+    expect(items.at(-1)?.title).toBe(format('common.kind.close'));
+    const hints = items.map(({ prep }) => plainText(prep)).filter(Boolean);
+    expect(hints).not.toEqual([]);
+    expect(hints.filter((hint) => !TEMPLATE_HINTS.has(hint))).toEqual([]);
   });
 
   test('has a start and an end on every day, nothing that overlaps, and lasts what it says', () => {
