@@ -34,7 +34,7 @@ test('a misspelt word in a text can be corrected, or learnt', () => {
     dictionarySuggestions: ['minutes', 'mints'],
   });
   expect(names.slice(0, 4)).toEqual(['minutes', 'mints', 'Add to dictionary', '---']);
-  expect(names.slice(4)).toEqual(['cut', 'copy', 'paste', 'Paste as plain text', 'selectAll']);
+  expect(names.slice(4)).toEqual(['Cut', 'Copy', 'Paste', 'Paste as plain text', 'Select all']);
   expect(did).toEqual(['correct minutes', 'correct mints', 'learn minuts']);
   expect(menu({ misspelledWord: 'Rüya' }).names).toEqual(['No suggestions', 'Add to dictionary']);
 });
