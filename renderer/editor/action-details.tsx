@@ -8,6 +8,7 @@ import { Popover } from 'react-aria-components/Popover';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { canonicalIds } from '../../shared/domain/people/aliases.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../shared/text/rich-text.ts';
 import { Button, IconButton } from '../ui/button.tsx';
 import { ComboBox } from '../ui/combo-box.tsx';
@@ -15,7 +16,7 @@ import { DateField } from '../ui/date-field.tsx';
 import { Select } from '../ui/select.tsx';
 import { TextField } from '../ui/text-field.tsx';
 import styles from './editor.module.css';
-import { type ActionAttrs, STATUS_WORDS } from './nodes/action-words.ts';
+import type { ActionAttrs } from './nodes/action-words.ts';
 import { useEditorState } from './use-editor-state.ts';
 
 export interface OpenDetails {
@@ -23,7 +24,7 @@ export interface OpenDetails {
   readonly anchor: HTMLElement;
 }
 
-const STATES = (Object.keys(STATUS_WORDS) as ActionStatus[]).map((id) => ({ id, label: STATUS_WORDS[id] }));
+const STATUSES: readonly ActionStatus[] = ['open', 'in-progress', 'done', 'deferred', 'cancelled'];
 
 export function ActionDetails(props: {
   readonly editor: Editor;
@@ -71,39 +72,39 @@ export function ActionDetails(props: {
       placement="bottom end"
       className={styles.popover ?? ''}
     >
-      <Dialog aria-label="Action item: who, when and state" className={styles.detailsForm ?? ''}>
+      <Dialog aria-label={t('editor.action.details')} className={styles.detailsForm ?? ''}>
         <PeopleField
-          label="Assigned to"
+          label={t('editor.action.assignees')}
           people={people}
           ids={action.assignees}
           first
           onChange={(assignees) => set({ assignees })}
         />
         <PeopleField
-          label="With"
+          label={t('editor.action.helpers')}
           people={people}
           ids={action.helpers}
           onChange={(helpers) => set({ helpers })}
         />
         <div className={styles.pair}>
-          <DateField label="Due" value={action.due} onChange={(due) => set({ due })} />
+          <DateField label={t('editor.action.due')} value={action.due} onChange={(due) => set({ due })} />
           <Select
-            label="State"
-            items={STATES}
+            label={t('editor.action.status')}
+            items={STATUSES.map((id) => ({ id, label: t(`common.status.${id}`) }))}
             value={action.status}
             onChange={(status) => set({ status, ...(status !== 'deferred' && { deferredTo: null }) })}
           />
         </div>
         {action.status === 'deferred' && (
           <TextField
-            label="Deferred to"
-            placeholder="Which meeting"
+            label={t('editor.action.deferredTo')}
+            placeholder={t('editor.action.meetingName')}
             value={action.deferredTo ?? ''}
             onChange={(text) => set({ deferredTo: text || null })}
           />
         )}
         <Button variant="quiet" size="sm" onPress={noteProgress}>
-          Note progress
+          {t('editor.action.addNote')}
         </Button>
       </Dialog>
     </Popover>
@@ -134,7 +135,7 @@ function PeopleField(props: {
           description: person.organisation,
         }))}
         value={null}
-        placeholder={ids.length > 0 ? 'Add somebody' : 'Nobody'}
+        placeholder={ids.length > 0 ? t('editor.action.addPerson') : t('editor.action.nobody')}
         autoFocus={props.first || added}
         onChange={(id) => {
           if (!id) return;
@@ -143,14 +144,14 @@ function PeopleField(props: {
         }}
       />
       {ids.map((id) => {
-        const name = people.find((person) => person.id === id)?.name ?? 'Somebody no longer listed';
+        const name = people.find((person) => person.id === id)?.name ?? t('editor.action.removedPerson');
         return (
           <span key={id} className={styles.person}>
             {name}
             <IconButton
               size="sm"
               hideTooltip
-              label={`Remove ${name}`}
+              label={t('common.removeNamed', { name })}
               icon={<X size={14} />}
               onPress={() => onChange(ids.filter((other) => other !== id))}
             />

@@ -7,7 +7,9 @@ import { Menu, MenuItem } from 'react-aria-components/Menu';
 import { Popover } from 'react-aria-components/Popover';
 import { Separator } from 'react-aria-components/Separator';
 import { Text } from 'react-aria-components/Text';
-import { LINE_KINDS, REMARK_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
+import type { MessageKey } from '../../shared/i18n/message.ts';
+import { t } from '../../shared/i18n/translate.ts';
+import { REMARK_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
 import { REMARK_ICONS } from '../ui/line-icons.ts';
 import list from '../ui/list-box.module.css';
 import styles from './editor.module.css';
@@ -16,7 +18,7 @@ import { TABLE_ACTS } from './table/tables.ts';
 
 interface Entry {
   readonly id: string;
-  readonly label: string;
+  readonly label: MessageKey;
   /** What does the same when it is typed at the start of a line. */
   readonly typed: string;
   readonly icon: ReactNode;
@@ -30,7 +32,7 @@ const ENTRIES: readonly Entry[] = [
     const { Icon } = REMARK_ICONS[kind];
     return {
       id: kind,
-      label: LINE_KINDS[kind].name,
+      label: `editor.kind.${kind}`,
       typed: typedPrefix(kind),
       icon: <Icon {...ICON} />,
       run: (e) => e.chain().focus().makeLine(kind).run(),
@@ -38,17 +40,16 @@ const ENTRIES: readonly Entry[] = [
   }),
   {
     id: 'image',
-    label: 'Image...',
+    label: 'editor.insert.image',
     typed: '',
     icon: <ImageIcon {...ICON} />,
     run: (e) => e.chain().focus().chooseImages().run(),
   },
 ];
 
-const TABLE: Entry = {
+const TABLE: Omit<Entry, 'typed'> = {
   id: 'table',
-  label: 'Table',
-  typed: '/table',
+  label: 'editor.insert.table',
   icon: <Table {...ICON} />,
   run: (e) => e.chain().focus().insertTable().run(),
 };
@@ -68,13 +69,13 @@ export function InsertMenu(props: {
     <MenuItem
       key={entry.id}
       id={entry.id}
-      textValue={entry.label}
+      textValue={t(entry.label)}
       className={list.item ?? ''}
       onAction={() => entry.run(editor)}
     >
       {entry.icon}
       <Text slot="label" className={list.text ?? ''}>
-        {entry.label}
+        {t(entry.label)}
       </Text>
       <span className={styles.typed}>{entry.typed}</span>
     </MenuItem>
@@ -87,10 +88,15 @@ export function InsertMenu(props: {
       placement="bottom end"
       className={list.popover ?? ''}
     >
-      <Menu aria-label="Insert" autoFocus="first" className={list.list ?? ''} onClose={close}>
+      <Menu
+        aria-label={t('editor.insert.title')}
+        autoFocus="first"
+        className={list.list ?? ''}
+        onClose={close}
+      >
         {isInTable && TABLE_ACTS.map((act) => item({ ...act, typed: '', icon: null }))}
         {isInTable && <Separator className={list.separator ?? ''} />}
-        {(isInTable ? ENTRIES : [...ENTRIES, TABLE]).map(item)}
+        {(isInTable ? ENTRIES : [...ENTRIES, { ...TABLE, typed: t('editor.insert.tableCommand') }]).map(item)}
       </Menu>
     </Popover>
   );

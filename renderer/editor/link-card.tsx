@@ -3,6 +3,7 @@
 import type { Editor } from '@tiptap/core';
 import { Copy, ExternalLink, Heading, Pencil, Unlink } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
+import { t } from '../../shared/i18n/translate.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
 import { copyText } from '../platform/copy-text.ts';
 import { IconButton } from '../ui/button.tsx';
@@ -47,14 +48,14 @@ export function LinkCard(props: {
   const atLink = () => editor.chain().setTextSelection(editor.view.posAtDOM(link.element, 0) + 1);
   const copy = () => {
     void copyText(link.href).then((copied) =>
-      announce(copied ? 'Address copied.' : 'This browser did not let the address be copied.'),
+      announce(copied ? t('editor.link.copied') : t('editor.link.copyBlocked')),
     );
     setLink(null);
   };
   return (
     <section
       ref={card}
-      aria-label={`Link to ${host}`}
+      aria-label={t('editor.link.to', { host })}
       className={styles.card}
       style={{ left: link.left, top: link.top }}
     >
@@ -69,16 +70,16 @@ export function LinkCard(props: {
       )}
       <IconButton
         size="sm"
-        label="Open"
-        shortcut="Ctrl click"
+        label={t('common.open')}
+        shortcut={t('editor.link.click', { key: 'Ctrl' })}
         icon={<ExternalLink size={14} />}
         onPress={() => props.openLink(link.href)}
       />
-      <IconButton size="sm" label="Copy the address" icon={<Copy size={14} />} onPress={copy} />
+      <IconButton size="sm" label={t('editor.link.copy')} icon={<Copy size={14} />} onPress={copy} />
       {readTitle && /^https?:/i.test(link.href) && (
         <IconButton
           size="sm"
-          label="Call it as the page is called"
+          label={t('editor.link.useTitle')}
           icon={<Heading size={14} />}
           isDisabled={lookup.isBusy}
           onPress={() => void lookup.name(link).then((named) => named && setLink(null))}
@@ -86,7 +87,7 @@ export function LinkCard(props: {
       )}
       <IconButton
         size="sm"
-        label="Change"
+        label={t('editor.link.edit')}
         shortcut="Ctrl Shift K"
         icon={<Pencil size={14} />}
         onPress={() => {
@@ -97,7 +98,7 @@ export function LinkCard(props: {
       />
       <IconButton
         size="sm"
-        label="Remove the link, keep the words"
+        label={t('editor.link.remove')}
         icon={<Unlink size={14} />}
         onPress={() => {
           atLink().extendMarkRange('link').unsetLink().focus().run();

@@ -2,6 +2,7 @@ import { type Editor, posToDOMRect } from '@tiptap/core';
 import { useRef, useState } from 'react';
 import { Dialog } from 'react-aria-components/Dialog';
 import { Popover } from 'react-aria-components/Popover';
+import { t } from '../../shared/i18n/translate.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
 import { Button } from '../ui/button.tsx';
 import { TextField } from '../ui/text-field.tsx';
@@ -22,7 +23,7 @@ export function LinkField(props: { readonly editor: Editor; readonly onClose: ()
   const set = () => {
     const href = readAddress(address);
     if (!href) {
-      setError('An address starts with https://, mailto: or tel:');
+      setError(t('editor.link.invalid'));
       return;
     }
     const chain = editor.chain().focus();
@@ -48,12 +49,12 @@ export function LinkField(props: { readonly editor: Editor; readonly onClose: ()
       offset={4}
       className={styles.popover ?? ''}
     >
-      <Dialog aria-label="Link" className={styles.linkForm ?? ''}>
+      <Dialog aria-label={t('editor.link.title')} className={styles.linkForm ?? ''}>
         <TextField
-          label="Address"
+          label={t('editor.link.address')}
           hideLabel
           autoFocus
-          placeholder="https://"
+          placeholder={t('editor.link.placeholder')}
           value={address}
           error={error}
           onChange={(text) => {
@@ -67,7 +68,7 @@ export function LinkField(props: { readonly editor: Editor; readonly onClose: ()
           }}
         />
         <Button variant="primary" onPress={set}>
-          {current ? 'Change' : 'Link'}
+          {t('editor.link.apply')}
         </Button>
         {current && (
           <Button
@@ -77,7 +78,7 @@ export function LinkField(props: { readonly editor: Editor; readonly onClose: ()
               props.onClose();
             }}
           >
-            Remove
+            {t('common.remove')}
           </Button>
         )}
       </Dialog>

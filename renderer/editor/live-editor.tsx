@@ -3,6 +3,8 @@
 
 import type { Editor } from '@tiptap/core';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import type { MessageKey } from '../../shared/i18n/message.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { useTextImages } from '../ui/text-images.tsx';
 import { ActionDetails, type OpenDetails } from './action-details.tsx';
 import styles from './editor.module.css';
@@ -17,9 +19,9 @@ import { StaticText } from './static-text.tsx';
 import type { TextEditorProps } from './text-editor-props.ts';
 import { Toolbar } from './toolbar.tsx';
 
-const REASONS: Readonly<Record<Obstacle, string>> = {
-  unknown: 'This text holds parts of a newer Quorum. You can read it; update to edit.',
-  removed: 'This text was removed with its item.',
+const REASONS: Readonly<Record<Obstacle, MessageKey>> = {
+  unknown: 'editor.readOnly.newer',
+  removed: 'editor.readOnly.removed',
 };
 
 export function LiveEditor(props: TextEditorProps) {
@@ -96,7 +98,7 @@ export function LiveEditor(props: TextEditorProps) {
   if (obstacle) {
     const { heading } = props;
     return (
-      <StaticText text={text} people={people} label={label} heading={heading} reason={REASONS[obstacle]} />
+      <StaticText text={text} people={people} label={label} heading={heading} reason={t(REASONS[obstacle])} />
     );
   }
   return (
@@ -104,7 +106,7 @@ export function LiveEditor(props: TextEditorProps) {
       {(props.heading || props.toolbar) && (
         <div className={styles.head}>
           {props.heading}
-          {props.toolbar && <Toolbar editor={editor} label={`Format ${label}`} />}
+          {props.toolbar && <Toolbar editor={editor} label={t('editor.toolbar.title', { label })} />}
         </div>
       )}
       {editor && props.toolbar && <LineHandle editor={editor} frame={frame} newId={props.newId} />}

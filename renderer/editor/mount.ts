@@ -58,5 +58,6 @@ export function mountEditor(options: MountOptions): Mounted {
 
 function findObstacle(text: SharedText): Obstacle | null {
   if (text._item?.deleted) return 'removed';
+  // i18n-ignore: an internal name
   return layoutOf(text).unknown.some((name) => !name.startsWith('content of ')) ? 'unknown' : null;
 }

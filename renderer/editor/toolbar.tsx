@@ -3,6 +3,8 @@
 import type { Editor } from '@tiptap/core';
 import { Bold, Diamond, Italic, Link, List, Plus, SquareCheck, Strikethrough } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import type { MessageKey } from '../../shared/i18n/message.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { cx } from '../ui/cx.ts';
 import { keyNames } from '../ui/kbd.tsx';
 import styles from './editor.module.css';
@@ -12,7 +14,7 @@ import { useEditorState } from './use-editor-state.ts';
 
 interface Tool {
   readonly id: string;
-  readonly label: string;
+  readonly label: MessageKey;
   readonly keys: string;
   readonly icon: ReactNode;
   readonly wide?: boolean;
@@ -26,28 +28,28 @@ const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 const TOOLS: readonly Tool[] = [
   {
     id: 'bold',
-    label: 'Bold',
+    label: 'editor.toolbar.bold',
     keys: 'Ctrl B',
     icon: <Bold {...ICON} />,
     run: (e) => e.chain().focus().toggleBold().run(),
   },
   {
     id: 'italic',
-    label: 'Italic',
+    label: 'editor.toolbar.italic',
     keys: 'Ctrl I',
     icon: <Italic {...ICON} />,
     run: (e) => e.chain().focus().toggleItalic().run(),
   },
   {
     id: 'strike',
-    label: 'Strike',
+    label: 'editor.toolbar.strike',
     keys: 'Ctrl Shift X',
     icon: <Strikethrough {...ICON} />,
     run: (e) => e.chain().focus().toggleStrike().run(),
   },
   {
     id: 'link',
-    label: 'Link',
+    label: 'editor.link.title',
     keys: 'Ctrl Shift K',
     icon: <Link {...ICON} />,
     opens: 'dialog',
@@ -55,14 +57,14 @@ const TOOLS: readonly Tool[] = [
   },
   {
     id: 'bulletList',
-    label: 'List',
+    label: 'editor.toolbar.list',
     keys: 'Ctrl Shift 8',
     icon: <List {...ICON} />,
     run: (e) => e.chain().focus().toggleBulletList().run(),
   },
   {
     id: 'decision',
-    label: 'Decision',
+    label: 'editor.kind.decision',
     keys: 'Ctrl Shift D',
     icon: <Diamond {...ICON} />,
     wide: true,
@@ -70,13 +72,13 @@ const TOOLS: readonly Tool[] = [
   },
   {
     id: 'actionItem',
-    label: 'Action',
+    label: 'editor.toolbar.action',
     keys: 'Ctrl Shift A',
     icon: <SquareCheck {...ICON} />,
     wide: true,
     run: (e) => e.chain().focus().makeLine('actionItem').run(),
   },
-  { id: 'insert', label: 'Insert', keys: '', icon: <Plus {...ICON} />, opens: 'menu' },
+  { id: 'insert', label: 'editor.insert.title', keys: '', icon: <Plus {...ICON} />, opens: 'menu' },
 ];
 
 export function Toolbar(props: { readonly editor: Editor | null; readonly label: string }) {
@@ -126,8 +128,8 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
           key={tool.id}
           type="button"
           tabIndex={index === stop ? 0 : -1}
-          title={`${tool.label}  ${keyNames(tool.keys)}`.trimEnd()}
-          aria-label={tool.label}
+          title={`${t(tool.label)}  ${keyNames(tool.keys)}`.trimEnd()}
+          aria-label={t(tool.label)}
           aria-pressed={tool.opens === 'menu' ? undefined : active.includes(tool.id)}
           aria-haspopup={tool.opens}
           disabled={!editor}
@@ -140,7 +142,7 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
           }}
         >
           {tool.icon}
-          {tool.wide && <span className={styles.toolName}>{tool.label}</span>}
+          {tool.wide && <span className={styles.toolName}>{t(tool.label)}</span>}
         </button>
       ))}
       {editor && opened === 'dialog' && <LinkField editor={editor} onClose={() => setOpened(undefined)} />}

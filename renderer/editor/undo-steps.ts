@@ -13,7 +13,7 @@ const ENOUGH = 20;
 
 const WAYS: Readonly<Record<string, 'undo' | 'redo'>> = { historyUndo: 'undo', historyRedo: 'redo' };
 
-type Change = 'letters' | 'deletion' | 'new line' | 'act';
+type Change = 'letters' | 'deletion' | 'newline' | 'act';
 
 export const UndoSteps = Extension.create({
   name: 'undoSteps',
@@ -42,7 +42,7 @@ function undoSteps(take: (way: 'undo' | 'redo') => void): Plugin {
   const goesOn = (change: Change, tr: Transaction, before: EditorState) => {
     if (isSameAct) return true;
     if (!before.selection.empty) return false;
-    if (change === 'letters' && (last === 'letters' || last === 'new line'))
+    if (change === 'letters' && (last === 'letters' || last === 'newline'))
       return letters < ENOUGH || !beginsWord(tr);
     return change === 'deletion' && last === 'deletion';
   };
@@ -54,7 +54,7 @@ function undoSteps(take: (way: 'undo' | 'redo') => void): Plugin {
         if (!tr.selection.eq(before.selection)) last = null;
         return true;
       }
-      const change = isEnter ? 'new line' : changeOf(tr);
+      const change = isEnter ? 'newline' : changeOf(tr);
       if (!goesOn(change, tr, before)) {
         beginStep(before);
         letters = 0;

@@ -1,5 +1,6 @@
 import type { Editor } from '@tiptap/core';
 import { useState } from 'react';
+import { errorText, t } from '../../shared/i18n/translate.ts';
 import { announce } from '../ui/live-region.tsx';
 
 interface ShownLink {
@@ -28,10 +29,10 @@ export function useTitle(editor: Editor, readTitle: ((url: string) => Promise<st
         .extendMarkRange('link')
         .insertContent([{ type: 'text', text, marks }])
         .run();
-      announce(`The link is called ${text} now.`);
+      announce(t('editor.link.renamed', { text }));
       return true;
     } catch (error) {
-      setProblem({ link: element, words: error instanceof Error ? error.message : String(error) });
+      setProblem({ link: element, words: errorText(error) });
       return false;
     } finally {
       setBusy(false);

@@ -13,6 +13,7 @@ import { renameFile } from '../../shared/domain/files/file-name.ts';
 import { MAX_FILE_SIZE, MAX_MEETING_FILES } from '../../shared/domain/files/file-pieces.ts';
 import type { ItemId } from '../../shared/domain/ids.ts';
 import type { Attachment } from '../../shared/domain/meeting.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { saveProblem } from '../storage/save-problem.ts';
 import type { OpenMeeting } from './open-meeting.ts';
 import type { Services } from './services.tsx';
@@ -69,7 +70,7 @@ async function keepBytes(
   const kept: KeptFile[] = [];
   const problems: string[] = [];
   for (const file of files) {
-    const name = file.name.trim() || 'Untitled file';
+    const name = file.name.trim() || t('attachments.untitled');
     const refusal = refuse(name, file.size, totalSize([...meeting.getState().attachments, ...kept]));
     if (refusal) {
       problems.push(refusal);
@@ -84,15 +85,15 @@ async function keepBytes(
     }
   }
   if (access.getState().kind === 'edit') return { kept, problems };
-  return { kept: [], problems: ['Nothing was attached: this meeting can only be read now.'] };
+  return { kept: [], problems: [t('attachments.error.readOnly')] };
 }
 
 function refuse(name: string, size: number, before: number): string | null {
   if (size > LARGEST_FILE * MB) {
-    return `${name} has ${formatSize(size)}; a file can have ${LARGEST_FILE} MB. Attach a smaller copy, or link to it.`;
+    return t('attachments.error.tooLarge', { name, size: formatSize(size), limit: LARGEST_FILE });
   }
   if (before + size > MOST_OF_MEETING * MB) {
-    return `${name} was not attached: the files of a meeting can have ${MOST_OF_MEETING} MB together. Remove some first.`;
+    return t('attachments.error.meetingFull', { name, limit: MOST_OF_MEETING });
   }
   return null;
 }
@@ -106,10 +107,10 @@ export function totalSize(files: readonly Pick<Attachment, 'sha256' | 'size'>[])
 /** Why the bytes of a file could not be kept, and what to do. */
 export function whyNotKept(name: string, error: unknown): string {
   if (error instanceof DOMException && ['NotFoundError', 'NotReadableError'].includes(error.name)) {
-    return `${name} could not be read: it is a folder, or it was moved or changed. Attach files one by one.`;
+    return t('attachments.error.unreadable', { name });
   }
   const { code } = saveProblem(error);
   return code === 'disk-full'
-    ? `${name} could not be kept: the disk is full. Free some space, then try again.`
-    : `${name} could not be kept: the storage of this computer does not take it. Reload this window, then try again.`;
+    ? t('attachments.error.diskFull', { name })
+    : t('attachments.error.storage', { name });
 }

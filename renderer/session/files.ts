@@ -5,6 +5,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createDisposer, type Dispose } from '../../shared/base/disposer.ts';
 import { isSha256, MAX_MEETING_FILES } from '../../shared/domain/files/file-pieces.ts';
 import type { Attachment, Meeting } from '../../shared/domain/meeting.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { KeptFiles } from '../storage/kept-files.ts';
 import type { MeetingShelf } from '../storage/meeting-shelf.ts';
 import type { Exchange, ExchangeOptions } from '../sync/blobs/exchange-types.ts';
@@ -111,12 +112,12 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
     const { fetched, trouble } = exchange?.progress(sha256) ?? { fetched: 0, trouble: { kind: 'nobody' } };
     const why = isWanted && trouble ? troubleWords(trouble) : '';
     const isComing = isWanted && why === '';
-    const damage = kept.damaged.has(sha256) && !isComing ? 'Damaged on this computer. ' : '';
+    const damage = kept.damaged.has(sha256) && !isComing ? t('attachments.where.damaged') : '';
     return {
       here: false,
       copies: others,
       fetched: isComing ? fetched : null,
-      problem: `${damage}${why}`.trimEnd(),
+      problem: `${damage} ${why}`.trim(),
     };
   };
 

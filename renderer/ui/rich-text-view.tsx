@@ -7,7 +7,7 @@ import { formatDate } from '../../shared/domain/calendar/display.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { findPerson } from '../../shared/domain/people/aliases.ts';
 import { t } from '../../shared/i18n/translate.ts';
-import { LINE_KINDS, remarkState } from '../../shared/text/line-kinds.ts';
+import { remarkState } from '../../shared/text/line-kinds.ts';
 import type {
   ActionItemNode,
   RemarkNode,
@@ -22,6 +22,7 @@ import { safeHref } from '../../shared/text/safe-href.ts';
 import { Chip, type Tone } from './chip.tsx';
 import { cx } from './cx.ts';
 import { REMARK_ICONS } from './line-icons.ts';
+import { remarkLabel } from './line-labels.ts';
 import styles from './rich-text-view.module.css';
 import { TextImageView } from './text-images.tsx';
 
@@ -120,14 +121,12 @@ function TableView({ table, people }: { readonly table: Table; readonly people: 
 
 function RemarkLine({ remark }: { readonly remark: RemarkNode }) {
   const state = remarkState(remark.attrs);
-  const { name } = LINE_KINDS[remark.attrs.kind];
   const Icon = state === '' ? REMARK_ICONS[remark.attrs.kind].Icon : CircleCheck;
   return (
     <div className={cx(styles.line, styles.remark)} dir="auto">
       <Icon size={16} />
       <div>
-        <bdi className={styles.kind}>{state === '' ? name : `${name}, ${state}`}</bdi>{' '}
-        {inline(remark.content)}
+        <bdi className={styles.kind}>{remarkLabel(remark.attrs)}</bdi> {inline(remark.content)}
       </div>
     </div>
   );

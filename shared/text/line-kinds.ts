@@ -57,7 +57,11 @@ export function isRemarkKind(value: unknown): value is RemarkKind {
   return REMARK_KINDS.some((kind) => kind === value);
 }
 
-export function needsFollowUp(kind: LineKind): boolean {
+type FollowUpKind = {
+  [K in LineKind]: (typeof LINE_KINDS)[K]['followUp'] extends null ? never : K;
+}[LineKind];
+
+export function needsFollowUp(kind: LineKind): kind is FollowUpKind {
   return LINE_KINDS[kind].followUp !== null;
 }
 

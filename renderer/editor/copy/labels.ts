@@ -2,9 +2,10 @@
 
 import type { Node, Slice } from '@tiptap/pm/model';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { LINE_KINDS, remarkState } from '../../../shared/text/line-kinds.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { ProgressNote } from '../../../shared/text/rich-text.ts';
-import { inSentence, readAction, stateWords } from '../nodes/action-words.ts';
+import { remarkLabel } from '../../ui/line-labels.ts';
+import { readAction, statusFact } from '../nodes/action-words.ts';
 import { readRemark } from '../nodes/remark-view.ts';
 import { copiedName } from './people.ts';
 
@@ -12,20 +13,18 @@ import { copiedName } from './people.ts';
 export function labelOf(node: Node): string {
   switch (node.type.name) {
     case 'actionItem':
-      return `${['Action item', actionFacts(node)].filter(Boolean).join(': ')}: `;
+      return `${[t('editor.kind.actionItem'), actionFacts(node)].filter(Boolean).join(': ')}: `;
     case 'decision':
-      return 'Decision: ';
-    case 'remark': {
-      const remark = readRemark(node);
-      return `${[LINE_KINDS[remark.kind].name, remarkState(remark)].filter(Boolean).join(', ')}: `;
-    }
+      return `${t('editor.kind.decision')}: `;
+    case 'remark':
+      return `${remarkLabel(readRemark(node))}: `;
     case 'progressNote': {
       const { date, by } = node.attrs as ProgressNote['attrs'];
       const head = [date && formatDate(date, 'long'), by && copiedName(by)].filter(Boolean).join(', ');
       return head && `${head}: `;
     }
     case 'image':
-      return ['Image', node.attrs.alt].filter(Boolean).join(': ');
+      return [t('common.image'), node.attrs.alt].filter(Boolean).join(': ');
     default:
       return '';
   }
@@ -37,9 +36,9 @@ function actionFacts(node: Node): string {
   const helpers = names(action.helpers);
   return [
     names(action.assignees),
-    helpers && `with ${helpers}`,
-    action.due && `due ${formatDate(action.due, 'long')}`,
-    action.status !== 'open' && inSentence(stateWords(action)),
+    helpers && t('common.with', { names: helpers }),
+    action.due && t('editor.fact.due', { date: formatDate(action.due, 'long') }),
+    action.status !== 'open' && statusFact(action),
   ]
     .filter(Boolean)
     .join(', ');

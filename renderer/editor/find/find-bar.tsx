@@ -12,6 +12,7 @@ import {
   useState,
 } from 'react';
 import { flushSync } from 'react-dom';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { announce } from '../../ui/live-region.tsx';
@@ -42,10 +43,11 @@ export interface FindBarProps {
   readonly onEnd: () => void;
 }
 
+// i18n-ignore: the signs are icons
 const OPTIONS = [
-  { id: 'matchCase', label: 'Match case', sign: 'Aa' },
-  { id: 'wholeWord', label: 'Whole words', sign: <u>ab</u> },
-  { id: 'matchAccents', label: 'Match accents', sign: 'é' },
+  { id: 'matchCase', label: 'editor.find.matchCase', sign: 'Aa' },
+  { id: 'wholeWord', label: 'editor.find.wholeWords', sign: <u>ab</u> },
+  { id: 'matchAccents', label: 'editor.find.matchAccents', sign: 'é' },
 ] as const;
 
 export function FindBar(props: FindBarProps) {
@@ -87,11 +89,11 @@ export function FindBar(props: FindBarProps) {
     event.stopPropagation();
   };
   return (
-    <search ref={bar} aria-label="Find in this meeting" className={styles.bar} onKeyDown={onKeyDown}>
+    <search ref={bar} aria-label={t('editor.find.title')} className={styles.bar} onKeyDown={onKeyDown}>
       <div className={styles.row}>
         <IconButton
           size="sm"
-          label={replacing ? 'Find only' : 'Replace'}
+          label={replacing ? t('editor.find.findOnly') : t('editor.find.replace')}
           shortcut={KEYS.replace}
           icon={replacing ? <ChevronDown size={16} /> : <ChevronRight size={16} />}
           aria-expanded={replacing}
@@ -99,9 +101,9 @@ export function FindBar(props: FindBarProps) {
         />
         <div className={styles.field}>
           <TextField
-            label="Find"
+            label={t('editor.find.find')}
             hideLabel
-            placeholder="Find"
+            placeholder={t('editor.find.find')}
             value={query.words}
             onChange={(words) => setQuery({ ...query, words })}
             onKeyDown={(event) => {
@@ -110,18 +112,20 @@ export function FindBar(props: FindBarProps) {
               step(event.shiftKey ? -1 : 1);
             }}
           />
-          <output className={styles.count}>{find && `${at + 1} of ${hits.length}`}</output>
+          <output className={styles.count}>
+            {find && t('common.partOf', { part: at + 1, total: hits.length })}
+          </output>
         </div>
         <IconButton
           size="sm"
-          label="Previous"
+          label={t('editor.find.previous')}
           shortcut="Shift ↵"
           icon={<ChevronUp size={16} />}
           onPress={() => step(-1)}
         />
         <IconButton
           size="sm"
-          label="Next"
+          label={t('editor.find.next')}
           shortcut="↵"
           icon={<ChevronDown size={16} />}
           onPress={() => step(1)}
@@ -130,9 +134,9 @@ export function FindBar(props: FindBarProps) {
           <button
             key={id}
             type="button"
-            aria-label={label}
+            aria-label={t(label)}
             aria-pressed={query[id]}
-            title={label}
+            title={t(label)}
             className={styles.option}
             onClick={() => setQuery({ ...query, [id]: !query[id] })}
           >
@@ -143,7 +147,7 @@ export function FindBar(props: FindBarProps) {
         <IconButton
           size="sm"
           className={styles.close}
-          label="Close"
+          label={t('common.close')}
           shortcut="Esc"
           icon={<X size={16} />}
           onPress={close}
@@ -166,12 +170,12 @@ function Elsewhere(props: {
     .map((each) => (each.id === item ? { ...each, count: here } : each))
     .filter((each) => each.count > 0);
   const all = found.reduce((sum, each) => sum + each.count, 0);
-  if (all === 0) return <span className={styles.none}>Not in this meeting</span>;
+  if (all === 0) return <span className={styles.none}>{t('editor.find.none')}</span>;
   return (
     <MenuButton
       size="sm"
       variant="quiet"
-      label={`${all} in ${found.length === 1 ? '1 item' : `${found.length} items`}`}
+      label={t('editor.find.total', { matches: all, items: found.length })}
       items={found.map(({ id, title, count }) => ({
         id,
         label: title,
@@ -191,7 +195,9 @@ function ReplaceRow(props: {
   const [words, setWords] = useState('');
   const replace = (which: readonly Range[]) => {
     const replaced = replaceHits(which, words);
-    announce(replaced === 0 ? 'Nothing here to replace.' : `${replaced} replaced.`);
+    announce(
+      replaced === 0 ? t('editor.find.nothingToReplace') : t('editor.find.replaced', { count: replaced }),
+    );
     // What cannot be changed here is passed over.
     if (replaced === 0) onNext();
   };
@@ -201,9 +207,9 @@ function ReplaceRow(props: {
     <div className={cx(styles.row, styles.indent)}>
       <div className={styles.field}>
         <TextField
-          label="Replace with"
+          label={t('editor.find.replaceWith')}
           hideLabel
-          placeholder="Replace with"
+          placeholder={t('editor.find.replaceWith')}
           value={words}
           onChange={setWords}
           onKeyDown={(event) => {
@@ -214,10 +220,10 @@ function ReplaceRow(props: {
         />
       </div>
       <Button size="sm" onPress={one}>
-        Replace
+        {t('editor.find.replace')}
       </Button>
       <Button size="sm" onPress={() => replace(hits)}>
-        {count > 1 ? `Replace all ${count} here` : 'Replace all here'}
+        {count > 1 ? t('editor.find.replaceCount', { count }) : t('editor.find.replaceAll')}
       </Button>
     </div>
   );

@@ -3,6 +3,7 @@
 import type { Editor } from '@tiptap/core';
 import { TextSelection } from '@tiptap/pm/state';
 import type { NewId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { announce } from '../../ui/live-region.tsx';
 import { fresh } from '../paste.ts';
 import { asOneStep } from '../undo.ts';
@@ -20,7 +21,7 @@ export function duplicateLines({ state, view }: Editor, newId: NewId): void {
   asOneStep(state, () =>
     view.dispatch(tr.setSelection(TextSelection.create(tr.doc, anchor + by, head + by)).scrollIntoView()),
   );
-  announce('Duplicated.');
+  announce(t('editor.line.duplicated'));
 }
 
 export function deleteLines({ state, view }: Editor): void {
@@ -28,5 +29,5 @@ export function deleteLines({ state, view }: Editor): void {
   const lines = linesAt($from, $to);
   if (!lines) return;
   asOneStep(state, () => view.dispatch(state.tr.deleteRange(lines.from, lines.to).scrollIntoView()));
-  announce('Deleted. Undo brings it back.');
+  announce(t('editor.line.deleted'));
 }

@@ -5,6 +5,7 @@ import { Selection } from '@tiptap/pm/state';
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { Popover } from 'react-aria-components/Popover';
 import type { NewId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { GripDots } from '../../ui/dots-icons.tsx';
 import list from '../../ui/list-box.module.css';
 import { type MenuEntry, MenuList } from '../../ui/menu.tsx';
@@ -46,21 +47,31 @@ export function LineHandle(props: {
     run();
   };
   const entries: readonly MenuEntry[] = [
-    { id: 'up', label: 'Move up', shortcut: 'Alt Shift Up', onAction: act(() => moveLines(editor, -1)) },
-    { id: 'down', label: 'Move down', shortcut: 'Alt Shift Down', onAction: act(() => moveLines(editor, 1)) },
+    {
+      id: 'up',
+      label: t('common.moveUp'),
+      shortcut: 'Alt Shift Up',
+      onAction: act(() => moveLines(editor, -1)),
+    },
+    {
+      id: 'down',
+      label: t('common.moveDown'),
+      shortcut: 'Alt Shift Down',
+      onAction: act(() => moveLines(editor, 1)),
+    },
     ...LINE_FORMS.map(({ id, label, make }, index) => ({
       id,
-      label,
+      label: t(label),
       separated: index === 0,
       onAction: act(() => make(editor.chain()).run()),
     })),
     {
       id: 'duplicate',
-      label: 'Duplicate',
+      label: t('common.duplicate'),
       separated: true,
       onAction: act(() => duplicateLines(editor, props.newId)),
     },
-    { id: 'delete', label: 'Delete', danger: true, onAction: act(() => deleteLines(editor)) },
+    { id: 'delete', label: t('common.delete'), danger: true, onAction: act(() => deleteLines(editor)) },
   ];
 
   return (
@@ -69,10 +80,10 @@ export function LineHandle(props: {
         ref={handle}
         type="button"
         className={styles.handle}
-        aria-label="Line: move, turn into, delete"
+        aria-label={t('editor.line.options')}
         aria-haspopup="menu"
         aria-expanded={isOpen}
-        title="Drag to move the line, press for more"
+        title={t('editor.line.handleHint')}
         // The caret stays in the text.
         onMouseDown={(event) => event.preventDefault()}
         onClick={(event) => {
@@ -90,7 +101,7 @@ export function LineHandle(props: {
         placement="bottom start"
         className={list.popover ?? ''}
       >
-        <MenuList label="Line" items={entries} autoFocus="first" />
+        <MenuList label={t('editor.line.menu')} items={entries} autoFocus="first" />
       </Popover>
     </>
   );

@@ -3,6 +3,7 @@
 
 import { type Editor, Extension } from '@tiptap/core';
 import { NodeSelection, TextSelection } from '@tiptap/pm/state';
+import { t } from '../../../shared/i18n/translate.ts';
 import { announce } from '../../ui/live-region.tsx';
 import { setMoved } from '../binding/sync-state.ts';
 import { asOneStep } from '../undo.ts';
@@ -26,7 +27,9 @@ export function moveLines(editor: Editor, side: Side): boolean {
   const branch = selectedBranch(editor);
   const place = nextPlace(branch, side);
   if (place) putLines(editor, branch, place);
-  announce(place ? whereWords(editor, side) : `Already the ${side < 0 ? 'first' : 'last'} line.`);
+  announce(
+    place ? whereWords(editor, side) : t(side < 0 ? 'editor.line.alreadyFirst' : 'editor.line.alreadyLast'),
+  );
   return true;
 }
 
@@ -67,5 +70,8 @@ function whereWords({ state }: Editor, side: Side): string {
   };
   if (lines && side < 0) read(lines.to, state.doc.content.size);
   else if (lines) read(0, lines.from);
-  return `Moved ${side < 0 ? 'up, above' : 'down, below'} ${words || 'an empty line'}.`;
+  return t(side < 0 ? 'editor.line.movedUp' : 'editor.line.movedDown', {
+    text: words,
+    isEmpty: words === '',
+  });
 }

@@ -1,6 +1,7 @@
 import { Node } from '@tiptap/core';
 import type { ActionHost } from './action-view.ts';
 import { actionView } from './action-view.ts';
+import { dateWords } from './action-words.ts';
 import { dateAttribute, idsAttribute, statusAttribute, textAttribute } from './attributes.ts';
 
 /** An action item: what is to be done, then dated progress notes. `host` is what its view may ask of the outside. */
@@ -33,5 +34,9 @@ export const ProgressNote = Node.create({
   defining: true,
   addAttributes: () => ({ date: dateAttribute('date'), by: textAttribute('by', null) }),
   parseHTML: () => [{ tag: 'div[data-progress-note]' }],
-  renderHTML: ({ HTMLAttributes }) => ['div', { 'data-progress-note': '', ...HTMLAttributes }, 0],
+  renderHTML: ({ HTMLAttributes, node: { attrs } }) => [
+    'div',
+    { 'data-progress-note': '', ...HTMLAttributes, 'data-shown-date': attrs.date && dateWords(attrs.date) },
+    0,
+  ],
 });

@@ -6,6 +6,7 @@ import type { Node } from '@tiptap/pm/model';
 import type { NodeView } from '@tiptap/pm/view';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import styles from '../editor.module.css';
 import { describeAction, readAction } from './action-words.ts';
 import { button, element, isOutside, leaveByEscape } from './parts.ts';
@@ -58,19 +59,17 @@ export function actionView(host: ActionHost, { editor, node, getPos }: ViewProps
     dom.dataset.status = action.status;
     dom.setAttribute('aria-label', words.name);
     tick.setAttribute('aria-checked', String(action.status === 'done'));
-    tick.setAttribute('aria-label', 'Done');
+    tick.setAttribute('aria-label', t('common.status.done'));
     tick.disabled = !editor.isEditable || later !== null;
     who.replaceChildren(...whoParts(words));
-    details.textContent = later ? 'Carried over' : (words.chip ?? 'Who, when');
+    details.textContent = later ? t('editor.action.carriedOver') : (words.chip ?? t('editor.action.assign'));
     details.dataset.tone = words.tone;
     details.toggleAttribute('data-empty', words.chip === null);
-    details.title = later ? `Carried over to ${later.title}` : `Who, when and state: ${words.details}`;
+    details.title = later
+      ? t('editor.action.carriedOverTo', { title: later.title })
+      : t('editor.action.edit', { details: words.details });
     // Voice control finds a button by the text that it shows.
-    const label = details.textContent;
-    details.setAttribute(
-      'aria-label',
-      details.title.startsWith(label) ? details.title : `${details.title}. ${label}`,
-    );
+    details.setAttribute('aria-label', later ? details.title : `${details.title}. ${details.textContent}`);
     details.setAttribute('aria-haspopup', later ? 'false' : 'dialog');
     details.disabled = !editor.isEditable;
   };
@@ -129,6 +128,9 @@ function whoParts(words: {
   const names = element('bdi', undefined);
   const first = element('b', undefined);
   first.textContent = assignees;
-  names.append(first, `${assignees && helpers ? ', ' : ''}${helpers && `with ${helpers}`}`);
+  names.append(
+    first,
+    `${assignees && helpers ? ', ' : ''}${helpers && t('common.with', { names: helpers })}`,
+  );
   return [names, ': '];
 }

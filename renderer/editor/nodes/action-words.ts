@@ -5,6 +5,7 @@ import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { canonicalIds, findPerson } from '../../../shared/domain/people/aliases.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { ActionItemNode, ActionStatus } from '../../../shared/text/rich-text.ts';
 import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 
@@ -20,14 +21,6 @@ export interface ActionWords {
   readonly tone: 'neutral' | 'accent' | 'ok' | 'warn';
   readonly details: string;
 }
-
-export const STATUS_WORDS: Readonly<Record<ActionStatus, string>> = {
-  open: 'Open',
-  'in-progress': 'In progress',
-  done: 'Done',
-  deferred: 'Deferred',
-  cancelled: 'Cancelled',
-};
 
 const TONES: Readonly<Record<ActionStatus, ActionWords['tone']>> = {
   open: 'neutral',
@@ -46,51 +39,46 @@ export function describeAction(action: ActionAttrs, people: readonly Person[]): 
   const assignees = names(action.assignees, people);
   const helpers = names(action.helpers, people);
   const due = action.due === null ? '' : dateWords(action.due);
-  const state = stateWords(action);
   const details = [
-    assignees || 'nobody assigned',
-    helpers && `with ${helpers}`,
-    due && `due ${due}`,
-    inSentence(state),
+    assignees || t('editor.fact.unassigned'),
+    helpers && t('common.with', { names: helpers }),
+    due && t('editor.fact.due', { date: due }),
+    statusFact(action),
   ]
     .filter(Boolean)
     .join(', ');
   return {
-    name: `Action item, ${details}`,
+    name: t('editor.action.name', { details }),
     assignees,
     helpers,
-    chip: chipOf(action, state, due, assignees),
+    chip: chipOf(action, due, assignees),
     tone: TONES[action.status] ?? 'neutral',
     details,
   };
 }
 
-function chipOf(action: ActionAttrs, state: string, due: string, assignees: string): string | null {
-  if (action.status === 'in-progress' && due) return `${state}, ${due}`;
+function chipOf(action: ActionAttrs, due: string, assignees: string): string | null {
+  if (action.status === 'in-progress' && due) return `${t('common.status.in-progress')}, ${due}`;
   // To which meeting it is deferred can be long: that is in the details.
-  if (action.status !== 'open') return STATUS_WORDS[action.status];
+  if (action.status !== 'open') return t(`common.status.${action.status}`);
   // What is missing is said only where something is there.
-  if (due) return assignees ? due : `Nobody, ${due}`;
-  return assignees ? 'No date' : null;
+  if (due) return assignees ? due : t('editor.action.unassigned', { date: due });
+  return assignees ? t('editor.action.noDate') : null;
 }
 
-/** "Deferred to Summer review". */
-export function stateWords(action: ActionAttrs): string {
-  const word = STATUS_WORDS[action.status] ?? action.status;
-  return action.status === 'deferred' && action.deferredTo ? `${word} to ${action.deferredTo}` : word;
-}
-
-/** "deferred to Summer review" */
-export function inSentence(state: string): string {
-  return state.charAt(0).toLowerCase() + state.slice(1);
+/** The status within a list of facts: "deferred to Summer review". */
+export function statusFact({ status, deferredTo }: ActionAttrs): string {
+  return status === 'deferred' && deferredTo
+    ? t('editor.fact.deferredTo', { title: deferredTo })
+    : t(`editor.fact.status.${status}`);
 }
 
 function names(ids: ActionAttrs['assignees'], people: readonly Person[]): string {
   return canonicalIds(people, ids)
-    .map((id) => findPerson(people, id)?.name ?? 'somebody no longer listed')
+    .map((id) => findPerson(people, id)?.name ?? t('editor.action.removedPerson'))
     .join(', ');
 }
 
-function dateWords(date: CalendarDate): string {
+export function dateWords(date: CalendarDate): string {
   return isCalendarDate(date) ? formatDate(date, 'short') : String(date);
 }

@@ -1,4 +1,5 @@
 import { Node } from '@tiptap/core';
+import { t } from '../../../shared/i18n/translate.ts';
 import { textAttribute } from './attributes.ts';
 
 /** A decision: one line of the text. Its look and its name for screen readers are plain attributes, no view is needed. */
@@ -11,7 +12,13 @@ export const Decision = Node.create({
   parseHTML: () => [{ tag: 'div[data-decision]' }],
   renderHTML: ({ HTMLAttributes }) => [
     'div',
-    { 'data-decision': '', dir: 'auto', role: 'group', 'aria-label': 'Decision', ...HTMLAttributes },
+    {
+      'data-decision': '',
+      dir: 'auto',
+      role: 'group',
+      'aria-label': t('editor.kind.decision'),
+      ...HTMLAttributes,
+    },
     0,
   ],
 });

@@ -6,6 +6,7 @@ import type { Node } from '@tiptap/pm/model';
 import type { NodeView } from '@tiptap/pm/view';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { NO_IMAGE, type TextImage, type TextImages } from '../../ui/text-images.tsx';
 import styles from './image.module.css';
 import { button, element, leaveByEscape } from './parts.ts';
@@ -35,11 +36,11 @@ export function imageView(images: TextImages, { editor, node, getPos }: ViewProp
   const alt = element('input', styles.alt);
   dom.contentEditable = 'false';
   dom.setAttribute('role', 'group');
-  open.textContent = 'Show larger';
-  fetch.textContent = 'Fetch';
+  open.textContent = t('editor.image.enlarge');
+  fetch.textContent = t('common.download');
   alt.type = 'text';
-  alt.placeholder = 'What is to be seen on it';
-  alt.setAttribute('aria-label', 'Description of the image');
+  alt.placeholder = t('editor.image.describe');
+  alt.setAttribute('aria-label', t('editor.image.description'));
   alt.hidden = true;
   missing.append(words, fetch);
 
@@ -67,9 +68,12 @@ export function imageView(images: TextImages, { editor, node, getPos }: ViewProp
     if (isHere && img.src !== known.url) img.src = known.url;
     img.alt = attrs.alt;
     words.textContent = attrs.alt ? `${attrs.alt} (${known.words})` : known.words;
-    describe.textContent = attrs.alt || 'Describe it';
-    describe.setAttribute('aria-label', `Description: ${attrs.alt || 'none'}`);
-    dom.setAttribute('aria-label', `Image: ${attrs.alt || known.words}`);
+    describe.textContent = attrs.alt || t('editor.image.addDescription');
+    describe.setAttribute(
+      'aria-label',
+      attrs.alt ? t('editor.image.described', { text: attrs.alt }) : t('editor.image.addDescription'),
+    );
+    dom.setAttribute('aria-label', t('editor.image.name', { text: attrs.alt || known.words }));
     width.show(attrs.width);
   };
   const watch = (): Dispose => {

@@ -3,21 +3,16 @@
 import type { Editor } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import type { NodeView } from '@tiptap/pm/view';
-import { LINE_KINDS, remarkState, settledWord } from '../../../shared/text/line-kinds.ts';
-import type { RemarkKind, RemarkNode } from '../../../shared/text/rich-text.ts';
+import { needsFollowUp, remarkState } from '../../../shared/text/line-kinds.ts';
+import type { RemarkNode } from '../../../shared/text/rich-text.ts';
 import { REMARK_ICONS } from '../../ui/line-icons.ts';
+import { remarkLabel, settledLabel } from '../../ui/line-labels.ts';
 import styles from '../editor.module.css';
 import { button, element, isOutside, leaveByEscape } from './parts.ts';
 
 /** The editor is only mounted on texts whose attributes were checked. */
 export function readRemark(node: Node): RemarkNode['attrs'] {
   return node.attrs as RemarkNode['attrs'];
-}
-
-/** What its tick says: "Answered", "Taken up"; '' for information. */
-export function settleWord(kind: RemarkKind): string {
-  const settled = settledWord(kind);
-  return `${settled.charAt(0).toUpperCase()}${settled.slice(1)}`;
 }
 
 interface ViewProps {
@@ -28,9 +23,8 @@ interface ViewProps {
 
 export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
   const { kind } = readRemark(node);
-  const words = LINE_KINDS[kind];
   const dom = element('div', styles.remark);
-  const mark = words.followUp === null ? element('span', styles.mark) : button(styles.mark);
+  const mark = needsFollowUp(kind) ? button(styles.mark) : element('span', styles.mark);
   const body = element('div', undefined);
   const head = element('span', styles.kind);
   const name = element('bdi', undefined);
@@ -48,7 +42,7 @@ export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
   let current = node;
   const show = () => {
     const state = remarkState(readRemark(current));
-    const label = state === '' ? words.name : `${words.name}, ${state}`;
+    const label = remarkLabel(readRemark(current));
     dom.setAttribute('aria-label', label);
     dom.toggleAttribute('data-settled', state !== '');
     name.textContent = label;
@@ -57,7 +51,7 @@ export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
     mark.disabled = !editor.isEditable;
   };
   if (mark instanceof HTMLButtonElement) {
-    const settle = settleWord(kind);
+    const settle = settledLabel(kind);
     mark.setAttribute('role', 'checkbox');
     mark.setAttribute('aria-label', settle);
     mark.title = settle;

@@ -1,5 +1,6 @@
 // The edge of an image by which it is made wider and narrower: by the pointer, or by the arrows as a slider.
 
+import { t } from '../../../shared/i18n/translate.ts';
 import styles from './image.module.css';
 
 /** Percent of the text's width. */
@@ -16,7 +17,7 @@ export function widthHandle(figure: HTMLElement, onWidth: (width: number | null)
   handle.className = styles.handle ?? '';
   handle.tabIndex = 0;
   handle.setAttribute('role', 'slider');
-  handle.setAttribute('aria-label', 'Width of the image');
+  handle.setAttribute('aria-label', t('editor.image.width'));
   handle.setAttribute('aria-valuemin', String(LEAST));
   handle.setAttribute('aria-valuemax', String(MOST));
 
@@ -25,7 +26,10 @@ export function widthHandle(figure: HTMLElement, onWidth: (width: number | null)
   const show = (width: number | null) => {
     figure.style.width = width === null ? '' : `${width}%`;
     handle.setAttribute('aria-valuenow', String(width ?? MOST));
-    handle.setAttribute('aria-valuetext', width === null ? 'Its own size' : `${width} % of the text`);
+    handle.setAttribute(
+      'aria-valuetext',
+      width === null ? t('editor.image.originalSize') : t('editor.image.percent', { width }),
+    );
   };
 
   handle.addEventListener('pointerdown', (event) => {

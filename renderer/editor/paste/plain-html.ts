@@ -7,6 +7,7 @@ import { evenTables } from './even-tables.ts';
 import { tasksAsActions } from './tasks.ts';
 import { wordLists } from './word-lists.ts';
 
+// i18n-ignore: a selector
 const GONE =
   'script, style, template, noscript, img, picture, video, audio, canvas, svg, object, embed, iframe, br.Apple-interchange-newline';
 

@@ -70,6 +70,7 @@ function firstText(line: Element): Text | null {
   return null;
 }
 
+// i18n-ignore: a selector
 const BLOCKS = 'ul, ol, table, pre, blockquote, hr, [data-action-item]';
 
 /** Its words as a line of their own; what is nested below it follows. */

@@ -2,6 +2,8 @@
 
 import { namesOf } from '../../../shared/doc/changes-between.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { keyOf } from '../../../shared/text/crdt/char-ids.ts';
 import {
   type Conflict,
@@ -49,10 +51,10 @@ export interface Finding {
 
 type NameOf = (client: number) => string;
 
-const TITLES: Readonly<Record<Conflict['kind'], string>> = {
-  'same-words': 'Conflicting edits to the same words',
-  'deleted-line': 'This line was edited and deleted at the same time',
-  'old-app': 'This line was edited here, and moved or deleted in an older Quorum',
+const TITLES: Readonly<Record<Conflict['kind'], MessageKey>> = {
+  'same-words': 'editor.review.sameWords',
+  'deleted-line': 'editor.review.deletedLine',
+  'old-app': 'editor.review.oldApp',
 };
 
 export function findFindings(text: SharedText): Finding[] {
@@ -60,7 +62,9 @@ export function findFindings(text: SharedText): Finding[] {
   const { lines } = index.layout();
   const writers = readWriters(index.doc);
   const nameOf: NameOf = (client) =>
-    client === DELETED_BY_OLD_APP ? 'Older Quorum' : (namesOf([client], writers)[0] ?? 'Someone');
+    client === DELETED_BY_OLD_APP
+      ? t('editor.review.olderQuorum')
+      : (namesOf([client], writers)[0] ?? t('common.somebody'));
   const conflicts = lines.flatMap((line, at) =>
     conflictsIn(index.doc, line).map((conflict) => ({
       ...ofConflict(text, line, conflict, nameOf),
@@ -94,14 +98,14 @@ function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: Na
   });
   return {
     key: conflict.key,
-    title: TITLES[conflict.kind],
+    title: t(TITLES[conflict.kind]),
     isConflict: true,
     versions: conflict.readings.map((reading) => ({
       name: nameOf(reading.client),
       parts: [before, textOf(reading.chars), after],
-      choice: choose('Use this version', reading),
+      choice: choose(t('editor.review.use'), reading),
     })),
-    choices: conflict.kind === 'old-app' ? [] : [choose('Keep as shown', null)],
+    choices: conflict.kind === 'old-app' ? [] : [choose(t('editor.review.keep'), null)],
   };
 }
 
@@ -111,16 +115,16 @@ function ofDuplicate(duplicate: Duplicate, nameOf: NameOf): Omit<Finding, 'line'
     key: lines.map(({ line }) => line.segments[0]?.id).join(),
     title:
       lines[0].line.fields.type === 'decision'
-        ? 'These decisions look the same'
-        : 'These action items look the same',
+        ? t('editor.review.sameDecisions')
+        : t('editor.review.sameActions'),
     isConflict: false,
     versions: lines.map(({ line, client }) => ({
       name: nameOf(client),
       parts: [textOf(line.spans), '', ''],
     })),
     choices: [
-      { label: 'Combine', apply: () => combineLines(duplicate) },
-      { label: 'Keep both', apply: () => keepBothLines(duplicate) },
+      { label: t('editor.review.combine'), apply: () => combineLines(duplicate) },
+      { label: t('editor.review.keepBoth'), apply: () => keepBothLines(duplicate) },
     ],
   };
 }

@@ -3,6 +3,7 @@
 import { type Editor, Extension } from '@tiptap/core';
 import { Plugin, PluginKey } from '@tiptap/pm/state';
 import { Decoration, DecorationSet } from '@tiptap/pm/view';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { Layout } from '../../../shared/text/crdt/model.ts';
 import { findLine } from '../binding/shown.ts';
 import styles from './review.module.css';
@@ -24,7 +25,7 @@ export const ReviewMarks = Extension.create({
 });
 
 export function markLines({ state, view }: Editor, layout: Layout, lines: readonly number[]): void {
-  const attrs = { class: styles.marked ?? '', title: 'Conflicting edits. Choose a version below the text.' };
+  const attrs = { class: styles.marked ?? '', title: t('editor.review.hint') };
   const marks = [...new Set(lines)].flatMap((line) => {
     const found = findLine({ layout, doc: state.doc }, line);
     return found ? Decoration.node(found.pos, found.pos + found.node.nodeSize, attrs) : [];

@@ -3,6 +3,7 @@
 import type { Editor } from '@tiptap/core';
 import { type ReactNode, useEffect, useState } from 'react';
 import { writersOf } from '../../../shared/doc/schema.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { Button } from '../../ui/button.tsx';
@@ -27,7 +28,7 @@ export function Review({ editor, text }: { readonly editor: Editor; readonly tex
     if (!choice) return;
     asOneStep(editor.state, () => text.doc?.transact(choice.apply, syncKey));
     editor.view.focus();
-    announce('Resolved.');
+    announce(t('editor.review.resolved'));
   };
   const showLine = (finding: Finding | undefined): void => {
     const shown = { layout: layoutOf(text), doc: editor.state.doc };
@@ -44,7 +45,7 @@ export function Review({ editor, text }: { readonly editor: Editor; readonly tex
             {parts[0]}
             {parts[1] && <mark>{parts[1]}</mark>}
             {parts[2]}
-            {parts.join('') === '' && <i>Line deleted</i>}
+            {parts.join('') === '' && <i>{t('editor.review.lineDeleted')}</i>}
           </span>
           {choice && (
             <Button
@@ -64,7 +65,7 @@ export function Review({ editor, text }: { readonly editor: Editor; readonly tex
           </Button>
         ))}
         <Button size="sm" variant="quiet" onPress={() => showLine(current(finding))}>
-          Go to line
+          {t('editor.review.goToLine')}
         </Button>
       </div>
     </fieldset>
@@ -83,7 +84,7 @@ function useFindings(editor: Editor, text: SharedText): readonly Finding[] {
       const lines = found.filter(({ isConflict }) => isConflict).map(({ line }) => line);
       if (editor.view.composing) soon();
       else markLines(editor, layoutOf(text), lines);
-      if (lines.length > known) announce('Conflicting edits. Choose a version below the text.');
+      if (lines.length > known) announce(t('editor.review.hint'));
       known = lines.length;
       setFindings((old) => (old.length + found.length === 0 ? old : found));
     };

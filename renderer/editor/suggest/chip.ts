@@ -3,6 +3,7 @@
 
 import type { EditorView } from '@tiptap/pm/view';
 import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { keyNames } from '../../ui/kbd.tsx';
 import { announce } from '../../ui/live-region.tsx';
 import { lineAt } from '../line-nodes.ts';
@@ -21,12 +22,12 @@ const GAP = 12;
 function wordsOf({ kind, due, today }: Offer): { readonly name: string; readonly act: string } {
   switch (kind) {
     case 'decision':
-      return { name: 'Decision', act: 'Make this line a decision' };
+      return { name: t('editor.kind.decision'), act: t('editor.suggest.decision') };
     case 'actionItem':
-      return { name: 'Action item', act: 'Make this line an action item' };
+      return { name: t('editor.kind.actionItem'), act: t('editor.suggest.actionItem') };
     case 'due': {
       const date = due ? formatNearDate(due, today) : '';
-      return { name: `Due ${date}`, act: `Make this action item due ${date}` };
+      return { name: t('editor.action.dueOn', { date }), act: t('editor.suggest.due', { date }) };
     }
   }
 }
@@ -42,7 +43,7 @@ export function createChip(view: EditorView, settle: (take: boolean) => void): C
   const drop = dom.appendChild(button(() => settle(false)));
   drop.className = styles.drop ?? '';
   drop.textContent = '×';
-  drop.setAttribute('aria-label', 'No, leave the line as it is');
+  drop.setAttribute('aria-label', t('editor.suggest.dismiss'));
   let shown: Offer | null = null;
 
   const place = () => {
@@ -74,7 +75,8 @@ export function createChip(view: EditorView, settle: (take: boolean) => void): C
       take.title = `${act}  ${keyNames('Alt Enter')}`;
       take.setAttribute('aria-label', take.title);
       // Once, and not with every letter that follows.
-      if (shown?.kind !== offer.kind) announce(`${name}? ${keyNames('Alt Enter')}.`);
+      if (shown?.kind !== offer.kind)
+        announce(t('editor.suggest.announce', { name, keys: keyNames('Alt Enter') }));
       shown = offer;
       place();
     },

@@ -9,7 +9,7 @@ export function acrossCells(): Plugin {
   return new Plugin({
     props: {
       handleKeyDown: (view, event) => {
-        if (!['Backspace', 'Delete'].includes(event.key)) return false;
+        if (event.key !== 'Backspace' && event.key !== 'Delete') return false;
         catchUp(view);
         return clear(view);
       },

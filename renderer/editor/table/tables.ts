@@ -2,6 +2,7 @@
 
 import { type Editor, Extension } from '@tiptap/core';
 import { TextSelection, type Transaction } from '@tiptap/pm/state';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { takeOut } from '../take-out.ts';
 import { acrossCells } from './across-cells.ts';
 import * as change from './change-table.ts';
@@ -63,25 +64,27 @@ export const Tables = Extension.create({
 
 export interface TableAct {
   readonly id: string;
-  readonly label: string;
+  readonly label: MessageKey;
   readonly run: (editor: Editor) => void;
 }
 
 /** What can be done to the table that the caret is in. */
 export const TABLE_ACTS: readonly TableAct[] = [
-  act('Row below', (tr, place) => change.addRow(tr, place, place.row + 1)),
-  act('Row above', (tr, place) => change.addRow(tr, place, place.row)),
-  act('Column right', (tr, place) => change.addColumn(tr, place, place.column + 1)),
-  act('Column left', (tr, place) => change.addColumn(tr, place, place.column)),
-  act('Header row', (tr, { pos, table }) => tr.setNodeAttribute(pos, 'header', !table.attrs.header)),
-  act('Delete row', change.removeRow),
-  act('Delete column', change.removeColumn),
-  act('Delete table', change.removeTable),
+  act('editor.table.row-below', (tr, place) => change.addRow(tr, place, place.row + 1)),
+  act('editor.table.row-above', (tr, place) => change.addRow(tr, place, place.row)),
+  act('editor.table.column-right', (tr, place) => change.addColumn(tr, place, place.column + 1)),
+  act('editor.table.column-left', (tr, place) => change.addColumn(tr, place, place.column)),
+  act('editor.table.header-row', (tr, { pos, table }) =>
+    tr.setNodeAttribute(pos, 'header', !table.attrs.header),
+  ),
+  act('editor.table.delete-row', change.removeRow),
+  act('editor.table.delete-column', change.removeColumn),
+  act('editor.table.delete-table', change.removeTable),
 ];
 
-function act(label: string, make: (tr: Transaction, place: CellPlace) => unknown): TableAct {
+function act(label: MessageKey, make: (tr: Transaction, place: CellPlace) => unknown): TableAct {
   return {
-    id: label.toLowerCase().replace(' ', '-'),
+    id: label.replace('editor.table.', ''),
     label,
     run: (editor) => {
       const { tr } = editor.state;

@@ -4,11 +4,14 @@ import type { Editor } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
 import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
+import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { ENGLISH, type MessageKey, type MessageValues } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { needsFollowUp } from '../../../shared/text/line-kinds.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { type Line, lineAt } from '../line-nodes.ts';
-import { STATUS_WORDS } from '../nodes/action-words.ts';
-import { readRemark, settleWord } from '../nodes/remark-view.ts';
+import { readRemark } from '../nodes/remark-view.ts';
 import { cellAt } from '../table/place.ts';
 import { TABLE_ACTS } from '../table/tables.ts';
 import { actionAt } from './action-at.ts';
@@ -21,6 +24,12 @@ export interface LineHost {
   readonly now: () => { readonly date: CalendarDate; readonly time: string };
 }
 
+/** A choice before it is translated. */
+interface Command extends Omit<Choice, 'label'> {
+  readonly label: MessageKey;
+  readonly values?: MessageValues;
+}
+
 export function lineChoices({ now }: LineHost, editor: Editor, typed: string): readonly Choice[] {
   if (/^\s/.test(typed)) return [];
   const { $from } = editor.state.selection;
@@ -28,48 +37,61 @@ export function lineChoices({ now }: LineHost, editor: Editor, typed: string): r
   if (!actionAt($from)) {
     const line = lineAt($from);
     // A note of progress is a part of its action item, and stays one.
-    const isOffered = ({ id }: Choice) => id !== line?.kind && !(id === 'table' && cellAt($from));
+    const isOffered = ({ id }: Command) => id !== line?.kind && !(id === 'table' && cellAt($from));
     const lines = line?.kind === 'actionItem' ? [] : LINES.filter(isOffered);
-    return [...settling(line), ...inTable($from), ...lines, IMAGE, timeNow(time)].filter(({ label }) =>
-      begins(label, typed),
-    );
+    const commands = [...settling(line), ...inTable($from), ...lines, IMAGE, timeNow(time)];
+    // Typing goes on in the line after these, however much of the name was typed.
+    return matching(commands, typed).map((choice) => ({ ...choice, isWhole: false }));
   }
   const due = typed === '' ? [addDays(date, 1), addDays(date, 7)] : [readDateWords(typed, date)];
   return [
     ...due.flatMap((day) => (day === null ? [] : { ...dueOn(day, date), isWhole: typed !== '' })),
-    ...STATES.filter(({ label }) => begins(label, typed)).map((state) => ({
-      ...state,
-      isWhole: state.label.toLowerCase() === typed.toLowerCase(),
-    })),
+    ...matching(STATES, typed),
   ];
 }
 
-function begins(label: string, typed: string): boolean {
-  return label.toLowerCase().startsWith(typed.toLowerCase());
+/** Commands whose name starts with `typed`, ignoring case and accents. English names work in every language, and rank last. */
+function matching(commands: readonly Command[], typed: string): readonly Choice[] {
+  // A space after a complete name closes the menu.
+  const query = foldName(typed) + (/\s*$/.exec(typed)?.[0] ?? '');
+  const found = new Map<string, Choice>();
+  for (const format of [t, ENGLISH.format]) {
+    for (const { label, values, ...command } of commands) {
+      const name = foldName(format(label, values));
+      if (name.startsWith(query) && !found.has(command.id))
+        found.set(command.id, { ...command, label: t(label, values), isWhole: name === query });
+    }
+  }
+  return [...found.values()];
 }
 
 function dueOn(due: CalendarDate, today: CalendarDate): Choice {
-  return { id: `due-${due}`, label: `Due ${formatNearDate(due, today)}`, hint: '', take: setAction({ due }) };
+  return {
+    id: `due-${due}`,
+    label: t('editor.action.dueOn', { date: formatNearDate(due, today) }),
+    hint: '',
+    take: setAction({ due }),
+  };
 }
 
 const STATES = (['in-progress', 'done', 'open', 'cancelled'] satisfies ActionStatus[]).map(
-  (status): Choice => ({
+  (status): Command => ({
     id: status,
-    label: STATUS_WORDS[status],
+    label: `common.status.${status}`,
     hint: '',
     take: setAction({ status, deferredTo: null }),
   }),
 );
 
 /** In a question or a parked topic: that it is settled, or open again. */
-function settling(line: Line | null): readonly Choice[] {
+function settling(line: Line | null): readonly Command[] {
   if (line?.node.type.name !== 'remark') return [];
   const { kind, settled } = readRemark(line.node);
-  if (settleWord(kind) === '') return [];
+  if (!needsFollowUp(kind)) return [];
   return [
     {
       id: 'settle',
-      label: settled ? 'Open again' : settleWord(kind),
+      label: settled ? 'editor.insert.reopen' : `editor.settle.${kind}`,
       hint: '',
       take: (editor, range) => {
         const tr = editor.state.tr.delete(range.from, range.to);
@@ -79,7 +101,7 @@ function settling(line: Line | null): readonly Choice[] {
   ];
 }
 
-function inTable($from: ResolvedPos): readonly Choice[] {
+function inTable($from: ResolvedPos): readonly Command[] {
   if (!cellAt($from)) return [];
   return TABLE_ACTS.map(({ id, label, run }) => ({
     id,
@@ -103,7 +125,7 @@ function setAction(attributes: Readonly<Record<string, string | null>>): Choice[
   };
 }
 
-const LINES: readonly Choice[] = LINE_FORMS.map(({ id, label, hint, make }) => ({
+const LINES: readonly Command[] = LINE_FORMS.map(({ id, label, hint, make }) => ({
   id,
   label,
   hint,
@@ -112,17 +134,18 @@ const LINES: readonly Choice[] = LINE_FORMS.map(({ id, label, hint, make }) => (
   },
 }));
 
-const IMAGE: Choice = {
+const IMAGE: Command = {
   id: 'image',
-  label: 'Image...',
+  label: 'editor.insert.image',
   hint: '',
   take: (editor, range) => editor.chain().focus().deleteRange(range).chooseImages().run(),
 };
 
-function timeNow(time: string): Choice {
+function timeNow(time: string): Command {
   return {
     id: 'time',
-    label: `Time, ${time}`,
+    label: 'editor.insert.time',
+    values: { time },
     hint: '',
     take: (editor, range) =>
       editor.chain().focus().insertContentAt(range, { type: 'text', text: time }).run(),

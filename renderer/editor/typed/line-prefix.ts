@@ -3,8 +3,10 @@
 import type { Editor } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
 import { Selection } from '@tiptap/pm/state';
+import { foldName } from '../../../shared/domain/people/person-search.ts';
 import { type LineKind, lineAt } from '../line-nodes.ts';
 
+// i18n-ignore: what is typed, without accents; every language works whatever the interface shows
 const LABELS: Readonly<Record<LineKind, readonly string[]>> = {
   actionItem: [
     'a',
@@ -15,14 +17,23 @@ const LABELS: Readonly<Record<LineKind, readonly string[]>> = {
     'to do',
     'task',
     'aufgabe',
-    'tâche',
+    'tache',
+    'a faire',
     'tarea',
-    'acción',
+    'accion',
   ],
-  decision: ['d', 'decision', 'beschluss', 'entscheidung', 'décision', 'decisión'],
-  information: ['i', 'info'],
+  decision: ['d', 'decision', 'beschluss', 'entscheidung', 'acuerdo'],
+  information: ['i', 'info', 'information', 'informacion'],
   question: ['q', 'question', 'frage', 'pregunta'],
-  topic: ['t', 'parked'],
+  topic: [
+    't',
+    'parked',
+    'parked topic',
+    'zuruckgestellt',
+    'zuruckgestelltes thema',
+    'sujet en attente',
+    'tema aplazado',
+  ],
 };
 
 export interface LinePrefix {
@@ -35,20 +46,23 @@ export function findPrefix($at: ResolvedPos, typed: string): LinePrefix | null {
   if (!/\s$/.test(typed) || $at.parent.type.name !== 'paragraph') return null;
   const text = ($at.parent.textBetween(0, $at.parentOffset, '', '\ufffc') + typed).toLowerCase();
   const checkbox = /^\[([ x])?\]\s$/.exec(text);
-  const label = checkbox ? 'todo' : /^(.{1,20}?)\s?:\s$/.exec(text)?.[1];
+  const label = checkbox ? 'todo' : /^(.{1,30}?)\s?:\s$/.exec(text)?.[1];
   if (label === undefined || (label === 'a' && isAnswer($at))) return null;
-  const kind = (Object.keys(LABELS) as LineKind[]).find((each) => LABELS[each].includes(label));
+  // "À :" heads a French email, so a single letter keeps its accent.
+  const word = label.length > 2 && label === label.trim() ? foldName(label) : label;
+  const kind = (Object.keys(LABELS) as LineKind[]).find((each) => LABELS[each].includes(word));
   if (!kind || lineAt($at)?.kind === kind) return null;
   return { kind, status: checkbox?.[1] === 'x' ? 'done' : 'open' };
 }
 
-/** Whether the nearest line above that has text is a question. */
+/** Whether the nearest line above that has text is a question ("F:" in German). */
 function isAnswer($at: ResolvedPos): boolean {
   let $above: ResolvedPos | undefined = $at;
   do $above = Selection.findFrom($at.doc.resolve($above.before()), -1, true)?.$from;
   while ($above?.parent.content.size === 0);
   return (
-    $above !== undefined && (lineAt($above)?.kind === 'question' || /^q:/i.test($above.parent.textContent))
+    $above !== undefined &&
+    (lineAt($above)?.kind === 'question' || /^[qf]\s?:/i.test($above.parent.textContent))
   );
 }
 

@@ -8,6 +8,7 @@ import type { Person } from '../../../shared/domain/meeting.ts';
 import { canonicalIds } from '../../../shared/domain/people/aliases.ts';
 import { BLANK_PERSON } from '../../../shared/domain/people/blank-person.ts';
 import { findByName, foldName, searchPeople } from '../../../shared/domain/people/person-search.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { readAction } from '../nodes/action-words.ts';
 import { type ActionLine, actionAt } from './action-at.ts';
 import type { Choice } from './choice.ts';
@@ -65,7 +66,7 @@ export function peopleChoices(host: PeopleHost, editor: Editor, typed: string): 
   return [
     {
       id: 'new-person',
-      label: `Add ${fresh}`,
+      label: t('editor.insert.person', { name: fresh }),
       hint: '',
       aside: true,
       take: (editor, range) => put(editor, range, host.addPerson(fresh), fresh),

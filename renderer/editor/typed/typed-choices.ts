@@ -3,6 +3,7 @@
 import { type Editor, Extension, InputRule, type Range } from '@tiptap/core';
 import { PluginKey, type Transaction } from '@tiptap/pm/state';
 import { Suggestion, type SuggestionProps } from '@tiptap/suggestion';
+import { t } from '../../../shared/i18n/translate.ts';
 import { isFromDocument } from '../binding/sync-state.ts';
 import { readAction } from '../nodes/action-words.ts';
 import { actionAt } from './action-at.ts';
@@ -39,8 +40,10 @@ export const TypedChoices = Extension.create<{ readonly host: TypedHost | null }
     const { host } = this.options;
     if (!host) return [];
     return [
-      choices(this.editor, host, '@', 'People', (typed) => peopleChoices(host, this.editor, typed)),
-      choices(this.editor, host, '/', 'Insert', (typed) => lineChoices(host, this.editor, typed)),
+      choices(this.editor, host, '@', t('common.people'), (typed) => peopleChoices(host, this.editor, typed)),
+      choices(this.editor, host, '/', t('editor.insert.title'), (typed) =>
+        lineChoices(host, this.editor, typed),
+      ),
     ];
   },
 });
@@ -58,7 +61,7 @@ function choices(
   label: string,
   find: (typed: string) => readonly Choice[],
 ) {
-  const pluginKey = new PluginKey<{ readonly active: boolean }>(`typed ${char}`);
+  const pluginKey = new PluginKey<{ readonly active: boolean }>(`typed-${char}`);
   /** A caret that is moved there opens nothing, nor does what others write; what is open stays so. */
   const isOwn = (transaction: Transaction) => transaction.docChanged && !isFromDocument(transaction);
   return Suggestion<Choice, Taken>({

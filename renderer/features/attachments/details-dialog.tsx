@@ -4,6 +4,7 @@ import { renameFile } from '../../../shared/domain/files/file-name.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -35,21 +36,26 @@ export function DetailsDialog({
   return (
     <Dialog title={file.name} size="sm" isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
       <form onSubmit={save} className={styles.form}>
-        <TextField label="Name" value={name} onChange={setName} autoFocus />
-        <TextField label="Label" value={label} onChange={setLabel} placeholder="Slides, draft 2" />
+        <TextField label={t('common.name')} value={name} onChange={setName} autoFocus />
+        <TextField
+          label={t('attachments.label')}
+          value={label}
+          onChange={setLabel}
+          placeholder={t('attachments.labelExample')}
+        />
         <Select
-          label="Belongs to"
+          label={t('attachments.attachedTo')}
           items={[
-            { id: MEETING, label: 'The whole meeting' },
+            { id: MEETING, label: t('attachments.wholeMeeting') },
             ...items.map((item) => ({ id: item.id as string, label: shownTitle(item) })),
           ]}
           value={place}
           onChange={setPlace}
         />
         <div className={styles.buttons}>
-          <Button onPress={onClose}>Cancel</Button>
+          <Button onPress={onClose}>{t('common.cancel')}</Button>
           <Button type="submit" variant="primary">
-            Save
+            {t('common.save')}
           </Button>
         </div>
       </form>

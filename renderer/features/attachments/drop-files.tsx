@@ -4,7 +4,9 @@
 
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import styles from './attachments.module.css';
 import { useAttach } from './use-attach.ts';
@@ -23,6 +25,7 @@ export function DropFiles() {
 
   /** `shown` is meant where the event is about nothing else. */
   const goalOf = (event: Event, data: DataTransfer | null, shown: Element | null = null): Goal | null => {
+    // i18n-ignore: a type of drag data
     if (readOnly || !data?.types.includes('Files')) return null;
     const at = event.target instanceof Element ? event.target.closest('[data-files-of]') : null;
     const element = at ?? shown;
@@ -77,14 +80,16 @@ export function DropFiles() {
   }, []);
 
   if (!over) return null;
-  const title = over.item && itemTitle(meeting.getState().days, over.item);
+  const item = over.item && findItem(meeting.getState().days, over.item)?.item;
   const place = over.element?.getBoundingClientRect();
   return (
     <div
       className={styles.drop}
       style={place && { left: place.left, top: place.top, width: place.width, height: place.height }}
     >
-      <span>Attach to {title ?? 'the meeting'}</span>
+      <span>
+        {item ? t('attachments.drop.item', { title: shownTitle(item) }) : t('attachments.drop.meeting')}
+      </span>
     </div>
   );
 }

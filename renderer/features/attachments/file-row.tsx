@@ -5,6 +5,7 @@ import { memo, useState } from 'react';
 import { Button as Press } from 'react-aria-components/Button';
 import { opensSafely, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useFileDesk } from '../../session/file-desk.tsx';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
@@ -38,7 +39,7 @@ export const FileRow = memo(function FileRow({ file }: { readonly file: Attachme
     previewOf(name) !== null &&
       sha256 !== null && {
         id: 'show',
-        label: 'Show',
+        label: t('attachments.preview.title'),
         icon: <Eye />,
         onAction: () => desk.open(file.id),
       },
@@ -46,27 +47,32 @@ export const FileRow = memo(function FileRow({ file }: { readonly file: Attachme
       isHere &&
       opensSafely(name) && {
         id: 'open',
-        label: 'Open in its program',
+        label: t('attachments.openInApp'),
         icon: <ExternalLink />,
         onAction: () => void acts.openOutside?.(file),
       },
-    isHere && { id: 'save', label: 'Save as...', icon: <Download />, onAction: () => void acts.save(file) },
+    isHere && {
+      id: 'save',
+      label: t('attachments.saveAs'),
+      icon: <Download />,
+      onAction: () => void acts.save(file),
+    },
     sha256 === null &&
       !readOnly && {
         id: 'give',
-        label: 'Give its file...',
+        label: t('attachments.addMissing'),
         icon: <FileUp />,
         onAction: () => void attach.given(file),
       },
     !readOnly && {
       id: 'details',
-      label: 'Rename, label or move...',
+      label: t('attachments.editDetails'),
       icon: <Pencil />,
       onAction: () => setEditing(true),
     },
     !readOnly && {
       id: 'remove',
-      label: 'Remove',
+      label: t('common.remove'),
       icon: <Trash />,
       danger: true,
       separated: true,
@@ -90,7 +96,12 @@ export const FileRow = memo(function FileRow({ file }: { readonly file: Attachme
       </span>
       <Where file={file} where={where} />
       {possible.length > 0 && (
-        <MenuButton label={`More for ${name}`} icon={<Ellipsis size={14} />} size="sm" items={possible} />
+        <MenuButton
+          label={t('attachments.options', { name })}
+          icon={<Ellipsis size={14} />}
+          size="sm"
+          items={possible}
+        />
       )}
       {isEditing && <DetailsDialog file={file} onClose={() => setEditing(false)} />}
     </li>

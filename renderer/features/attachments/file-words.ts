@@ -3,6 +3,7 @@
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { formatSize } from '../../../shared/domain/files/file-kinds.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { FileState } from '../../session/files.ts';
 
 /** "Slides · 2.3 MB · Mara Okafor · 11 March 2026", without what is not known. */
@@ -41,15 +42,18 @@ export function whereabouts(file: Attachment, state: FileState | undefined, isSh
 export function whereWords(where: Whereabouts): string {
   switch (where.kind) {
     case 'listed':
-      return 'Only listed';
+      return t('attachments.where.listed');
     case 'here':
-      return where.alone ? 'Only on this computer' : '';
+      return where.alone ? t('attachments.where.onlyHere') : '';
     case 'coming':
-      return `Fetching, ${formatSize(where.fetched)} of ${formatSize(where.size)}`;
+      return t('attachments.where.downloading', {
+        part: formatSize(where.fetched),
+        total: formatSize(where.size),
+      });
     case 'elsewhere':
       if (where.problem !== '') return where.problem;
-      if (where.copies === 0) return 'Not on this computer';
-      return where.copies === 1 ? 'On another computer' : `On ${where.copies} other computers`;
+      if (where.copies === 0) return t('attachments.where.notHere');
+      return t('attachments.where.elsewhere', { count: where.copies });
     case 'asking':
       return '';
   }

@@ -7,6 +7,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment, Day } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { totalSize } from '../../session/attach-files.ts';
 import { useMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -32,7 +33,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
   };
   return (
     <Dialog
-      title="Files"
+      title={t('common.files')}
       size="lg"
       isOpen
       onOpenChange={(isOpen) => !isOpen && onClose()}
@@ -40,12 +41,12 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
         <>
           {hasKept && (
             <Button icon={<FolderDown />} isPending={isSaving} onPress={() => void download()}>
-              {isSaving ? 'Packing...' : 'Save all as zip'}
+              {isSaving ? t('attachments.zip.busy') : t('attachments.zip.save')}
             </Button>
           )}
           {!readOnly && (
             <Button variant="primary" icon={<Paperclip />} onPress={() => void attach.chosen(null)}>
-              Attach files
+              {t('attachments.attachFiles')}
             </Button>
           )}
         </>
@@ -53,13 +54,10 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
     >
       <div data-files-of="" className={styles.all}>
         {files.length === 0 ? (
-          <Empty
-            title="No files yet"
-            text="Slides, papers and call transcripts (VTT or SRT) stay with the meeting and open without a network. Drop them here, or on an item of the agenda."
-          />
+          <Empty title={t('attachments.empty')} text={t('attachments.emptyHint')} />
         ) : (
           <p className={styles.total}>
-            {files.length === 1 ? '1 file' : `${files.length} files`}
+            {t('attachments.count', { count: files.length })}
             {size > 0 && `, ${formatSize(size)}`}
           </p>
         )}
@@ -87,7 +85,7 @@ interface Group {
 function groupFiles(files: readonly Attachment[], days: readonly Day[]): readonly Group[] {
   const items = agendaItems(days);
   return [
-    { item: null, title: 'The whole meeting' },
+    { item: null, title: t('attachments.wholeMeeting') },
     ...items.map((item) => ({ item: item.id, title: shownTitle(item) })),
   ]
     .map((group) => ({ ...group, files: files.filter(({ item }) => item === group.item) }))

@@ -1,6 +1,7 @@
 import { Paperclip, Plus } from 'lucide-react';
 import { useId } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import styles from './attachments.module.css';
@@ -23,7 +24,7 @@ export function ItemFiles({ item }: { readonly item: ItemId }) {
           icon={<Paperclip size={14} />}
           onPress={() => void attach.chosen(item)}
         >
-          Attach files
+          {t('attachments.attachFiles')}
         </Button>
       </div>
     );
@@ -31,7 +32,7 @@ export function ItemFiles({ item }: { readonly item: ItemId }) {
   return (
     <section className={styles.ofItem} aria-labelledby={id}>
       <div className={styles.head}>
-        <h2 id={id}>Files</h2>
+        <h2 id={id}>{t('common.files')}</h2>
         {!readOnly && (
           <Button
             variant="quiet"
@@ -39,7 +40,7 @@ export function ItemFiles({ item }: { readonly item: ItemId }) {
             icon={<Plus size={14} />}
             onPress={() => void attach.chosen(item)}
           >
-            Attach
+            {t('attachments.attach')}
           </Button>
         )}
       </div>

@@ -5,6 +5,7 @@ import type { Dispose } from '../../../shared/base/disposer.ts';
 import { mediaType, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { FileState } from '../../session/files.ts';
 import type { OpenMeeting } from '../../session/open-meeting.ts';
 import type { TextImage, TextImages } from '../../ui/text-images.tsx';
@@ -74,12 +75,12 @@ export function createTextImages(host: TextImagesHost): TextImages & { readonly 
 }
 
 function imageOf(file: Attachment | undefined, state: FileState | undefined, url: string): TextImage {
-  if (!file) return { url: '', words: 'This image was removed from the files.', canFetch: false };
+  if (!file) return { url: '', words: t('attachments.imageRemoved'), canFetch: false };
   const where = whereabouts(file, state, false);
   const about = whereWords(where);
   return {
     url,
-    words: about === '' ? file.name : `${file.name}: ${about.charAt(0).toLowerCase()}${about.slice(1)}`,
+    words: about === '' ? file.name : `${file.name} · ${about}`,
     canFetch: where.kind === 'elsewhere',
   };
 }

@@ -4,7 +4,9 @@ import { useMemo } from 'react';
 import type { AttachedFile } from '../../../shared/doc/commands/attachments.ts';
 import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
-import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
 import { type Attached, giveFile, keepFiles } from '../../session/attach-files.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
@@ -34,9 +36,12 @@ export function useAttach(): Attach {
   const undoable = useUndoable();
   return useMemo(() => {
     const tell = async (given: readonly File[], attaching: Promise<Attached>) => {
-      const what = given.length === 1 ? given[0]?.name : `${given.length} files`;
       const wondering = setTimeout(
-        () => toasts.show({ text: `Attaching ${what}...`, subject: SUBJECT }),
+        () =>
+          toasts.show({
+            text: t('attachments.attaching', { count: given.length, name: given[0]?.name ?? '' }),
+            subject: SUBJECT,
+          }),
         WONDER,
       );
       const { files: attached, problems } = await attaching;
@@ -69,12 +74,14 @@ export function useAttach(): Attach {
     function saidOf(attached: readonly AttachedFile[], item: ItemId | null): string {
       const { attachments, days } = open.meeting.getState();
       const [first] = attached;
-      const name = attachments.find(({ id }) => id === first?.id)?.name ?? 'The file';
-      const to = (item && itemTitle(days, item)) ?? 'the meeting';
-      if (attached.length > 1) return `${attached.length} files attached to ${to}`;
-      if (first?.how === 'there') return `${name} is attached to ${to} already`;
-      if (first?.how === 'given') return `${name} was only listed, and has its file now`;
-      return `${name} attached to ${to}`;
+      const name = attachments.find(({ id }) => id === first?.id)?.name ?? t('attachments.untitled');
+      const target = item && findItem(days, item)?.item;
+      const to = target ? 'item' : 'meeting';
+      const title = target ? shownTitle(target) : '';
+      const count = attached.length;
+      if (count === 1 && first?.how === 'there') return t(`attachments.already.${to}`, { name, title });
+      if (count === 1 && first?.how === 'given') return t('attachments.missingAdded', { name });
+      return t(`attachments.attached.${to}`, { count, name, title });
     }
   }, [open, services, toasts, undoable]);
 }

@@ -6,6 +6,7 @@ import { mediaType, opensSafely, previewOf } from '../../../shared/domain/files/
 import { fileName } from '../../../shared/domain/files/file-name.ts';
 import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { HostError } from '../../platform/host.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
@@ -30,7 +31,7 @@ export function useFileActs(): FileActs {
     const read: FileActs['read'] = async ({ name, sha256 }) => {
       const blob = sha256 === null ? null : await files.read(sha256);
       if (blob) return new Blob([blob], { type: mediaType(name) });
-      toasts.show({ text: `${name} is not on this computer, or is damaged here.`, tone: 'warn' });
+      toasts.show({ text: t('attachments.unavailable', { name }), tone: 'warn' });
       return null;
     };
     /** A host's refusal is written for the user; anything else is a fault of the program and goes on. */
@@ -38,10 +39,10 @@ export function useFileActs(): FileActs {
       const bytes = await read(file);
       if (!bytes) return;
       try {
-        await use(bytes, fileName(file.name, 'Untitled file'));
+        await use(bytes, fileName(file.name, t('attachments.untitled')));
       } catch (error) {
         if (!(error instanceof HostError)) throw error;
-        toasts.show({ text: error.message, tone: 'warn' });
+        toasts.show({ text: errorText(error), tone: 'warn' });
       }
     };
     const { showFile } = host;
@@ -58,7 +59,7 @@ export function useFileActs(): FileActs {
           host.saveFile({ name, type: bytes.type, bytes, fromOthers: true }),
         ),
       remove: (file) => {
-        if (removeAttachment(doc, file.id)) undoable(() => `${file.name} removed`);
+        if (removeAttachment(doc, file.id)) undoable(() => t('attachments.removed', { name: file.name }));
       },
     };
   }, [doc, files, host, toasts, undoable]);

@@ -2,6 +2,7 @@ import { useCallback } from 'react';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { archivePaths } from '../../../shared/domain/files/archive-paths.ts';
 import { fileName } from '../../../shared/domain/files/file-name.ts';
+import { errorText, formatList, t } from '../../../shared/i18n/translate.ts';
 import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
 import { HostError } from '../../platform/host.ts';
 import { type ZipEntry, zipFiles } from '../../platform/zip-files.ts';
@@ -28,20 +29,20 @@ export function useSaveAll(): () => Promise<void> {
       else missing.push(name);
     }
     try {
-      const name = `${fileName(meta.title)}, files.zip`;
+      const name = `${t('attachments.zip.name', { title: fileName(meta.title, t('common.untitledMeeting')) })}.zip`;
       const bytes = await zipFiles(entries);
       const outcome = await host.saveFile({ name, type: 'application/zip', bytes, fromOthers: true });
       if (outcome === 'cancelled') return;
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
-      toasts.show({ text: error.message, tone: 'warn' });
+      toasts.show({ text: errorText(error), tone: 'warn' });
       return;
     }
-    const without = [
-      attachments.length < record.attachments.length && 'the files of confidential items',
-      missing.length > 0 && `${missing.join(', ')}: not on this computer`,
-    ].filter(Boolean);
-    if (without.length === 0) toasts.show({ text: 'All files saved', tone: 'ok' });
-    else toasts.show({ text: `Saved without ${without.join(' and ')}`, tone: 'warn' });
+    const hasConfidential = attachments.length < record.attachments.length;
+    if (missing.length > 0) {
+      const text = t('attachments.zip.withoutMissing', { names: formatList(missing), hasConfidential });
+      toasts.show({ text, tone: 'warn' });
+    } else if (hasConfidential) toasts.show({ text: t('attachments.zip.withoutConfidential'), tone: 'warn' });
+    else toasts.show({ text: t('attachments.zip.saved'), tone: 'ok' });
   }, [doc, files, host, now, toasts]);
 }

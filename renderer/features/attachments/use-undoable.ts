@@ -1,4 +1,5 @@
 import { useCallback } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { announce } from '../../ui/live-region.tsx';
 import { useToasts } from '../../ui/toast.tsx';
@@ -17,8 +18,8 @@ export function useUndoable(): (said: () => string) => void {
         subject: 'meeting',
         ...(step && {
           undo: () => {
-            if (undo.undo(step)) announce('Undone.');
-            else toasts.show({ text: 'Nothing left to undo: it was changed or taken back since.' });
+            if (undo.undo(step)) announce(t('common.undone'));
+            else toasts.show({ text: t('common.cannotUndo') });
           },
         }),
       });

@@ -1,4 +1,5 @@
 import type { Attachment } from '../../../shared/domain/meeting.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Meter } from '../../ui/meter.tsx';
@@ -17,7 +18,7 @@ export function Where({ file, where }: { readonly file: Attachment; readonly whe
       {where.kind === 'coming' && (
         <>
           <Meter
-            label={`${name} has come`}
+            label={t('attachments.download.progress', { name })}
             value={where.fetched}
             max={where.size}
             valueText={words}
@@ -26,16 +27,24 @@ export function Where({ file, where }: { readonly file: Attachment; readonly whe
           <Button
             size="sm"
             variant="quiet"
-            aria-label={`Stop fetching ${name}`}
+            aria-label={t('attachments.download.stopNamed', { name })}
             onPress={() => files.cancel(sha256)}
           >
-            Stop
+            {t('attachments.download.stop')}
           </Button>
         </>
       )}
       {where.kind === 'elsewhere' && (
-        <Button size="sm" aria-label={`Fetch ${name}`} onPress={() => files.fetch(sha256)}>
-          {where.problem === '' ? 'Fetch' : 'Try again'}
+        <Button
+          size="sm"
+          aria-label={
+            where.problem === ''
+              ? t('attachments.download.start', { name })
+              : t('attachments.download.retry', { name })
+          }
+          onPress={() => files.fetch(sha256)}
+        >
+          {where.problem === '' ? t('common.download') : t('common.tryAgain')}
         </Button>
       )}
     </span>

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { t } from '../../../../shared/i18n/translate.ts';
 import styles from './preview.module.css';
 import type { ViewProps } from './view-props.ts';
 
@@ -24,7 +25,7 @@ export function ImageView({ bytes, name, zoom, onProblem }: ViewProps) {
           data-fit={isFit}
           style={isFit ? undefined : { width: fitting * zoom }}
           onLoad={(event) => setFitting(event.currentTarget.offsetWidth)}
-          onError={() => onProblem('This file cannot be shown: it is no image, or it is damaged.')}
+          onError={() => onProblem(t('attachments.preview.notImage'))}
         />
       )}
     </section>

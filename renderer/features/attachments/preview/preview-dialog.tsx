@@ -5,6 +5,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { previewOf } from '../../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
+import { formatNumber, t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -59,27 +60,42 @@ export function PreviewDialog({ id, onShow, onClose }: PreviewDialogProps) {
     'Alt ArrowRight': () => show(1),
   });
   if (!file) return null;
+  const percent = formatNumber(zoom, { style: 'percent' });
 
   return (
     <Dialog title={file.name} size="full" isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
       <div className={styles.preview}>
-        <div role="toolbar" aria-label="Preview" className={styles.bar}>
-          <IconButton label="Smaller" shortcut="-" icon={<ZoomOut />} onPress={() => step(-1)} />
-          <Button variant="quiet" aria-label="Fit to the window" onPress={() => setZoom(1)}>
-            {zoom === 1 ? 'Fit' : `${Math.round(zoom * 100)} %`}
+        <div role="toolbar" aria-label={t('attachments.preview.title')} className={styles.bar}>
+          <IconButton
+            label={t('attachments.preview.zoomOut')}
+            shortcut="-"
+            icon={<ZoomOut />}
+            onPress={() => step(-1)}
+          />
+          <Button
+            variant="quiet"
+            aria-label={t('attachments.preview.fitToWindow', { isFit: zoom === 1, percent })}
+            onPress={() => setZoom(1)}
+          >
+            {zoom === 1 ? t('attachments.preview.fit') : percent}
           </Button>
-          <IconButton label="Larger" shortcut="+" icon={<ZoomIn />} onPress={() => step(1)} />
+          <IconButton
+            label={t('attachments.preview.zoomIn')}
+            shortcut="+"
+            icon={<ZoomIn />}
+            onPress={() => step(1)}
+          />
           {files.length > 1 && (
             <>
               <IconButton
-                label="Previous file"
+                label={t('attachments.preview.previous')}
                 shortcut="Alt Left"
                 icon={<ChevronLeft />}
                 isDisabled={index === 0}
                 onPress={() => show(-1)}
               />
               <IconButton
-                label="Next file"
+                label={t('attachments.preview.next')}
                 shortcut="Alt Right"
                 icon={<ChevronRight />}
                 isDisabled={index === files.length - 1}
@@ -90,11 +106,11 @@ export function PreviewDialog({ id, onShow, onClose }: PreviewDialogProps) {
           <span className={styles.acts}>
             {acts.openOutside && (
               <Button variant="quiet" icon={<ExternalLink />} onPress={() => void acts.openOutside?.(file)}>
-                Open in its program
+                {t('attachments.openInApp')}
               </Button>
             )}
             <Button variant="quiet" icon={<Download />} onPress={() => void acts.save(file)}>
-              Save as...
+              {t('attachments.saveAs')}
             </Button>
           </span>
         </div>

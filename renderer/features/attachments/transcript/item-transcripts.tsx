@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { isTranscript, transcriptDay } from '../../../../shared/domain/files/transcript.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useFileDesk } from '../../../session/file-desk.tsx';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -21,13 +22,13 @@ export function ItemTranscripts({ item }: { readonly item: ItemId }) {
   if (files.length === 0) return null;
   return (
     <details className={styles.ofItem} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>Transcript</summary>
+      <summary>{t('attachments.transcript.title')}</summary>
       {isOpen &&
         files.map((file) => (
           <div key={file.id}>
             <TranscriptText file={file} item={item} />
             <Button size="sm" onPress={() => desk.open(file.id)}>
-              Adjust timing...
+              {t('attachments.transcript.adjust')}
             </Button>
           </div>
         ))}

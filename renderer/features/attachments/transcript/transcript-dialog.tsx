@@ -3,6 +3,7 @@ import { editAttachment } from '../../../../shared/doc/commands/attachments.ts';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { transcriptDay } from '../../../../shared/domain/files/transcript.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../../session/meeting-context.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Select } from '../../../ui/select.tsx';
@@ -30,9 +31,9 @@ export function TranscriptDialog({
     <Dialog title={file.name} size="lg" isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
       <div className={styles.controls}>
         <TextField
-          label="First item starts at"
-          description="Time in the recording. Use a minus sign if the recording started late."
-          error={isValid ? undefined : 'Enter minutes and seconds, such as 2:30 or -0:45.'}
+          label={t('attachments.transcript.offset')}
+          description={t('attachments.transcript.offsetHint')}
+          error={isValid ? undefined : t('attachments.transcript.offsetInvalid')}
           isReadOnly={Boolean(readOnly)}
           value={typed ?? formatOffset(file.offset ?? 0)}
           onChange={(text) => {
@@ -44,7 +45,7 @@ export function TranscriptDialog({
         />
         {days.length > 1 && (
           <Select
-            label="Day"
+            label={t('attachments.transcript.day')}
             isDisabled={Boolean(readOnly)}
             items={[...new Set(days.map(({ date }) => date))].map((date) => ({
               id: date,

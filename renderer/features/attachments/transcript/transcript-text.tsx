@@ -3,6 +3,7 @@ import { fail, type Result } from '../../../../shared/base/result.ts';
 import { type Cue, splitTranscript, transcriptSpans } from '../../../../shared/domain/files/transcript.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { readTranscript } from '../../../../shared/import/read-transcript.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { useWhereabouts } from '../use-whereabouts.ts';
@@ -23,7 +24,7 @@ export function TranscriptText({ file, item }: { readonly file: Attachment; read
     if (hash !== null) {
       void files
         .read(hash)
-        .then((blob) => (blob ? readTranscript(blob) : fail('This file is damaged on this computer.')))
+        .then((blob) => (blob ? readTranscript(blob) : fail(t('attachments.transcript.damaged'))))
         .then((result) => isCurrent && setRead(result));
     }
     return () => {
@@ -34,17 +35,21 @@ export function TranscriptText({ file, item }: { readonly file: Attachment; read
     () => splitTranscript(read?.ok ? read.value : [], transcriptSpans({ days, run }, file)),
     [read, days, run, file],
   );
-  if (!read) return hash === null ? <Where file={file} where={where} /> : <p role="status">Loading...</p>;
+  if (!read)
+    return hash === null ? (
+      <Where file={file} where={where} />
+    ) : (
+      <p role="status">{t('attachments.transcript.loading')}</p>
+    );
   if (!read.ok) return <p role="alert">{read.error}</p>;
   const shown = parts.filter(({ span }) => !item || !span || span.item === item);
-  if (shown.length === 0)
-    return <p className={styles.quiet}>Nothing in this transcript falls within this item.</p>;
+  if (shown.length === 0) return <p className={styles.quiet}>{t('attachments.transcript.nothing')}</p>;
   return shown.map(({ span, cues }) => (
     <div key={span?.from ?? 0} className={styles.part}>
       {span ? (
-        !item && <h3>{span.title || 'Untitled item'}</h3>
+        !item && <h3>{span.title || t('common.untitledItem')}</h3>
       ) : (
-        <p className={styles.quiet}>Run the meeting or give its items lengths to split the transcript.</p>
+        <p className={styles.quiet}>{t('attachments.transcript.unsplit')}</p>
       )}
       {cues.map(({ start, speaker, text }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: cues have no identity and no state
