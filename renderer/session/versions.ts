@@ -12,6 +12,7 @@ import type { ItemId, NewId } from '../../shared/domain/ids.ts';
 import type { Meeting } from '../../shared/domain/meeting.ts';
 import type { RunEvent } from '../../shared/domain/run/run-event.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { message, UserError } from '../../shared/i18n/message.ts';
 import type { Library } from '../storage/library.ts';
 import type { StoredMeeting } from '../storage/stored-meeting.ts';
 import type { VersionFacts } from '../storage/version-policy.ts';
@@ -82,13 +83,14 @@ export function openVersions(options: VersionsOptions): OwnVersions {
   async function restore(version: string, item?: ItemId): Promise<UndoStep | null> {
     const source = await library.readVersion(version);
     try {
-      if (checkVersion(source) === 'newer' || checkDocument(source).length > 0) throw new Error(NOT_RESTORED);
+      if (checkVersion(source) === 'newer' || checkDocument(source).length > 0)
+        throw new UserError(message('history.restore.unsupported'));
       upgrade(source);
       await keep('restore');
       const before = undo.last();
       if (item === undefined) restoreVersion(stored.doc, source, newId);
       else if (!restoreItemOf(stored.doc, source, item, newId))
-        throw new Error('This version has no such item.');
+        throw new UserError(message('history.restore.noItem'));
       const step = undo.last();
       return step === before ? null : step;
     } finally {
@@ -143,10 +145,9 @@ export function openVersions(options: VersionsOptions): OwnVersions {
 
 /** What a published version of the minutes is called in history. */
 export function publishedName(version: number): string {
+  // i18n-ignore: stored, and looked up by this name; History translates it
   return `version ${version}`;
 }
-
-const NOT_RESTORED = 'This version can be read, not restored here. Open it as a copy instead.';
 
 type Moment = RunEvent & { readonly type: 'start' | 'end' };
 

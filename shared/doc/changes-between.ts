@@ -3,8 +3,8 @@
 import type * as Y from 'yjs';
 import { compareParts, type PartChanges, type TextChanges } from '../domain/compare/compare-records.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
-import { shownName } from '../domain/people/peer-colour.ts';
 import { linesWithId } from '../text/crdt/lines.ts';
+import type { Wording } from '../text/wording.ts';
 import { entityOf, metaOf, rootOf } from './schema.ts';
 import { fragment } from './texts.ts';
 import type { Writer } from './writers.ts';
@@ -34,13 +34,14 @@ export function changesBetween(
   from: State,
   to: State,
   writers: ReadonlyMap<number, Writer>,
+  wording?: Wording,
 ): readonly AuthoredChanges[] {
   const since = clocksOf(from.doc);
   const names = (clients: Iterable<number>) => namesOf(clients, writers);
-  return compareParts(from.record, to.record).map((part) => ({
+  return compareParts(from.record, to.record, wording).map((part) => ({
     ...part,
     by: part.changes.length > 0 ? names(partClients(to.doc, part, since)) : [],
-    texts: part.texts.map(({ field, place, lines, after }) => {
+    texts: part.texts.map(({ field, place, heading, lines, after }) => {
       const text = part.id === null ? null : textOf(to.doc, part, field);
       const words = text ? lineClients(text, after, since) : new Map<object, ReadonlySet<number>>();
       const marks = new Map((text ? linesWithId(text) : []).map((line) => [line.id, line]));
@@ -51,17 +52,17 @@ export function changesBetween(
           ...(marked ? attributeClients(marked, since) : []),
         ]);
       };
-      return { field, place, lines: lines.map((line) => ({ ...line, by: byOf(line) })) };
+      return { field, place, heading, lines: lines.map((line) => ({ ...line, by: byOf(line) })) };
     }),
   }));
 }
 
-/** Each person once, by name. A client whose note is missing is left out: nobody knows who that was. */
+/** Each person once, by name ('' without one). A client whose note is missing is left out: nobody knows who that was. */
 export function namesOf(clients: Iterable<number>, writers: ReadonlyMap<number, Writer>): readonly string[] {
   const people = new Map<string, string>();
   for (const client of clients) {
     const writer = writers.get(client);
-    if (writer) people.set(writer.user, shownName(writer.name));
+    if (writer) people.set(writer.user, writer.name.trim());
   }
   return [...people.values()].sort((a, b) => a.localeCompare(b));
 }

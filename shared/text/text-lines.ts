@@ -2,8 +2,9 @@
 // (headings, bold) is left out; what an action item, decision or remark is, whom it concerns and where a link goes are words.
 
 import type { PersonId } from '../domain/ids.ts';
-import { LINE_KINDS, remarkState } from './line-kinds.ts';
+import { needsFollowUp } from './line-kinds.ts';
 import type { ActionItemNode, RichBlock, RichDoc, RichInline, TableRow } from './rich-text.ts';
+import { FIXED_WORDING, type Wording } from './wording.ts';
 
 export interface TextLine {
   readonly words: string;
@@ -18,7 +19,12 @@ export interface TextLine {
 export type NameOf = (person: PersonId) => string;
 
 /** Lines without words are left out. */
-export function textLines(doc: RichDoc, nameOf: NameOf): readonly TextLine[] {
+export function textLines(
+  doc: RichDoc,
+  nameOf: NameOf,
+  wording: Wording = FIXED_WORDING,
+): readonly TextLine[] {
+  const { t } = wording;
   const lines: TextLine[] = [];
   const add = (words: string, source?: object, about: Partial<TextLine> = {}) => {
     if (words.trim() !== '') lines.push({ id: null, ...about, words: words.trim(), source });
@@ -33,27 +39,32 @@ export function textLines(doc: RichDoc, nameOf: NameOf): readonly TextLine[] {
         block.content.forEach(visit);
         break;
       case 'table':
-        for (const row of block.content) lines.push(...rowLines(row, nameOf));
+        for (const row of block.content) lines.push(...rowLines(row, nameOf, wording));
         break;
       case 'codeBlock':
         for (const line of inlineWords(block.content).split('\n')) add(line, block.content);
         break;
       case 'actionItem':
-        for (const line of actionLines(block, nameOf)) add(line.words, line.source, line);
+        for (const line of actionLines(block, nameOf, wording)) add(line.words, line.source, line);
         break;
       case 'decision':
-        add(`Decision: ${inlineWords(block.content)}`, block.content, { id: `decision ${block.attrs.id}` });
+        add(t('history.line.decision', { text: inlineWords(block.content) }), block.content, {
+          id: `decision ${block.attrs.id}`,
+        });
         break;
       case 'remark': {
-        const state = remarkState(block.attrs);
-        const tail = state === '' ? '' : ` (${state})`;
-        const { name } = LINE_KINDS[block.attrs.kind];
-        const words = `${name}: ${inlineWords(block.content)}${tail}`;
+        const { kind, settled } = block.attrs;
+        const label = t(settled && needsFollowUp(kind) ? `editor.settled.${kind}` : `editor.kind.${kind}`);
+        const words = t('history.labelled', { label, value: inlineWords(block.content) });
         add(words, block.content, { id: `remark ${block.attrs.id}` });
         break;
       }
       case 'image':
-        add(`Image: ${block.attrs.alt || 'not described'}`, block.attrs, { id: `image ${block.attrs.file}` });
+        add(
+          block.attrs.alt ? t('editor.image.name', { text: block.attrs.alt }) : t('common.image'),
+          block.attrs,
+          { id: `image ${block.attrs.file}` },
+        );
         break;
       case 'horizontalRule':
         break;
@@ -66,42 +77,38 @@ export function textLines(doc: RichDoc, nameOf: NameOf): readonly TextLine[] {
 }
 
 /** A row is one line, unless something in it is a line by itself: an action item, say. */
-function rowLines({ content }: TableRow, nameOf: NameOf): readonly TextLine[] {
-  const cells = content.map((cell) => textLines({ type: 'doc', content: cell.content }, nameOf));
+function rowLines({ content }: TableRow, nameOf: NameOf, wording: Wording): readonly TextLine[] {
+  const cells = content.map((cell) => textLines({ type: 'doc', content: cell.content }, nameOf, wording));
   const lines = cells.flat();
   if (lines.length === 0 || lines.some(({ id }) => id !== null)) return lines;
   const words = cells.map((cell) => cell.map((line) => line.words).join('; ')).join(' | ');
   return [{ words, id: null, source: lines[0]?.source }];
 }
 
-const STATUS_WORDS: Readonly<Record<ActionItemNode['attrs']['status'], string>> = {
-  open: '',
-  'in-progress': 'in progress',
-  done: 'done',
-  deferred: 'deferred',
-  cancelled: 'cancelled',
-};
-
-function actionLines({ attrs, content }: ActionItemNode, nameOf: NameOf): TextLine[] {
+function actionLines({ attrs, content }: ActionItemNode, nameOf: NameOf, wording: Wording): TextLine[] {
+  const { t } = wording;
+  const { status, deferredTo } = attrs;
   const names = (people: readonly PersonId[]) => people.map(nameOf).join(', ');
   const facts = [
     names(attrs.assignees),
-    attrs.helpers.length > 0 ? `with ${names(attrs.helpers)}` : '',
-    attrs.due === null ? '' : `due ${attrs.due}`,
-    STATUS_WORDS[attrs.status],
-    attrs.deferredTo === null ? '' : `to ${attrs.deferredTo}`,
-    attrs.carriedFrom === null ? '' : `from ${attrs.carriedFrom}`,
+    attrs.helpers.length > 0 ? t('common.with', { names: names(attrs.helpers) }) : '',
+    attrs.due === null ? '' : t('editor.fact.due', { date: wording.date(attrs.due) }),
+    status === 'open' || (status === 'deferred' && deferredTo) ? '' : t(`editor.fact.status.${status}`),
+    deferredTo ? t('editor.fact.deferredTo', { title: deferredTo }) : '',
+    attrs.carriedFrom === null ? '' : t('history.line.carriedFrom', { title: attrs.carriedFrom }),
   ].filter((fact) => fact !== '');
   const about = facts.length > 0 ? ` (${facts.join(', ')})` : '';
   return content.map((part) => {
     const source = part.content;
     if (part.type === 'paragraph') {
-      const words = `Action: ${inlineWords(source)}${about}`;
+      const words = t('history.line.action', { text: inlineWords(source) + about });
       return { words, id: `action ${attrs.id}`, source, status: attrs.status };
     }
     const { date, by } = part.attrs;
-    const head = ['Progress', date ?? '', by === null ? '' : nameOf(by)].filter((word) => word !== '');
-    return { words: `${head.join(' ')}: ${inlineWords(source)}`, id: null, source };
+    const label = [t('history.line.progress'), date && wording.date(date), by && nameOf(by)]
+      .filter(Boolean)
+      .join(' ');
+    return { words: t('history.labelled', { label, value: inlineWords(source) }), id: null, source };
   });
 }
 

@@ -64,7 +64,7 @@ export function findFindings(text: SharedText): Finding[] {
   const nameOf: NameOf = (client) =>
     client === DELETED_BY_OLD_APP
       ? t('editor.review.olderQuorum')
-      : (namesOf([client], writers)[0] ?? t('common.somebody'));
+      : namesOf([client], writers)[0] || t('common.somebody');
   const conflicts = lines.flatMap((line, at) =>
     conflictsIn(index.doc, line).map((conflict) => ({
       ...ofConflict(text, line, conflict, nameOf),

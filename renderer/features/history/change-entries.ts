@@ -3,6 +3,7 @@
 
 import type { AuthoredChanges, AuthoredLine } from '../../../shared/doc/changes-between.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 
 /** Something that changed; `step` counts them through the page. */
 export interface ChangeEntry {
@@ -12,7 +13,7 @@ export interface ChangeEntry {
   readonly by: readonly string[];
   readonly step: number;
   /** Of an action item whose state is another now. */
-  readonly state: readonly [string, string] | null;
+  readonly state: readonly [ActionStatus, ActionStatus] | null;
 }
 
 export type Entry =
@@ -42,22 +43,18 @@ export function changeGroups(parts: readonly AuthoredChanges[]): {
   let count = 0;
   for (const { part, id, item, place, isIn, changes, by, texts } of parts) {
     const isItem = part === 'items';
-    const key = isItem ? `item ${id}` : part;
+    const key = isItem ? `item-${id}` : part;
     const group = groups.get(key) ?? { key, place, item: isItem ? item : null, isIn, entries: [] };
     groups.set(key, group);
     for (const { kind, before, after, moved } of changes)
       group.entries.push({ kind: moved ? 'moved' : kind, before, after, by, step: count++, state: null });
-    for (const { field, place: heading, lines } of texts) {
-      if (field !== 'minutes') group.entries.push({ kind: 'heading', text: headingOf(field, heading) });
+    for (const { field, heading, lines } of texts) {
+      if (field !== 'minutes') group.entries.push({ kind: 'heading', text: heading });
       for (const entry of folded(lines))
         group.entries.push('step' in entry ? { ...entry, step: count++ } : entry);
     }
   }
   return { groups: [...groups.values()], count };
-}
-
-function headingOf(field: 'prep' | 'notes', place: string): string {
-  return field === 'prep' ? 'Preparation' : place.replace(/^Proposals: /, '');
 }
 
 function folded(lines: readonly AuthoredLine[]): Entry[] {

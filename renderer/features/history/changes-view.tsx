@@ -5,6 +5,8 @@ import { ChevronLeft, ChevronRight, Copy } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { AuthoredChanges } from '../../../shared/doc/changes-between.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { nameList } from '../../session/people/people-words.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
@@ -12,6 +14,7 @@ import { ChangedWords } from '../../ui/changed-words.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
 import { Empty } from '../../ui/empty.tsx';
+import { rich } from '../../ui/rich-message.ts';
 import { useToasts } from '../../ui/toast.tsx';
 import { useSteps } from '../../ui/use-steps.ts';
 import { type ChangeEntry, changeGroups, type Entry } from './change-entries.ts';
@@ -36,23 +39,23 @@ export function ChangesView({ changes, itemHref, restoreItem }: ChangesViewProps
   useEffect(() => {
     if (at >= 0) page.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'center' });
   }, [at]);
-  if (count === 0) return <Empty title="Nothing changed" text="Both versions say the same." />;
+  if (count === 0) return <Empty title={t('history.noChanges')} text={t('history.noChangesHint')} />;
   const hasRemoved = groups.some(({ entries }) => entries.some(({ kind }) => kind === 'removed'));
   return (
     <div ref={page} className={styles.page}>
       <div className={styles.bar}>
         <span role="status">
-          {at >= 0 ? `${at + 1} of ${count}` : `${count} ${count === 1 ? 'change' : 'changes'}`}
+          {at >= 0 ? t('common.partOf', { part: at + 1, total: count }) : t('history.changeCount', { count })}
         </span>
         <IconButton
-          label="Previous change"
+          label={t('history.previousChange')}
           shortcut="["
           size="sm"
           icon={<ChevronLeft />}
           onPress={() => step(-1)}
         />
         <IconButton
-          label="Next change"
+          label={t('history.nextChange')}
           shortcut="]"
           size="sm"
           icon={<ChevronRight />}
@@ -65,15 +68,15 @@ export function ChangesView({ changes, itemHref, restoreItem }: ChangesViewProps
           <section key={key} aria-label={place} className={styles.group}>
             <div className={styles.head}>
               <h2>{place}</h2>
-              {href && <a href={href}>Open item</a>}
+              {href && <a href={href}>{t('history.openItem')}</a>}
               {item && restoreItem && (isIn === 'both' || isIn === restoreItem.from) && (
                 <Button
                   size="sm"
                   variant="quiet"
-                  aria-label={`Restore item ${place} as in ${restoreItem.label}`}
+                  aria-label={t('history.restore.itemFrom', { title: place, version: restoreItem.label })}
                   onPress={() => restoreItem.run(item, place)}
                 >
-                  Restore item
+                  {t('history.restore.item')}
                 </Button>
               )}
             </div>
@@ -86,7 +89,7 @@ export function ChangesView({ changes, itemHref, restoreItem }: ChangesViewProps
           </section>
         );
       })}
-      {hasRemoved && <p className={styles.note}>Who took words out is not recorded.</p>}
+      {hasRemoved && <p className={styles.note}>{t('history.deletionsNote')}</p>}
     </div>
   );
 }
@@ -117,7 +120,7 @@ function Folded({ lines }: { readonly lines: readonly string[] }) {
           aria-expanded={isOpen}
           onPress={() => setOpen(!isOpen)}
         >
-          {lines.length} lines without a change
+          {t('history.unchangedLines', { count: lines.length })}
         </Button>
       </li>
       {isOpen &&
@@ -132,27 +135,19 @@ function Folded({ lines }: { readonly lines: readonly string[] }) {
 }
 
 const SIGNS = { added: '+', removed: '−', changed: '~', moved: '↕' } as const;
-const KINDS = { added: 'Added', removed: 'Removed', changed: 'Changed', moved: 'Moved' } as const;
-const STATES: Readonly<Record<string, string>> = {
-  open: 'Open',
-  'in-progress': 'In progress',
-  done: 'Done',
-  deferred: 'Deferred',
-  cancelled: 'Cancelled',
-};
 
 function ChangeLine({ change, isCurrent }: { readonly change: ChangeEntry; readonly isCurrent: boolean }) {
   const { kind, before, after, by, state } = change;
   return (
     <li aria-current={isCurrent || undefined} className={cx(styles.change, styles[kind])}>
-      <span className={styles.sign} title={KINDS[kind]} aria-hidden>
+      <span className={styles.sign} title={t(`history.change.${kind}`)} aria-hidden>
         {SIGNS[kind]}
       </span>
       <span>
-        <span className="visually-hidden">{KINDS[kind]}: </span>
+        <span className="visually-hidden">{t(`history.change.${kind}`)}: </span>
         {state && (
           <Chip tone="accent" className={styles.state}>
-            {STATES[state[0]]} → {STATES[state[1]]}
+            {t(`common.status.${state[0]}`)} → {t(`common.status.${state[1]}`)}
           </Chip>
         )}
         <ChangedWords before={before} after={after} />
@@ -160,8 +155,10 @@ function ChangeLine({ change, isCurrent }: { readonly change: ChangeEntry; reado
       {kind === 'removed' && <CopyLine text={before} />}
       {by.length > 0 && (
         <span className={styles.by}>
-          <span className="visually-hidden">by </span>
-          {nameList(by)}
+          {rich('history.changedBy', {
+            names: nameList(by.map(shownName)),
+            hidden: (text) => <span className="visually-hidden">{text}</span>,
+          })}
         </span>
       )}
     </li>
@@ -172,10 +169,15 @@ function ChangeLine({ change, isCurrent }: { readonly change: ChangeEntry; reado
 function CopyLine({ text }: { readonly text: string }) {
   const { show } = useToasts();
   const copy = async () => {
-    if (await copyText(text)) show({ text: 'Line copied' });
-    else show({ text: 'This browser does not let pages copy. Select the line instead.', tone: 'warn' });
+    if (await copyText(text)) show({ text: t('history.lineCopied') });
+    else show({ text: t('history.copyBlocked'), tone: 'warn' });
   };
   return (
-    <IconButton label="Copy this line" size="sm" icon={<Copy size={14} />} onPress={() => void copy()} />
+    <IconButton
+      label={t('history.copyLine')}
+      size="sm"
+      icon={<Copy size={14} />}
+      onPress={() => void copy()}
+    />
   );
 }

@@ -8,6 +8,7 @@ import { readWriters } from '../../../shared/doc/writers.ts';
 import { clocksOf } from '../../../shared/doc/written-since.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Empty } from '../../ui/empty.tsx';
@@ -35,7 +36,7 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
   const refresh = useCallback(() => {
     setProblem('');
     history.refresh().catch((error: unknown) => {
-      setProblem(error instanceof Error ? error.message : String(error));
+      setProblem(errorText(error));
     });
   }, [history]);
   useEffect(refresh, [refresh]);
@@ -44,11 +45,11 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
   const selection = readSelection(shown);
   return (
     <div className={styles.view}>
-      <nav aria-label="History" className={styles.side}>
+      <nav aria-label={t('common.view.history')} className={styles.side}>
         <div className={styles.head}>
-          <h1>History</h1>
+          <h1>{t('common.view.history')}</h1>
           <Button size="sm" icon={<Plus />} onPress={() => setNaming(true)}>
-            Keep a version
+            {t('history.save.title')}
           </Button>
         </div>
         <div className={styles.scroll}>
@@ -60,22 +61,19 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
               {...written}
             />
           ) : (
-            !problem && <p className={styles.words}>Reading the versions...</p>
+            !problem && <p className={styles.words}>{t('history.loading')}</p>
           )}
           {problem && (
             <Empty
-              title="The versions could not be read."
+              title={t('history.loadFailed')}
               text={problem}
-              action={<Button onPress={refresh}>Try again</Button>}
+              action={<Button onPress={refresh}>{t('common.tryAgain')}</Button>}
             />
           )}
         </div>
-        <p className={styles.foot}>
-          Kept on this computer only. Versions are made when the meeting starts and ends, when it is
-          published, and while people write.
-        </p>
+        <p className={styles.foot}>{t('history.footnote')}</p>
       </nav>
-      <main aria-label="Version" className={styles.main}>
+      <main aria-label={t('history.version')} className={styles.main}>
         {versions && (
           <VersionPage
             versions={versions}

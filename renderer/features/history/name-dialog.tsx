@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -15,28 +16,28 @@ export function NameDialog({ onClose }: { readonly onClose: () => void }) {
   const keep = async () => {
     const words = name.trim();
     if (words === '') {
-      setError('Give it a name, such as “Before the vote”.');
+      setError(t('history.save.nameMissing'));
       return;
     }
     setBusy(true);
     try {
       await versions.keep('named', words);
-      show({ text: `Kept as “${words}”`, tone: 'ok' });
+      show({ text: t('history.save.done', { name: words }), tone: 'ok' });
       onClose();
     } catch (failure) {
       setBusy(false);
-      setError(failure instanceof Error ? failure.message : String(failure));
+      setError(errorText(failure));
     }
   };
   return (
     <Dialog
-      title="Keep a version"
+      title={t('history.save.title')}
       isOpen
       onOpenChange={(isOpen) => !isOpen && onClose()}
       size="sm"
       footer={
         <Button variant="primary" type="submit" form="name-version" isDisabled={busy}>
-          {busy ? 'Keeping...' : 'Keep'}
+          {busy ? t('history.save.busy') : t('common.save')}
         </Button>
       }
     >
@@ -48,7 +49,7 @@ export function NameDialog({ onClose }: { readonly onClose: () => void }) {
         }}
       >
         <TextField
-          label="Name"
+          label={t('common.name')}
           autoFocus
           maxLength={120}
           value={name}
@@ -56,8 +57,8 @@ export function NameDialog({ onClose }: { readonly onClose: () => void }) {
             setName(text);
             setError('');
           }}
-          placeholder="Before the vote"
-          description="The meeting as it is now stays in history under this name."
+          placeholder={t('history.save.example')}
+          description={t('history.save.hint')}
           error={error}
         />
       </form>

@@ -1,5 +1,7 @@
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { rich } from '../../ui/rich-message.ts';
 
 /** Asks before the whole meeting changes under everybody who is in it. */
 export function RestoreDialog(props: {
@@ -11,24 +13,21 @@ export function RestoreDialog(props: {
 }) {
   return (
     <Dialog
-      title="Restore this version?"
+      title={t('history.restore.title')}
       role="alertdialog"
       size="sm"
       isOpen
       onOpenChange={(isOpen) => !isOpen && props.onClose()}
       footer={
         <>
-          <Button onPress={props.onClose}>Cancel</Button>
+          <Button onPress={props.onClose}>{t('common.cancel')}</Button>
           <Button variant="primary" autoFocus isDisabled={props.isBusy} onPress={props.onRestore}>
-            {props.isBusy ? 'Restoring...' : 'Restore'}
+            {props.isBusy ? t('history.restore.busy') : t('common.restore')}
           </Button>
         </>
       }
     >
-      <p>
-        The agenda and all texts will read as in <b>{props.version}</b>, here and for everybody who has this
-        meeting. The clock, attendance and comments stay as they are. What is there now stays in history.
-      </p>
+      <p>{rich('history.restore.warning', { version: props.version, b: (text) => <b>{text}</b> })}</p>
     </Dialog>
   );
 }

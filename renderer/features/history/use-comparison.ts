@@ -6,7 +6,9 @@ import { type AuthoredChanges, changesBetween, type State } from '../../../share
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { errorText } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { WORDING } from '../../session/wording.ts';
 import { NOW } from './selection.ts';
 
 export type Comparison =
@@ -45,14 +47,14 @@ export function useComparison(to: string, from: string | null, record: MeetingRe
         if (from === null) return { kind: 'ready', record: later.record, changes: null };
         const earlier = await read(from);
         states.push(earlier);
-        const changes = changesBetween(earlier, later, readWriters(doc));
+        const changes = changesBetween(earlier, later, readWriters(doc), WORDING);
         return { kind: 'ready', record: later.record, changes };
       } finally {
         for (const state of states) if (state.doc !== doc) state.doc.destroy();
       }
     }
     compare().then(tell, (error: unknown) => {
-      tell({ kind: 'failed', problem: error instanceof Error ? error.message : String(error) });
+      tell({ kind: 'failed', problem: errorText(error) });
     });
     return () => {
       left = true;

@@ -5,6 +5,7 @@ import { ListBox, ListBoxItem, ListBoxSection } from 'react-aria-components/List
 import type { Writer } from '../../../shared/doc/writers.ts';
 import type { Clocks } from '../../../shared/doc/written-since.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { clockAt } from '../../session/people/people-words.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Version } from '../../session/versions.ts';
@@ -39,7 +40,7 @@ export function VersionList({ versions, selected, onSelect, clocks, writers }: V
   };
   return (
     <ListBox
-      aria-label="Versions"
+      aria-label={t('history.versions')}
       // Whoever opens history by its keys chooses a version by the arrow keys next.
       autoFocus
       selectionMode="single"
@@ -52,9 +53,9 @@ export function VersionList({ versions, selected, onSelect, clocks, writers }: V
       }}
       className={styles.list ?? ''}
     >
-      <ListBoxItem id={NOW} textValue="Now" className={styles.version ?? ''}>
-        <span className={styles.title}>Now</span>
-        <span className={styles.detail}>{since || 'The meeting as it is'}</span>
+      <ListBoxItem id={NOW} textValue={t('history.now')} className={styles.version ?? ''}>
+        <span className={styles.title}>{t('history.now')}</span>
+        <span className={styles.detail}>{since || t('history.current')}</span>
       </ListBoxItem>
       {byDay(versions, ownZone).map((day) => (
         <ListBoxSection key={day.date}>

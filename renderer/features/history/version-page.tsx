@@ -5,6 +5,7 @@ import { useState } from 'react';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Version } from '../../session/versions.ts';
 import { Button } from '../../ui/button.tsx';
@@ -46,14 +47,14 @@ export function VersionPage(props: VersionPageProps) {
   if (to !== NOW && !version) {
     return (
       <Empty
-        title="This version is not kept any more."
-        text="Older versions thin out; named ones stay."
-        action={<Button onPress={() => onShow(NOW)}>Show the meeting as it is</Button>}
+        title={t('history.gone')}
+        text={t('history.goneHint')}
+        action={<Button onPress={() => onShow(NOW)}>{t('history.showCurrent')}</Button>}
       />
     );
   }
   const others = [
-    ...(to === NOW ? [] : [{ id: NOW, label: 'Now' }]),
+    ...(to === NOW ? [] : [{ id: NOW, label: t('history.now') }]),
     ...versions
       .filter(({ id }) => id !== to)
       .map((other) => ({ id: other.id, label: versionLabel(other, ownZone) })),
@@ -62,22 +63,22 @@ export function VersionPage(props: VersionPageProps) {
   return (
     <>
       <div className={styles.bar}>
-        <h2>{version ? versionLabel(version, ownZone) : 'The meeting as it is now'}</h2>
+        <h2>{version ? versionLabel(version, ownZone) : t('history.current')}</h2>
         <Segmented
-          label="Show"
+          label={t('common.show')}
           size="sm"
           options={[
-            { id: 'changes', label: 'Changes', disabled: from === null },
-            { id: 'whole', label: 'Whole' },
+            { id: 'changes', label: t('history.changes'), disabled: from === null },
+            { id: 'whole', label: t('history.fullText') },
           ]}
           value={whole || from === null ? 'whole' : 'changes'}
           onChange={(next) => onShow(writeSelection({ to, whole: next === 'whole' }))}
         />
         {!whole && from !== null && (
           <div className={styles.since}>
-            <span aria-hidden>since</span>
+            <span aria-hidden>{t('history.since')}</span>
             <Select
-              label="Since"
+              label={t('history.since')}
               hideLabel
               size="sm"
               items={others}
@@ -95,7 +96,7 @@ export function VersionPage(props: VersionPageProps) {
             isDisabled={isReadOnly}
             onPress={() => setAsking(true)}
           >
-            Restore...
+            {t('history.restore.open')}
           </Button>
         )}
       </div>
@@ -105,10 +106,8 @@ export function VersionPage(props: VersionPageProps) {
         </Strip>
       )}
       <div className={styles.page}>
-        {comparison.kind === 'busy' && <p className={styles.words}>Comparing...</p>}
-        {comparison.kind === 'failed' && (
-          <Empty title="This version could not be opened." text={comparison.problem} />
-        )}
+        {comparison.kind === 'busy' && <p className={styles.words}>{t('history.comparing')}</p>}
+        {comparison.kind === 'failed' && <Empty title={t('history.openFailed')} text={comparison.problem} />}
         {comparison.kind === 'ready' &&
           (whole || !comparison.changes ? (
             <WholeView record={comparison.record} />
@@ -122,7 +121,8 @@ export function VersionPage(props: VersionPageProps) {
                   ? {
                       label: versionLabel(source, ownZone),
                       from: to === NOW ? 'before' : 'after',
-                      run: (item, name) => void restore(source.id, name, item),
+                      run: (item, title) =>
+                        void restore(source.id, t('history.restore.itemDone', { title }), item),
                     }
                   : null
               }
@@ -135,7 +135,7 @@ export function VersionPage(props: VersionPageProps) {
           isBusy={isBusy}
           onClose={() => setAsking(false)}
           onRestore={async () => {
-            const isDone = await restore(version.id, 'Version');
+            const isDone = await restore(version.id, t('history.restore.done'));
             setAsking(false);
             if (isDone) onShow(NOW);
           }}
@@ -159,12 +159,12 @@ function CopyButton(props: {
       props.onCopied(await library.copyOfVersion(props.version.id));
     } catch (error) {
       setBusy(false);
-      props.onProblem(error instanceof Error ? error.message : String(error));
+      props.onProblem(errorText(error));
     }
   };
   return (
     <Button size="sm" icon={<Copy />} isDisabled={busy} onPress={() => void copy()}>
-      Open as a copy
+      {t('history.openCopy')}
     </Button>
   );
 }

@@ -6,29 +6,20 @@ import { type Clocks, clientsBetween, readClocks } from '../../../shared/doc/wri
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
+import { type MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { clockAt, nameList } from '../../session/people/people-words.ts';
 import type { Version } from '../../session/versions.ts';
 
-const REASONS: Readonly<Record<Exclude<Version['why'], 'named'>, string>> = {
-  start: 'Meeting started',
-  end: 'Session ended',
-  published: 'Published',
-  saved: 'Saved as a file',
-  restore: 'Before a restore',
-  imported: 'Imported',
-  'before-merge': 'Before a merge',
-  'before-upgrade': 'Before the format upgrade',
-  merged: 'Merged with others',
-  day: 'End of the day',
-  edited: 'While writing',
-  spoilt: 'Damaged, before its repair',
-  good: 'Last good state before a repair',
-};
+/** Automatic versions are stored with English names ("version 2", "Web page"), whatever the language. */
 
 export function versionTitle({ why, name }: Pick<Version, 'why' | 'name'>): string {
-  if (why === 'named') return name || 'Named version';
-  if (name !== '' && why === 'published') return `Published as ${name}`;
-  return name !== '' && why === 'saved' ? `Saved as ${name}` : REASONS[why];
+  if (why === 'named' && name !== '') return name;
+  const number = /\d+$/.exec(name)?.[0];
+  if (why === 'published' && number) return t('history.publishedAs', { number });
+  if (why !== 'saved' || name === '') return t(`history.reason.${why}`);
+  return t('history.savedAs', { format: name });
 }
 
 /** "Meeting started, Wed 11 Mar, 11:04", where it stands alone. */
@@ -40,17 +31,17 @@ export function versionLabel(version: Version, zone: TimeZone): string {
 /** "Tomo Kimura · named by Ines Maur": who wrote since the version before, and who asked for this one. */
 export function versionDetail({ why, by }: Pick<Version, 'why' | 'by'>, writers: string): string {
   if (by === '' || (why !== 'named' && by === writers)) return writers;
-  const asked = `${ASKED[why] ?? 'by'} ${by}`;
+  const asked = t(ASKED[why] ?? 'history.by.other', { name: by });
   return writers === '' || writers === by ? asked : `${writers} · ${asked}`;
 }
 
-const ASKED: Partial<Record<Version['why'], string>> = {
-  named: 'named by',
-  start: 'started by',
-  end: 'ended by',
-  published: 'published by',
-  saved: 'saved by',
-  restore: 'restored by',
+const ASKED: Partial<Record<Version['why'], MessageKey>> = {
+  named: 'history.by.named',
+  start: 'history.by.start',
+  end: 'history.by.end',
+  published: 'history.by.published',
+  saved: 'history.by.saved',
+  restore: 'history.by.restore',
 };
 
 /**
@@ -64,8 +55,8 @@ export function writersWords(
 ): string {
   if (after === null) return '';
   const clients = clientsBetween(before ?? new Map(), after);
-  const names = nameList(namesOf(clients, writers));
-  return names === '' && before !== null && clients.length > 0 ? 'writer unknown' : names;
+  const names = nameList(namesOf(clients, writers).map(shownName));
+  return names === '' && before !== null && clients.length > 0 ? t('history.unknownAuthor') : names;
 }
 
 export function clocksOfVersion({ vector }: Version): Clocks | null {

@@ -2,9 +2,10 @@
 // this is for finding a passage and copying it.
 
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { itemName } from '../../../shared/domain/compare/record-cards.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { RichDoc } from '../../../shared/text/rich-text.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { Empty } from '../../ui/empty.tsx';
@@ -14,10 +15,10 @@ import styles from './whole-view.module.css';
 export function WholeView({ record }: { readonly record: MeetingRecord }) {
   const { days, meta, proposals, people } = record;
   if (days.length === 0 && proposals.length === 0)
-    return <Empty title={meta.title || 'Untitled meeting'} text="It had no agenda yet." />;
+    return <Empty title={meta.title || t('common.untitledMeeting')} text={t('history.noAgenda')} />;
   return (
     <article className={styles.page}>
-      <h2>{meta.title || 'Untitled meeting'}</h2>
+      <h2>{meta.title || t('common.untitledMeeting')}</h2>
       {days.map((day) => (
         <section key={day.id}>
           <h3>
@@ -36,11 +37,11 @@ export function WholeView({ record }: { readonly record: MeetingRecord }) {
       ))}
       {proposals.length > 0 && (
         <section>
-          <h3>Proposals</h3>
+          <h3>{t('common.proposals')}</h3>
           {proposals.map(({ id, title, state, notes }) => (
             <div key={id} className={styles.item}>
               <h4>
-                {title || 'Untitled proposal'} <Chip>{state}</Chip>
+                {title || t('common.untitledProposal')} <Chip>{t(`history.proposal.${state}`)}</Chip>
               </h4>
               {hasWords(notes) && <RichTextView doc={notes} people={people} />}
             </div>
@@ -58,7 +59,7 @@ function ItemText({ item, record }: { readonly item: RecordItem; readonly record
   return (
     <div className={styles.item}>
       <h4>
-        {item.cancelled === null ? itemName(item) : <s>{itemName(item)}</s>}
+        {item.cancelled === null ? shownTitle(item) : <s>{shownTitle(item)}</s>}
         {facts && <span className={styles.facts}>{facts}</span>}
       </h4>
       {hasWords(item.prep) && <RichTextView doc={item.prep} people={people} className={styles.preparation} />}

@@ -1,6 +1,10 @@
 // What changed between two lists of the same kind of thing, in words. Each thing is a card: a name, facts about it, and
 // the list it stands in. Knows nothing of meetings.
 
+import type { MessageKey, Translator } from '../../i18n/message.ts';
+
+type Translate = Translator['format'];
+
 export interface Change {
   readonly kind: 'added' | 'removed' | 'changed';
   /** '' where there was nothing. */
@@ -11,7 +15,7 @@ export interface Change {
 }
 
 export interface Fact {
-  readonly label: string;
+  readonly label: MessageKey;
   /** '' is no such fact. */
   readonly value: string;
   /** What it is compared by, where the value is a name of something that may be renamed. */
@@ -35,56 +39,67 @@ export interface CardChanges<C extends Card> {
 }
 
 /** An entry for each card of either list, also where nothing changed: what is gone first, the others as in `after`. */
-export function compareCards<C extends Card>(before: readonly C[], after: readonly C[]): CardChanges<C>[] {
+export function compareCards<C extends Card>(
+  before: readonly C[],
+  after: readonly C[],
+  t: Translate,
+): CardChanges<C>[] {
   const known = new Map(before.map((card) => [card.id, card]));
   const kept = new Set(after.map(({ id }) => id));
-  const moves = findMoves(before, after);
+  const moves = findMoves(before, after, t);
   const removed = before
     .filter(({ id }) => !kept.has(id))
     .map((card): CardChanges<C> => {
-      return { before: card, after: null, changes: [{ kind: 'removed', before: describe(card), after: '' }] };
+      return {
+        before: card,
+        after: null,
+        changes: [{ kind: 'removed', before: describe(card, t), after: '' }],
+      };
     });
   const others = after.map((card): CardChanges<C> => {
     const old = known.get(card.id) ?? null;
     const changes: readonly Change[] = old
-      ? [...factChanges(old, card), ...(moves.get(card.id) ?? [])]
-      : [{ kind: 'added', before: '', after: describe(card) }];
+      ? [...factChanges(old, card, t), ...(moves.get(card.id) ?? [])]
+      : [{ kind: 'added', before: '', after: describe(card, t) }];
     return { before: old, after: card, changes };
   });
   return [...removed, ...others];
 }
 
-function describe({ name, facts }: Card): string {
-  const known = facts.filter(({ value }) => value !== '').map(({ label, value }) => `${label}: ${value}`);
+function describe({ name, facts }: Card, t: Translate): string {
+  const known = facts
+    .filter(({ value }) => value !== '')
+    .map(({ label, value }) => t('history.labelled', { label: t(label), value }));
   return known.length > 0 ? `${name} (${known.join('; ')})` : name;
 }
 
-function factChanges(old: Card, now: Card): Change[] {
+function factChanges(old: Card, now: Card, t: Translate): Change[] {
   const changes: Change[] = [];
   if (old.name !== now.name) changes.push({ kind: 'changed', before: old.name, after: now.name });
   for (const fact of now.facts) {
     const was = old.facts.find(({ label }) => label === fact.label);
     if ((was?.key ?? was?.value ?? '') === (fact.key ?? fact.value)) continue;
     const before = was?.value ?? '';
-    if (before !== '' || fact.value !== '') changes.push(changeOf(now, fact.label, before, fact.value));
+    if (before !== '' || fact.value !== '') changes.push(changeOf(now, fact.label, before, fact.value, t));
   }
   return changes;
 }
 
 /** Facts that say where something stands. */
-const PLACES: readonly string[] = ['In', 'Day', 'Place'];
+const PLACES: readonly MessageKey[] = ['history.field.in', 'history.field.day', 'history.field.position'];
 
-function changeOf({ prefix }: Card, label: string, before: string, after: string): Change {
-  const say = (value: string) => (value === '' ? '' : `${prefix}${label}: ${value}`);
+function changeOf({ prefix }: Card, label: MessageKey, before: string, after: string, t: Translate): Change {
+  const say = (value: string) =>
+    value === '' ? '' : `${prefix}${t('history.labelled', { label: t(label), value })}`;
   const kind = before === '' ? 'added' : after === '' ? 'removed' : 'changed';
-  const namesake = before === after ? ' (another of that name)' : '';
-  const change = { kind, before: say(before), after: `${say(after)}${namesake}` } as const;
+  const distinct = before === after ? t('history.sameName', { name: after }) : after;
+  const change = { kind, before: say(before), after: say(distinct) } as const;
   return PLACES.includes(label) && kind === 'changed' ? { ...change, moved: true } : change;
 }
 
 /** Cards that stand elsewhere in the same list: the fewest that explain the new order. */
-function findMoves(before: readonly Card[], after: readonly Card[]): Map<string, Change[]> {
-  const [oldPlaces, newPlaces] = [placesOf(before), placesOf(after)];
+function findMoves(before: readonly Card[], after: readonly Card[], t: Translate): Map<string, Change[]> {
+  const [oldPlaces, newPlaces] = [placesOf(before, t), placesOf(after, t)];
   const stayed = new Map<string, Card[]>();
   for (const card of after) {
     if (card.list === null || oldPlaces.get(card.id)?.list !== card.list) continue;
@@ -98,19 +113,29 @@ function findMoves(before: readonly Card[], after: readonly Card[]): Map<string,
     for (const [i, card] of cards.entries()) {
       if (still.has(i)) continue;
       const [from, to] = [oldPlaces.get(card.id)?.words ?? '', newPlaces.get(card.id)?.words ?? ''];
-      moves.set(card.id, [changeOf(card, 'Place', from, to)]);
+      moves.set(card.id, [changeOf(card, 'history.field.position', from, to, t)]);
     }
   }
   return moves;
 }
 
-function placesOf(cards: readonly Card[]): Map<string, { list: string; index: number; words: string }> {
+function placesOf(
+  cards: readonly Card[],
+  t: Translate,
+): Map<string, { list: string; index: number; words: string }> {
   const places = new Map<string, { list: string; index: number; words: string }>();
   const last = new Map<string, string>();
   for (const [index, { id, list, name }] of cards.entries()) {
     if (list === null) continue;
     const previous = last.get(list);
-    places.set(id, { list, index, words: previous === undefined ? 'first' : `after ${previous}` });
+    places.set(id, {
+      list,
+      index,
+      words:
+        previous === undefined
+          ? t('history.position.first')
+          : t('history.position.after', { name: previous }),
+    });
     last.set(list, name);
   }
   return places;

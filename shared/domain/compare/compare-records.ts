@@ -3,6 +3,7 @@
 
 import { EMPTY_RICH_DOC, type RichDoc } from '../../text/rich-text.ts';
 import { type TextLine, textLines } from '../../text/text-lines.ts';
+import { FIXED_WORDING, type Wording } from '../../text/wording.ts';
 import type { ItemId, PersonId } from '../ids.ts';
 import type { MeetingRecord } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
@@ -13,7 +14,7 @@ import * as cards from './record-cards.ts';
 export interface RecordChange {
   /** The item it is about; `null` for the other parts of the meeting. */
   readonly item: ItemId | null;
-  /** The title of the item as it is now, or the part: "People", "Logistics". */
+  /** The title of the item as it is now, or the part: "People", "Files". */
   readonly place: string;
   readonly kind: 'added' | 'removed' | 'changed';
   /** '' where there was nothing. */
@@ -43,6 +44,8 @@ export interface PartChanges {
 export interface TextChanges {
   readonly field: 'prep' | 'minutes' | 'notes';
   readonly place: string;
+  /** What it is called within its part; '' for minutes. */
+  readonly heading: string;
   /** All lines of both states; `after` of the text it is in now. */
   readonly lines: readonly LinePair<TextLine>[];
   readonly after: RichDoc;
@@ -52,8 +55,12 @@ export interface TextChanges {
  * Texts are compared line by line by their words, not by their looks. When a meeting was made is no change. Parts that
  * are the same object, or say the same, cost next to nothing.
  */
-export function compareRecords(before: MeetingRecord, after: MeetingRecord): readonly RecordChange[] {
-  return compareParts(before, after).flatMap(({ item, place, changes, texts }) => [
+export function compareRecords(
+  before: MeetingRecord,
+  after: MeetingRecord,
+  wording: Wording = FIXED_WORDING,
+): readonly RecordChange[] {
+  return compareParts(before, after, wording).flatMap(({ item, place, changes, texts }) => [
     ...changes.map((change) => ({ item, place, ...change })),
     ...texts.flatMap((text) =>
       linesChanged(text.lines).map((change) => ({ item, place: text.place, ...change })),
@@ -62,12 +69,17 @@ export function compareRecords(before: MeetingRecord, after: MeetingRecord): rea
 }
 
 /** The same with the lines around what changed. Only parts in which something did. */
-export function compareParts(before: MeetingRecord, after: MeetingRecord): readonly PartChanges[] {
+export function compareParts(
+  before: MeetingRecord,
+  after: MeetingRecord,
+  wording: Wording = FIXED_WORDING,
+): readonly PartChanges[] {
   if (before === after) return [];
-  const names = namesOf(before, after);
+  const names = namesOf(before, after, wording);
+  const { t } = wording;
   const compare = <C extends cards.PlacedCard>(
     cardsOf: (record: MeetingRecord, names: cards.Names) => readonly C[],
-  ) => compareCards(cardsOf(before, names), cardsOf(after, names));
+  ) => compareCards(cardsOf(before, names), cardsOf(after, names), t);
   const others = (
     part: PartChanges['part'],
     place: string,
@@ -80,38 +92,55 @@ export function compareParts(before: MeetingRecord, after: MeetingRecord): reado
   const text = (
     field: TextChanges['field'],
     place: string,
+    heading: string,
     from: RichDoc = EMPTY_RICH_DOC,
     to: RichDoc = EMPTY_RICH_DOC,
   ): TextChanges[] => {
     if (isEqual(from, to)) return [];
-    const lines = alignLines(textLines(from, names.person), textLines(to, names.person));
-    return linesChanged(lines).length === 0 ? [] : [{ field, place, lines, after: to }];
+    const lines = alignLines(textLines(from, names.person, wording), textLines(to, names.person, wording));
+    return linesChanged(lines).length === 0 ? [] : [{ field, place, heading, lines, after: to }];
   };
   const parts = [
-    ...others('meta', 'Meeting', cards.metaCards),
-    ...others('logistics', 'Logistics', cards.logisticsCards),
-    ...others('people', 'People', cards.peopleCards),
-    ...others('days', 'Days', cards.dayCards),
-    ...others('blocks', 'Blocks', cards.blockCards),
+    ...others('meta', t('common.meeting'), cards.metaCards),
+    ...others('logistics', t('history.part.logistics'), cards.logisticsCards),
+    ...others('people', t('common.people'), cards.peopleCards),
+    ...others('days', t(names.isOneDay ? 'common.date' : 'history.part.days'), cards.dayCards),
+    ...others(
+      'blocks',
+      t(names.isOneDay ? 'history.part.sections' : 'history.part.blocks'),
+      cards.blockCards,
+    ),
     ...compare(cards.itemCards).map((found): PartChanges => {
       const { before: from, after: to, changes } = found;
       const [item, place] = [itemOf(found), (to ?? from)?.name ?? ''];
       const texts = [
-        ...text('prep', `${place}, preparation`, from?.source.prep, to?.source.prep),
-        ...text('minutes', place, from?.source.minutes, to?.source.minutes),
+        ...text(
+          'prep',
+          t('history.part.preparation', { title: place }),
+          t('history.preparation'),
+          from?.source.prep,
+          to?.source.prep,
+        ),
+        ...text('minutes', place, '', from?.source.minutes, to?.source.minutes),
       ];
       const isIn = from === null ? 'after' : to === null ? 'before' : 'both';
       return { part: 'items', id: item, item, place, isIn, changes, texts };
     }),
     ...compare(cards.proposalCards).map(({ before: from, after: to, changes }): PartChanges => {
       const card = to ?? from;
-      const texts = text('notes', `Proposals: ${card?.name ?? ''}`, from?.source.notes, to?.source.notes);
-      const where = { id: card?.id ?? null, item: null, place: 'Proposals', isIn: 'both' } as const;
+      const texts = text(
+        'notes',
+        t('history.part.proposal', { title: card?.name ?? '' }),
+        card?.name ?? '',
+        from?.source.notes,
+        to?.source.notes,
+      );
+      const where = { id: card?.id ?? null, item: null, place: t('common.proposals'), isIn: 'both' } as const;
       return { part: 'proposals', ...where, changes, texts };
     }),
-    ...others('run', 'Run', cards.runCards),
-    ...others('attachments', 'Attachments', cards.attachmentCards),
-    ...others('next', 'Next meetings', cards.nextCards),
+    ...others('run', t('history.part.timer'), cards.runCards),
+    ...others('attachments', t('common.files'), cards.attachmentCards),
+    ...others('next', t('history.part.next'), cards.nextCards),
   ];
   return parts.filter(({ changes, texts }) => changes.length + texts.length > 0);
 }
@@ -121,16 +150,19 @@ function itemOf({ before, after }: CardChanges<cards.PlacedCard>): ItemId | null
 }
 
 /** Names of both states, so that a new name of a person is one change and not one in each line about them. */
-function namesOf(before: MeetingRecord, after: MeetingRecord): cards.Names {
+function namesOf(before: MeetingRecord, after: MeetingRecord, wording: Wording): cards.Names {
+  const { t } = wording;
   const people = new Map<PersonId, string>();
   const items = new Map<ItemId, string>();
   for (const record of [before, after]) {
     for (const { id, name } of record.people) people.set(id, name);
-    for (const item of agendaItems(record.days)) items.set(item.id, cards.itemName(item));
+    for (const item of agendaItems(record.days)) items.set(item.id, cards.itemName(item, wording));
   }
   return {
-    person: (id) => people.get(id) || 'somebody',
-    item: (id) => (id === null ? '' : (items.get(id) ?? 'an item that is gone')),
+    ...wording,
+    isOneDay: before.days.length <= 1 && after.days.length <= 1,
+    person: (id) => people.get(id) || t('common.somebody'),
+    item: (id) => (id === null ? '' : (items.get(id) ?? t('history.deletedItem'))),
   };
 }
 

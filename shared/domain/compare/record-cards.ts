@@ -1,14 +1,17 @@
 // The parts of a meeting as cards for comparing two states of it: names and facts in words, people and items by name.
 
+import { type MessageKey } from '../../i18n/message.ts';
 import type { NameOf } from '../../text/text-lines.ts';
+import type { Wording } from '../../text/wording.ts';
 import { attendanceOfRecord } from '../attendance/record-attendance.ts';
 import type { ItemId } from '../ids.ts';
 import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
 import type { RunEvent } from '../run/run-event.ts';
-import type { TimeOfDay } from '../time.ts';
 import type { Card, Fact } from './compare-cards.ts';
 
-export interface Names {
+export interface Names extends Wording {
+  /** In both states: days and blocks are then not mentioned. */
+  readonly isOneDay: boolean;
   readonly person: NameOf;
   readonly item: (id: ItemId | null) => string;
 }
@@ -26,140 +29,173 @@ export interface ProposalCard extends PlacedCard {
   readonly source: RecordProposal;
 }
 
-const fact = (label: string, value: string | null, key?: string): Fact =>
+const fact = (label: MessageKey, value: string | null, key?: string): Fact =>
   key === undefined ? { label, value: value ?? '' } : { label, value: value ?? '', key };
 
 /** One of several, so that its facts say whose they are. */
 const named = (name: string) => ({ name, prefix: `${name}, ` });
 
 /** '' is yes without more, `null` is no. */
-const yesWith = (value: string | null): string => (value === '' ? 'yes' : (value ?? ''));
+const yesWith = (value: string | null, { t }: Wording): string =>
+  value === '' ? t('history.yes') : (value ?? '');
 
-export function itemName({ title, kind }: Pick<RecordItem, 'title' | 'kind'>): string {
-  return title || { topic: 'Untitled item', round: 'Round', break: 'Break', close: 'Close' }[kind];
+export function itemName({ title, kind }: Pick<RecordItem, 'title' | 'kind'>, { t }: Wording): string {
+  return title || t(kind === 'break' || kind === 'close' ? `common.kind.${kind}` : 'common.untitledItem');
 }
 
-export function metaCards({ meta }: MeetingRecord): PlacedCard[] {
+export function metaCards({ meta }: MeetingRecord, { t }: Wording): PlacedCard[] {
   const facts = [
-    fact('Title', meta.title),
-    fact('Series', meta.series),
-    fact('Time zone', meta.timeZone ?? 'none'),
+    fact('common.title', meta.title),
+    fact('common.series', meta.series),
+    fact('history.field.timeZone', meta.timeZone),
   ];
-  return [{ id: 'meta', item: null, name: 'Meeting', prefix: '', list: null, facts }];
+  return [{ id: 'meta', item: null, name: t('common.meeting'), prefix: '', list: null, facts }];
 }
 
-export function logisticsCards({ logistics }: MeetingRecord): PlacedCard[] {
+export function logisticsCards({ logistics }: MeetingRecord, { t }: Wording): PlacedCard[] {
   return logistics.map(({ id, kind, label, value, details }) => {
-    const facts = [fact('Kind', kind), fact('Value', value), fact('Details', details)];
-    return { id, item: null, ...named(label || value || kind), list: 'logistics', facts };
+    const type = t(`history.joinKind.${kind}`);
+    const facts = [
+      fact('history.field.type', type),
+      fact('history.field.address', value),
+      fact('history.field.details', details),
+    ];
+    return { id, item: null, ...named(label || value || type), list: 'logistics', facts };
   });
 }
 
 export function peopleCards(record: MeetingRecord, names: Names): PlacedCard[] {
+  const { t } = names;
   const attendance = attendanceOfRecord(record);
   return record.people.map((person) => {
     const facts = [
-      fact('Listed as', person.kind === 'named' ? 'mentioned' : person.kind),
-      fact('Email', person.email),
-      fact('Organisation', person.organisation),
-      fact('Role', person.role),
-      fact('Remark', person.remark),
-      fact('Apology', yesWith(person.apology)),
-      fact('Attendance', attendance(person)),
-      fact('Guest of', person.guestOf.map(names.item).join(', '), person.guestOf.join(' ')),
+      fact('history.field.listedAs', t(`history.personKind.${person.kind}`)),
+      fact('history.field.email', person.email),
+      fact('history.field.organisation', person.organisation),
+      fact('history.field.role', person.role),
+      fact('history.field.note', person.remark),
+      fact('history.field.apology', yesWith(person.apology, names)),
+      fact('history.field.attendance', attendance(person)),
+      fact('history.field.guestFor', person.guestOf.map(names.item).join(', '), person.guestOf.join(' ')),
     ];
-    return { id: person.id, item: null, ...named(person.name || 'Somebody'), list: 'people', facts };
+    return {
+      id: person.id,
+      item: null,
+      ...named(person.name || t('common.somebody')),
+      list: 'people',
+      facts,
+    };
   });
 }
 
-export function dayCards({ days }: MeetingRecord): PlacedCard[] {
+export function dayCards({ days }: MeetingRecord, wording: Wording): PlacedCard[] {
   return days.map(({ id, date, title }) => {
-    return { id, item: null, ...named(date), list: null, facts: [fact('Title', title)] };
+    return { id, item: null, ...named(wording.date(date)), list: null, facts: [fact('common.title', title)] };
   });
+}
+
+function dayName({ title, date }: MeetingRecord['days'][number], names: Names): string {
+  return names.isOneDay ? '' : title || names.date(date);
+}
+
+function blockName(title: string, { t, isOneDay }: Names): string {
+  return title || t(isOneDay ? 'history.untitledSection' : 'history.untitledBlock');
 }
 
 export function blockCards({ days }: MeetingRecord, names: Names): PlacedCard[] {
   return days.flatMap((day) =>
     day.blocks.map(({ id, title, moderators }) => {
       const facts = [
-        fact('Day', day.title || day.date, day.id),
-        fact('Moderators', moderators.map(names.person).join(', ')),
+        fact('history.field.day', dayName(day, names), day.id),
+        fact('history.field.moderators', moderators.map(names.person).join(', ')),
       ];
-      return { id, item: null, ...named(title || 'Untitled block'), list: day.id, facts };
+      return { id, item: null, ...named(blockName(title, names)), list: day.id, facts };
     }),
   );
 }
 
 /** Agenda order; slots after their round. */
 export function itemCards({ days }: MeetingRecord, names: Names): ItemCard[] {
+  const { t, clock } = names;
   const cardsOf = (item: RecordItem, list: string, where: string): ItemCard[] => {
     const facts = [
-      fact('In', where, list),
-      fact('Kind', item.kind),
-      fact('Presenters', item.presenters.map(names.person).join(', ')),
-      fact('Note on presenters', item.presenterNote),
-      fact('Start', item.start === null ? '' : clock(item.start)),
-      fact('Duration', item.duration),
-      fact('Cancelled', yesWith(item.cancelled)),
-      fact('Confidential', item.confidential ? 'yes' : ''),
-      fact('Tickets', item.tickets.join(', ')),
+      fact('history.field.in', where, list),
+      fact('history.field.type', t(`history.itemKind.${item.kind}`)),
+      fact('history.field.presenters', item.presenters.map(names.person).join(', ')),
+      fact('history.field.presenterNote', item.presenterNote),
+      fact('history.field.start', item.start === null ? '' : clock(item.start)),
+      fact('history.field.duration', item.duration),
+      fact('history.field.cancelled', yesWith(item.cancelled, names)),
+      fact('history.field.confidential', item.confidential ? t('history.yes') : ''),
+      fact('history.field.tickets', item.tickets.join(', ')),
     ];
-    const name = itemName(item);
+    const name = itemName(item, names);
     const card = { id: item.id, item: item.id, name, prefix: '', list, facts, source: item };
     return [card, ...item.slots.flatMap((slot) => cardsOf(slot, `round ${item.id}`, name))];
   };
   return days.flatMap((day) =>
     day.blocks.flatMap((block) => {
-      const where = [block.title, day.title || day.date].filter((word) => word !== '').join(', ');
+      const title = day.blocks.length > 1 ? blockName(block.title, names) : block.title;
+      const where = [title, dayName(day, names)].filter((word) => word !== '').join(', ');
       return block.items.flatMap((item) => cardsOf(item, block.id, where));
     }),
   );
 }
 
 export function proposalCards({ proposals, comments }: MeetingRecord, names: Names): ProposalCard[] {
+  const { t } = names;
   return proposals.map((proposal) => {
     const said = comments
       .filter((comment) => comment.proposal === proposal.id)
       .map(({ by, text }) => (by === '' ? text : `${by}: ${text}`));
     const facts = [
-      fact('Requested by', proposal.requestedBy.map(names.person).join(', ')),
-      fact('Request', proposal.requestNote),
-      fact('Presenters', proposal.presenters.map(names.person).join(', ')),
-      fact('Time', proposal.estimate),
-      fact('State', proposal.state),
-      fact('Reason', proposal.reason),
-      fact('Item', names.item(proposal.item), proposal.item ?? ''),
-      fact('Comments', said.join('; ')),
+      fact('history.field.requestedBy', proposal.requestedBy.map(names.person).join(', ')),
+      fact('history.field.request', proposal.requestNote),
+      fact('history.field.presenters', proposal.presenters.map(names.person).join(', ')),
+      fact('history.field.duration', proposal.estimate),
+      fact('history.field.status', t(`history.proposal.${proposal.state}`)),
+      fact('history.field.reason', proposal.reason),
+      fact('history.field.item', names.item(proposal.item), proposal.item ?? ''),
+      fact('history.field.comments', said.join('; ')),
     ];
-    const name = named(proposal.title || 'Untitled proposal');
+    const name = named(proposal.title || t('common.untitledProposal'));
     return { id: proposal.id, item: null, ...name, list: 'proposals', facts, source: proposal };
   });
 }
 
 export function attachmentCards({ attachments }: MeetingRecord, names: Names): PlacedCard[] {
+  const { t } = names;
   return attachments.map((file) => {
     const facts = [
-      fact('Label', file.label),
-      fact('Author', file.author),
-      fact('Date', file.date),
-      fact('Type', file.type),
-      fact('Item', names.item(file.item), file.item ?? ''),
-      fact('Size', file.size === null ? '' : `${file.size} bytes`, `${file.size} ${file.sha256}`),
+      fact('attachments.label', file.label),
+      fact('history.field.author', file.author),
+      fact('common.date', file.date && names.date(file.date)),
+      fact('history.field.type', file.type),
+      fact('history.field.item', names.item(file.item), file.item ?? ''),
+      fact(
+        'history.field.size',
+        file.size === null ? '' : t('history.bytes', { count: file.size }),
+        `${file.size} ${file.sha256}`,
+      ),
     ];
     return {
       id: file.id,
       item: file.item,
-      ...named(file.name || 'Untitled file'),
+      ...named(file.name || t('attachments.untitled')),
       list: 'attachments',
       facts,
     };
   });
 }
 
-export function nextCards({ next }: MeetingRecord): PlacedCard[] {
+export function nextCards({ next }: MeetingRecord, { t }: Wording): PlacedCard[] {
   return next.map(({ id, title, dates, mode, note }) => {
-    const facts = [fact('Dates', dates), fact('Mode', mode), fact('Note', note)];
-    return { id, item: null, ...named(title || 'Next meeting'), list: 'next', facts };
+    const facts = [
+      fact('history.field.dates', dates),
+      fact('history.field.mode', mode),
+      fact('history.field.note', note),
+    ];
+    return { id, item: null, ...named(title || t('history.nextMeeting')), list: 'next', facts };
   });
 }
 
@@ -172,39 +208,42 @@ export function runCards({ run }: MeetingRecord, names: Names): PlacedCard[] {
 }
 
 function pressWords(event: RunEvent, run: readonly RunEvent[], names: Names): string {
+  const { t } = names;
   switch (event.type) {
     case 'start':
-      return `Started ${names.item(event.item)}`;
+      return t('history.timer.start', { title: names.item(event.item) });
     case 'next':
-      return `Moved on to ${names.item(event.to)}`;
+      return t('history.timer.next', { title: names.item(event.to) });
     case 'back':
-      return `Went back to ${names.item(event.to)}`;
+      return t('history.timer.back', { title: names.item(event.to) });
     case 'skip':
-      return `Skipped ${names.item(event.item)}`;
+      return t('history.timer.skip', { title: names.item(event.item) });
     case 'replan':
-      return `Re-planned ${event.changes.length} ${event.changes.length === 1 ? 'item' : 'items'}`;
+      return t('history.timer.replan', { count: event.changes.length });
     case 'hand-over':
-      return `${names.person(event.person)} is ${event.role} now`;
+      return t('history.timer.handOver', { name: names.person(event.person), role: event.role });
     case 'extend':
-      return `${event.minutes < 0 ? '' : '+'}${event.minutes} min for ${names.item(event.item)}`;
+      return t('history.timer.extend', {
+        sign: event.minutes < 0 ? '' : '+',
+        minutes: event.minutes,
+        title: names.item(event.item),
+      });
     case 'backdate': {
       const late = run.find(({ id }) => id === event.event);
       return late && late.type !== 'backdate' && late.type !== 'undo'
-        ? `Corrected the time: ${pressWords(late, run, names)}`
-        : 'Corrected a time';
+        ? t('history.timer.corrected', { event: pressWords(late, run, names) })
+        : t('history.timer.correctedOther');
     }
     case 'undo': {
       const undone = run.find(({ id }) => id === event.event);
       return undone && undone.type !== 'undo'
-        ? `Took back: ${pressWords(undone, run, names)}`
-        : 'Took a press back';
+        ? t('history.timer.undone', { event: pressWords(undone, run, names) })
+        : t('history.timer.undoneOther');
     }
-    default:
-      return { pause: 'Paused', resume: 'Resumed', end: 'Ended the day' }[event.type];
+    case 'end':
+      return t(names.isOneDay ? 'history.timer.endMeeting' : 'history.timer.endDay');
+    case 'pause':
+    case 'resume':
+      return t(`history.timer.${event.type}`);
   }
-}
-
-function clock(start: TimeOfDay): string {
-  const two = (value: number) => String(value).padStart(2, '0');
-  return `${two(Math.floor(start / 60))}:${two(start % 60)}`;
 }

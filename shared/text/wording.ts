@@ -1,0 +1,13 @@
+import { formatClock } from '../domain/plan/plan-times.ts';
+import type { CalendarDate } from '../domain/time.ts';
+import { ENGLISH, type Translator } from '../i18n/message.ts';
+
+/** Comparing two states of a meeting diffs finished lines of text, so the interface passes its language and formats in. */
+export interface Wording {
+  readonly t: Translator['format'];
+  readonly date: (date: CalendarDate) => string;
+  readonly clock: (minutes: number) => string;
+}
+
+/** The same on every device. */
+export const FIXED_WORDING: Wording = { t: ENGLISH.format, date: (date) => date, clock: formatClock };
