@@ -13,8 +13,6 @@ export interface SentencePatterns {
   readonly noDuty: RegExp;
   /** Between the names of several people. */
   readonly and: RegExp;
-  /** Before a date at the end of the line; the date is what follows. */
-  readonly due: RegExp;
 }
 
 export const ENGLISH: SentencePatterns = {
@@ -27,5 +25,4 @@ export const ENGLISH: SentencePatterns = {
   noDuty:
     /^(?:be|me|us|him|her|them|everybody|have|not|never|join|attend|present|arrive|leave|miss|chair|speak|probably|maybe|also be|need|want|like|know|see|hopefully)\b/i,
   and: /^\s*(?:,\s*(?:and\s+)?|\/|&|\band\b)\s*/i,
-  due: /[\s,(]+(?:by|until|before|due(?: on| by)?|no later than|(?=bis |d['’]ici |para el ))(?:\b\s*)(?:the\s+)?([^,;()]{3,30}?)\)?[.!]?\s*$/i,
 };

@@ -4,7 +4,7 @@
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { readDateWords } from '../typed/date-words.ts';
+import { findDeadline } from '../typed/date-words.ts';
 import { readName } from '../typed/known-name.ts';
 import { ENGLISH, type SentencePatterns } from './english.ts';
 
@@ -42,20 +42,9 @@ export function recognise(
 }
 
 /** Of an action item without a due date: the date at its end. */
-export function recogniseDue(
-  line: string,
-  { today }: SentenceContext,
-  patterns: SentencePatterns = ENGLISH,
-): Recognised | null {
-  const { to, date } = readDue(line, 0, today, patterns);
-  return date && line.length <= LONGEST ? { kind: 'due', from: 0, to, assignees: [], due: date } : null;
-}
-
-/** `to`: where the words before it end. */
-function readDue(line: string, from: number, today: CalendarDate, { due: pattern }: SentencePatterns) {
-  const due = pattern.exec(line.slice(from));
-  const date = due ? readDateWords(due[1] ?? '', today) : null;
-  return { date, to: due && date ? from + due.index : line.length };
+export function recogniseDue(line: string, { today }: SentenceContext): Recognised | null {
+  const deadline = line.length <= LONGEST ? findDeadline(line, today) : null;
+  return deadline && { kind: 'due', from: 0, to: deadline.to, assignees: [], due: deadline.date };
 }
 
 function readDuty(
@@ -69,8 +58,9 @@ function readDuty(
   const from = duty ? head.end + duty[0].length : labelled;
   if (from === 0 || line.slice(from).trim() === '') return null;
   if (labelled === 0 && (patterns.noDuty.test(line.slice(from)) || /\?\s*$/.test(line))) return null;
-  const { date, to } = readDue(line, from, context.today, patterns);
-  return { kind: 'actionItem', from, to, assignees: duty ? head.people : [], due: date };
+  const deadline = findDeadline(line.slice(from), context.today);
+  const to = deadline ? from + deadline.to : line.length;
+  return { kind: 'actionItem', from, to, assignees: duty ? head.people : [], due: deadline?.date ?? null };
 }
 
 /** Known people at `from`, by whole name or by a part that only one of them has. */

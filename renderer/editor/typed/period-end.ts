@@ -21,9 +21,15 @@ const monthEnd = (date: PlainDate): PlainDate => date.with({ day: date.daysInMon
 const PERIODS: readonly (readonly [RegExp, (today: PlainDate) => PlainDate])[] = [
   [/^(?:d|day|tages|journée|día)$/, (today) => today],
   [/^(?:w|week|woche|semaine|semana)$/, friday],
-  [/^(?:next week|nächste[rn]? woche)$/, (today) => today.add({ days: 12 - today.dayOfWeek })],
+  [
+    /^(?:next week|nächste[rn]? woche|semaine prochaine|próxima semana|semana que viene)$/,
+    (today) => today.add({ days: 12 - today.dayOfWeek }),
+  ],
   [/^(?:m|month|monats?|mois|mes)$/, monthEnd],
-  [/^(?:next month|nächsten monats?)$/, (today) => monthEnd(today.add({ months: 1 }))],
+  [
+    /^(?:next month|nächsten monats?|mois prochain|próximo mes|mes que viene)$/,
+    (today) => monthEnd(today.add({ months: 1 })),
+  ],
   [
     /^(?:q|quarter|quartals?|trimestre)$/,
     (today) => monthEnd(today.with({ month: Math.ceil(today.month / 3) * 3 })),

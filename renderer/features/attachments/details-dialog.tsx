@@ -11,6 +11,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { Select } from '../../ui/select.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './attachments.module.css';
+import { shownLabel } from './file-words.ts';
 
 const MEETING = 'meeting';
 
@@ -25,12 +26,13 @@ export function DetailsDialog({
   const { doc } = useOpenMeeting();
   const items = useMeeting(({ days }) => agendaItems(days));
   const [name, setName] = useState(file.name);
-  const [label, setLabel] = useState(file.label);
+  const [label, setLabel] = useState(shownLabel(file.label));
   const [place, setPlace] = useState<string>(file.item ?? MEETING);
   const save = (event: FormEvent) => {
     event.preventDefault();
     const item = items.find(({ id }) => id === place)?.id ?? null;
-    editAttachment(doc, file.id, { name: renameFile(file.name, name), label: label.trim(), item });
+    const stored = label.trim() === shownLabel(file.label) ? file.label : label.trim();
+    editAttachment(doc, file.id, { name: renameFile(file.name, name), label: stored, item });
     onClose();
   };
   return (

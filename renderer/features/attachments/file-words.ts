@@ -2,6 +2,7 @@
 
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { formatSize } from '../../../shared/domain/files/file-kinds.ts';
+import { IMPORT_SOURCE } from '../../../shared/domain/files/import-source.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { FileState } from '../../session/files.ts';
@@ -9,7 +10,12 @@ import type { FileState } from '../../session/files.ts';
 /** "Slides · 2.3 MB · Mara Okafor · 11 March 2026", without what is not known. */
 export function aboutFile({ label, size, type, author, date }: Attachment): string {
   const kind = size === null ? writtenKind(type) : formatSize(size);
-  return [label, kind, author, date && formatDate(date, 'long')].filter(Boolean).join(' · ');
+  return [shownLabel(label), kind, author, date && formatDate(date, 'long')].filter(Boolean).join(' · ');
+}
+
+/** The label that marks an import's source is stored in English. */
+export function shownLabel(label: string): string {
+  return label === IMPORT_SOURCE ? t('attachments.importSource') : label;
 }
 
 /** A page may have said "PDF File"; a media type says nothing to people. */

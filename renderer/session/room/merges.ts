@@ -10,6 +10,7 @@ import type { Instant } from '../../../shared/domain/time.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import type { Transport } from '../../sync/transport.ts';
 import type { Merge } from '../sync-types.ts';
+import { WORDING } from '../wording.ts';
 import type { Apart } from './people-here.ts';
 
 export interface MergeOptions {
@@ -50,7 +51,7 @@ export function watchMerges(options: MergeOptions): Dispose {
     if (!open) return;
     const { before, clocks, apart, returned } = open;
     open = null;
-    const changes = compareRecords(before, readRecord(doc));
+    const changes = compareRecords(before, readRecord(doc), WORDING);
     if (changes.length === 0) return;
     const authors = authorsSince(doc, clocks, user);
     const worthAStrip = changes.length >= SMALL || apart >= SOON;

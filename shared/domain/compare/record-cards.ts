@@ -4,6 +4,7 @@ import { type MessageKey } from '../../i18n/message.ts';
 import type { NameOf } from '../../text/text-lines.ts';
 import type { Wording } from '../../text/wording.ts';
 import { attendanceOfRecord } from '../attendance/record-attendance.ts';
+import { isImportSource } from '../files/import-source.ts';
 import type { ItemId } from '../ids.ts';
 import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
 import type { RunEvent } from '../run/run-event.ts';
@@ -167,7 +168,7 @@ export function attachmentCards({ attachments }: MeetingRecord, names: Names): P
   const { t } = names;
   return attachments.map((file) => {
     const facts = [
-      fact('attachments.label', file.label),
+      fact('attachments.label', isImportSource(file) ? t('attachments.importSource') : file.label),
       fact('history.field.author', file.author),
       fact('common.date', file.date && names.date(file.date)),
       fact('history.field.type', file.type),
