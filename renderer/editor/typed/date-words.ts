@@ -16,7 +16,7 @@ export function readDateWords(
   today: CalendarDate,
   language = navigator.language,
 ): CalendarDate | null {
-  const phrase = typed.trim().replace(/\s+/g, ' ');
+  const phrase = typed.trim().replace(/\s+/g, ' ').replace(FRENCH_WITHIN, '$&dans ');
   const prefix = DEADLINE_WORDS.find(([, pattern]) => pattern.test(phrase));
   const text = prefix ? phrase.replace(prefix[1], '') : phrase;
   const languages = prefix ? [prefix[0]] : [displayLanguage(), language];
@@ -26,6 +26,9 @@ export function readDateWords(
     ) ?? readDay(text, today, languages)
   );
 }
+
+/** chrono reads "dans 2 semaines" but not "d'ici 2 semaines". */
+const FRENCH_WITHIN = /^d['’]ici (?=\S+ (?:jours?|semaines?|mois)$)/i;
 
 /** "by", which also tells the language of what follows. */
 const DEADLINE_WORDS: readonly (readonly [string, RegExp])[] = [

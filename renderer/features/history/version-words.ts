@@ -7,7 +7,7 @@ import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
-import { type MessageKey } from '../../../shared/i18n/message.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { clockAt, nameList } from '../../session/people/people-words.ts';
 import type { Version } from '../../session/versions.ts';

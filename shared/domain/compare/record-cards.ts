@@ -1,6 +1,6 @@
 // The parts of a meeting as cards for comparing two states of it: names and facts in words, people and items by name.
 
-import { type MessageKey } from '../../i18n/message.ts';
+import type { MessageKey } from '../../i18n/message.ts';
 import type { NameOf } from '../../text/text-lines.ts';
 import type { Wording } from '../../text/wording.ts';
 import { attendanceOfRecord } from '../attendance/record-attendance.ts';

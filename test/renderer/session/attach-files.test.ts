@@ -47,8 +47,8 @@ test('a file over the limits is refused unread, and the others are attached', as
   const { files, problems } = await keepFiles(meeting, services, given, null);
   expect(files.length).toBe(1);
   expect(problems).toEqual([
-    expect.stringContaining('huge.mov has 53.5 MB; a file can have 50 MB'),
-    expect.stringContaining('fits not.mov was not attached: the files of a meeting can have 500 MB'),
+    expect.stringContaining('huge.mov is 53.5 MB, over the 50 MB limit'),
+    expect.stringContaining('fits not.mov was not attached: a meeting can hold up to 500 MB'),
   ]);
 });
 
@@ -59,7 +59,7 @@ test('what the disk has no room for is not listed, and it is said what to do', a
   free();
   expect(files).toEqual([]);
   expect(problems).toEqual([
-    'notes.txt could not be kept: the disk is full. Free some space, then try again.',
+    'notes.txt could not be saved: the disk is full. Free some space, then try again.',
   ]);
   expect(meeting.meeting.getState().attachments).toEqual([]);
 });

@@ -43,7 +43,7 @@ describe('the bytes of attachments', () => {
     const { sha256 } = await session.library.shelf(session.id).put(SMALL, 'text/plain');
     const slides = addAttachment(open.doc, newId, { name: 'week.txt', sha256 });
     addAttachment(open.doc, newId, { name: 'notes.pdf', sha256: ELSEWHERE });
-    addAttachment(open.doc, newId, { name: 'Only listed' });
+    addAttachment(open.doc, newId, { name: 'File missing' });
     addAttachment(open.doc, newId, { name: 'Broken', sha256: 'no hash' });
     await until(() => open.files.states.getState().size === 2);
     expect(state(open, sha256)).toEqual({ here: true, copies: 0, fetched: null, problem: '' });
@@ -62,7 +62,7 @@ describe('the bytes of attachments', () => {
     await open.sync.share([RELAY]);
     addAttachment(open.doc, newId, { name: 'small.txt', sha256: small, size: SMALL.length });
     addAttachment(open.doc, newId, { name: 'large.txt', sha256: large, size: LARGE.length });
-    await until(() => state(open, small)?.problem === 'Nobody who has it is connected.');
+    await until(() => state(open, small)?.problem === 'Nobody with this file is online.');
 
     line.end?.connect(ana);
     await until(() => state(open, small)?.here && state(open, large)?.copies === 1);
@@ -94,7 +94,7 @@ describe('the bytes of attachments', () => {
     if (row) await session.db.blobs.put({ ...row, bytes: new Blob([LARGE.slice(1)]) });
     expect(await open.files.read(large)).toBeNull();
     await until(() => state(open, large)?.here === false);
-    expect(state(open, large)?.problem).toBe('Damaged on this computer. Nobody who has it is connected.');
+    expect(state(open, large)?.problem).toBe('Damaged on this device. Nobody with this file is online.');
 
     line.end?.connect(ana);
     await until(() => state(open, large)?.here);
@@ -134,7 +134,7 @@ describe('the bytes of attachments', () => {
     await until(() => state(open, large)?.copies === 1);
     open.files.fetch(large);
     await until(() => state(open, large)?.problem);
-    expect(state(open, large)?.problem).toContain('500 MB together');
+    expect(state(open, large)?.problem).toContain('up to 500 MB');
   });
 
   test('that were asked for are still wanted after a restart, and who had them is remembered', async () => {
@@ -147,7 +147,7 @@ describe('the bytes of attachments', () => {
     await until(() => state(open, large)?.copies === 1);
     line.end?.cutAll();
     open.files.fetch(large);
-    expect(state(open, large)?.problem).toBe('Nobody who has it is connected.');
+    expect(state(open, large)?.problem).toBe('Nobody with this file is online.');
     await open.dispose();
 
     const again = await session.open();

@@ -53,7 +53,7 @@ describe('what changed between two states', () => {
     meet(doc, peer, stranger);
     const changes = changesBetween(stateOf(from), stateOf(doc), readWriters(doc));
     expect(told(changes).map((line) => line.replace(/ and agreed 👍| 👍 and agreed/, ' X'))).toEqual([
-      'Roof | moved | Place: after Budget | Place: first | Ines',
+      'Roof | moved | Position: after Budget | Position: first | Ines',
       'Roof |  | It leaks | ',
       'Budget |  |  | Duration: 30 | Tomo',
       'Budget | It is fine | It is fine X | Ines and Tomo',
@@ -98,7 +98,7 @@ describe('what changed between two states', () => {
     removeItem(peer, b);
     const changes = changesBetween(stateOf(from), stateOf(peer), readWriters(peer));
     expect(told(changes)).toEqual([
-      'B |  | B (In: Morning, 2026-03-10; Kind: topic) |  | Tomo',
+      'B |  | B (In: Morning; Type: topic) |  | Tomo',
       'A | Said and gone |  | ',
     ]);
   });

@@ -26,15 +26,15 @@ test('what is said of a file leaves out what nobody knows', () => {
 });
 
 test('where the bytes are is said when somebody may have to act', () => {
-  expect(words(HERE)).toBe('Only on this computer');
+  expect(words(HERE)).toBe('Only on this device');
   expect(words(HERE, false)).toBe('');
   expect(words({ ...HERE, copies: 1 })).toBe('');
-  expect(words(AWAY)).toBe('Not on this computer');
-  expect(words({ ...AWAY, copies: 2 })).toBe('On 2 other computers');
-  expect(words({ ...AWAY, fetched: 12_000_000 } as never)).toBe('Fetching, 12.0 MB of 40.0 MB');
-  expect(words({ ...AWAY, problem: 'Nobody who has it is connected.' })).toBe(
-    'Nobody who has it is connected.',
+  expect(words(AWAY)).toBe('Not on this device');
+  expect(words({ ...AWAY, copies: 2 })).toBe('On 2 other devices');
+  expect(words({ ...AWAY, fetched: 12_000_000 } as never)).toBe('Downloading, 12.0 MB of 40.0 MB');
+  expect(words({ ...AWAY, problem: 'Nobody with this file is online.' })).toBe(
+    'Nobody with this file is online.',
   );
   expect(words(undefined)).toBe('');
-  expect(whereWords(whereabouts({ ...FILE, sha256: null }, undefined, true))).toBe('Only listed');
+  expect(whereWords(whereabouts({ ...FILE, sha256: null }, undefined, true))).toBe('File missing');
 });

@@ -19,9 +19,15 @@ test('changes are counted through the page, each with a line around it, and long
     ...{ part: 'items', id: 'a', item: 'a' as ItemId, place: 'Budget', isIn: 'both', by: [] },
     changes: [{ kind: 'changed', before: 'Place: first', after: 'Place: after Roof', moved: true }],
     texts: [
-      { field: 'prep', place: 'Budget, preparation', lines: [line(null, 'Bring numbers')] },
+      {
+        field: 'prep',
+        place: 'Budget, preparation',
+        heading: 'Preparation',
+        lines: [line(null, 'Bring numbers')],
+      },
       {
         field: 'minutes',
+        heading: '',
         place: 'Budget',
         lines: [...same(5, 'a'), line('old', 'new'), ...same(3, 'b'), line('gone', null), ...same(9, 'c')],
       },

@@ -164,7 +164,7 @@ describe('two states of a meeting', () => {
       'Alpha | added |  | Start: 10:15',
     ]);
     expect(edit(() => items.editItem(doc, b, { duration: '45', kind: 'break', tickets: ['T-1'] }))).toEqual([
-      'B | changed | Kind: topic | Kind: break',
+      'B | changed | Type: topic | Type: break',
       'B | changed | Duration: 30 | Duration: 45',
       'B | added |  | Tickets: T-1',
     ]);
@@ -172,17 +172,17 @@ describe('two states of a meeting', () => {
     expect(edit(() => items.cancelItem(doc, c, ''))).toEqual(['C | added |  | Cancelled: yes']);
     expect(edit(() => items.restoreItem(doc, c))).toEqual(['C | removed | Cancelled: yes | ']);
     expect(edit(() => items.moveItem(doc, c, { block, index: 0 }))).toEqual([
-      'C | changed | Place: after B | Place: first',
+      'C | changed | Position: after B | Position: first',
     ]);
     expect(edit(() => items.moveItem(doc, c, { block: noon }))).toEqual([
-      'C | changed | In: Morning, 2026-03-10 | In: Noon, 2026-03-10',
+      'C | changed | In: Morning | In: Noon',
     ]);
     expect(
       edit(() => items.addItem(doc, newId, noon, { title: 'D', duration: '5', presenters: [anna] })),
-    ).toEqual(['D | added |  | D (In: Noon, 2026-03-10; Kind: topic; Presenters: Anna; Duration: 5)']);
+    ).toEqual(['D | added |  | D (In: Noon; Type: topic; Presenters: Anna; Duration: 5)']);
     type(itemText(doc, a, 'minutes'), 'Words of Alpha');
     expect(edit(() => items.removeItem(doc, a))).toEqual([
-      'Alpha | removed | Alpha (In: Morning, 2026-03-10; Kind: topic; Start: 10:15) | ',
+      'Alpha | removed | Alpha (In: Morning; Type: topic; Start: 10:15) | ',
       'Alpha | removed | Words of Alpha | ',
     ]);
   });
@@ -191,7 +191,7 @@ describe('two states of a meeting', () => {
     const { doc, block } = createScene();
     const day = addDay(doc, newId, { date: date('2026-03-10') });
     expect(changesOf(doc, () => moveBlock(doc, block, { day, index: 0 }))).toEqual([
-      'Blocks | changed | Morning, Day: 2026-03-10 | Morning, Day: 2026-03-10 (another of that name)',
+      'Blocks | changed | Morning, Day: 2026-03-10 | Morning, Day: 2026-03-10 (a different one with the same name)',
     ]);
   });
 
@@ -204,10 +204,10 @@ describe('two states of a meeting', () => {
       'People | changed | Anna | Anna Berg',
     ]);
     expect(changesOf(doc, () => editBlock(doc, block, { title: 'Early' }))).toEqual([
-      'Blocks | changed | Morning | Early',
+      'Sections | changed | Morning | Early',
     ]);
     expect(changesOf(doc, () => editDay(doc, day, { title: 'First day' }))).toEqual([
-      'Days | added |  | 2026-03-10, Title: First day',
+      'Date | added |  | 2026-03-10, Title: First day',
     ]);
   });
 
@@ -229,12 +229,12 @@ describe('two states of a meeting', () => {
       }),
     ).toEqual([
       'Meeting | changed | Title: Spring meeting | Title: Summer meeting',
-      'Logistics | added |  | Video (Kind: link; Value: https://v.example)',
+      'How to join | added |  | Video (Type: link; Address: https://v.example)',
       'People | added |  | Ben (Listed as: attendee; Role: chair)',
       'Days | added |  | 2026-03-11',
-      'Proposals | changed | Roof, State: open | Roof, State: declined',
+      'Proposals | changed | Roof, Status: open | Roof, Status: declined',
       'Proposals | added |  | Roof, Reason: no money',
-      'Attachments | added |  | plan.pdf (Item: Budget)',
+      'Files | added |  | plan.pdf (Item: Budget)',
     ]);
     expect(
       changesOf(doc, () => {
@@ -245,11 +245,11 @@ describe('two states of a meeting', () => {
         press({ type: 'end' });
       }),
     ).toEqual([
-      'Run | added |  | Started Budget (Anna)',
-      'Run | added |  | +5 min for Budget (Anna)',
-      'Run | added |  | Moved on to Budget (Anna)',
-      'Run | added |  | Took back: Moved on to Budget (Anna)',
-      'Run | added |  | Ended the day (Anna)',
+      'Timer | added |  | Started Budget (Anna)',
+      'Timer | added |  | +5 min for Budget (Anna)',
+      'Timer | added |  | Moved on to Budget (Anna)',
+      'Timer | added |  | Undone: Moved on to Budget (Anna)',
+      'Timer | added |  | Ended the day (Anna)',
     ]);
   });
 
