@@ -3,6 +3,7 @@
 import { formatDateRange } from '../../shared/domain/calendar/display.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import { type ActionPlace, laterPlaces } from '../../shared/domain/registers/later-places.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import type { Library } from '../storage/library.ts';
 import { readRegisters } from './read-registers.ts';
 
@@ -28,7 +29,7 @@ export function findLaterIn(library: Library, meeting: MeetingId): FindLater {
     if (!later) return null;
     const { of, line } = later;
     return {
-      title: `${of.title || 'Untitled meeting'}, ${formatDateRange(line.day, line.day)}`,
+      title: `${of.title || t('common.untitledMeeting')}, ${formatDateRange(line.day, line.day)}`,
       href: `#/m/${of.meeting}/run/${line.item}/${line.id}`,
     };
   };

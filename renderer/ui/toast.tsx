@@ -95,6 +95,7 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
         <section
           aria-label={t('common.toast.region')}
           className={styles.region}
+          data-toasts
           onPointerEnter={hold}
           onPointerLeave={release}
           onFocus={hold}

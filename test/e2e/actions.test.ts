@@ -39,7 +39,7 @@ const find = (words: string) => page.getByRole('textbox', { name: /^Find/ }).fil
 const undo = () =>
   page.getByRole('region', { name: 'Messages' }).getByRole('button', { name: 'Undo' }).last().click();
 const stateOf = (words: string) =>
-  page.getByRole('row').getByRole('button', { name: new RegExp(`State of: ${words}`) });
+  page.getByRole('row').getByRole('button', { name: new RegExp(`Status: ${words}`) });
 
 test('the register of a meeting is edited in place, with notes, reasons and the way back', async () => {
   await page.keyboard.press(shortcut('actions'));
@@ -55,7 +55,7 @@ test('the register of a meeting is edited in place, with notes, reasons and the 
 
   await stateOf('book a two-day').click();
   await page.getByRole('option', { name: 'Cancelled' }).click();
-  await page.getByText('Nothing open here').waitFor();
+  await page.getByText('No matching action items').waitFor();
   await details().getByRole('textbox', { name: 'Why is it cancelled?' }).fill('No quiet days');
   await page.keyboard.press('Enter');
   await details().getByText('Cancelled: No quiet days').waitFor();
@@ -63,10 +63,10 @@ test('the register of a meeting is edited in place, with notes, reasons and the 
   await details().getByRole('button', { name: 'Close details' }).click();
 
   await page.getByRole('button', { name: 'Clear filters' }).first().click();
-  await page.getByRole('checkbox', { name: 'Select all that are shown' }).press('Space');
+  await page.getByRole('checkbox', { name: 'Select all' }).press('Space');
   const bar = page.getByRole('toolbar', { name: 'Selected action items' });
   await bar.getByRole('button', { name: 'Done' }).click();
-  await page.getByText('Looking good, no incomplete action items').waitFor();
+  await page.getByText('No open action items').waitFor();
   await undo();
   await row('book the rooms in Lyon').first().waitFor();
   expect(await axeFinds()).toEqual([]);
@@ -102,7 +102,7 @@ test('who ticks off by key goes on with the next one', async () => {
 
 test('a decision says which earlier one it replaces', async () => {
   await page.getByRole('button', { name: /^Decisions/ }).click();
-  await page.getByRole('button', { name: 'D2 replaces nothing' }).click();
+  await page.getByRole('button', { name: 'D2 replaces: None' }).click();
   await page.keyboard.press('ArrowDown');
   await page.getByRole('option', { name: /^D1 / }).click();
   await row(/^D1/).getByText('Replaced by').getByRole('link', { name: 'D2' }).waitFor();
@@ -117,8 +117,8 @@ test('questions and parked topics are listed until they are settled', async () =
   await page.keyboard.type('q: Who tells Lyon?');
   await page.keyboard.press(shortcut('actions'));
   await page.getByRole('button', { name: /^Questions, topics/ }).click();
-  await page.getByRole('checkbox', { name: 'answered: Who tells Lyon?' }).press('Space');
-  await row('Who tells Lyon?').getByText('answered').waitFor();
+  await page.getByRole('checkbox', { name: 'Answered: Who tells Lyon?' }).press('Space');
+  await row('Who tells Lyon?').getByText('Answered').waitFor();
   expect(await axeFinds()).toEqual([]);
 });
 

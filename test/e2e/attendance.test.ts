@@ -18,13 +18,13 @@ test('who was in the room, from the roll to the published page', async () => {
     await app.context.clock.install({ time: '2026-03-10T16:00:00Z' });
     const page = await app.open();
     const view = (name: string) =>
-      page.getByRole('navigation', { name: 'Views of the meeting' }).getByRole('link', { name }).click();
+      page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();
     const attendance = page.getByRole('region', { name: 'Attendance' });
     const press = (...keys: string[]) =>
       keys.reduce((last, key) => last.then(() => page.keyboard.press(key)), Promise.resolve());
     const say = async (name: string) => {
       await page.keyboard.type(name);
-      await attendance.getByText(/^Enter: /).waitFor();
+      await attendance.getByText(/^Enter (marks|records) /).waitFor();
       await press('Enter');
     };
     const present = (words: string) =>
@@ -38,7 +38,7 @@ test('who was in the room, from the roll to the published page', async () => {
 
     await press(shortcut('attendance'));
     await say('oskar');
-    await attendance.getByRole('button', { name: 'The others are here' }).press('Enter');
+    await attendance.getByRole('button', { name: 'Everyone else is here' }).press('Enter');
     await present('17 present');
     await page.evaluate(AXE);
     const found = await page.evaluate(async () => {
@@ -77,7 +77,7 @@ test('who was in the room, from the roll to the published page', async () => {
       expect(paper).toContain(words);
     await view('Actions');
     await page.getByRole('button', { name: /^Decisions/ }).click();
-    await page.getByText('17 in the room, without Jonas Lindqvist').waitFor();
+    await page.getByText('17 present, without Jonas Lindqvist').waitFor();
   } finally {
     await app.close();
   }

@@ -43,7 +43,7 @@ test('items are added, renamed and reordered in Run', async () => {
   await page.getByLabel('Item title').fill('Interns');
   await page.keyboard.press('Enter');
   await caretIn('Interns');
-  await button('More for Interns').click();
+  await button('Options for Interns').click();
   await page.getByRole('menuitem', { name: 'Move up' }).click();
   await button(/^Next: Interns/).waitFor();
   expect(await agenda().textContent()).toMatch(/Discussion.*Interns.*Budget10/);

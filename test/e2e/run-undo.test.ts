@@ -31,7 +31,7 @@ test('who moves on and takes it back by key is where they were, and loses no wor
     await press('ControlOrMeta+Shift+z');
     await writing(/^Minutes of (?!Welcome)/);
     await press('ControlOrMeta+z');
-    await page.getByRole('button', { name: 'Back to live' }).waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Go to current item' }).waitFor({ state: 'detached' });
     await writing(/^Minutes of Welcome/);
     await page.getByText('Hello all').waitFor();
     await press('ControlOrMeta+z');

@@ -159,11 +159,11 @@ describe('the clock', () => {
     await page.getByText('of 35:00').waitFor();
     await page.keyboard.press(shortcut('addOne'));
     await page.getByText('of 36:00').click();
-    await page.getByLabel('Length in minutes').fill('twelve more');
+    await page.getByLabel('Duration in minutes').fill('twelve more');
     await page.keyboard.press('Enter');
     await page.getByText('Type minutes, such as +12, −5 or 45.').waitFor();
-    await page.getByLabel('Length in minutes').fill('+12');
-    await page.getByText('48 min in all').waitFor();
+    await page.getByLabel('Duration in minutes').fill('+12');
+    await page.getByText('48 min in total').waitFor();
     await page.keyboard.press('Enter');
     await page.getByText('of 48:00').waitFor();
     await button('Undo').click();
@@ -272,8 +272,8 @@ describe('moving on', () => {
     await page.keyboard.press('ControlOrMeta+Shift+Period');
     await rail.getByRole('link', { name: /Recovery rehearsals.*Skipped, still open/ }).click();
     await button(/^Next: Early loans data/).waitFor();
-    await button('More for Recovery rehearsals').click();
-    await page.getByRole('menuitem', { name: /^Bring back/ }).click();
+    await button('Options for Recovery rehearsals').click();
+    await page.getByRole('menuitem', { name: /^Don’t skip/ }).click();
     await button(/^Next: Recovery rehearsals/).waitFor();
     await button('More controls').click();
     await page.getByRole('menuitem', { name: /^Back to Break/ }).click();
@@ -321,21 +321,23 @@ describe('moving on', () => {
     await button('More controls').click();
     await page.getByRole('menuitem', { name: 'End day' }).click();
     const question = page.getByRole('dialog', { name: 'When did the day end?' });
-    await question.getByText('Search index trial has been live since Wed 11 Mar 11:04.').waitFor();
+    await question
+      .getByText('The timer for Search index trial has been running since Wed 11 Mar 11:04.')
+      .waitFor();
     expect(await violations()).toEqual([]);
     await question.getByLabel('Ended at').fill('10:00');
     await page.keyboard.press('Enter');
-    await question.getByText('Type a time from Wed 11 Mar 11:04 to Thu 12 Mar 08:00.').waitFor();
+    await question.getByText('Enter a time between Wed 11 Mar 11:04 and Thu 12 Mar 08:00.').waitFor();
     await question.getByLabel('Ended at').fill('12:30');
     await question.getByText('Wed 11 Mar 12:30').waitFor();
     await page.keyboard.press('Enter');
     await page.getByRole('link', { name: 'Planned vs. actual' }).click();
     await page.getByRole('row', { name: 'Search index trial 30 86 +56' }).waitFor();
 
-    await button('Correct a time of Wed 11 Mar').click();
-    await page.getByRole('dialog').getByText('Ended, Wed 11 Mar 12:30').first().waitFor();
+    await button('Correct a time on Wed 11 Mar').click();
+    await page.getByRole('dialog').getByText('Ended Wed 11 Mar 12:30').first().waitFor();
     expect(await violations()).toEqual([]);
-    await page.getByLabel('It really was at').fill('11:40');
+    await page.getByLabel('Actual time').fill('11:40');
     await page.keyboard.press('Enter');
     await page.getByRole('row', { name: 'Search index trial 30 36 +6' }).waitFor();
     await button('Undo').click();
@@ -361,18 +363,18 @@ describe('late', () => {
   test('the rest is shortened until the break can be kept, or nothing is changed', async () => {
     await open({ now: LATE });
     await page.getByText('16 min short', { exact: true }).waitFor();
-    await button('Re-plan...').click();
+    await button('Adjust schedule…').click();
     await page.getByRole('row', { name: /Early loans data 12:00 12:08, 22 min/ }).waitFor();
-    await page.getByText('Tell them yourself').waitFor();
+    await page.getByText('Let them know').waitFor();
     expect(await violations()).toEqual([]);
     await page.keyboard.press('Escape');
     expect((await log()).at(-1)).toBe('next');
-    await button('Re-plan...').click();
+    await button('Adjust schedule…').click();
     await button('Apply').click();
     await rail()
       .getByRole('link', { name: /Early loans data ?22/ })
       .waitFor();
-    expect(await button('Re-plan...').count()).toBe(0);
+    expect(await button('Adjust schedule…').count()).toBe(0);
     await button('Undo').click();
     await rail()
       .getByRole('link', { name: /Early loans data ?30/ })
@@ -382,10 +384,10 @@ describe('late', () => {
 
   test('an item goes to another day while the live one gets more time, and one undo takes back both', async () => {
     await open({ now: LATE });
-    await button('Re-plan...').click();
+    await button('Adjust schedule…').click();
     await page.getByRole('radio', { name: '+5' }).click();
     await page.getByText('Postpone an item').click();
-    await page.getByRole('row', { name: /Early loans data to Thu 12 Mar/ }).waitFor();
+    await page.getByRole('row', { name: /Early loans data moved to Thu 12 Mar/ }).waitFor();
     await button('Apply').click();
     await page.getByText('of 35:00').waitFor();
     expect(
@@ -407,7 +409,7 @@ describe('chair and note-taker', () => {
     const chair = button(/^(Chair.*Mara Okafor|Mara Okafor.*Chair)/);
     await chair.click();
     await page.getByRole('option', { name: 'Sten Krol' }).click();
-    await page.getByText('Sten Krol chairs the meeting', { exact: true }).waitFor();
+    await page.getByText('Sten Krol is now chairing', { exact: true }).waitFor();
     await button('Undo').click();
     await chair.waitFor();
     expect((await log()).slice(-2)).toEqual(['hand-over', 'undo']);
@@ -420,7 +422,7 @@ describe('looking at another item', () => {
     await page.getByRole('link', { name: /Summer hours/ }).click();
     expect(await heading()).toBe('Summer hours');
     expect((await log()).at(-1)).toBe('next');
-    await button('Back to live').click();
+    await button('Go to current item').click();
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
     await page.keyboard.press(shortcut('itemBelow'));
     await page.getByRole('heading', { level: 1, name: 'Recovery rehearsals' }).waitFor();
@@ -454,19 +456,19 @@ describe('the agenda', () => {
     await open();
     await page.getByRole('link', { name: 'Planned vs. actual' }).click();
     await page.getByRole('row', { name: '09:26 Archive formats 60 72 +12' }).waitFor();
-    await page.getByRole('row', { name: /Search index trial 30 live now/ }).waitFor();
+    await page.getByRole('row', { name: /Search index trial 30 running/ }).waitFor();
     expect(await violations()).toEqual([]);
     await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
     const saved = page.waitForEvent('download');
     await button('Save CSV').click();
     expect((await saved).suggestedFilename()).toBe('Platform leads, spring review, times.csv');
-    await page.getByRole('link', { name: 'Back to the run' }).click();
+    await page.getByRole('link', { name: 'Back to the meeting' }).click();
     await minutes().waitFor();
   });
 
   test('without a zone says that there is none', async () => {
     await open({ query: '?zone=none' });
-    await page.getByText('11:00–11:30, zone not set').waitFor();
+    await page.getByText('11:00–11:30, no time zone').waitFor();
   });
 });
 
@@ -539,7 +541,7 @@ describe('accessibility', () => {
     await moveOnTo(/Break/);
     await look(/^Break until/);
     await moveOnTo(/Close/);
-    await look('No length planned');
+    await look('No time limit');
     await page.clock.setFixedTime('2026-03-11T18:40:00Z');
     // What was jumped over is still to come: the day ends before it.
     await button(/^Next: Recovery rehearsals/).waitFor();

@@ -91,7 +91,7 @@ test('everybody in the room sees the clock that the chair has', async () => {
     .getByText(/^Your item “.+” starts in about 5 min, at 09:44/)
     .first()
     .waitFor();
-  await chair.getByText('called, starts about 09:44').waitFor();
+  await chair.getByText('notified, starts about 09:44').waitFor();
   await clock.resume();
 
   await press('16:44:00', 'ControlOrMeta+Enter');

@@ -2,25 +2,36 @@
 
 import type { Cell } from '../../../shared/domain/files/csv.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { type ActionEntry, itemWords, meetingTitle, namesOf } from './action-entry.ts';
 
-const HEAD = [
-  ...['No.', 'Action', 'Assigned to', 'With', 'Due', 'State', 'Deferred to'],
-  ...['Item', 'Day', 'Meeting', 'Series', 'Progress'],
+const HEAD: readonly MessageKey[] = [
+  'actions.number',
+  'actions.action',
+  'actions.assignedTo',
+  'actions.with',
+  'actions.due',
+  'actions.status',
+  'actions.deferredTo',
+  'run.item',
+  'common.date',
+  'common.meeting',
+  'common.series',
+  'actions.progress',
 ];
 
 /** A head, and a row for each. */
 export function actionCells(entries: readonly ActionEntry[]): readonly (readonly Cell[])[] {
   return [
-    HEAD,
+    HEAD.map((key) => t(key)),
     ...entries.map((entry) => [
       `A${entry.number}`,
       entry.text,
       namesOf(entry, entry.assignees).join(', '),
       namesOf(entry, entry.helpers).join(', '),
       entry.due,
-      STATUS_WORDS[entry.status],
+      t(`common.status.${entry.status}`),
       entry.deferredTo,
       itemWords(entry),
       entry.day,

@@ -2,8 +2,7 @@
 
 import { ArrowRight, X } from 'lucide-react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import type { ActionStatus } from '../../../shared/text/rich-text.ts';
-import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { IconButton } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
@@ -29,40 +28,46 @@ export function ActionDetails({
   return (
     <aside
       className={styles.details}
-      aria-label={`Action item ${entry.number}`}
+      aria-label={t('actions.numbered', { number: entry.number })}
       onKeyDown={(event) => event.key === 'Escape' && onClose()}
     >
       <div className={styles.head}>
-        <Chip tone="accent">Action item {entry.number}</Chip>
-        <IconButton size="sm" label="Close details" shortcut="Esc" icon={<X size={14} />} onPress={onClose} />
+        <Chip tone="accent">{t('actions.numbered', { number: entry.number })}</Chip>
+        <IconButton
+          size="sm"
+          label={t('actions.closeDetails')}
+          shortcut="Esc"
+          icon={<X size={14} />}
+          onPress={onClose}
+        />
       </div>
-      <h2>{entry.text || 'Without words'}</h2>
+      <h2>{entry.text || t('actions.untitled')}</h2>
       <dl className={styles.facts}>
-        <dt>Assigned to</dt>
+        <dt>{t('actions.assignedTo')}</dt>
         <dd>
           <PeopleCell entry={entry} />
         </dd>
-        <dt>Due</dt>
+        <dt>{t('actions.due')}</dt>
         <dd>
           <DueCell entry={entry} />
         </dd>
-        <dt>State</dt>
+        <dt>{t('actions.status')}</dt>
         <dd>
           <StatusCell entry={entry} />
         </dd>
         {status === 'deferred' && (
           <>
-            <dt>Deferred to</dt>
+            <dt>{t('actions.deferredTo')}</dt>
             <dd>
               <InlineText
-                label="Deferred to"
-                placeholder="Which meeting"
+                label={t('actions.deferredTo')}
+                placeholder={t('actions.deferredToHint')}
                 value={deferredTo ?? ''}
                 readOnly={readOnly}
                 onCommit={(text) =>
                   edit(
                     [{ entry, patch: { deferredTo: text || null } }],
-                    `Deferred to ${text || 'no meeting'}`,
+                    text ? t('actions.deferredToNamed', { meeting: text }) : t('actions.deferredOpenEnded'),
                   )
                 }
               />
@@ -71,34 +76,27 @@ export function ActionDetails({
         )}
         {isReport && (
           <>
-            <dt>Meeting</dt>
+            <dt>{t('common.meeting')}</dt>
             <dd>{meetingTitle(of)}</dd>
           </>
         )}
-        <dt>From</dt>
+        <dt>{t('actions.from')}</dt>
         <dd>
           {itemWords(entry)}, {formatDate(entry.day, 'long')}
         </dd>
         {carriedFrom !== null && (
           <>
-            <dt>Carried from</dt>
+            <dt>{t('actions.carriedFrom')}</dt>
             <dd>{carriedFrom}</dd>
           </>
         )}
       </dl>
       <a href={lineHref(of.meeting, item, entry.id)} className={styles.go}>
-        Go to the minutes <ArrowRight size={14} />
+        {t('actions.goToMinutes')} <ArrowRight size={14} />
       </a>
       {(carriedFrom !== null || status === 'deferred') && <SameAction entry={entry} />}
       <Tickets entry={entry} />
-      <Progress key={`${entry.key} ${status}`} entry={entry} question={questionOf(status, entry)} />
+      <Progress key={`${entry.key} ${status}`} entry={entry} />
     </aside>
   );
-}
-
-/** A state that wants a reason asks for it, until one is noted. */
-function questionOf(status: ActionStatus, { progress }: ActionEntry): string {
-  if (status !== 'deferred' && status !== 'cancelled') return '';
-  const word = STATUS_WORDS[status];
-  return progress.some(({ text }) => text.startsWith(`${word}: `)) ? '' : word;
 }

@@ -4,6 +4,7 @@ import type { PersonId } from '../../../shared/domain/ids.ts';
 import { type ActionPlace, laterPlaces } from '../../../shared/domain/registers/later-places.ts';
 import type { ActionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 
 export interface ActionEntry extends ActionLine {
   /** Of all rows of all meetings. */
@@ -12,9 +13,6 @@ export interface ActionEntry extends ActionLine {
   /** Where it goes on, and is changed: a later meeting has taken it over. */
   readonly later?: ActionPlace;
 }
-
-/** Of an action item without a due date, as in the minutes. */
-export const NO_DATE = 'No date';
 
 const known = new WeakMap<MeetingRegister, readonly ActionEntry[]>();
 
@@ -49,14 +47,16 @@ export function isOverdue(entry: Pick<ActionLine, 'status' | 'due'>, today: Cale
 
 /** In the order given; who is no longer listed in the meeting is said to be so. */
 export function namesOf({ of }: Pick<ActionEntry, 'of'>, ids: readonly PersonId[]): readonly string[] {
-  return ids.map((id) => of.people.find((person) => person.id === id)?.name ?? 'Somebody no longer listed');
+  return ids.map(
+    (id) => of.people.find((person) => person.id === id)?.name ?? t('actions.formerParticipant'),
+  );
 }
 
 /** "2.3 Search index trial" */
 export function itemWords({ itemNumber, itemTitle }: Pick<ActionLine, 'itemNumber' | 'itemTitle'>): string {
-  return `${itemNumber} ${itemTitle || 'Untitled item'}`.trim();
+  return `${itemNumber} ${itemTitle || t('common.untitledItem')}`.trim();
 }
 
 export function meetingTitle({ title }: Pick<MeetingRegister, 'title'>): string {
-  return title || 'Untitled meeting';
+  return title || t('common.untitledMeeting');
 }

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { type Ticket, ticketsOf } from '../../../shared/domain/registers/tickets.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { Tick } from '../../ui/tick.tsx';
 import type { ActionEntry } from './action-entry.ts';
@@ -35,7 +36,7 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
     <>
       <td>
         <Checkbox
-          label={`Select: ${text}`}
+          label={t('actions.select', { text })}
           hideLabel
           checked={selected}
           isDisabled={entry.later !== undefined}
@@ -44,11 +45,14 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
       </td>
       <td>
         <Tick
-          label={`Done: ${text}`}
+          label={t('actions.labelled', { label: t('common.status.done'), text })}
           checked={(deferred?.line ?? entry).status === 'done'}
           isDisabled={readOnly || deferred !== undefined}
           onChange={(done) => {
-            edit([toStatus(entry, done ? 'done' : 'open')], `${done ? 'Done' : 'Open'}: ${text}`);
+            edit(
+              [toStatus(entry, done ? 'done' : 'open')],
+              t('actions.labelled', { label: t(done ? 'common.status.done' : 'common.status.open'), text }),
+            );
           }}
         />
       </td>
@@ -60,7 +64,7 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
           onClick={() => props.onToggle(key)}
         >
           <span className={styles.number}>A{entry.number}</span>
-          <span className={styles.words}>{text || 'Without words'}</span>
+          <span className={styles.words}>{text || t('actions.untitled')}</span>
         </button>
         {tickets.map((ticket) => (
           <TicketLink key={ticket.name} ticket={ticket} />

@@ -20,7 +20,7 @@ export function ActionsPane(props: {
   readonly look: Look;
   readonly onLook: (change: Partial<Look>) => void;
   readonly places: readonly Choice[];
-  readonly groups: readonly Choice<GroupBy>[];
+  readonly groups: readonly GroupBy[];
   /** Of exported files. */
   readonly name: string;
   /** Meetings that are still to be read. */

@@ -2,6 +2,8 @@
 
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { cx } from '../../ui/cx.ts';
 import type { ActionEntry } from './action-entry.ts';
@@ -12,12 +14,12 @@ import styles from './register-table.module.css';
 import type { ActionsState } from './use-actions.ts';
 import { VirtualRows } from './virtual-rows.tsx';
 
-const COLUMNS: readonly (readonly [Column, name: string, width: string | undefined])[] = [
-  ['text', 'Action', undefined],
-  ['who', 'Assigned to', styles.who],
-  ['due', 'Due', styles.when],
-  ['from', 'From', styles.place],
-  ['status', 'State', styles.state],
+const COLUMNS: readonly (readonly [Column, name: MessageKey, width: string | undefined])[] = [
+  ['text', 'actions.action', undefined],
+  ['who', 'actions.assignedTo', styles.who],
+  ['due', 'actions.due', styles.when],
+  ['from', 'actions.from', styles.place],
+  ['status', 'actions.status', styles.state],
 ];
 
 type Row = { readonly group: ActionGroup; readonly entry: ActionEntry | null };
@@ -55,7 +57,7 @@ export function ActionsTable(props: {
         <tr aria-rowindex={1}>
           <th scope="col" className={styles.box}>
             <Checkbox
-              label="Select all that are shown"
+              label={t('actions.selectAll')}
               hideLabel
               checked={keys.length > 0 && keys.length === free.length}
               indeterminate={keys.length > 0 && keys.length < free.length}
@@ -63,12 +65,12 @@ export function ActionsTable(props: {
             />
           </th>
           <th scope="col" className={styles.tick}>
-            <span className="visually-hidden">Done</span>
+            <span className="visually-hidden">{t('common.status.done')}</span>
           </th>
           {COLUMNS.map(([column, name, width]) => (
             <SortedHead
               key={column}
-              name={column === 'from' && isReport ? 'Meeting' : name}
+              name={column === 'from' && isReport ? t('common.meeting') : t(name)}
               column={column}
               width={width}
               order={order}

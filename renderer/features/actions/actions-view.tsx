@@ -8,12 +8,12 @@ import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { type MeetingRegister, registerLines } from '../../../shared/domain/registers/register-lines.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useRegisters } from '../../session/use-registers.ts';
 import { cx } from '../../ui/cx.ts';
-import type { Choice } from '../../ui/select.tsx';
 import { ActionDetails } from './action-details.tsx';
 import { isOpen, meetingTitle } from './action-entry.ts';
 import { ActionsPane } from './actions-pane.tsx';
@@ -30,17 +30,12 @@ import { countShown, SHOWN, useActions } from './use-actions.ts';
 import { useMe } from './use-me.ts';
 import { useWriteOpen } from './use-write.ts';
 
-const GROUPS: readonly Choice<GroupBy>[] = [
-  { id: 'due', label: 'By due date' },
-  { id: 'person', label: 'By person' },
-  { id: 'item', label: 'By item' },
-  { id: 'status', label: 'By state' },
-];
+const GROUPS: readonly GroupBy[] = ['due', 'person', 'item', 'status'];
 
 const TITLES = {
-  actions: 'Action items',
-  decisions: 'Decisions',
-  remarks: 'Questions and parked topics',
+  actions: 'actions.actionItems',
+  decisions: 'actions.decisions',
+  remarks: 'actions.remarks.title',
 } as const;
 
 export interface ActionsViewProps {
@@ -85,23 +80,23 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
   return (
     <RegisterContext value={screen}>
       <div className={cx(styles.view, shown === 'actions' && chosen && styles.withDetails)}>
-        <nav className={styles.filters} aria-label="Registers and filters">
+        <nav className={styles.filters} aria-label={t('actions.listsAndFilters')}>
           <Filter
-            label="Action items"
+            label={t('actions.actionItems')}
             icon={<SquareCheck />}
             count={register.actions.length}
             on={shown === 'actions'}
             onPress={() => setShown('actions')}
           />
           <Filter
-            label="Decisions"
+            label={t('actions.decisions')}
             icon={<Diamond />}
             count={register.decisions.length}
             on={shown === 'decisions'}
             onPress={() => setShown('decisions')}
           />
           <Filter
-            label="Questions, topics"
+            label={t('actions.remarks.tab')}
             icon={<MessageCircleQuestionMark />}
             count={remarks.filter(({ settled }) => !settled).length}
             on={shown === 'remarks'}
@@ -109,13 +104,13 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
           />
           {shown === 'actions' && (
             <>
-              <h2>Show</h2>
+              <h2>{t('common.show')}</h2>
               {SHOWN.map(({ id: show, label }) => {
                 const count = countShown(found, show, today);
                 return (
                   <Filter
                     key={show}
-                    label={label}
+                    label={t(label)}
                     count={count}
                     late={show === 'overdue' && count > 0}
                     on={look.show === show}
@@ -126,11 +121,11 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
             </>
           )}
           <a href={allHref} className={styles.all}>
-            All meetings <ArrowRight size={14} />
+            {t('actions.allMeetings')} <ArrowRight size={14} />
           </a>
         </nav>
         <main className={styles.main}>
-          <h1 className="visually-hidden">{TITLES[shown]}</h1>
+          <h1 className="visually-hidden">{t(TITLES[shown])}</h1>
           {shown === 'actions' ? (
             <ActionsPane
               state={state}
@@ -138,7 +133,7 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
               onLook={setLook}
               places={itemPlaces(register.actions)}
               groups={GROUPS}
-              name={`${meetingTitle(register)}, action items`}
+              name={t('actions.file.actions', { title: meetingTitle(register) })}
             />
           ) : shown === 'decisions' ? (
             <MeetingDecisions register={register} others={others} write={write} />
@@ -171,7 +166,7 @@ function MeetingDecisions(props: {
       look={look}
       onLook={(change) => setLook((before) => ({ ...before, ...change }))}
       places={itemPlaces(register.decisions)}
-      name={`${meetingTitle(register)}, decisions`}
+      name={t('actions.file.decisions', { title: meetingTitle(register) })}
     />
   );
 }

@@ -4,9 +4,9 @@ import { formatDate, startOfWeek } from '../../../shared/domain/calendar/display
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
-import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
-import { type ActionEntry, isOpen, itemWords, meetingTitle, NO_DATE, namesOf } from './action-entry.ts';
+import { type ActionEntry, isOpen, itemWords, meetingTitle, namesOf } from './action-entry.ts';
 import type { KnownPeople } from './known-people.ts';
 
 export type GroupBy = 'due' | 'week' | 'person' | 'item' | 'meeting' | 'series' | 'status';
@@ -86,11 +86,13 @@ function placesOf(
       ];
     case 'series': {
       const { series } = entry.of;
-      return [{ id: series, order: series.toLowerCase() || LAST, title: () => series || 'In no series' }];
+      return [
+        { id: series, order: series.toLowerCase() || LAST, title: () => series || t('actions.noSeries') },
+      ];
     }
     case 'person':
       return entry.assignees.length === 0
-        ? [{ id: '', order: LAST, title: () => 'Nobody' }]
+        ? [{ id: '', order: LAST, title: () => t('actions.unassigned') }]
         : personPlaces(entry, people);
   }
 }
@@ -98,31 +100,33 @@ function placesOf(
 function personPlaces(entry: ActionEntry, people: KnownPeople): readonly Place[] {
   const keys = new Set(entry.assignees.map((id) => people.keyIn(entry.of, id)));
   return [...keys].map((key) => {
-    const title = (key !== null && people.names.get(key)) || 'Somebody no longer listed';
+    const title = (key !== null && people.names.get(key)) || t('actions.formerParticipant');
     return { id: key ?? '?', order: title.toLowerCase(), title: () => title };
   });
 }
 
 function statusPlace(status: ActionStatus): Place {
   const order = `${LAST}${STATUSES.indexOf(status)}`;
-  return { id: status, order, title: () => STATUS_WORDS[status] };
+  return { id: status, order, title: () => t(`common.status.${status}`) };
 }
 
 function duePlace(due: CalendarDate | null, by: 'due' | 'week', { today, inAWeek }: Calendar): Place {
-  if (due === null) return { id: 'none', order: '9999-99', title: () => NO_DATE };
-  if (due < today) return { id: 'overdue', order: '', title: () => 'Overdue' };
+  if (due === null) return { id: 'none', order: '9999-99', title: () => t('actions.noDate') };
+  if (due < today) return { id: 'overdue', order: '', title: () => t('actions.overdue') };
   if (by === 'due') {
     return due <= inAWeek
-      ? { id: 'soon', order: '1', title: () => 'Next 7 days' }
-      : { id: 'later', order: '2', title: () => 'Later' };
+      ? { id: 'soon', order: '1', title: () => t('actions.next7Days') }
+      : { id: 'later', order: '2', title: () => t('actions.later') };
   }
   const week = startOfWeek(due);
   return { id: week, order: week, title: () => weekWords(week, today, inAWeek) };
 }
 
 function weekWords(week: CalendarDate, today: CalendarDate, inAWeek: CalendarDate): string {
-  if (week === startOfWeek(today)) return 'This week';
-  return week === startOfWeek(inAWeek) ? 'Next week' : `Week of ${formatDate(week, 'long')}`;
+  if (week === startOfWeek(today)) return t('actions.thisWeek');
+  return week === startOfWeek(inAWeek)
+    ? t('actions.nextWeek')
+    : t('actions.weekOf', { date: formatDate(week, 'long') });
 }
 
 function meetingWords(of: MeetingRegister): string {

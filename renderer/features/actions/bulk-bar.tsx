@@ -2,8 +2,8 @@
 
 import { Check, X } from 'lucide-react';
 import type { ActionPatch } from '../../../shared/doc/commands/actions.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
-import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import { Popover } from '../../ui/popover.tsx';
@@ -13,47 +13,47 @@ import { toStatus } from './change-action.ts';
 import { saidDue } from './due-cell.tsx';
 import { DueChoice } from './due-choice.tsx';
 import { useRegister } from './register-context.ts';
-import { STATUSES } from './status-cell.tsx';
+import { statusChoices } from './status-cell.tsx';
 
 export function BulkBar(props: { readonly entries: readonly ActionEntry[]; readonly onClear: () => void }) {
   const { entries, onClear } = props;
   const { edit, readOnly, today } = useRegister();
   if (entries.length === 0) return null;
-  const many = entries.length === 1 ? '1 action item' : `${entries.length} action items`;
+  const count = entries.length;
   const setStatus = (status: ActionStatus) => {
     edit(
       entries.map((entry) => toStatus(entry, status)),
-      `${STATUS_WORDS[status]}: ${many}`,
+      t('actions.bulk.changed', { change: t(`common.status.${status}`), count }),
     );
     onClear();
   };
   const set = (patch: ActionPatch, words: string) =>
     edit(
       entries.map((entry) => ({ entry, patch })),
-      `${words}: ${many}`,
+      t('actions.bulk.changed', { change: words, count }),
     );
   return (
     <div
       className={styles.bar}
       role="toolbar"
-      aria-label="Selected action items"
+      aria-label={t('actions.bulk.label')}
       onKeyDown={(event) => event.key === 'Escape' && onClear()}
     >
-      <b className={styles.count}>{entries.length} selected</b>
+      <b className={styles.count}>{t('actions.bulk.count', { count })}</b>
       <Button size="sm" icon={<Check size={14} />} isDisabled={readOnly} onPress={() => setStatus('done')}>
-        Done
+        {t('common.status.done')}
       </Button>
       <MenuButton
-        label="State"
+        label={t('actions.status')}
         size="sm"
         isDisabled={readOnly}
-        items={STATUSES.map(({ id, label }) => ({ id, label, onAction: () => setStatus(id) }))}
+        items={statusChoices().map(({ id, label }) => ({ id, label, onAction: () => setStatus(id) }))}
       />
       <Popover
-        label="When are they due"
+        label={t('actions.bulk.setDue')}
         trigger={
           <Button size="sm" isDisabled={readOnly}>
-            Due…
+            {t('actions.bulk.due')}
           </Button>
         }
       >
@@ -66,7 +66,13 @@ export function BulkBar(props: { readonly entries: readonly ActionEntry[]; reado
           />
         )}
       </Popover>
-      <IconButton size="sm" label="Select nothing" shortcut="Esc" icon={<X size={14} />} onPress={onClear} />
+      <IconButton
+        size="sm"
+        label={t('actions.bulk.clear')}
+        shortcut="Esc"
+        icon={<X size={14} />}
+        onPress={onClear}
+      />
     </div>
   );
 }

@@ -1,7 +1,12 @@
 // Decisions as rows of a register: which earlier one each replaces, and which later one replaced it. Pure.
 
+import { describeAttendance } from '../../../shared/domain/attendance/room-words.ts';
 import type { DecisionId } from '../../../shared/domain/ids.ts';
 import type { DecisionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import type { TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { shownPhrases } from '../../session/people/attendance-phrases.ts';
+import { clockAt } from '../../session/people/people-words.ts';
 import { itemWords, meetingTitle } from './action-entry.ts';
 import { holdsAll, isIn, wordsOf } from './find-actions.ts';
 
@@ -53,8 +58,17 @@ export function earlierThan(entry: DecisionEntry, { entries }: Decisions): reado
   return entries.filter(isEarlier);
 }
 
+/** "14 present, without Wanda Ferro"; '' if attendance was not taken. */
+export function decisionAttendance({ room }: DecisionEntry): string {
+  if (!room) return '';
+  const zone = room.zone ?? ('UTC' as TimeZone);
+  return describeAttendance(room, (at) => clockAt(at, zone) + (room.zone ? '' : ` ${zone}`), shownPhrases());
+}
+
 /** "D3", and of another meeting "D3 of Platform leads, winter review". */
 export function decisionName(entry: DecisionEntry, seenFrom: MeetingRegister | null): string {
   const name = `D${entry.number}`;
-  return seenFrom?.meeting === entry.of.meeting ? name : `${name} of ${meetingTitle(entry.of)}`;
+  return seenFrom?.meeting === entry.of.meeting
+    ? name
+    : t('actions.decision.ofMeeting', { name, meeting: meetingTitle(entry.of) });
 }

@@ -1,11 +1,19 @@
 import { formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { DecisionId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { ComboBox } from '../../ui/combo-box.tsx';
 import { cx } from '../../ui/cx.ts';
 import { InPlace } from '../../ui/in-place.tsx';
+import { rich } from '../../ui/rich-message.ts';
 import { meetingTitle } from './action-entry.ts';
-import { type DecisionEntry, type Decisions, decisionName, earlierThan } from './decision-entry.ts';
+import {
+  type DecisionEntry,
+  type Decisions,
+  decisionAttendance,
+  decisionName,
+  earlierThan,
+} from './decision-entry.ts';
 import { FromLink } from './from-link.tsx';
 import { useRegister } from './register-context.ts';
 import styles from './register-table.module.css';
@@ -27,20 +35,23 @@ export function DecisionRow(props: {
       </td>
       <td>
         <div className={styles.text}>
-          <span className={styles.words}>{entry.text || 'Without words'}</span>
+          <span className={styles.words}>{entry.text || t('actions.untitled')}</span>
         </div>
         {by && (
           <span className={styles.aside}>
-            Replaced by <DecisionLink entry={by} from={entry} />
+            {rich('actions.decision.replacedByNamed', { decision: <DecisionLink entry={by} from={entry} /> })}
           </span>
         )}
         {replaces !== null && (
           <span className={styles.aside}>
-            Replaces{' '}
-            {old ? <DecisionLink entry={old} from={entry} /> : 'a decision that is not on this computer'}
+            {old
+              ? rich('actions.decision.replacesNamed', {
+                  decision: <DecisionLink entry={old} from={entry} />,
+                })
+              : t('actions.decision.replacesUnknown')}
           </span>
         )}
-        {entry.room && <span className={styles.aside}>{entry.room}</span>}
+        {entry.room && <span className={styles.aside}>{decisionAttendance(entry)}</span>}
       </td>
       <td>{readOnly ? old && `D${old.number}` : <ReplacesCell {...props} old={old ?? null} />}</td>
       <td>
@@ -71,11 +82,16 @@ function ReplacesCell(props: {
   readonly onReplace: (replaces: DecisionId | null) => void;
 }) {
   const { entry, old, decisions, onReplace } = props;
-  const words = entry.replaces === null ? 'nothing' : old ? `D${old.number}` : 'another';
+  const words =
+    entry.replaces === null
+      ? t('actions.decision.none')
+      : old
+        ? `D${old.number}`
+        : t('actions.decision.unknown');
   return (
     <InPlace
-      label={`What D${entry.number} replaces`}
-      name={`D${entry.number} replaces ${words}`}
+      label={t('actions.decision.choose', { name: `D${entry.number}` })}
+      name={t('actions.decision.replacesValue', { name: `D${entry.number}`, value: words })}
       value={<span className={cx(entry.replaces === null && styles.nobody)}>{words}</span>}
     >
       {(close) => <EarlierChoice entry={entry} decisions={decisions} onReplace={onReplace} onClose={close} />}
@@ -96,14 +112,14 @@ function EarlierChoice(props: {
     onClose();
   };
   if (earlier.length === 0 && entry.replaces === null) {
-    return 'There is no earlier decision in this meeting or its series.';
+    return t('actions.decision.noEarlier');
   }
   return (
     <div className={styles.earlier}>
       <ComboBox
-        label="Replaces"
+        label={t('actions.decision.replaces')}
         autoFocus
-        placeholder="Find an earlier decision"
+        placeholder={t('actions.decision.findEarlier')}
         items={earlier.map((old) => ({
           id: old.id,
           label: `D${old.number} ${old.text}`,
@@ -114,7 +130,7 @@ function EarlierChoice(props: {
       />
       {entry.replaces !== null && (
         <Button size="sm" onPress={() => choose(null)}>
-          It replaces nothing
+          {t('actions.decision.unlink')}
         </Button>
       )}
     </div>

@@ -5,11 +5,13 @@ import { useMemo } from 'react';
 import { replaceDecision } from '../../../shared/doc/commands/actions.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { DecisionId, MeetingId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { Empty } from '../../ui/empty.tsx';
+import { keyNames } from '../../ui/kbd.tsx';
 import { type Choice, Select } from '../../ui/select.tsx';
 import { itemWords, meetingTitle } from './action-entry.ts';
-import { type DecisionEntry, type Decisions, findDecisions } from './decision-entry.ts';
+import { type DecisionEntry, type Decisions, decisionAttendance, findDecisions } from './decision-entry.ts';
 import { DecisionRow } from './decision-row.tsx';
 import { ExportMenu } from './export-menu.tsx';
 import bar from './filter-bar.module.css';
@@ -41,20 +43,26 @@ export function DecisionsPane(props: {
   const shown = useMemo(() => findDecisions(own, { text, place }), [own, text, place]);
   const replace = (entry: DecisionEntry, replaces: DecisionId | null): void => {
     if (replaces === entry.replaces) return;
-    const words = replaces === null ? 'replaces nothing now' : 'replaces an earlier decision';
+    const name = `D${entry.number}`;
+    const words =
+      replaces === null ? t('actions.decision.unlinked', { name }) : t('actions.decision.linked', { name });
     void edit(
       entry,
-      `D${entry.number} ${words}`,
+      words,
       (doc) => replaceDecision(doc, entry.item, entry.id, replaces),
       (doc) => replaceDecision(doc, entry.item, entry.id, entry.replaces),
     );
   };
   return (
     <>
-      <div className={bar.bar} role="toolbar" aria-label="Filters">
-        <FindField label="Find a decision" value={text} onChange={(next) => onLook({ text: next })} />
+      <div className={bar.bar} role="toolbar" aria-label={t('actions.filters')}>
+        <FindField
+          label={t('actions.decision.find')}
+          value={text}
+          onChange={(next) => onLook({ text: next })}
+        />
         <Select
-          label="From"
+          label={t('actions.from')}
           hideLabel
           items={props.places}
           value={place}
@@ -68,11 +76,11 @@ export function DecisionsPane(props: {
       <RegisterTable
         rows={shown}
         heads={[
-          { name: 'No.', width: table.short },
-          { name: 'Decision' },
-          { name: 'Replaces', width: table.when },
-          { name: 'Date', width: table.when },
-          { name: isReport ? 'Meeting' : 'From', width: table.place },
+          { name: t('actions.number'), width: table.short },
+          { name: t('common.decision') },
+          { name: t('actions.decision.replaces'), width: table.when },
+          { name: t('common.date'), width: table.when },
+          { name: isReport ? t('common.meeting') : t('actions.from'), width: table.place },
         ]}
         empty={<NoDecisions isFiltered={own.length > 0} />}
         isOver={({ id }) => decisions.replacedBy.has(id)}
@@ -91,12 +99,16 @@ export function DecisionsPane(props: {
 
 function NoDecisions({ isFiltered }: { readonly isFiltered: boolean }) {
   return isFiltered ? (
-    <Empty icon={<Diamond size={20} />} title="Nothing found" text="No decision says that." />
+    <Empty
+      icon={<Diamond size={20} />}
+      title={t('common.nothingFound')}
+      text={t('actions.decision.noMatch')}
+    />
   ) : (
     <Empty
       icon={<Diamond size={20} />}
-      title="No decisions yet"
-      text="Write one in the minutes of an item: Ctrl Shift D, or type d: at the start of a line. It is listed here."
+      title={t('actions.decision.empty')}
+      text={t('actions.decision.emptyHint', { keys: keyNames('Ctrl Shift D') })}
     />
   );
 }
@@ -105,9 +117,25 @@ function decisionCells(shown: readonly DecisionEntry[], { byId, replacedBy }: De
   const nameOf = (entry: DecisionEntry | undefined) =>
     entry ? `D${entry.number}, ${formatDate(entry.day, 'long')}` : '';
   return [
-    ['No.', 'Decision', 'Date', 'Item', 'Meeting', 'In the room', 'Replaces', 'Replaced by'],
+    [
+      t('actions.number'),
+      t('common.decision'),
+      t('common.date'),
+      t('run.item'),
+      t('common.meeting'),
+      t('people.inRoom'),
+      t('actions.decision.replaces'),
+      t('actions.decision.replacedBy'),
+    ],
     ...shown.map((entry) => [
-      ...[`D${entry.number}`, entry.text, entry.day, itemWords(entry), meetingTitle(entry.of), entry.room],
+      ...[
+        `D${entry.number}`,
+        entry.text,
+        entry.day,
+        itemWords(entry),
+        meetingTitle(entry.of),
+        decisionAttendance(entry),
+      ],
       nameOf(entry.replaces === null ? undefined : byId.get(entry.replaces)),
       nameOf(replacedBy.get(entry.id)),
     ]),

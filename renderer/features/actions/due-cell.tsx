@@ -1,8 +1,9 @@
 import { formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../../ui/cx.ts';
 import { InPlace } from '../../ui/in-place.tsx';
-import { type ActionEntry, isOverdue, NO_DATE } from './action-entry.ts';
+import { type ActionEntry, isOverdue } from './action-entry.ts';
 import { DueChoice } from './due-choice.tsx';
 import { useRegister } from './register-context.ts';
 import styles from './register-table.module.css';
@@ -16,8 +17,11 @@ export function DueCell({ entry }: { readonly entry: ActionEntry }) {
   if (readOnly) return shown;
   return (
     <InPlace
-      label={`When is it due: ${entry.text}`}
-      name={`${late ? `Overdue, due ${words}` : saidDue(entry.due, today)}: ${entry.text}`}
+      label={t('actions.dueDateFor', { text: entry.text })}
+      name={t('actions.labelled', {
+        label: late ? t('actions.overdueSince', { date: words }) : saidDue(entry.due, today),
+        text: entry.text,
+      })}
       value={shown}
     >
       {(close) => (
@@ -25,7 +29,12 @@ export function DueCell({ entry }: { readonly entry: ActionEntry }) {
           due={entry.due}
           today={today}
           onClose={close}
-          onChange={(due) => edit([{ entry, patch: { due } }], `${saidDue(due, today)}: ${entry.text}`)}
+          onChange={(due) =>
+            edit(
+              [{ entry, patch: { due } }],
+              t('actions.labelled', { label: saidDue(due, today), text: entry.text }),
+            )
+          }
         />
       )}
     </InPlace>
@@ -34,11 +43,11 @@ export function DueCell({ entry }: { readonly entry: ActionEntry }) {
 
 /** "Fri 28 Nov", with the year when it is not this one. */
 export function dueWords(due: CalendarDate | null, today: CalendarDate): string {
-  if (due === null) return NO_DATE;
+  if (due === null) return t('actions.noDate');
   return due.slice(0, 4) === today.slice(0, 4) ? formatDate(due, 'short') : formatDateRange(due, due);
 }
 
 /** "Due Fri 28 Nov", where it stands alone. */
 export function saidDue(due: CalendarDate | null, today: CalendarDate): string {
-  return due === null ? NO_DATE : `Due ${dueWords(due, today)}`;
+  return due === null ? t('actions.noDate') : t('actions.dueOn', { date: dueWords(due, today) });
 }

@@ -1,8 +1,8 @@
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { DateField } from '../../ui/date-field.tsx';
-import { NO_DATE } from './action-entry.ts';
 import styles from './register-table.module.css';
 
 /** A date field, and the dates most often meant. */
@@ -19,16 +19,16 @@ export function DueChoice(props: {
   };
   return (
     <div className={styles.due}>
-      <DateField label="Due date" hideLabel value={due} onChange={onChange} onEnter={onClose} />
+      <DateField label={t('actions.dueDate')} hideLabel value={due} onChange={onChange} onEnter={onClose} />
       <div className={styles.quick}>
         <Button size="sm" onPress={() => choose(addDays(today, 7))}>
-          In a week
+          {t('actions.inAWeek')}
         </Button>
         <Button size="sm" onPress={() => choose(addDays(today, 14))}>
-          In 2 weeks
+          {t('actions.inTwoWeeks')}
         </Button>
         <Button size="sm" variant="quiet" onPress={() => choose(null)}>
-          {NO_DATE}
+          {t('actions.noDate')}
         </Button>
       </div>
     </div>

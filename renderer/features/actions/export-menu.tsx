@@ -1,5 +1,6 @@
 import { Copy, Download } from 'lucide-react';
 import { type Cell, writeCells, writeCsv } from '../../../shared/domain/files/csv.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { redactLines } from '../../../shared/publish/redact-rows.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { HostError } from '../../platform/host.ts';
@@ -17,33 +18,44 @@ export function ExportMenu<Row extends { readonly confidential?: boolean }>(prop
   const { host } = useServices();
   const { show } = useToasts();
   const cells = () => props.cells(redactLines(props.rows()));
-  const done = (text: string) => {
-    const hidden = props.rows().length - redactLines(props.rows()).length;
-    const note = hidden === 0 ? '' : `, without ${hidden} confidential ${hidden === 1 ? 'row' : 'rows'}`;
-    return { text: text + note, tone: 'ok' } as const;
-  };
+  const hidden = () => props.rows().length - redactLines(props.rows()).length;
   const save = async () => {
     // The mark at the start tells spreadsheets that accents are UTF-8.
     const bytes = new TextEncoder().encode(`\uFEFF${writeCsv(cells())}`);
     const name = `${props.name.replace(/[^\p{L}\p{N} ,-]+/gu, ' ').trim()}.csv`;
     try {
       const outcome = await host.saveFile({ name, type: 'text/csv', bytes });
-      if (outcome === 'saved') show(done(`Saved ${name}`));
+      if (outcome === 'saved')
+        show({ text: t('actions.export.saved', { name, hidden: hidden() }), tone: 'ok' });
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
-      show({ text: error.message, tone: 'warn' });
+      show({ text: errorText(error), tone: 'warn' });
     }
   };
   const copy = async () => {
     const copied = await copyText(writeCells(cells()));
-    show(copied ? done('Copied as a table') : { text: 'The clipboard could not be used.' });
+    show(
+      copied
+        ? { text: t('actions.export.copied', { hidden: hidden() }), tone: 'ok' }
+        : { text: t('actions.export.copyFailed') },
+    );
   };
   return (
     <MenuButton
-      label="Export"
+      label={t('actions.export.menu')}
       items={[
-        { id: 'copy', label: 'Copy as a table', icon: <Copy size={16} />, onAction: () => void copy() },
-        { id: 'csv', label: 'Save as CSV', icon: <Download size={16} />, onAction: () => void save() },
+        {
+          id: 'copy',
+          label: t('actions.export.copy'),
+          icon: <Copy size={16} />,
+          onAction: () => void copy(),
+        },
+        {
+          id: 'csv',
+          label: t('actions.export.save'),
+          icon: <Download size={16} />,
+          onAction: () => void save(),
+        },
       ]}
     />
   );

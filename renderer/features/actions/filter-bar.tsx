@@ -2,70 +2,76 @@
 
 import { Search } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { type Choice, Select } from '../../ui/select.tsx';
 import { TextField, type TextFieldProps } from '../../ui/text-field.tsx';
-import { itemWords, meetingTitle, NO_DATE } from './action-entry.ts';
+import { itemWords, meetingTitle } from './action-entry.ts';
 import type { GroupBy } from './arrange-actions.ts';
 import styles from './filter-bar.module.css';
 import { type Due, ME, NOBODY, placeOf } from './find-actions.ts';
 import { type Look, NO_FILTER } from './look.ts';
 import { useRegister } from './register-context.ts';
 
-const DUES: readonly Choice<Due>[] = [
-  { id: 'any', label: 'Any due date' },
-  { id: 'week', label: 'Due within a week' },
-  { id: 'month', label: 'Due within a month' },
-  { id: 'none', label: NO_DATE },
+const DUES: readonly { readonly id: Due; readonly label: MessageKey }[] = [
+  { id: 'any', label: 'actions.filter.anyDue' },
+  { id: 'week', label: 'actions.filter.week' },
+  { id: 'month', label: 'actions.filter.month' },
+  { id: 'none', label: 'actions.noDate' },
 ];
 
 /** Of all meetings: whose action items most people want to see. Those of `one` are chosen by name. */
 type Whose = 'mine' | 'everyone' | 'one';
 const WHOSE = [
-  { id: 'mine', label: 'Mine' },
-  { id: 'everyone', label: 'Everyone' },
+  { id: 'mine', label: 'actions.filter.mine' },
+  { id: 'everyone', label: 'actions.filter.everyone' },
 ] as const;
 
 export function FilterBar(props: {
   readonly look: Look;
   readonly onChange: (change: Partial<Look>) => void;
   readonly places: readonly Choice[];
-  readonly groups: readonly Choice<GroupBy>[];
+  readonly groups: readonly GroupBy[];
   /** Further ways, at the end. */
   readonly children: ReactNode;
 }) {
   const { look, onChange } = props;
   const { people, me, isReport } = useRegister();
   const persons = useMemo(() => {
-    const mine = me === null ? 'Me' : `Me, ${people.names.get(me) ?? ''}`;
+    const mine =
+      me === null
+        ? t('actions.filter.me')
+        : t('actions.filter.meNamed', { name: people.names.get(me) ?? '' });
     const start = isReport
-      ? [{ id: '', label: 'By name' }]
+      ? [{ id: '', label: t('actions.filter.byName') }]
       : [
-          { id: '', label: 'Anyone' },
+          { id: '', label: t('actions.filter.anyone') },
           { id: ME, label: mine },
         ];
     return [
       ...start,
-      { id: NOBODY, label: 'Assigned to nobody' },
+      { id: NOBODY, label: t('actions.unassigned') },
       ...[...people.names].map(([id, label]) => ({ id, label })),
     ];
   }, [people, me, isReport]);
   const isFiltered = look.text !== '' || look.who !== '' || look.place !== '' || look.due !== 'any';
   return (
-    <div className={styles.bar} role="toolbar" aria-label="Filters and groups">
-      <FindField label="Find an action item" value={look.text} onChange={(text) => onChange({ text })} />
+    <div className={styles.bar} role="toolbar" aria-label={t('actions.filter.toolbar')}>
+      <FindField label={t('actions.filter.find')} value={look.text} onChange={(text) => onChange({ text })} />
       {isReport && (
         <Segmented<Whose>
-          label="Whose"
-          options={WHOSE}
+          label={t('actions.assignee')}
+          options={WHOSE.map(({ id, label }) => ({ id, label: t(label) }))}
           value={look.who === ME ? 'mine' : look.who === '' ? 'everyone' : 'one'}
           onChange={(whose) => onChange({ who: whose === 'mine' ? ME : '' })}
         />
       )}
       <Select
-        label="Assigned to"
+        label={t('actions.assignedTo')}
         hideLabel
         items={persons}
         value={isReport && look.who === ME ? '' : look.who}
@@ -73,7 +79,7 @@ export function FilterBar(props: {
         className={styles.choice}
       />
       <Select
-        label="From"
+        label={t('actions.from')}
         hideLabel
         items={props.places}
         value={look.place}
@@ -81,23 +87,23 @@ export function FilterBar(props: {
         className={styles.choice}
       />
       <Select
-        label="Due"
+        label={t('actions.due')}
         hideLabel
-        items={DUES}
+        items={DUES.map(({ id, label }) => ({ id, label: t(label) }))}
         value={look.due}
         onChange={(due) => onChange({ due })}
         className={styles.choice}
       />
       {isFiltered && (
         <Button variant="quiet" onPress={() => onChange(NO_FILTER)}>
-          Clear filters
+          {t('common.clearFilters')}
         </Button>
       )}
       <span className={styles.ways}>
         <Select
-          label="Group by"
+          label={t('actions.groupBy')}
           hideLabel
-          items={props.groups}
+          items={props.groups.map((id) => ({ id, label: t(`actions.group.${id}`) }))}
           value={look.group}
           onChange={(group) => onChange({ group })}
           className={styles.choice}
@@ -112,7 +118,7 @@ export function FindField(props: Pick<TextFieldProps, 'label' | 'value' | 'onCha
   return (
     <span className={styles.search}>
       <Search size={14} />
-      <TextField {...props} hideLabel placeholder="Find" />
+      <TextField {...props} hideLabel placeholder={t('actions.filter.placeholder')} />
     </span>
   );
 }
@@ -122,19 +128,19 @@ export function itemPlaces(
   lines: MeetingRegister['actions'] | MeetingRegister['decisions'],
 ): readonly Choice[] {
   const items = new Map(lines.map((entry) => [placeOf('item', entry.item), itemWords(entry)]));
-  return [{ id: '', label: 'All items' }, ...[...items].map(([id, label]) => ({ id, label }))];
+  return [{ id: '', label: t('actions.allItems') }, ...[...items].map(([id, label]) => ({ id, label }))];
 }
 
 /** Series first, then the meetings. */
 export function meetingPlaces(registers: readonly MeetingRegister[]): readonly Choice[] {
   const series = [...new Set(registers.map((of) => of.series).filter(Boolean))].sort();
   return [
-    { id: '', label: 'All meetings' },
-    ...series.map((name) => ({ id: placeOf('series', name), label: name, description: 'Series' })),
+    { id: '', label: t('actions.allMeetings') },
+    ...series.map((name) => ({ id: placeOf('series', name), label: name, description: t('common.series') })),
     ...registers.map((of) => ({
       id: placeOf('meeting', of.meeting),
       label: meetingTitle(of),
-      ...(of.firstDay && { description: of.firstDay }),
+      ...(of.firstDay && { description: formatDate(of.firstDay, 'long') }),
     })),
   ];
 }

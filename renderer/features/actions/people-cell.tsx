@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { InPlace } from '../../ui/in-place.tsx';
@@ -22,7 +23,7 @@ export function PeopleCell({ entry }: { readonly entry: ActionEntry }) {
   const shown = (
     <>
       {first === undefined ? (
-        <span className={styles.nobody}>Nobody</span>
+        <span className={styles.nobody}>{t('actions.unassigned')}</span>
       ) : (
         <>
           <Avatar name={first} size="sm" />
@@ -33,15 +34,19 @@ export function PeopleCell({ entry }: { readonly entry: ActionEntry }) {
     </>
   );
   if (readOnly) return <span className={styles.people}>{shown}</span>;
-  const others = [assignees.slice(1).join(', '), helpers.length > 0 && `with ${helpers.join(', ')}`];
+  const others = [
+    assignees.slice(1).join(', '),
+    helpers.length > 0 && t('common.with', { names: helpers.join(', ') }),
+  ];
   return (
     <InPlace
-      label={`Who does: ${entry.text}`}
+      label={t('actions.people.assign', { text: entry.text })}
       value={
         <>
           {shown}
           <span className="visually-hidden">
-            {others.filter(Boolean).map((words) => `, ${words}`)}, assigned to: {entry.text}
+            {others.filter(Boolean).map((words) => `, ${words}`)},{' '}
+            {t('actions.people.assignedTo', { text: entry.text })}
           </span>
         </>
       }
@@ -55,7 +60,7 @@ function PeopleChoice({ entry }: { readonly entry: ActionEntry }) {
   const { edit } = useRegister();
   const [typed, setTyped] = useState('');
   const { people } = entry.of;
-  if (people.length === 0) return 'The meeting has no people yet. Add them in Plan.';
+  if (people.length === 0) return t('actions.people.none');
   const words = foldName(typed);
   const choose = (role: 'assignees' | 'helpers', id: PersonId, on: boolean) => {
     const other = role === 'assignees' ? 'helpers' : 'assignees';
@@ -64,22 +69,25 @@ function PeopleChoice({ entry }: { readonly entry: ActionEntry }) {
     // Who does it does not help as well.
     const patch = { [role]: next, ...(on && { [other]: without(entry[other]) }) };
     const name = people.find((person) => person.id === id)?.name ?? '';
-    edit([{ entry, patch }], `${on ? 'With' : 'Without'} ${name}: ${entry.text}`);
+    edit(
+      [{ entry, patch }],
+      t(on ? 'actions.people.added' : 'actions.people.removed', { name, text: entry.text }),
+    );
   };
   return (
     <div className={styles.choices}>
       {people.length > MANY && (
         <TextField
-          label="Find a person"
+          label={t('actions.people.find')}
           hideLabel
-          placeholder="Find a person"
+          placeholder={t('actions.people.find')}
           value={typed}
           onChange={setTyped}
         />
       )}
       <div className={styles.roles}>
-        <span aria-hidden>Does it</span>
-        <span aria-hidden>Helps</span>
+        <span aria-hidden>{t('actions.assignee')}</span>
+        <span aria-hidden>{t('actions.helper')}</span>
         <span />
         {people
           .filter(({ name }) => foldName(name).includes(words))
@@ -87,7 +95,10 @@ function PeopleChoice({ entry }: { readonly entry: ActionEntry }) {
             ...(['assignees', 'helpers'] as const).map((role) => (
               <Checkbox
                 key={`${id} ${role}`}
-                label={`${name} ${role === 'assignees' ? 'does it' : 'helps'}`}
+                label={t('actions.labelled', {
+                  label: t(role === 'assignees' ? 'actions.assignee' : 'actions.helper'),
+                  text: name,
+                })}
                 hideLabel
                 checked={entry[role].includes(id)}
                 onChange={(on) => choose(role, id, on)}

@@ -2,18 +2,17 @@
 
 import { useId, useState } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { displayLanguage } from '../../../shared/domain/calendar/region.ts';
+import { missingReason, reasonNote } from '../../../shared/domain/registers/status-reason.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './action-details.module.css';
 import { type ActionEntry, namesOf } from './action-entry.ts';
 import { useRegister } from './register-context.ts';
 
-export function Progress(props: {
-  readonly entry: ActionEntry;
-  /** "Cancelled": a state whose reason is asked for; '' for none. */
-  readonly question: string;
-}) {
-  const { entry, question } = props;
+export function Progress({ entry }: { readonly entry: ActionEntry }) {
+  const question = missingReason(entry);
   const { edit, readOnly, today, me, people } = useRegister(entry);
   const [text, setText] = useState('');
   const title = useId();
@@ -21,18 +20,18 @@ export function Progress(props: {
     const words = text.trim();
     setText('');
     if (words === '') return;
-    const said = question ? `${question}: ${words}` : words;
+    const said = question ? reasonNote(question, words, displayLanguage()) : words;
     const note = { date: today, by: people.idIn(entry.of, me), text: said };
-    edit([{ entry, note }], `Noted: ${note.text}`);
+    edit([{ entry, note }], t('actions.noteAdded', { text: note.text }));
   };
   return (
     <section aria-labelledby={title} className={styles.part}>
-      <h3 id={title}>Progress</h3>
+      <h3 id={title}>{t('actions.progress')}</h3>
       {entry.progress.length > 0 && (
         <ol className={styles.notes}>
           {entry.progress.map((note, i) => {
             const [name = ''] = note.by === null ? [] : namesOf(entry, [note.by]);
-            const when = note.date === null ? 'Without a date' : formatDate(note.date, 'long');
+            const when = note.date === null ? t('actions.noDate') : formatDate(note.date, 'long');
             return (
               // biome-ignore lint/suspicious/noArrayIndexKey: notes have no identity but their place
               <li key={i}>
@@ -51,9 +50,9 @@ export function Progress(props: {
       )}
       {!readOnly && (
         <TextField
-          label={question ? `Why is it ${question.toLowerCase()}?` : 'Add a note'}
+          label={question ? t('actions.askReason', { status: question }) : t('actions.addNote')}
           hideLabel={!question}
-          placeholder={question ? '' : 'Add a note'}
+          placeholder={question ? '' : t('actions.addNote')}
           value={text}
           onChange={setText}
           // Whoever only looks something up in another window has not finished the note.

@@ -5,9 +5,11 @@ import { useMemo, useState } from 'react';
 import { settleRemark } from '../../../shared/doc/commands/actions.ts';
 import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingRegister, RemarkLine } from '../../../shared/domain/registers/register-lines.ts';
-import { LINE_KINDS, needsFollowUp, remarkState, settledWord } from '../../../shared/text/line-kinds.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { LINE_KINDS, needsFollowUp } from '../../../shared/text/line-kinds.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { Empty } from '../../ui/empty.tsx';
+import { settledLabel } from '../../ui/line-labels.ts';
 import { Tick } from '../../ui/tick.tsx';
 import { itemWords } from './action-entry.ts';
 import bar from './filter-bar.module.css';
@@ -50,10 +52,10 @@ export function RemarksPane(props: {
   }, [entries, text]);
   const settle = (entry: RemarkEntry, settled: boolean): void => {
     const { item, id, kind } = entry;
-    const state = settled ? settledWord(kind) : 'open again';
+    const state = settled ? settledLabel(kind) : t('actions.remarks.reopened');
     void edit(
       entry,
-      `${LINE_KINDS[kind].name} ${state}: ${entry.text}`,
+      t('actions.labelled', { label: state, text: entry.text }),
       (doc) => settleRemark(doc, item, id, settled),
       (doc) => settleRemark(doc, item, id, !settled),
     );
@@ -61,22 +63,22 @@ export function RemarksPane(props: {
   return (
     <>
       <div className={bar.bar}>
-        <FindField label="Find a question or topic" value={text} onChange={setText} />
+        <FindField label={t('actions.remarks.find')} value={text} onChange={setText} />
       </div>
       <RegisterTable
         rows={shown}
         heads={[
-          { name: 'Settled', width: table.box, isHidden: true },
-          { name: 'Question or topic' },
-          { name: 'Kind', width: table.state },
-          { name: 'Date', width: table.when },
-          { name: isReport ? 'Meeting' : 'From', width: table.place },
+          { name: t('actions.remarks.resolved'), width: table.box, isHidden: true },
+          { name: t('actions.remarks.column') },
+          { name: t('actions.remarks.type'), width: table.state },
+          { name: t('common.date'), width: table.when },
+          { name: isReport ? t('common.meeting') : t('actions.from'), width: table.place },
         ]}
         empty={
           <Empty
             icon={<MessageCircleQuestionMark size={20} />}
-            title={entries.length > 0 ? 'Nothing found' : 'No open questions, nothing parked'}
-            text="Start a line of the minutes with q: for a question, or t: to park a topic. It is listed here."
+            title={entries.length > 0 ? t('common.nothingFound') : t('actions.remarks.empty')}
+            text={t('actions.remarks.emptyHint')}
           />
         }
         isOver={({ settled }) => settled}
@@ -91,12 +93,17 @@ function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (set
   const { entry } = props;
   const { readOnly } = useRegister();
   const { kind, settled, text } = entry;
-  const { name, letter } = LINE_KINDS[kind];
-  const done = settledWord(kind);
+  const { letter } = LINE_KINDS[kind];
+  const done = settledLabel(kind);
   return (
     <>
       <td>
-        <Tick label={`${done}: ${text}`} checked={settled} isDisabled={readOnly} onChange={props.onSettle} />
+        <Tick
+          label={t('actions.labelled', { label: done, text })}
+          checked={settled}
+          isDisabled={readOnly}
+          onChange={props.onSettle}
+        />
       </td>
       <td>
         <div className={table.text}>
@@ -104,12 +111,12 @@ function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (set
             {letter}
             {entry.number}
           </span>
-          <span className={table.words}>{text || 'Without words'}</span>
+          <span className={table.words}>{text || t('actions.untitled')}</span>
         </div>
       </td>
       <td>
-        <div className={table.text}>{name}</div>
-        {settled && <span className={table.aside}>{remarkState(entry)}</span>}
+        <div className={table.text}>{t(`editor.kind.${kind}`)}</div>
+        {settled && <span className={table.aside}>{done}</span>}
       </td>
       <td>
         <div className={table.text}>{formatDateRange(entry.day, entry.day)}</div>

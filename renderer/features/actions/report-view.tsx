@@ -5,11 +5,11 @@ import { useMemo, useState } from 'react';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { type AllRegisters, useRegisters } from '../../session/use-registers.ts';
 import { cx } from '../../ui/cx.ts';
 import { Segmented } from '../../ui/segmented.tsx';
-import type { Choice } from '../../ui/select.tsx';
 import { ActionDetails } from './action-details.tsx';
 import { ActionsPane } from './actions-pane.tsx';
 import styles from './actions-view.module.css';
@@ -26,13 +26,7 @@ import { countShown, SHOWN, useActions } from './use-actions.ts';
 import { useMe } from './use-me.ts';
 import { useWriteStored } from './use-write.ts';
 
-const GROUPS: readonly Choice<GroupBy>[] = [
-  { id: 'week', label: 'By due week' },
-  { id: 'person', label: 'By person' },
-  { id: 'meeting', label: 'By meeting' },
-  { id: 'series', label: 'By series' },
-  { id: 'status', label: 'By state' },
-];
+const GROUPS: readonly GroupBy[] = ['week', 'person', 'meeting', 'series', 'status'];
 
 export interface ReportViewProps {
   readonly lineHref: (meeting: MeetingId, item: ItemId, line: string) => string;
@@ -78,34 +72,34 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
       <div className={cx(styles.report, shown === 'actions' && chosen && styles.withDetails)}>
         <main className={styles.main}>
           <div className={styles.head}>
-            <h1>Task report</h1>
+            <h1>{t('actions.report')}</h1>
             <Segmented
-              label="Register"
+              label={t('actions.list')}
               value={shown}
               onChange={setShown}
               options={[
-                { id: 'actions', label: 'Action items', count: entries.length },
-                { id: 'decisions', label: 'Decisions', count: decisions.entries.length },
+                { id: 'actions', label: t('actions.actionItems'), count: entries.length },
+                { id: 'decisions', label: t('actions.decisions'), count: decisions.entries.length },
                 {
                   id: 'remarks',
-                  label: 'Questions, topics',
+                  label: t('actions.remarks.tab'),
                   count: remarks.filter(({ settled }) => !settled).length,
                 },
               ]}
             />
             {shown === 'actions' && (
               <Segmented
-                label="Show"
+                label={t('common.show')}
                 value={look.show}
                 onChange={(show) => setLook({ show })}
-                options={SHOWN.map((each) => ({ ...each, count: countShown(found, each.id, today) }))}
+                options={SHOWN.map((each) => ({
+                  id: each.id,
+                  label: t(each.label),
+                  count: countShown(found, each.id, today),
+                }))}
               />
             )}
-            {missing > 0 && (
-              <p role="status">
-                {missing === 1 ? '1 meeting is' : `${missing} meetings are`} still being read.
-              </p>
-            )}
+            {missing > 0 && <p role="status">{t('actions.loading', { count: missing })}</p>}
           </div>
           {shown === 'actions' ? (
             <ActionsPane
@@ -114,7 +108,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
               onLook={setLook}
               places={places}
               groups={GROUPS}
-              name={`Action items, ${today}`}
+              name={t('actions.file.allActions', { date: today })}
               missing={missing}
             />
           ) : shown === 'remarks' ? (
@@ -127,7 +121,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
               look={look}
               onLook={setLook}
               places={places}
-              name={`Decisions, ${today}`}
+              name={t('actions.file.allDecisions', { date: today })}
             />
           )}
         </main>

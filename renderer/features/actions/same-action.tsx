@@ -2,7 +2,7 @@
 
 import { useId } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useRegisters } from '../../session/use-registers.ts';
 import styles from './action-details.module.css';
 import { type ActionEntry, meetingTitle } from './action-entry.ts';
@@ -19,7 +19,7 @@ export function SameAction({ entry }: { readonly entry: ActionEntry }) {
   if (others.length === 0) return null;
   return (
     <section aria-labelledby={title} className={styles.part}>
-      <h3 id={title}>In other meetings</h3>
+      <h3 id={title}>{t('actions.inOtherMeetings')}</h3>
       <ul className={styles.notes}>
         {others
           .toSorted((a, b) => a.line.day.localeCompare(b.line.day))
@@ -27,7 +27,7 @@ export function SameAction({ entry }: { readonly entry: ActionEntry }) {
             <li key={of.meeting}>
               <a href={lineHref(of.meeting, line.item, line.id)}>{meetingTitle(of)}</a>{' '}
               <span className={styles.when}>
-                {formatDate(line.day, 'long')}, {STATUS_WORDS[line.status].toLowerCase()}
+                {formatDate(line.day, 'long')} · {t(`common.status.${line.status}`)}
               </span>
             </li>
           ))}

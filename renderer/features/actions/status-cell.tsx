@@ -1,5 +1,5 @@
+import { t } from '../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
-import { STATUS_WORDS } from '../../editor/nodes/action-words.ts';
 import { InPlaceSelect } from '../../ui/in-place.tsx';
 import { type ActionEntry, meetingTitle } from './action-entry.ts';
 import { toStatus } from './change-action.ts';
@@ -7,10 +7,11 @@ import { dueWords } from './due-cell.tsx';
 import { useRegister } from './register-context.ts';
 import styles from './register-table.module.css';
 
-export const STATUSES = (Object.keys(STATUS_WORDS) as ActionStatus[]).map((id) => ({
-  id,
-  label: STATUS_WORDS[id],
-}));
+const STATUSES: readonly ActionStatus[] = ['open', 'in-progress', 'done', 'deferred', 'cancelled'];
+
+export function statusChoices(): readonly { readonly id: ActionStatus; readonly label: string }[] {
+  return STATUSES.map((id) => ({ id, label: t(`common.status.${id}`) }));
+}
 
 /** `onChosen` is told what was chosen: some states ask for more. */
 export function StatusCell(props: {
@@ -23,28 +24,31 @@ export function StatusCell(props: {
     const { of, line } = entry.later;
     return (
       <a href={lineHref(of.meeting, line.item, line.id)} title={meetingTitle(of)} className={styles.from}>
-        {STATUS_WORDS[line.status]}
-        <span className={styles.aside}>carried to {dueWords(line.day, today)}</span>
+        {t(`common.status.${line.status}`)}
+        <span className={styles.aside}>{t('actions.carriedTo', { date: dueWords(line.day, today) })}</span>
       </a>
     );
   }
   return (
     <>
       {readOnly ? (
-        STATUS_WORDS[entry.status]
+        t(`common.status.${entry.status}`)
       ) : (
         <InPlaceSelect
-          label={`State of: ${entry.text}`}
-          items={STATUSES}
+          label={t('actions.labelled', { label: t('actions.status'), text: entry.text })}
+          items={statusChoices()}
           value={entry.status}
           onChange={(status) => {
-            edit([toStatus(entry, status)], `${STATUS_WORDS[status]}: ${entry.text}`);
+            edit(
+              [toStatus(entry, status)],
+              t('actions.labelled', { label: t(`common.status.${status}`), text: entry.text }),
+            );
             props.onChosen?.(status);
           }}
         />
       )}
       {entry.status === 'deferred' && entry.deferredTo && (
-        <div className={styles.aside}>to {entry.deferredTo}</div>
+        <div className={styles.aside}>{t('actions.toMeeting', { meeting: entry.deferredTo })}</div>
       )}
     </>
   );

@@ -5,6 +5,7 @@ import { ExternalLink } from 'lucide-react';
 import { useId, useState } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { type Ticket, ticketNote, ticketsOf } from '../../../shared/domain/registers/tickets.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
@@ -21,7 +22,7 @@ export function Tickets({ entry }: { readonly entry: ActionEntry }) {
   if (tickets.length === 0) return null;
   return (
     <section aria-labelledby={title} className={styles.part}>
-      <h3 id={title}>Tickets</h3>
+      <h3 id={title}>{t('actions.ticket.heading')}</h3>
       <ul className={styles.tickets}>
         {tickets.map((ticket) => (
           <TicketLine key={ticket.name} ticket={ticket} entry={entry} />
@@ -44,13 +45,15 @@ function TicketLine({ ticket, entry }: { readonly ticket: Ticket; readonly entry
         </a>
       )}{' '}
       {ticket.title} {ticket.state && <Chip>{ticket.state}</Chip>}
-      {asOf !== null && <span className={styles.when}>as of {formatDate(asOf, 'long')}</span>}
+      {asOf !== null && (
+        <span className={styles.when}>{t('actions.ticket.asOf', { date: formatDate(asOf, 'long') })}</span>
+      )}
       {!readOnly && (
         <Popover
-          label={`Title and state of ${name}`}
+          label={t('actions.ticket.form', { name })}
           trigger={
             <Button variant="quiet" size="sm" className={styles.note}>
-              {ticket.title || ticket.state ? 'Note how it stands now' : 'Note its title and state'}
+              {ticket.title || ticket.state ? t('actions.ticket.update') : t('actions.ticket.add')}
             </Button>
           }
         >
@@ -60,7 +63,7 @@ function TicketLine({ ticket, entry }: { readonly ticket: Ticket; readonly entry
               onDone={(title, state) => {
                 const by = people.idIn(entry.of, me);
                 const note = { date: today, by, text: ticketNote(ticket, title, state) };
-                edit([{ entry, note }], `Noted: ${note.text}`);
+                edit([{ entry, note }], t('actions.noteAdded', { text: note.text }));
                 close();
               }}
             />
@@ -87,7 +90,7 @@ function TicketForm(props: {
     setBusy(true);
     setProblem('');
     readTitle(href)
-      .then(setTitle, (error: Error) => setProblem(error.message))
+      .then(setTitle, (error: Error) => setProblem(errorText(error)))
       .finally(() => setBusy(false));
   };
   return (
@@ -98,15 +101,20 @@ function TicketForm(props: {
         if (!isEmpty) props.onDone(title, state);
       }}
     >
-      <TextField label="Title" autoFocus value={title} error={problem} onChange={setTitle} />
+      <TextField label={t('common.title')} autoFocus value={title} error={problem} onChange={setTitle} />
       {readTitle && href !== null && (
         <Button variant="quiet" size="sm" isDisabled={isBusy} onPress={lookUp}>
-          {isBusy ? 'Looking it up...' : 'Look up the title'}
+          {isBusy ? t('actions.ticket.lookingUp') : t('actions.ticket.lookUp')}
         </Button>
       )}
-      <TextField label="State" placeholder="In review" value={state} onChange={setState} />
+      <TextField
+        label={t('actions.status')}
+        placeholder={t('actions.ticket.statusExample')}
+        value={state}
+        onChange={setState}
+      />
       <Button type="submit" isDisabled={isEmpty}>
-        Note it
+        {t('common.save')}
       </Button>
     </form>
   );

@@ -3,6 +3,7 @@
 import { useMemo, useState } from 'react';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { type ActionEntry, actionEntries } from './action-entry.ts';
 import { type ActionGroup, arrangeActions } from './arrange-actions.ts';
@@ -71,12 +72,12 @@ export function useActions(options: {
   };
 }
 
-export const SHOWN: readonly { readonly id: Show; readonly label: string }[] = [
-  { id: 'open', label: 'Open' },
-  { id: 'overdue', label: 'Overdue' },
-  { id: 'done', label: 'Done' },
-  { id: 'deferred', label: 'Deferred' },
-  { id: 'all', label: 'All' },
+export const SHOWN: readonly { readonly id: Show; readonly label: MessageKey }[] = [
+  { id: 'open', label: 'common.status.open' },
+  { id: 'overdue', label: 'actions.overdue' },
+  { id: 'done', label: 'common.status.done' },
+  { id: 'deferred', label: 'common.status.deferred' },
+  { id: 'all', label: 'actions.all' },
 ];
 
 export function countShown(found: readonly ActionEntry[], show: Show, today: CalendarDate): number {

@@ -3,6 +3,7 @@
 
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { ActionLine } from '../../../shared/domain/registers/register-lines.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { useToasts } from '../../ui/toast.tsx';
 import { type ActionEntry, meetingTitle } from './action-entry.ts';
@@ -55,11 +56,9 @@ export function useEditing(
       void Promise.all(written).then((parts) => {
         const done = parts.flatMap(({ own }) => own);
         if (done.length === 0 || words === '') return;
-        const later = parts.some(({ shared }) => shared)
-          ? '. The others get it as soon as the meeting is connected'
-          : '';
+        const text = parts.some(({ shared }) => shared) ? t('actions.syncsLater', { change: words }) : words;
         const subject = done.map(({ entry }) => entry.key).join(' ');
-        show({ text: `${words}${later}`, subject, undo: () => edit(done.map(inverseOf), '') });
+        show({ text, subject, undo: () => edit(done.map(inverseOf), '') });
       });
     },
     [write, show],

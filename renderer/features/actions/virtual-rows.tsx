@@ -49,7 +49,7 @@ export function VirtualRows<Row>(props: {
         const row = rows[item.index];
         if (row === undefined) return [];
         return [
-          gap(item.start - (shown[i - 1]?.end ?? 0), `before ${item.key}`),
+          gap(item.start - (shown[i - 1]?.end ?? 0), `before-${item.key}`),
           <tr
             key={item.key}
             ref={list.measureElement}

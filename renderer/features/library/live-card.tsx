@@ -3,11 +3,11 @@
 
 import { ArrowRight } from 'lucide-react';
 import { daysBetween, instantOf } from '../../../shared/domain/calendar/zones.ts';
-import { paceWord } from '../../../shared/domain/run/pace-word.ts';
 import { type ClockPhase, clockAt, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import { elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import { type Duration, type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { paceWord } from '../../session/run/pace-words.ts';
 import { useServices } from '../../session/services.tsx';
 import { useSharingStates } from '../../session/sharing/use-sharing-states.ts';
 import { cx } from '../../ui/cx.ts';

@@ -75,7 +75,12 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
             timeZone: ownZone,
             createdAt: at,
           });
-          item = startWithoutAgenda(doc, newId, { at, by: me.name, zone: ownZone });
+          item = startWithoutAgenda(doc, newId, {
+            title: t('run.firstItem'),
+            at,
+            by: me.name,
+            zone: ownZone,
+          });
         });
         if (item) onStarted(id, item);
       }, t('library.failed.start')),

@@ -1,5 +1,6 @@
 import { memo, type ReactNode, useState } from 'react';
 import type { DayId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './rail.module.css';
 import { useAgendaEdits } from './use-agenda-edits.ts';
@@ -18,9 +19,9 @@ export const AddItemField = memo(function AddItemField({ day }: { readonly day: 
       }}
     >
       <TextField
-        label="New agenda item"
+        label={t('run.newItem')}
         hideLabel
-        placeholder="Add an item, e.g. Budget 10m"
+        placeholder={t('run.newItemHint')}
         value={text}
         onChange={setText}
       />

@@ -1,3 +1,4 @@
+import { t } from '../../../shared/i18n/translate.ts';
 import { useSaveWords } from '../../session/use-save-words.ts';
 import { cx } from '../../ui/cx.ts';
 import { Kbd } from '../../ui/kbd.tsx';
@@ -13,7 +14,7 @@ import { TimerButton } from './timer-button.tsx';
 /** The right column: the clock, how the day is doing, who is expected, what is saved. */
 export function ClockColumn(props: { readonly withClock: boolean }) {
   return (
-    <aside aria-label="Clock and people" className={styles.side}>
+    <aside aria-label={t('run.sidebar')} className={styles.side} data-clock-region>
       <div className={styles.sideBody}>
         {props.withClock && (
           <div className={styles.clock}>

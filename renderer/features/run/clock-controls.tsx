@@ -4,6 +4,7 @@ import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import button from '../../ui/button.module.css';
 import { Button } from '../../ui/button.tsx';
@@ -30,12 +31,12 @@ export function ClockControls() {
       <MainPress />
       {isMeetingOver(days, state) && (
         <Link href={`/m/${id}/publish`} className={cx(button.button, styles.publish)}>
-          Publish the minutes
+          {t('run.publish')}
         </Link>
       )}
       {isMeetingOver(days, state) && (
         <Link href={`/m/${id}/publish/send`} className={cx(button.button, styles.publish)}>
-          Send minutes
+          {t('run.send')}
         </Link>
       )}
       {state.item !== null && (
@@ -45,16 +46,20 @@ export function ClockControls() {
             icon={paused ? <Play {...ICON} /> : <Pause {...ICON} />}
             onPress={presses.pauseOrResume}
           >
-            {paused ? 'Resume' : 'Pause'}
+            {paused ? t('run.resume') : t('run.pause')}
           </Button>
-          <Button isDisabled={readOnly || !isTimed} aria-label="+1 min" onPress={() => presses.extend(1)}>
+          <Button
+            isDisabled={readOnly || !isTimed}
+            aria-label={t('run.minutes', { count: '+1' })}
+            onPress={() => presses.extend(1)}
+          >
             +1
           </Button>
           <Button isDisabled={readOnly || !isTimed} onPress={() => presses.extend(5)}>
-            +5 min
+            {t('run.minutes', { count: '+5' })}
           </Button>
           <MenuButton
-            label="More controls"
+            label={t('run.moreControls')}
             icon={<Ellipsis {...ICON} />}
             variant="secondary"
             isDisabled={readOnly}
@@ -78,11 +83,13 @@ export function MainPress(props: { readonly short?: boolean }) {
   const isLive = state.item !== null;
   if (!isLive && !next) return null;
   const [icon, verb] = !isLive
-    ? ([<Play key="start" {...ICON} />, 'Start'] as const)
+    ? ([<Play key="start" {...ICON} />, t('run.start')] as const)
     : next
-      ? ([<StepForward key="next" {...ICON} />, 'Next'] as const)
-      : ([<Square key="end" {...ICON} />, `End ${runUnit(days)}`] as const);
-  const named = next ? `${verb}: ${shownTitle(next.item)}` : verb;
+      ? ([<StepForward key="next" {...ICON} />, t('run.next')] as const)
+      : ([<Square key="end" {...ICON} />, t('run.end', { unit: runUnit(days) })] as const);
+  const named = next
+    ? t(isLive ? 'run.nextNamed' : 'run.startNamed', { title: shownTitle(next.item) })
+    : verb;
   return (
     <Button
       variant={leads ? 'primary' : 'quiet'}

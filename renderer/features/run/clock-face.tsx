@@ -3,6 +3,7 @@
 import { useEffect, useRef } from 'react';
 import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { clockBar } from '../../session/run/clock-bar.ts';
 import {
   clockTone,
@@ -39,7 +40,7 @@ export function ClockFace() {
         <button
           type="button"
           className={styles.big}
-          title={`Show ${other} time`}
+          title={t('timer.toggle', { mode: other })}
           onClick={() => setCounting(other)}
         >
           {numerals(clock, counting)}
@@ -47,7 +48,9 @@ export function ClockFace() {
       </div>
       <ClockBar clock={clock} />
       <div className={styles.faceFoot}>
-        <span>{clock.phase === 'before' ? '' : `${formatTimer(clock.elapsed)} elapsed`}</span>
+        <span>
+          {clock.phase === 'before' ? '' : t('timer.timeElapsed', { time: formatTimer(clock.elapsed) })}
+        </span>
         {clock.length !== null && <LengthWord length={clock.length} />}
       </div>
     </div>
@@ -57,10 +60,15 @@ export function ClockFace() {
 /** The length of the live item is changed where it stands. */
 function LengthWord({ length }: { readonly length: Duration }) {
   const { state, readOnly, ask } = useRun();
-  const words = `of ${formatTimer(length)}`;
+  const words = t('timer.ofTotal', { time: formatTimer(length) });
   if (state.item === null || readOnly) return <span>{words}</span>;
   return (
-    <button type="button" className={styles.length} title="Change the length" onClick={() => ask('length')}>
+    <button
+      type="button"
+      className={styles.length}
+      title={t('run.duration.title')}
+      onClick={() => ask('length')}
+    >
       {words}
     </button>
   );

@@ -4,10 +4,11 @@ import { useState } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import { type Turn, turnsOf } from '../../../shared/domain/run/off-plan.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
-import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
+import type { CalendarDate, Instant, TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { itemTitle } from '../../session/agenda/item-title.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { appendPress } from '../../session/run/press.ts';
 import { useServices } from '../../session/services.tsx';
@@ -33,11 +34,11 @@ export function CorrectTimes(props: {
     <>
       <Button
         size="sm"
-        aria-label={`Correct a time of ${formatDate(date, 'short')}`}
+        aria-label={t('run.correct.forDate', { date: formatDate(date, 'short') })}
         className={styles.correct}
         onPress={() => setOpen(true)}
       >
-        Correct a time...
+        {t('run.correct.open')}
       </Button>
       {isOpen && <CorrectDialog day={day} zone={zone} onClose={() => setOpen(false)} />}
     </>
@@ -54,27 +55,31 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
   const [chosen, choose] = useState<EventId | null>(null);
   const turn = turns.find(({ press }) => press === chosen) ?? turns.at(-1);
   if (!turn) return null;
-  const wordsOf = ({ item, isEnd }: Turn) => (isEnd ? 'Ended' : `${itemTitle([day], item)} began`);
+  const wordsOf = ({ item, isEnd }: Turn, at: Instant): string =>
+    t(isEnd ? 'run.correct.ended' : 'run.correct.started', {
+      title: itemTitle([day], item) ?? '',
+      when: momentWord(at, zone),
+    });
   return (
-    <Dialog title="Correct a time" isOpen onOpenChange={(isOpen) => !isOpen && onClose()} size="sm">
+    <Dialog title={t('run.correct.title')} isOpen onOpenChange={(isOpen) => !isOpen && onClose()} size="sm">
       <div className={form.form}>
         <Select
-          label="What was pressed late"
+          label={t('run.correct.which')}
           items={turns.map((each) => ({
             id: each.press,
-            label: `${wordsOf(each)}, ${momentWord(each.at, zone)}`,
+            label: wordsOf(each, each.at),
           }))}
           value={turn.press}
           onChange={choose}
         />
         <MomentForm
           key={turn.press}
-          {...{ label: 'It really was at', act: 'Correct', zone }}
+          {...{ label: t('run.correct.actual'), act: t('common.save'), zone }}
           {...{ at: turn.at, from: turn.from, until: turn.until }}
           onAct={(to) => {
             onClose();
             appendPress(open, services, { type: 'backdate', event: turn.press, to });
-            tell(`${wordsOf(turn)} ${momentWord(to, zone)}`);
+            tell(wordsOf(turn, to));
           }}
         />
       </div>

@@ -1,6 +1,7 @@
 import { History } from 'lucide-react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { earlierPath, useEarlierTalk } from '../../session/earlier-talk.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Popover } from '../../ui/popover.tsx';
@@ -13,10 +14,10 @@ export function DiscussedBefore({ item }: { readonly item: ItemId }) {
   return (
     <li>
       <Popover
-        label="Discussed before"
+        label={t('run.discussedBefore')}
         trigger={
           <Button size="sm" variant="quiet" icon={<History size={14} />}>
-            Discussed before
+            {t('run.discussedBefore')}
           </Button>
         }
       >
@@ -25,7 +26,7 @@ export function DiscussedBefore({ item }: { readonly item: ItemId }) {
             {talks.map((talk) => (
               <li key={`${talk.meeting} ${talk.item ?? talk.proposal}`}>
                 <a className={styles.talk} href={`#${earlierPath(talk)}`} onClick={close}>
-                  <span className={styles.title}>{talk.title || 'Untitled item'}</span>
+                  <span className={styles.title}>{talk.title || t('common.untitledItem')}</span>
                   {talk.outcome && <span className={styles.outcome}>{talk.outcome}</span>}
                   <span className={styles.where}>
                     {[talk.date && formatDate(talk.date, 'long'), talk.meetingTitle]

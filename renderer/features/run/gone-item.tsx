@@ -7,6 +7,7 @@ import { useLocation } from 'wouter';
 import { bringBackItem } from '../../../shared/doc/commands/items.ts';
 import { type ItemFate, readItemFate } from '../../../shared/doc/item-fate.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { toWrite } from '../../session/run/to-write.ts';
 import { Button } from '../../ui/button.tsx';
@@ -25,7 +26,7 @@ export function GoneItem({ fate }: { readonly fate: ItemFate }) {
     doc.on('update', look);
     return () => doc.off('update', look);
   }, [doc, item]);
-  const words = `${own ? 'You' : shownName(by)} took ${title} off the agenda`;
+  const words = t('run.removed.title', { own, name: shownName(by), title });
   useEffect(() => announce(`${words}.`), [words]);
   const bringBack = () => {
     navigate(`/m/${id}/run/${item}`, { replace: true, state: toWrite(item) });
@@ -35,11 +36,11 @@ export function GoneItem({ fate }: { readonly fate: ItemFate }) {
     <Empty
       icon={<CalendarX2 size={20} />}
       title={words}
-      text="All that was written in it is kept, and comes back with it."
+      text={t('run.removed.hint')}
       action={
         !readOnly && (
           <Button variant="primary" onPress={bringBack}>
-            Bring it back
+            {t('run.removed.restore')}
           </Button>
         )
       }

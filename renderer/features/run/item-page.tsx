@@ -10,6 +10,7 @@ import type { FoundItem } from '../../../shared/domain/plan/find-item.ts';
 import { heldOn } from '../../../shared/domain/run/project-day.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../editor/text-editor.tsx';
 import { useFileDesk } from '../../session/file-desk.tsx';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
@@ -50,16 +51,21 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
       <Facts found={found} people={people} />
       {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
       {minutes && (
-        <section ref={caret.place} className={styles.minutes} aria-label="Minutes" data-current-minutes>
+        <section
+          ref={caret.place}
+          className={styles.minutes}
+          aria-label={t('common.minutes')}
+          data-current-minutes
+        >
           <TextEditor
             key={item.id}
             autoFocus={isToWrite(item.id)}
             onReady={caret.onReady}
             text={minutes}
             carets={carets}
-            label={`Minutes of ${title}`}
-            heading={<h2 className={styles.heading}>Minutes</h2>}
-            placeholder="Write what was said. - makes a list, d: a decision, a: an action item, / offers more"
+            label={t('run.minutesOf', { title })}
+            heading={<h2 className={styles.heading}>{t('common.minutes')}</h2>}
+            placeholder={t('run.minutesHint')}
             people={people}
             {...services}
             toolbar
@@ -80,7 +86,7 @@ function useItemCommands({ item, block }: FoundItem): readonly ViewCommand[] {
   const isTalk = block.items.includes(item) && (item.kind === 'topic' || item.kind === 'round');
   return useMemo(() => {
     if (readOnly || !isTalk) return [];
-    const label = confidential ? 'This item is no longer confidential' : 'Mark this item as confidential';
+    const label = confidential ? t('run.unmarkConfidential') : t('run.markConfidential');
     return [
       { id: 'item-confidential', label, run: () => editItem(doc, id, { confidential: !confidential }) },
     ];
@@ -96,6 +102,8 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
   const isLive = state.item === item.id && state.startedAt !== null;
   const started = run?.start ?? (isLive ? state.startedAt : null);
   const date = heldOn(day, state, zone);
+  const otherDate = date === day.date ? '' : `${formatDate(date, 'short')}, `;
+  const start = started === null ? null : otherDate + clockOf(started, zone, date);
   const presenters = item.presenters.flatMap((id) => people.find((person) => person.id === id) ?? []);
   return (
     <ul className={styles.facts}>
@@ -108,27 +116,24 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
       {item.presenterNote && <li>{item.presenterNote}</li>}
       {item.cancelled !== null && (
         <Fact icon={<CircleSlash {...ICON} />}>
-          {item.cancelled ? `Cancelled: ${item.cancelled}` : 'Cancelled'}
+          {item.cancelled ? t('run.cancelledBecause', { reason: item.cancelled }) : t('run.cancelled')}
         </Fact>
       )}
       {planned && (
-        <Fact icon={<Clock {...ICON} />}>
-          {planned}
-          {floating && ', zone not set'}
-        </Fact>
+        <Fact icon={<Clock {...ICON} />}>{floating ? t('run.noTimeZone', { time: planned }) : planned}</Fact>
       )}
-      {started !== null && (
+      {start !== null && (
         <Fact icon={<Play {...ICON} />}>
-          Started {date === day.date ? '' : `${formatDate(date, 'short')}, `}
-          {clockOf(started, zone, date)}
-          {run && !isLive && `, ended ${clockOf(run.end, zone, date)}`}
+          {run && !isLive
+            ? t('run.startedAndEnded', { start, end: clockOf(run.end, zone, date) })
+            : t('run.startedAt', { start })}
         </Fact>
       )}
-      {item.confidential && <Fact icon={<Lock {...ICON} />}>Confidential</Fact>}
+      {item.confidential && <Fact icon={<Lock {...ICON} />}>{t('run.confidential')}</Fact>}
       <RoomFact item={item} />
       {item.tickets.map((ticket) => (
         <li key={ticket}>
-          <Chip icon={<Ticket aria-label="Ticket" />}>{ticket}</Chip>
+          <Chip icon={<Ticket aria-label={t('run.ticket')} />}>{ticket}</Chip>
         </li>
       ))}
       <FromProposals item={item.id} people={people} />
@@ -148,7 +153,7 @@ function StartThis({ found }: { readonly found: FoundItem }) {
   return (
     <li>
       <Button size="sm" icon={<Play {...ICON} size={14} />} onPress={() => presses.start(item.id)}>
-        {again ? 'Resume this item' : state.item === null ? 'Start this item' : 'Move on to this item'}
+        {again ? t('run.resumeItem') : state.item === null ? t('run.startItem') : t('run.moveToItem')}
       </Button>
     </li>
   );

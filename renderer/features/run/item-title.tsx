@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
 import { useIsFinding } from './find-in-run.tsx';
@@ -23,7 +24,7 @@ export function ItemTitle(props: {
   return (
     <InlineText
       as={Heading}
-      label="Item title"
+      label={t('run.itemTitle')}
       value={item.title}
       placeholder={shownTitle({ ...item, title: '' })}
       onCommit={(text) => editItem(doc, item.id, { title: text })}

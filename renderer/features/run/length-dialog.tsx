@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import { formatDuration } from '../../../shared/domain/plan/estimate.ts';
 import { type Duration, minutes } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useClock } from '../../session/run/use-clock.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -25,7 +26,7 @@ export function LengthDialog({ onClose }: { readonly onClose: () => void }) {
     onClose();
   };
   return (
-    <Dialog title="Length of this item" isOpen onOpenChange={(open) => !open && onClose()} size="sm">
+    <Dialog title={t('run.duration.title')} isOpen onOpenChange={(open) => !open && onClose()} size="sm">
       <form
         className={styles.form}
         onSubmit={(event) => {
@@ -35,27 +36,34 @@ export function LengthDialog({ onClose }: { readonly onClose: () => void }) {
         }}
       >
         <TextField
-          label="Length in minutes"
+          label={t('run.duration.label')}
           autoFocus
           value={text}
           onChange={(next) => {
             setText(next);
             setWrong(false);
           }}
-          placeholder="+12, −5 or 45"
+          placeholder={t('run.duration.example')}
           description={
-            whole ? `${whole} in all` : `Now ${formatDuration(length)}. +12 adds, 45 is all of it.`
+            whole
+              ? t('run.duration.total', { duration: whole })
+              : t('run.duration.hint', { duration: formatDuration(length) })
           }
-          error={isWrong ? 'Type minutes, such as +12, −5 or 45.' : ''}
+          error={isWrong ? t('run.duration.invalid') : ''}
         />
         <div className={styles.foot}>
           {QUICK.map((count) => (
-            <Button key={count} size="sm" aria-label={`${signed(count)} min`} onPress={() => apply(count)}>
+            <Button
+              key={count}
+              size="sm"
+              aria-label={t('run.minutes', { count: signed(count) })}
+              onPress={() => apply(count)}
+            >
               {signed(count)}
             </Button>
           ))}
           <Button variant="primary" type="submit" className={styles.apply}>
-            Change
+            {t('run.duration.apply')}
           </Button>
         </div>
       </form>

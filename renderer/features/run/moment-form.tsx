@@ -5,6 +5,7 @@ import { formatDate, parseTypedClock } from '../../../shared/domain/calendar/dis
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { momentAfter } from '../../../shared/domain/run/off-plan.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { clockOf } from '../../session/run/pace-words.ts';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
@@ -49,7 +50,11 @@ export function MomentForm(props: {
           setWrong(false);
         }}
         description={moment === null ? undefined : momentWord(moment, zone)}
-        error={isWrong ? `Type a time from ${momentWord(from, zone)} to ${momentWord(until, zone)}.` : ''}
+        error={
+          isWrong
+            ? t('run.timeOutOfRange', { from: momentWord(from, zone), until: momentWord(until, zone) })
+            : ''
+        }
       />
       <div className={styles.foot}>
         {props.children}

@@ -1,6 +1,7 @@
 import { Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { startWithoutAgenda } from '../../../shared/doc/commands/quick-start.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -13,21 +14,19 @@ export function NoAgenda(): ReactNode {
   const { newId, me } = useServices();
   const { zone, readOnly, focusMinutes } = useRun();
   const start = (): void => {
-    startWithoutAgenda(doc, newId, { at: sync.clock.now(), by: me.name, zone });
+    startWithoutAgenda(doc, newId, { title: t('run.firstItem'), at: sync.clock.now(), by: me.name, zone });
     focusMinutes(true);
   };
   return (
-    <main className={styles.nothing} aria-label="Minutes">
-      <h1 className="visually-hidden">Minutes</h1>
+    <main className={styles.nothing} aria-label={t('common.minutes')}>
+      <h1 className="visually-hidden">{t('common.minutes')}</h1>
       <Empty
-        title="No agenda yet"
-        text={
-          readOnly ? undefined : 'Start taking notes now and add items as you go, or write an agenda in Plan.'
-        }
+        title={t('run.noAgenda')}
+        text={readOnly ? undefined : t('run.noAgendaHint')}
         action={
           !readOnly && (
             <Button variant="primary" icon={<Play />} onPress={start}>
-              Start meeting
+              {t('run.startMeeting')}
             </Button>
           )
         }

@@ -12,6 +12,7 @@ import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useSync } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -30,14 +31,14 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
   const day = formatDate(found.day.date, 'weekday');
   return (
     <Dialog
-      title={`Start ${day} today?`}
+      title={t('run.otherDate.title', { unit: runUnit(days), date: day })}
       role="alertdialog"
       isOpen
       onOpenChange={(isOpen) => !isOpen && onClose()}
       size="sm"
       footer={
         <>
-          <Button onPress={onClose}>Cancel</Button>
+          <Button onPress={onClose}>{t('common.cancel')}</Button>
           <Button
             variant="primary"
             onPress={() => {
@@ -45,13 +46,16 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
               presses.start(item, true);
             }}
           >
-            Start today
+            {t('run.otherDate.confirm')}
           </Button>
         </>
       }
     >
-      {shownTitle(found.item)} is planned for {day}. Today is{' '}
-      {formatDate(wallTime(now(), zone).date, 'weekday')}.
+      {t('run.otherDate.text', {
+        title: shownTitle(found.item),
+        date: day,
+        today: formatDate(wallTime(now(), zone).date, 'weekday'),
+      })}
     </Dialog>
   );
 }
@@ -70,20 +74,25 @@ export function EndQuestion({ live, onClose }: { readonly live: RunItem; readonl
   };
   return (
     <Dialog
-      title={`When did the ${runUnit(days)} end?`}
+      title={t('run.leftRunning.title', { unit: runUnit(days) })}
       isOpen
       onOpenChange={(isOpen) => !isOpen && onClose()}
       size="sm"
     >
       <div className={form.form}>
-        <p>
-          {shownTitle(live.item)} has been live since {momentWord(start, zone)}.
-        </p>
+        <p>{t('run.leftRunning.text', { title: shownTitle(live.item), when: momentWord(start, zone) })}</p>
         <MomentForm
-          {...{ label: 'Ended at', act: `End ${runUnit(days)}`, zone, from: start, until: now, onAct: end }}
+          {...{
+            label: t('run.leftRunning.endedAt'),
+            act: t('run.end', { unit: runUnit(days) }),
+            zone,
+            from: start,
+            until: now,
+            onAct: end,
+          }}
           at={Math.min(due ?? start + USUAL_LENGTH, now) as Instant}
         >
-          <Button onPress={() => end(now)}>Just now</Button>
+          <Button onPress={() => end(now)}>{t('run.leftRunning.justNow')}</Button>
         </MomentForm>
       </div>
     </Dialog>
@@ -102,14 +111,17 @@ export function ItemEndQuestion(props: {
   const start = state.startedAt ?? now;
   const planned = start + state.pausedFor + (lengthInRun(live.item, state).low || USUAL_LENGTH);
   return (
-    <Dialog title="When did this item end?" isOpen onOpenChange={(isOpen) => !isOpen && onClose()} size="sm">
+    <Dialog
+      title={t('run.leftRunning.itemTitle')}
+      isOpen
+      onOpenChange={(isOpen) => !isOpen && onClose()}
+      size="sm"
+    >
       <div className={form.form}>
-        <p>
-          The timer for {shownTitle(live.item)} has been running since {momentWord(start, zone)}.
-        </p>
+        <p>{t('run.leftRunning.text', { title: shownTitle(live.item), when: momentWord(start, zone) })}</p>
         <MomentForm
-          label="Ended at"
-          act="Save and continue"
+          label={t('run.leftRunning.endedAt')}
+          act={t('run.leftRunning.continue')}
           zone={zone}
           from={start}
           until={now}
@@ -125,7 +137,7 @@ export function ItemEndQuestion(props: {
               presses.start(next, true);
             }}
           >
-            Just now
+            {t('run.leftRunning.justNow')}
           </Button>
         </MomentForm>
       </div>

@@ -3,11 +3,11 @@
 
 import { useEffect } from 'react';
 import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
-import { endWord, type PaceWord, paceWord } from '../../../shared/domain/run/pace-word.ts';
 import type { BreakAhead, DayProjection } from '../../../shared/domain/run/project-day.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
-import { clockOf } from '../../session/run/pace-words.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { clockOf, endWord, type PaceWord, paceWord } from '../../session/run/pace-words.ts';
 import { useProjection } from '../../session/run/use-projection.ts';
 import { useTick } from '../../session/run/use-tick.ts';
 import { Button } from '../../ui/button.tsx';
@@ -30,25 +30,31 @@ function PaceOf({ live }: { readonly live: RunItem }) {
   const { behind, stop, blockOver, dayOver, notReached } = projection;
   const isLate = Math.max(stop?.short ?? 0, (dayOver ?? 0) / MINUTE) >= LATE;
   return (
-    <section aria-label="Pace" className={styles.paceBox}>
+    <section aria-label={t('run.pace.title')} className={styles.paceBox}>
       <dl className={styles.pace}>
-        <Row name="Running" word={paceWord(behind)} />
+        <Row name={t('run.pace.running')} word={paceWord(behind)} />
         {stop && live.item.kind !== 'break' ? (
           <StopFor stop={stop} />
         ) : (
           blockOver !== null &&
           live.day.blocks.length > 1 && (
-            <Row name={days.length > 1 ? 'Block ends' : 'Section ends'} word={endWord(blockOver)} />
+            <Row
+              name={days.length > 1 ? t('run.pace.blockEnds') : t('run.pace.sectionEnds')}
+              word={endWord(blockOver)}
+            />
           )
         )}
         {dayOver !== null && (
-          <Row name={days.length > 1 ? 'Day ends' : 'Meeting ends'} word={endWord(dayOver)} />
+          <Row
+            name={days.length > 1 ? t('run.pace.dayEnds') : t('run.pace.meetingEnds')}
+            word={endWord(dayOver)}
+          />
         )}
-        <Row name="At this pace" word={reachedWord(projection)} />
+        <Row name={t('run.pace.forecast')} word={reachedWord(projection)} />
       </dl>
       {!readOnly && (isLate || notReached > 0) && (
         <Button size="sm" onPress={() => ask('replan')}>
-          Re-plan...
+          {t('run.replan.open')}
         </Button>
       )}
     </section>
@@ -74,17 +80,24 @@ function StopFor({ stop }: { readonly stop: BreakAhead }) {
   const time = clockOf(stop.at, zone);
   const isNear = left > 0 && left <= TELL_BEFORE;
   useEffect(() => {
-    if (isNear) announce(`Stop by ${time} for the break.`);
+    if (isNear) announce(t('run.pace.stopForBreak', { time }));
   }, [isNear, time]);
-  if (left <= 0) return <Row name="Break was due" word={{ text: time, tone: 'over' }} />;
-  const near = left === 1 ? 'in 1 min' : `in ${left} min`;
-  const text = isNear ? near : stop.short > 1 ? `${stop.short} min short` : 'for the break';
+  if (left <= 0) return <Row name={t('run.pace.breakDue')} word={{ text: time, tone: 'over' }} />;
+  const near = t('run.pace.inMinutes', { count: left });
+  const text = isNear
+    ? near
+    : stop.short > 1
+      ? t('run.pace.short', { count: stop.short })
+      : t('run.pace.forBreak');
   return (
-    <Row name={`Stop by ${time}`} word={{ text, tone: isNear || stop.short > 1 ? 'over' : 'neutral' }} />
+    <Row
+      name={t('run.pace.stopBy', { time })}
+      word={{ text, tone: isNear || stop.short > 1 ? 'over' : 'neutral' }}
+    />
   );
 }
 
 function reachedWord({ notReached }: DayProjection): PaceWord {
-  if (notReached === 0) return { text: 'all items reached', tone: 'neutral' };
-  return { text: `${notReached} ${notReached === 1 ? 'item' : 'items'} not reached`, tone: 'over' };
+  if (notReached === 0) return { text: t('run.pace.allFit'), tone: 'neutral' };
+  return { text: t('run.pace.wontFit', { count: notReached }), tone: 'over' };
 }

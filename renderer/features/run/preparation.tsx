@@ -3,6 +3,7 @@
 import { ChevronDown, ChevronRight, Pencil } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { AgendaItem, Person } from '../../../shared/domain/meeting.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../editor/text-editor.tsx';
 import type { TextEditorProps } from '../../editor/text-editor-props.ts';
 import { useIsEmpty } from '../../editor/use-is-empty.ts';
@@ -35,7 +36,7 @@ export function Preparation(props: {
     return (
       <div className={styles.noPrep}>
         <Button variant="quiet" size="sm" icon={<Pencil size={14} />} onPress={() => setWriting(true)}>
-          Add preparation notes
+          {t('run.prep.add')}
         </Button>
       </div>
     );
@@ -45,21 +46,21 @@ export function Preparation(props: {
       <div className={styles.prepHead}>
         <h2 className={styles.heading} id={id}>
           <button type="button" data-folds-text aria-expanded={!folded} onClick={() => setFolded(!folded)}>
-            Preparation
+            {t('run.prep.title')}
             {folded ? <ChevronRight size={16} aria-hidden /> : <ChevronDown size={16} aria-hidden />}
           </button>
         </h2>
         {!folded && !writing && !readOnly && (
           <IconButton
             size="sm"
-            label="Edit preparation notes"
+            label={t('run.prep.edit')}
             icon={<Pencil size={14} />}
             onPress={() => setWriting(true)}
           />
         )}
         {writing && !folded && (
           <Button size="sm" variant="quiet" onPress={() => setWriting(false)}>
-            Done
+            {t('common.done')}
           </Button>
         )}
       </div>
@@ -68,8 +69,8 @@ export function Preparation(props: {
           <TextEditor
             text={text}
             carets={carets}
-            label={`Preparation of ${item.title}`}
-            placeholder="What to read and to think of before"
+            label={t('run.prep.label', { title: item.title })}
+            placeholder={t('run.prep.hint')}
             people={people}
             {...services}
             readOnly={!writing}

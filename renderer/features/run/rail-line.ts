@@ -17,7 +17,7 @@ import {
   type TimeZone,
 } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
-import { minutesWord } from '../../session/run/clock-words.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { clockOf, expectedWord } from '../../session/run/pace-words.ts';
 
 type Tone = 'neutral' | 'ok' | 'warn' | 'over';
@@ -73,7 +73,7 @@ export function railLine(facts: {
       ...plain,
       state: 'cancelled',
       length: '',
-      second: item.cancelled ? `Cancelled: ${item.cancelled}` : 'Cancelled',
+      second: item.cancelled ? t('run.cancelledBecause', { reason: item.cancelled }) : t('run.cancelled'),
     };
   }
   if (item.id === state.item && state.startedAt !== null) {
@@ -84,10 +84,13 @@ export function railLine(facts: {
   if (done && !isOpen(state, item.id))
     return { ...plain, state: 'done', time: clockOf(done.start, zone, date), ...deltaOf(item, done) };
   if (passed.has(item.id)) {
-    const how = state.skipped.has(item.id) ? 'Skipped' : 'Passed over';
-    return { ...plain, state: 'skipped', second: item.kind === 'break' ? how : `${how}, still open` };
+    return {
+      ...plain,
+      state: 'skipped',
+      second: item.kind === 'break' ? t('run.agenda.skipped') : t('run.agenda.skippedOpen'),
+    };
   }
-  const soFar = done ? `${Math.round(done.spent / MINUTE)} min so far` : '';
+  const soFar = done ? t('run.agenda.soFar', { count: Math.round(done.spent / MINUTE) }) : '';
   const second = [soFar, presenters].filter(Boolean).join(' · ');
   return projected
     ? { ...plain, second: soFar, ...projectedOf(slot, projected, zone, date, second) }
@@ -102,17 +105,17 @@ function projectedOf(
   presenters: string,
 ): Partial<RailLine> {
   if (projected.kept) {
-    if (projected.short === 0) return projected.absorbs ? { second: 'Kept' } : {};
-    return { about: `Kept: ${projected.short} min short before it`, aboutTone: 'over' };
+    if (projected.short === 0) return projected.absorbs ? { second: t('run.agenda.fixed') } : {};
+    return { about: t('run.agenda.fixedShort', { count: projected.short }), aboutTone: 'over' };
   }
   const from = slot?.from ?? null;
   const planned = from === null ? null : momentOf(date, from, zone);
   const time = expectedWord(projected.start, planned, zone, date);
   if (time === null) return {};
-  const about = `about ${time}`;
+  const about = t('run.agenda.about', { time });
   return {
     timeIsOld: planned !== null,
-    about: projected.reached ? about : `${about}, not reached`,
+    about: projected.reached ? about : t('run.agenda.aboutWontFit', { time }),
     aboutTone: projected.reached ? 'warn' : 'over',
     second: presenters,
   };
@@ -122,13 +125,13 @@ function deltaOf(item: AgendaItem, run: ItemRun): Partial<RailLine> {
   const planned = itemEstimate(item)?.low ?? null;
   const spent = Math.round(run.spent / MINUTE);
   if (planned === null || item.kind === 'break')
-    return { delta: String(spent), deltaSpoken: minutesWord(spent) };
+    return { delta: String(spent), deltaSpoken: t('run.agenda.spent', { count: spent }) };
   const delta = (minutes(spent) - planned) as Duration;
   const count = Math.abs(Math.round(delta / MINUTE));
-  if (count === 0) return { delta: '0', deltaTone: 'ok', deltaSpoken: 'as planned' };
+  if (count === 0) return { delta: '0', deltaTone: 'ok', deltaSpoken: t('run.agenda.asPlanned') };
   return delta < 0
-    ? { delta: deltaWord(delta), deltaTone: 'ok', deltaSpoken: `${minutesWord(count)} under` }
-    : { delta: deltaWord(delta), deltaTone: 'over', deltaSpoken: `${minutesWord(count)} over` };
+    ? { delta: deltaWord(delta), deltaTone: 'ok', deltaSpoken: t('run.agenda.under', { count }) }
+    : { delta: deltaWord(delta), deltaTone: 'over', deltaSpoken: t('run.agenda.over', { count }) };
 }
 
 /** Minutes as re-planned on the way, else as in the plan: "30", "60?", "30+"; what has no length has none. */

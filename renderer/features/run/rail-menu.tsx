@@ -2,6 +2,7 @@
 
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import styles from './rail.module.css';
@@ -15,18 +16,18 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
   if (readOnly) return null;
   const start = {
     id: 'start',
-    label: state.item === null ? 'Start this item' : 'Move on to this item',
+    label: state.item === null ? t('run.startItem') : t('run.moveToItem'),
     onAction: () => presses.start(item),
   };
   const skip = {
     id: 'skip',
-    label: state.skipped.has(item) ? 'Bring back' : 'Skip, leave it open',
+    label: state.skipped.has(item) ? t('run.agenda.unskip') : t('run.agenda.skip'),
     shortcut: 'Ctrl Shift .',
     onAction: () => presses.skip(item),
   };
   return (
     <MenuButton
-      label={`More for ${title}`}
+      label={t('run.optionsFor', { name: title })}
       icon={<Ellipsis size={14} />}
       size="sm"
       className={styles.menu}
@@ -35,7 +36,7 @@ export function RailMenu({ item, title }: { readonly item: ItemId; readonly titl
         ...(canStart(run, item) ? [start] : []),
         ...(['up', 'down'] as const).map((step) => ({
           id: step,
-          label: `Move ${step}`,
+          label: t(step === 'up' ? 'common.moveUp' : 'common.moveDown'),
           disabled: !canMove(item, step),
           onAction: () => move(item, step),
         })),

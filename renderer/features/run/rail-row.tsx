@@ -7,6 +7,7 @@ import { Link } from 'wouter';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem, Day } from '../../../shared/domain/meeting.ts';
 import { heldOn, type ProjectedItem } from '../../../shared/domain/run/project-day.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { usePeopleAt } from '../../session/people/use-people.ts';
 import { clockTone, numerals, timerName } from '../../session/run/clock-words.ts';
@@ -68,7 +69,7 @@ function LiveRow(props: RowProps) {
   const left = (
     <span className={cx(styles.left, styles[tone])}>
       <span aria-hidden>{numerals(clock, 'remaining')}</span>
-      <span className="visually-hidden">live, {timerName(clock)}</span>
+      <span className="visually-hidden">{t('run.agenda.live', { timer: timerName(clock) })}</span>
     </span>
   );
   return <PlainRow {...props} right={left} tone={tone === 'over' ? 'over' : null} />;
@@ -114,12 +115,12 @@ function RowEnd(props: RowProps) {
   if (props.state === 'done') {
     return (
       <span className={cx(styles.delta, styles[props.deltaTone])}>
-        <Check size={14} aria-label="Done" />
+        <Check size={14} aria-label={t('common.status.done')} />
         <span aria-hidden>{props.delta}</span>
         <span className="visually-hidden">{props.deltaSpoken}</span>
       </span>
     );
   }
-  if (props.isPinned) return <Pin size={14} aria-label="Pinned start" />;
+  if (props.isPinned) return <Pin size={14} aria-label={t('run.agenda.fixed')} />;
   return props.length;
 }

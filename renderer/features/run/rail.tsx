@@ -9,6 +9,8 @@ import type { DayId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { agendaItems, agendaLines } from '../../../shared/domain/plan/find-item.ts';
 import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
+import { runUnit } from '../../../shared/domain/run/run-unit.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { endOfDay } from '../../session/run/moment-words.ts';
 import { useProjection } from '../../session/run/use-projection.ts';
@@ -29,7 +31,7 @@ export function Rail() {
   const day = days.find(({ id }) => id === wanted) ?? days[0];
   if (!day) return null;
   return (
-    <nav aria-label="Agenda" className={styles.rail}>
+    <nav aria-label={t('common.agenda')} className={styles.rail}>
       {days.length > 1 && <DayTabs day={day} onDay={(id) => setPicked({ day: id, at: shown?.day.id })} />}
       <DayLines day={day} />
       <RailFoot day={day} />
@@ -46,11 +48,11 @@ function DayTabs(props: { readonly day: Day; readonly onDay: (day: DayId) => voi
   const options = days.map((day) => ({
     id: day.id,
     label: formatDayOfMonth(day.date),
-    icon: isDone(day) ? <Check size={14} aria-label="Done" /> : undefined,
+    icon: isDone(day) ? <Check size={14} aria-label={t('common.status.done')} /> : undefined,
   }));
   return (
     <Segmented
-      label="Day"
+      label={t('run.day')}
       options={options}
       value={props.day.id}
       onChange={props.onDay}
@@ -69,12 +71,14 @@ function DayLines({ day }: { readonly day: Day }) {
         const moderators = names(block.moderators);
         const title =
           block.title ||
-          (day.blocks.length > 1 ? `${days.length > 1 ? 'Block' : 'Section'} ${index + 1}` : 'Agenda');
+          (day.blocks.length > 1
+            ? t('run.agenda.block', { unit: runUnit(days), number: index + 1 })
+            : t('common.agenda'));
         return (
           <section key={block.id} aria-label={title}>
             <div className={styles.block}>
               <h2>{title}</h2>
-              {moderators && <span title="Moderator">{moderators}</span>}
+              {moderators && <span title={t('run.moderator')}>{moderators}</span>}
             </div>
             <ul>
               {agendaLines(block).map((item) => (
@@ -105,12 +109,12 @@ function RailFoot({ day }: { readonly day: Day }) {
     <div className={styles.foot}>
       {isAway && (
         <Button size="sm" icon={<Undo2 size={14} />} onPress={() => state.item && show(state.item)}>
-          Back to live
+          {t('run.goToCurrent')}
         </Button>
       )}
       {agendaItems([day]).some(({ id }) => state.done.has(id)) && (
         <Link href={`/m/${open.id}/run/${TIMES}`} className={styles.times}>
-          Planned vs. actual
+          {t('run.times.title')}
         </Link>
       )}
       {ends && hasPlannedLength(day) && (

@@ -5,13 +5,17 @@ import { useMemo, useState } from 'react';
 import { cancelItem } from '../../../shared/doc/commands/items.ts';
 import { postponeItem, returnToProposals } from '../../../shared/doc/commands/postpone.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { paceWord } from '../../../shared/domain/run/pace-word.ts';
+import { formatDuration } from '../../../shared/domain/plan/estimate.ts';
 import { replanDay } from '../../../shared/domain/run/replan.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
+import { minutesOf } from '../../../shared/domain/run/run-report.ts';
 import { usualPace } from '../../../shared/domain/run/usual-pace.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { type Duration, MINUTE } from '../../../shared/domain/time.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
-import { clockOf } from '../../session/run/pace-words.ts';
+import { clockOf, paceWord } from '../../session/run/pace-words.ts';
 import { useProjection } from '../../session/run/use-projection.ts';
 import { useTick } from '../../session/run/use-tick.ts';
 import { useServices } from '../../session/services.tsx';
@@ -68,54 +72,58 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
   const pace = paceWord(behind);
   return (
     <Dialog
-      title={pace.tone === 'over' ? `You are ${pace.text}` : 'Re-plan the remaining items'}
+      title={
+        behind !== null && pace.tone === 'over'
+          ? t('run.replan.behind', { duration: formatDuration((minutesOf(behind) * MINUTE) as Duration) })
+          : t('run.replan.title')
+      }
       isOpen
       onOpenChange={(open) => !open && onClose()}
       size="md"
       footer={
         <>
-          <Button onPress={onClose}>Cancel</Button>
+          <Button onPress={onClose}>{t('common.cancel')}</Button>
           <Button
             variant="primary"
             isDisabled={out ? out.to === 'day' && out.day === null : chosen.changes.length === 0}
             onPress={apply}
           >
-            Apply
+            {t('run.replan.apply')}
           </Button>
         </>
       }
     >
       <div className={styles.choices}>
         {stop && stop.at > now && (
-          <p className={styles.kept}>The break at {clockOf(stop.at, zone)} is kept.</p>
+          <p className={styles.kept}>{t('run.replan.breakStays', { time: clockOf(stop.at, zone) })}</p>
         )}
         <div className={styles.more}>
-          <span>More time for {live.item.title || 'this item'}</span>
+          <span>{t('run.replan.moreTime', { title: shownTitle(live.item) })}</span>
           <Segmented
-            label="More time for the live item"
+            label={t('run.replan.moreTime', { title: shownTitle(live.item) })}
             size="sm"
             value={more}
             onChange={setMore}
-            options={MORE.map((id) => ({ id, label: id === '0' ? 'None' : `+${id}` }))}
+            options={MORE.map((id) => ({ id, label: id === '0' ? t('run.replan.none') : `+${id}` }))}
           />
         </div>
         <RadioGroup
-          label="Remaining items"
+          label={t('run.replan.remaining')}
           value={remedy}
           onChange={setRemedy}
           options={[
             {
               id: 'shorten',
-              label: 'Shorten the rest in proportion',
+              label: t('run.replan.shorten'),
               hint:
                 given.length === 0
-                  ? 'nothing to shorten'
-                  : `${count(given.length, 'item')}, ${minutes} min in all`,
+                  ? t('run.replan.nothingToShorten')
+                  : t('run.replan.saves', { count: given.length, minutes }),
             },
-            { id: 'nothing', label: 'Leave the rest as it is' },
+            { id: 'nothing', label: t('run.replan.keep') },
             {
               id: 'leave-out',
-              label: 'Postpone an item',
+              label: t('run.replan.postpone'),
               disabled: leaving.choices.length === 0,
             },
           ]}
@@ -129,10 +137,16 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
 
 function outWords({ item, to, day }: Leaving, days: ReturnType<typeof useRun>['days']) {
   const date = days.find(({ id }) => id === day)?.date;
-  const where = to === 'proposals' ? 'to the proposals' : to === 'nowhere' ? 'dropped' : '';
-  return item && { item, words: where || (date ? `to ${formatDate(date, 'short')}` : 'to another day') };
-}
-
-function count(n: number, one: string): string {
-  return `${n} ${one}${n === 1 ? '' : 's'}`;
+  const where =
+    to === 'proposals' ? t('run.replan.movedToProposals') : to === 'nowhere' ? t('run.replan.dropped') : '';
+  return (
+    item && {
+      item,
+      words:
+        where ||
+        (date
+          ? t('run.replan.movedToDate', { date: formatDate(date, 'short') })
+          : t('run.replan.movedToDay')),
+    }
+  );
 }

@@ -5,6 +5,7 @@ import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import type { Replan } from '../../../shared/domain/run/replan.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 import { type Choice, Select } from '../../ui/select.tsx';
 import { TextField } from '../../ui/text-field.tsx';
@@ -45,7 +46,7 @@ export function useLeaving(day: Day, asItIs: Replan | null): LeavingChoice {
     to: chosen.to ?? (others.length > 0 ? 'day' : 'proposals'),
     day: chosen.day ?? later,
     reason: chosen.reason ?? '',
-    choices: topics.map(({ item }) => ({ id: item.id, label: item.title || 'Untitled item' })),
+    choices: topics.map(({ item }) => ({ id: item.id, label: item.title || t('common.untitledItem') })),
     days: others,
     change: (part) => setChosen((before) => ({ ...before, ...part })),
   };
@@ -55,24 +56,26 @@ export function LeavingFields({ leaving }: { readonly leaving: LeavingChoice }) 
   const { choices, days, item, to, day, reason, change } = leaving;
   return (
     <div className={styles.leaving}>
-      <Select label="Item" items={choices} value={item} onChange={(id) => change({ item: id })} />
+      <Select label={t('run.item')} items={choices} value={item} onChange={(id) => change({ item: id })} />
       <Segmented
-        label="Where it goes"
+        label={t('run.replan.destination')}
         value={to}
         onChange={(next) => change({ to: next })}
         options={[
-          ...(days.length > 0 ? [{ id: 'day', label: 'Another day' } as const] : []),
-          { id: 'proposals', label: 'Back to proposals' },
-          { id: 'nowhere', label: 'Drop' },
+          ...(days.length > 0 ? [{ id: 'day', label: t('run.replan.anotherDay') } as const] : []),
+          { id: 'proposals', label: t('run.replan.toProposals') },
+          { id: 'nowhere', label: t('run.replan.drop') },
         ]}
       />
-      {to === 'day' && <Select label="Day" items={days} value={day} onChange={(id) => change({ day: id })} />}
+      {to === 'day' && (
+        <Select label={t('run.day')} items={days} value={day} onChange={(id) => change({ day: id })} />
+      )}
       {to === 'nowhere' && (
         <TextField
-          label="Reason"
+          label={t('run.replan.reason')}
           value={reason}
           onChange={(text) => change({ reason: text })}
-          placeholder="Shown on the agenda, struck"
+          placeholder={t('run.replan.reasonHint')}
         />
       )}
     </div>

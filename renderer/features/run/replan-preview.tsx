@@ -1,9 +1,9 @@
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
-import { endWord } from '../../../shared/domain/run/pace-word.ts';
 import { isMoved, type Replan } from '../../../shared/domain/run/replan.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
-import { clockOf, nearestMinute } from '../../session/run/pace-words.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { clockOf, endWord, nearestMinute } from '../../session/run/pace-words.ts';
 import { cx } from '../../ui/cx.ts';
 import { useConnected } from './people/use-connected.ts';
 import styles from './replan-dialog.module.css';
@@ -20,17 +20,17 @@ export function ReplanPreview(props: {
   const { zone, days } = useRun();
   const shown = replan.items.filter((one) => one.kept || isMoved(one) || one.change !== 0);
   const leaving = out && findItem(days, out.item)?.item;
-  const late = replan.late === null ? '' : `, ${endWord(replan.late).text.toLowerCase()}`;
+  const late = replan.late === null ? '' : ` · ${endWord(replan.late).text}`;
   const missing = replan.items.filter(({ reached }) => !reached).length;
   return (
     <div className={styles.preview}>
       <table>
-        <caption className="visually-hidden">What changes</caption>
+        <caption className="visually-hidden">{t('run.replan.changes')}</caption>
         <thead className="visually-hidden">
           <tr>
-            <th scope="col">Item</th>
-            <th scope="col">Planned</th>
-            <th scope="col">New</th>
+            <th scope="col">{t('run.item')}</th>
+            <th scope="col">{t('run.planned')}</th>
+            <th scope="col">{t('run.replan.new')}</th>
           </tr>
         </thead>
         <tbody>
@@ -51,11 +51,15 @@ export function ReplanPreview(props: {
               <th scope="row">{shownTitle(one.item)}</th>
               <td>{one.planned !== null && isMoved(one) && <s>{clockOf(one.planned, zone)}</s>}</td>
               <td className={cx(!one.reached && styles.over)}>
-                {clockOf(nearestMinute(one.start), zone)}
-                {one.kept && !isMoved(one) && one.change === 0
-                  ? ' kept'
-                  : one.minutes > 0 && `, ${one.minutes} min`}
-                {!one.reached && ', not reached'}
+                {[
+                  clockOf(nearestMinute(one.start), zone),
+                  one.kept && !isMoved(one) && one.change === 0
+                    ? t('run.replan.unchanged')
+                    : one.minutes > 0 && t('run.minutes', { count: one.minutes }),
+                  !one.reached && t('run.replan.wontFit'),
+                ]
+                  .filter(Boolean)
+                  .join(', ')}
               </td>
             </tr>
           ))}
@@ -63,8 +67,8 @@ export function ReplanPreview(props: {
       </table>
       <p role="status" className={cx(styles.sum, (replan.short > 0 || missing > 0) && styles.over)}>
         {replan.short > 0
-          ? `Still ${replan.short} min short before what is kept`
-          : `Ends about ${clockOf(nearestMinute(replan.end), zone)}${late}`}
+          ? t('run.replan.stillShort', { count: replan.short })
+          : t('run.replan.endsAbout', { time: clockOf(nearestMinute(replan.end), zone) }) + late}
       </p>
       <Told replan={replan} leaving={leaving && out ? { item: leaving, words: out.words } : null} />
     </div>
@@ -78,8 +82,8 @@ function Told(props: Pick<Parameters<typeof whoIsTold>[0], 'replan' | 'leaving'>
   const connected = useConnected().people;
   const { called, others } = whoIsTold({ ...props, people, connected, zone });
   const lines = [
-    { who: called, words: 'Quorum calls them in time' },
-    { who: others, words: 'Tell them yourself' },
+    { who: called, words: t('run.replan.notified') },
+    { who: others, words: t('run.replan.notNotified') },
   ].filter(({ who }) => who.length > 0);
   if (lines.length === 0) return null;
   return (

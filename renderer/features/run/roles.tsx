@@ -3,6 +3,7 @@
 import { useEffect, useRef } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { RunRole } from '../../../shared/domain/run/run-event.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { announce } from '../../ui/live-region.tsx';
@@ -12,17 +13,20 @@ import { useRun } from './run-context.tsx';
 import { usePeople } from './use-names.ts';
 import { handOverWords } from './use-presses.ts';
 
+/** A person's role is free text, in any of the interface languages. */
+const NOTE_TAKER = /^(?:note[- ]?taker|protokoll(?:führung)?|secrétaire|secretari[oa])$/i;
+
 export function Roles() {
   const { state, live } = useRun();
   const people = usePeople();
   if (!live || people.length === 0) return null;
   // Until it is handed over, the chair is with whoever moderates the block.
   const chair = state.chair ?? live.block.moderators[0] ?? null;
-  const noteTaker = state.noteTaker ?? people.find(({ role }) => /^note-?taker$/i.test(role))?.id ?? null;
+  const noteTaker = state.noteTaker ?? people.find(({ role }) => NOTE_TAKER.test(role))?.id ?? null;
   return (
-    <section aria-label="Roles" className={styles.roles}>
-      <Role part="chair" name="Chair" person={chair} />
-      <Role part="note-taker" name="Note-taker" person={noteTaker} />
+    <section aria-label={t('run.roles')} className={styles.roles}>
+      <Role part="chair" name={t('run.chair')} person={chair} />
+      <Role part="note-taker" name={t('run.noteTaker')} person={noteTaker} />
     </section>
   );
 }
@@ -43,7 +47,7 @@ function Role(props: { readonly part: RunRole; readonly name: string; readonly p
         size="sm"
         items={able.map(({ id, name: label }) => ({ id, label }))}
         value={person}
-        placeholder="Nobody yet"
+        placeholder={t('run.nobodyYet')}
         isDisabled={readOnly}
         className={styles.role}
         onChange={(id) => id !== person && presses.handOver(part, id, nameOf(id))}

@@ -5,6 +5,7 @@ import { ListTree, PanelRight } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { preloadEditor } from '../../editor/text-editor.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { KEYS } from '../../ui/shortcuts.ts';
@@ -64,7 +65,7 @@ function RunLayout() {
       >
         {width !== 'wide' && <ClockRow columns={columns} />}
         {columns.rail && <Rail />}
-        <main ref={page} className={styles.page} aria-label="Minutes">
+        <main ref={page} className={styles.page} aria-label={t('common.minutes')}>
           {shown && (
             <FindInRun scroller={page} item={shown.item.id}>
               <MinutesPage found={shown} scroller={page} />
@@ -84,10 +85,10 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
   const { state, live, shown, show, readOnly, presses } = useRun();
   const leads = useLeadsMeeting();
   return (
-    <section aria-label="Clock" className={clock.line}>
+    <section aria-label={t('run.clock')} className={clock.line} data-clock-region>
       {columns.width === 'small' && (
         <IconButton
-          label="Agenda"
+          label={t('common.agenda')}
           icon={<ListTree size={16} />}
           aria-expanded={columns.rail}
           onPress={() => columns.toggle('rail')}
@@ -97,11 +98,11 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
       {leads && state.item !== null && (
         <>
           <Button isDisabled={readOnly} onPress={presses.pauseOrResume}>
-            {state.phase === 'paused' ? 'Resume' : 'Pause'}
+            {state.phase === 'paused' ? t('run.resume') : t('run.pause')}
           </Button>
           <Button
             isDisabled={readOnly || !live || !itemEstimate(live.item)}
-            aria-label="+5 min"
+            aria-label={t('run.minutes', { count: '+5' })}
             onPress={() => presses.extend(5)}
           >
             +5
@@ -110,7 +111,7 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
       )}
       {leads && <MainPress short />}
       <IconButton
-        label="People and pace"
+        label={t('run.toggleSidebar')}
         shortcut={KEYS.rightColumn}
         icon={<PanelRight size={16} />}
         aria-expanded={columns.side}
@@ -122,7 +123,7 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
           className={styles.catchUp}
           onPress={() => show(live.item.id)}
         >
-          Go to current item
+          {t('run.goToCurrent')}
         </Button>
       )}
     </section>

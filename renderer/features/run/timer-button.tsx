@@ -1,4 +1,5 @@
 import { MonitorUp } from 'lucide-react';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { IconButton } from '../../ui/button.tsx';
@@ -14,14 +15,14 @@ export function TimerButton() {
   return (
     <IconButton
       size="sm"
-      label="Timer on a second screen"
+      label={t('timer.open')}
       shortcut={KEYS.timer}
       icon={<MonitorUp size={16} />}
       className={styles.toTimer}
       onPress={() =>
         host
           .openTimer({ kind: 'timer', meeting: id })
-          .catch((error: Error) => show({ text: error.message, tone: 'warn' }))
+          .catch((error: Error) => show({ text: errorText(error), tone: 'warn' }))
       }
     />
   );

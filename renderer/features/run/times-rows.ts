@@ -5,23 +5,52 @@ import type { Cell } from '../../../shared/domain/files/csv.ts';
 import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import { minutesOf, type ReportDay } from '../../../shared/domain/run/run-report.ts';
 import type { Duration, Instant, TimeZone } from '../../../shared/domain/time.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { redactReport } from '../../../shared/publish/redact-rows.ts';
+import { itemTitle } from '../../session/agenda/item-title.ts';
 
-const HEAD = ['Date', 'Block', 'Item', 'Planned start', 'Started', 'Planned min', 'Actual min', 'Over min'];
+const HEAD: readonly MessageKey[] = [
+  'common.date',
+  'run.times.section',
+  'run.item',
+  'run.times.plannedStart',
+  'run.times.started',
+  'run.times.plannedMinutes',
+  'run.times.actualMinutes',
+  'run.times.overMinutes',
+];
 
 export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonly (readonly Cell[])[] {
   const clock = (at: Instant | null) => (at === null ? null : formatClock(wallTime(at, zone).minutes));
   const minutes = (length: Duration | null) => (length === null ? null : minutesOf(length));
-  const rows = redactReport(report).flatMap(({ date, blocks, sums }) => [
+  const rows = redactReport(report).flatMap(({ day, date, blocks, sums }) => [
     ...blocks.flatMap(({ block, lines }) =>
       lines.map((line): readonly Cell[] => [
-        ...[date, block.title, line.title, clock(line.plannedStart), clock(line.start)],
+        ...[date, block.title, itemTitle([day], line.item), clock(line.plannedStart), clock(line.start)],
         ...[minutes(line.planned), minutes(line.spent), minutes(line.over)],
       ]),
     ),
-    ...sums.map(({ title, planned, spent, over }): readonly Cell[] => [
-      ...[date, '', title, null, null, minutes(planned), minutes(spent), minutes(over)],
+    ...sums.map(({ kind, planned, spent, over }): readonly Cell[] => [
+      ...[date, '', t(`run.times.sum.${kind}`), null, null, minutes(planned), minutes(spent), minutes(over)],
     ]),
   ]);
-  return [HEAD, ...rows];
+  return [HEAD.map((key) => t(key)), ...rows];
+}
+
+/** "Planned 10:00–11:30 · Actual 10:20–12:20", or "Started 10:20" while it runs. */
+export function timesWord(
+  { plannedStart, plannedEnd, held }: ReportDay,
+  clock: (at: Instant) => string,
+): string {
+  const planned =
+    plannedStart &&
+    plannedEnd &&
+    t('run.times.plannedRange', { start: clock(plannedStart), end: clock(plannedEnd) });
+  const actual =
+    held &&
+    (held.end === null
+      ? t('run.startedAt', { start: clock(held.start) })
+      : t('run.times.actualRange', { start: clock(held.start), end: clock(held.end) }));
+  return [planned, actual].filter(Boolean).join(' · ');
 }

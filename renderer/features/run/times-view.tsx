@@ -6,7 +6,7 @@ import { Link } from 'wouter';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { writeCells, writeCsv } from '../../../shared/domain/files/csv.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import { endWord } from '../../../shared/domain/run/pace-word.ts';
+import type { Day } from '../../../shared/domain/meeting.ts';
 import {
   deltaWord,
   heldDays,
@@ -14,21 +14,22 @@ import {
   type ReportDay,
   type ReportLine,
   reportRun,
-  timesWord,
 } from '../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { HostError } from '../../platform/host.ts';
+import { itemTitle } from '../../session/agenda/item-title.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
-import { clockOf } from '../../session/run/pace-words.ts';
+import { clockOf, endWord } from '../../session/run/pace-words.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { Empty } from '../../ui/empty.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { CorrectTimes } from './correct-times.tsx';
-import { timesRows } from './times-rows.ts';
+import { timesRows, timesWord } from './times-rows.ts';
 import styles from './times-view.module.css';
 
 /** Stands in the address where an item's id would. */
@@ -43,21 +44,16 @@ export function TimesView() {
   const run = useMemo(() => deriveRun(events), [events]);
   const report = useMemo(() => heldDays(reportRun(days, run, zone)), [days, run, zone]);
   return (
-    <main className={styles.page} aria-label="Planned vs. actual">
+    <main className={styles.page} aria-label={t('run.times.title')}>
       <div className={styles.sheet}>
         <Link href={`/m/${id}/run`} className={styles.back}>
-          <ChevronLeft size={16} /> Back to the run
+          <ChevronLeft size={16} /> {t('run.times.back')}
         </Link>
         <div className={styles.head}>
-          <h1>Planned vs. actual</h1>
+          <h1>{t('run.times.title')}</h1>
           {report.length > 0 && <Ways report={report} zone={zone} />}
         </div>
-        {report.length === 0 && (
-          <Empty
-            title="Nothing is over yet"
-            text="What an item took stands here as soon as the next one begins."
-          />
-        )}
+        {report.length === 0 && <Empty title={t('run.times.empty')} text={t('run.times.emptyHint')} />}
         {report.map((day) => (
           <Fragment key={day.day.id}>
             <DayTimes report={day} zone={zone} />
@@ -76,29 +72,32 @@ function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonl
   const copy = async () => {
     const copied = await copyText(writeCells(timesRows(report, zone)));
     toasts.show(
-      copied ? { text: 'Copied as a table', tone: 'ok' } : { text: 'The clipboard could not be used.' },
+      copied
+        ? { text: t('actions.export.copied', { hidden: 0 }), tone: 'ok' }
+        : { text: t('actions.export.copyFailed') },
     );
   };
   const save = async () => {
     // The mark at the start tells spreadsheets that accents are UTF-8.
     const bytes = new TextEncoder().encode(`\uFEFF${writeCsv(timesRows(report, zone))}`);
-    const name = `${title.replace(/[^\p{L}\p{N} ,-]+/gu, ' ').trim() || 'Meeting'}, times.csv`;
+    const safeTitle = title.replace(/[^\p{L}\p{N} ,-]+/gu, ' ').trim() || t('common.meeting');
+    const name = `${t('run.times.fileName', { title: safeTitle })}.csv`;
     try {
       if ((await host.saveFile({ name, type: 'text/csv', bytes })) === 'saved') {
-        toasts.show({ text: `Saved ${name}`, tone: 'ok' });
+        toasts.show({ text: t('actions.export.saved', { name, hidden: 0 }), tone: 'ok' });
       }
     } catch (error) {
       if (!(error instanceof HostError)) throw error;
-      toasts.show({ text: error.message, tone: 'warn' });
+      toasts.show({ text: errorText(error), tone: 'warn' });
     }
   };
   return (
     <span className={styles.ways}>
       <Button icon={<Copy size={16} />} onPress={copy}>
-        Copy
+        {t('run.times.copy')}
       </Button>
       <Button icon={<Download size={16} />} onPress={save}>
-        Save CSV
+        {t('run.times.save')}
       </Button>
     </span>
   );
@@ -117,18 +116,19 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
           {timesWord(report, (at) => clockOf(at, zone, date))}
           {word && (
             <>
-              , <b className={cx(word.tone !== 'neutral' && styles[word.tone])}>{word.text.toLowerCase()}</b>
+              {' · '}
+              <b className={cx(word.tone !== 'neutral' && styles[word.tone])}>{word.text}</b>
             </>
           )}
         </span>
       </caption>
       <thead>
         <tr>
-          <th scope="col">Started</th>
-          <th scope="col">Item</th>
-          <th scope="col">Planned</th>
-          <th scope="col">Actual</th>
-          <th scope="col">Over</th>
+          <th scope="col">{t('run.times.started')}</th>
+          <th scope="col">{t('run.item')}</th>
+          <th scope="col">{t('run.planned')}</th>
+          <th scope="col">{t('run.times.actual')}</th>
+          <th scope="col">{t('run.times.over')}</th>
           <td aria-hidden />
         </tr>
       </thead>
@@ -136,21 +136,24 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
         <tbody key={block.id}>
           <tr className={styles.block}>
             <th scope="rowgroup" colSpan={4}>
-              {block.title || (blocks.length > 1 ? `Section ${index + 1}` : 'Agenda')}
+              {block.title ||
+                (blocks.length > 1
+                  ? t('run.agenda.block', { unit: 'meeting', number: index + 1 })
+                  : t('common.agenda'))}
             </th>
             <td>{own.some(({ over: each }) => each !== null) && deltaWord(blockOver)}</td>
             <td aria-hidden />
           </tr>
           {own.map((line) => (
-            <Line key={line.item} line={line} zone={zone} longest={longest} />
+            <Line key={line.item} day={report.day} line={line} zone={zone} longest={longest} />
           ))}
         </tbody>
       ))}
       <tfoot>
-        {sums.map(({ title, planned, spent, over }) => (
-          <tr key={title} className={styles.sum}>
+        {sums.map(({ kind, planned, spent, over }) => (
+          <tr key={kind} className={styles.sum}>
             <td />
-            <th scope="row">{title}</th>
+            <th scope="row">{t(`run.times.sum.${kind}`)}</th>
             <td>{minutesOf(planned)}</td>
             <td>{minutesOf(spent)}</td>
             <td>{deltaWord(over)}</td>
@@ -162,7 +165,12 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
   );
 }
 
-function Line(props: { readonly line: ReportLine; readonly zone: TimeZone; readonly longest: number }) {
+function Line(props: {
+  readonly day: Day;
+  readonly line: ReportLine;
+  readonly zone: TimeZone;
+  readonly longest: number;
+}) {
   const { line, zone, longest } = props;
   const { plannedStart, start, planned, isLive, spent, over } = line;
   const part = (length: number | null) => `${((length ?? 0) / longest) * 100}%`;
@@ -170,9 +178,11 @@ function Line(props: { readonly line: ReportLine; readonly zone: TimeZone; reado
   return (
     <tr className={cx(spent === null && styles.open)}>
       <td>{start === null ? plannedStart && clockOf(plannedStart, zone) : clockOf(start, zone)}</td>
-      <th scope="row">{line.title}</th>
+      <th scope="row">{itemTitle([props.day], line.item)}</th>
       <td>{planned === null ? '' : minutesOf(planned)}</td>
-      <td>{isLive ? 'live now' : spent === null ? 'not run' : minutesOf(spent)}</td>
+      <td>
+        {isLive ? t('run.times.running') : spent === null ? t('run.times.notStarted') : minutesOf(spent)}
+      </td>
       <td className={cx(over !== null && (isOver ? styles.over : styles.ok))}>
         {over !== null && deltaWord(over)}
       </td>

@@ -6,6 +6,7 @@ import { addPerson } from '../../../shared/doc/commands/people.ts';
 import { lastBlockOf } from '../../../shared/doc/commands/quick-start.ts';
 import { command } from '../../../shared/doc/entity.ts';
 import type { DayId, ItemId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../session/agenda/before-close.ts';
 import { stepTarget } from '../../session/agenda/move-target.ts';
 import { withMove } from '../../session/agenda/moved-days.ts';
@@ -37,7 +38,7 @@ export function useAgendaEdits(): AgendaEdits {
         const fields = { kind, start, duration, title, tickets, presenters: [...named.presenters, ...added] };
         if (block) addItem(doc, newId, block, fields, beforeClose(day.blocks.at(-1)?.items ?? []));
       });
-      announce(`Added ${title}.`);
+      announce(t('run.agenda.added', { title }));
     },
     canMove: (item, step) => stepTarget(meeting.getState().days, [item], step) !== null,
     move: (item, step) => {
@@ -49,7 +50,7 @@ export function useAgendaEdits(): AgendaEdits {
         for (const pin of pinsAfterMove(days, withMove(days, [item], place), [item]))
           editItem(doc, pin.item, { start: pin.start });
       });
-      announce(`Moved ${step}.`);
+      announce(t('run.agenda.moved', { step }));
     },
   };
 }

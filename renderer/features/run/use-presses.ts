@@ -5,12 +5,14 @@
 import { useMemo } from 'react';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import type { EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
-import { findItem, itemTitle } from '../../../shared/domain/plan/find-item.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { isForgotten, isLeftRunning, isOtherDate } from '../../../shared/domain/run/off-plan.ts';
 import type { LengthChange, RunRole } from '../../../shared/domain/run/run-event.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { itemTitle } from '../../session/agenda/item-title.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { appendPress, hasJustMoved, type Press } from '../../session/run/press.ts';
 import type { RunFacts } from '../../session/run/use-run-facts.ts';
@@ -67,7 +69,7 @@ export function usePresses(deps: {
     };
     const blocked = () => access.getState().kind !== 'edit';
     const justMoved = () => hasJustMoved(state, sync.clock.now());
-    const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item);
+    const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item) ?? '';
 
     /** For the way back, which leads to what was live. */
     const toLive = () => state.item && show(state.item);
@@ -81,13 +83,13 @@ export function usePresses(deps: {
           return;
         }
         append({ type: 'start', item });
-        tell(`Started ${titleOf(item)}`);
+        tell(t('run.toast.started', { title: titleOf(item) }));
       } else if (!isAsked && live && isLeftRunning(live, state, sync.clock.now())) {
         ask({ moveTo: item });
         return;
       } else {
         append({ type: 'next', from: state.item, to: item });
-        tell(`Moved on to ${titleOf(item)}`, toLive);
+        tell(t('run.toast.movedOn', { title: titleOf(item) }), toLive);
       }
       show(item);
     };
@@ -102,7 +104,7 @@ export function usePresses(deps: {
         const event = append({ type: 'end', from: state.item });
         if (at) append({ type: 'backdate', event, to: at });
       }, LOCAL);
-      tell(`Ended the ${runUnit(days)}`, toLive);
+      tell(t('run.toast.ended', { unit: runUnit(days) }), toLive);
     };
     return {
       start,
@@ -114,7 +116,7 @@ export function usePresses(deps: {
           append({ type: 'backdate', event, to: endedAt });
           append({ type: 'start', item });
         }, LOCAL);
-        tell(`Moved on to ${titleOf(item)}`, toLive);
+        tell(t('run.toast.movedOn', { title: titleOf(item) }), toLive);
         show(item);
       },
       next: () => {
@@ -136,20 +138,28 @@ export function usePresses(deps: {
           return;
         }
         append({ type: 'back', from: state.item, to });
-        tell(`Back to ${titleOf(to)}`, toLive);
+        tell(t('run.backTo', { title: titleOf(to) }), toLive);
         show(to);
       },
       skip: (item) => {
         if (blocked()) return;
         const skipped = state.skipped.get(item);
         append(skipped === undefined ? { type: 'skip', item } : { type: 'undo', event: skipped });
-        tell(`${skipped === undefined ? 'Skipped' : 'Brought back'} ${titleOf(item)}`);
+        tell(
+          t(skipped === undefined ? 'run.toast.skipped' : 'run.toast.unskipped', { title: titleOf(item) }),
+        );
       },
       extend: (minutes) => {
         if (blocked() || !live || minutes === 0) return;
         append({ type: 'extend', item: live.item.id, minutes });
         // Its undo does not stand in for that of moving on, a moment before.
-        tell(minutes > 0 ? `Added ${minutes} min` : `Took ${-minutes} min`, null, 'length');
+        tell(
+          minutes > 0
+            ? t('run.toast.extended', { count: minutes })
+            : t('run.toast.shortened', { count: -minutes }),
+          null,
+          'length',
+        );
       },
       replan: (changes, act) => {
         if (blocked()) return;
@@ -158,7 +168,7 @@ export function usePresses(deps: {
           act?.();
           if (changes.length > 0) append({ type: 'replan', after: state.lastReplan, changes });
         }, LOCAL);
-        if (undo.last() !== before) tell(`Re-planned the ${runUnit(days)}`);
+        if (undo.last() !== before) tell(t('run.toast.replanned'));
       },
       handOver: (role, person, name) => {
         if (blocked()) return;
@@ -170,5 +180,5 @@ export function usePresses(deps: {
 }
 
 export function handOverWords(role: RunRole, name: string): string {
-  return role === 'chair' ? `${name} chairs the meeting` : `${name} takes the minutes`;
+  return role === 'chair' ? t('run.toast.chair', { name }) : t('run.toast.noteTaker', { name });
 }

@@ -1,4 +1,5 @@
 import { useCallback } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 
@@ -14,7 +15,7 @@ export function useTell(): Tell {
       if (then) undo.whenUndone(then);
       const takeBack = () => {
         if (step && undo.undo(step)) return;
-        toasts.show({ text: 'Nothing left to undo: it was changed or taken back since.' });
+        toasts.show({ text: t('common.cannotUndo') });
       };
       toasts.show({ text, subject, undo: takeBack });
     },

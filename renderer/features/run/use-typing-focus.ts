@@ -5,7 +5,8 @@ import { useCallback, useEffect, useRef } from 'react';
 import { focusText } from '../../editor/focus-text.ts';
 
 const OVERLAY = '[role$="dialog"], [role="menu"], [role="listbox"]';
-const CONTROLS = '[data-run] > :not(main), [aria-label="Messages"]';
+const CONTROLS = '[data-run] > :not(main), [data-toasts]';
+// i18n-ignore: a selector
 const FIELD = 'input, textarea, select, [contenteditable="true"]';
 /** A menu has to close, or the editor to load, before the minutes can take the focus. */
 const MAX_FRAMES = 120;

@@ -4,10 +4,11 @@ import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../shared/domain/meeting.ts';
 import { isMoved, type Replan } from '../../../shared/domain/run/replan.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
+import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { clockOf, nearestMinute } from '../../session/run/pace-words.ts';
 import { speakersOf } from './people/expected-people.ts';
 
-/** "Wanda Ferro 11:20", by the clocks of the meeting. */
+/** "Wanda Ferro (11:20)", by the clocks of the meeting. */
 export interface WhoIsTold {
   /** They have Quorum open, which calls them before their new start. */
   readonly called: readonly string[];
@@ -33,11 +34,15 @@ export function whoIsTold(facts: {
     }
   };
   for (const one of replan.items.filter(isMoved))
-    add(one.item, one.reached ? clockOf(nearestMinute(one.start), zone) : 'not reached', one.reached);
+    add(
+      one.item,
+      one.reached ? clockOf(nearestMinute(one.start), zone) : t('run.replan.wontFit'),
+      one.reached,
+    );
   if (leaving) add(leaving.item, leaving.words, false);
   return { called: inWords(called), others: inWords(others) };
 }
 
 function inWords(list: ReadonlyMap<Person, readonly string[]>): readonly string[] {
-  return [...list].map(([{ name }, words]) => `${name} ${words.join(' and ')}`);
+  return [...list].map(([{ name }, words]) => `${name} (${formatList(words)})`);
 }

@@ -4,7 +4,9 @@ import { StepForward, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { itemTitle } from '../../session/agenda/item-title.ts';
 import type { FollowedMeeting } from '../../session/follow-meeting.ts';
 import { clockBar } from '../../session/run/clock-bar.ts';
 import { numerals, timerName } from '../../session/run/clock-words.ts';
@@ -27,10 +29,10 @@ export function MiniTimer(props: { readonly id: MeetingId; readonly onLeave: () 
     return () => window.removeEventListener('keydown', onKey);
   }, [onLeave]);
   return (
-    <main aria-label="Timer" className={styles.mini}>
+    <main aria-label={t('timer.title')} className={styles.mini}>
       {followed && <Followed followed={followed} />}
       {problem && <p className={styles.problem}>{problem}</p>}
-      <IconButton size="sm" label="Close timer" hideTooltip icon={<X size={14} />} onPress={onLeave} />
+      <IconButton size="sm" label={t('timer.close')} hideTooltip icon={<X size={14} />} onPress={onLeave} />
     </main>
   );
 }
@@ -52,16 +54,18 @@ function Running(props: { readonly followed: FollowedMeeting; readonly facts: Ru
   const title = (state.item && itemTitle(days, state.item)) ?? '';
   // The window with the meeting makes the press: without it there is nobody to ask.
   const isAlone = useStore(followed.line.heard, ({ heard }) => heard === false);
-  const verb = state.item === null ? 'Start' : 'Next';
+
   return (
     <div className={styles.running} data-look={clockLook(clock)} title={title}>
-      <h1 className="visually-hidden">{title || 'Timer'}</h1>
+      <h1 className="visually-hidden">{title || t('timer.title')}</h1>
       <div role="timer" aria-label={timerName(clock)} className={styles.numerals}>
         <span aria-hidden>{numerals(clock, 'remaining')}</span>
       </div>
       {next && (
         <IconButton
-          label={`${verb}: ${itemTitle(days, next.item.id)}`}
+          label={t(state.item === null ? 'run.startNamed' : 'run.nextNamed', {
+            title: shownTitle(next.item),
+          })}
           hideTooltip
           // Otherwise the next space that is typed would press it again.
           preventFocusOnPress

@@ -3,6 +3,7 @@
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import type { Clock } from '../../../shared/domain/run/run-clock.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { Told } from '../../session/run/calls.ts';
 import { clockOf } from '../../session/run/pace-words.ts';
 
@@ -10,20 +11,22 @@ import { clockOf } from '../../session/run/pace-words.ts';
 export function phaseNotice({ phase, remaining }: Clock, kind: AgendaItem['kind']): string | null {
   switch (phase) {
     case 'wrap-up':
-      return `Wrap up, ${Math.ceil((remaining ?? 0) / MINUTE)} min left`;
+      return t('timer.wrapUpLeft', { count: Math.ceil((remaining ?? 0) / MINUTE) });
     case 'last-minute':
-      return 'Last minute';
+      return t('timer.lastMinute');
     case 'over':
-      return kind === 'break' ? 'The break is over' : 'Time is up';
+      return kind === 'break' ? t('timer.breakOver') : t('timer.timeUp');
     default:
       return null;
   }
 }
 
-/** "Your item starts in about 5 min, at 19:38", by the clocks of the one who is called; `item` is the first two words. */
-export function callWords(item: string, { start, isPutOff }: Told, now: Instant, ownZone: TimeZone): string {
+/** Reminds a presenter of their item, in their own time zone. */
+export function callWords(title: string, { start, isPutOff }: Told, now: Instant, ownZone: TimeZone): string {
   const time = clockOf(start, ownZone);
-  if (isPutOff) return `${item} starts later, at about ${time}`;
+  if (isPutOff) return t('timer.reminder.later', { title, time });
   const minutes = Math.round((start - now) / MINUTE);
-  return minutes < 1 ? `${item} is next, in a moment` : `${item} starts in about ${minutes} min, at ${time}`;
+  return minutes < 1
+    ? t('timer.reminder.now', { title })
+    : t('timer.reminder.soon', { title, minutes, time });
 }

@@ -4,6 +4,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { FollowedMeeting } from '../../session/follow-meeting.ts';
 import { useKeptAwake } from '../../session/run/use-kept-awake.ts';
 import { RoomTime, useFollowedRun } from './followed-run.tsx';
@@ -23,7 +24,7 @@ export function TimerView({ id, onLeave }: TimerViewProps) {
   const keys = useWallKeys(onLeave);
   return (
     <main
-      aria-label="Timer"
+      aria-label={t('timer.title')}
       className={styles.place}
       data-mirrored={keys.mirrored}
       data-black={keys.black}
@@ -37,7 +38,8 @@ export function TimerView({ id, onLeave }: TimerViewProps) {
         </section>
       )}
       <p className={styles.hint} aria-hidden={!keys.hinted}>
-        <kbd>Esc</kbd> leaves <kbd>M</kbd> mirrors <kbd>B</kbd> black <kbd>F11</kbd> full screen
+        <kbd>{t('common.key.Esc')}</kbd> {t('timer.key.exit')} <kbd>M</kbd> {t('timer.key.mirror')}{' '}
+        <kbd>B</kbd> {t('timer.key.black')} <kbd>F11</kbd> {t('timer.key.fullScreen')}
       </p>
     </main>
   );
@@ -48,17 +50,17 @@ function Followed({ followed }: { readonly followed: FollowedMeeting }) {
   const facts = useFollowedRun(followed);
   const isShared = useStore(room, (now) => now.isShared);
   const isAlone = useStore(line.heard, ({ heard }) => heard === false) && isShared;
-  const title = useStore(followed.meeting, ({ meta }) => meta.title) || 'Untitled meeting';
+  const title = useStore(followed.meeting, ({ meta }) => meta.title) || t('common.untitledMeeting');
   useKeptAwake(facts.state.phase === 'running');
   useEffect(() => {
-    document.title = `Timer, ${title} - Quorum`;
+    document.title = t('timer.windowTitle', { title });
   }, [title]);
   return (
     <RoomTime followed={followed} facts={facts}>
       <Wall followed={followed} facts={facts} title={title} />
       {isAlone && (
         <p role="status" className={styles.alone}>
-          Open this meeting in Quorum too: without it, this timer does not hear the others.
+          {t('timer.notSynced')}
         </p>
       )}
     </RoomTime>

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { translate } from '../../../shared/i18n/translate.ts';
 import { type FollowedMeeting, followMeeting } from '../../session/follow-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 
@@ -20,7 +21,7 @@ export function useFollowed(id: MeetingId): Followed {
     let followed: FollowedMeeting | null = null;
     followMeeting({ library, now }, id).then(
       (result) => {
-        if (!result.ok) setState({ followed: null, problem: result.error.message });
+        if (!result.ok) setState({ followed: null, problem: translate(result.error.reason) });
         else if (left) result.value.dispose().catch(console.error);
         else {
           followed = result.value;

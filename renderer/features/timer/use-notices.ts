@@ -5,9 +5,10 @@ import { useEffect, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
-import { findItem, itemTitle } from '../../../shared/domain/plan/find-item.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { showNotice } from '../../platform/system-notice.ts';
 import { playTone } from '../../platform/tone.ts';
+import { itemTitle } from '../../session/agenda/item-title.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { callSpeakers, callsOf, startsToCome } from '../../session/run/calls.ts';
 import { watchPhases } from '../../session/run/watch-phases.ts';
@@ -54,11 +55,8 @@ export function useNotices(wishes: NoticeWishes): void {
       for (const [item, told] of calls) {
         if (told === before.get(item) || !speaksIn(state, item, me.name)) continue;
         const title = itemTitle(state.days, item) ?? '';
-        toasts.show({
-          text: callWords(`Your item “${title}”`, told, now, ownZone),
-          subject: `call ${item}`,
-        });
-        const text = callWords('Your item', told, now, ownZone);
+        const text = callWords(title, told, now, ownZone);
+        toasts.show({ text, subject: `call:${item}` });
         if (latest.current.system) showNotice({ title, text, name: `quorum:call:${item}` });
       }
     };

@@ -10,6 +10,7 @@ import { isLeftRunning, isOtherDate } from '../../../shared/domain/run/off-plan.
 import { placeOf, runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { appendPress, hasJustMoved } from '../../session/run/press.ts';
 import { useServices } from '../../session/services.tsx';
@@ -35,7 +36,7 @@ export function useTimersAnswered(): void {
       if (from === null && isOtherDate(turn.day, to, state, zone, now)) {
         const date = formatDate(turn.day.date, 'short');
         toasts.show({
-          text: `${shownTitle(turn.item)} is planned for ${date}. Start it here.`,
+          text: t('timer.otherDate', { title: shownTitle(turn.item), date }),
           subject: 'meeting',
         });
         return;
@@ -43,7 +44,7 @@ export function useTimersAnswered(): void {
       const live = from && placeOf(runOrder(days), from);
       if (live && isLeftRunning(live, state, now)) {
         toasts.show({
-          text: 'The timer was left running. Press Next in Run to say when the item ended.',
+          text: t('timer.leftRunning'),
           subject: 'meeting',
         });
         return;
@@ -53,7 +54,7 @@ export function useTimersAnswered(): void {
       appendPress(open, services, press);
       const step = open.undo.last();
       toasts.show({
-        text: `${from === null ? 'Started' : 'Moved on to'} ${shownTitle(turn.item)}`,
+        text: t(from === null ? 'run.toast.started' : 'run.toast.movedOn', { title: shownTitle(turn.item) }),
         subject: 'meeting',
         undo: () => void (step && open.undo.undo(step)),
       });

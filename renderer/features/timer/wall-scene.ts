@@ -4,12 +4,14 @@
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime, zoneDifference, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
-import { itemTitle } from '../../../shared/domain/plan/find-item.ts';
 import type { DayProjection } from '../../../shared/domain/run/project-day.ts';
 import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration, Instant } from '../../../shared/domain/time.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { itemTitle } from '../../session/agenda/item-title.ts';
 import { type ClockBar, clockBar } from '../../session/run/clock-bar.ts';
-import { minutesWord, numerals, timerName } from '../../session/run/clock-words.ts';
+import { numerals, timerName } from '../../session/run/clock-words.ts';
 import { isOver, liveEnd, nextStart } from '../../session/run/moment-words.ts';
 import { clockOf } from '../../session/run/pace-words.ts';
 import type { LiveClock } from '../../session/run/use-clock.ts';
@@ -78,46 +80,48 @@ function running(facts: WallFacts, clock: LiveClock): Omit<WallScene, 'time'> {
 function chipWord(facts: WallFacts, clock: LiveClock): string {
   switch (clock.phase) {
     case 'wrap-up':
-      return 'Wrap up';
+      return t('timer.wrapUp');
     case 'last-minute':
-      return 'Last minute';
+      return t('timer.lastMinute');
     case 'over':
-      return 'Over time';
+      return t('timer.overTime');
     case 'paused':
-      return `Paused ${formatTimer(clock.paused)}`;
+      return t('timer.paused', { time: formatTimer(clock.paused) });
     case 'break': {
       const end = liveEnd(facts, clock);
-      return end === null ? 'Break' : `Break until ${clockOf(end, facts.ownZone)}`;
+      return end === null
+        ? t('common.kind.break')
+        : t('timer.breakUntil', { time: clockOf(end, facts.ownZone) });
     }
     case 'untimed':
-      return 'Elapsed';
+      return t('timer.elapsed');
     default:
-      return 'Remaining';
+      return t('timer.remaining');
   }
 }
 
-function nextWord({ next, projection, ownZone, days }: WallFacts, clock: Clock): string {
+function nextWord({ next, projection, ownZone }: WallFacts, clock: Clock): string {
   if (!next) return '';
-  const title = itemTitle(days, next.item.id);
-  if (clock.phase === 'over') return `Waiting: ${title}`;
+  const title = shownTitle(next.item);
+  if (clock.phase === 'over') return t('timer.waiting', { title });
   const item = projection?.items.get(next.item.id);
-  if (!item) return `Next: ${title}`;
-  return `Next ${item.kept ? 'at' : 'about'} ${clockOf(item.start.low, ownZone)}: ${title}`;
+  if (!item) return t('timer.next', { title });
+  return t('timer.nextAt', { exact: item.kept, time: clockOf(item.start.low, ownZone), title });
 }
 
 /** Nothing is live: it counts down to the next start, or says when that is. */
 function waiting(facts: WallFacts, now: Instant): Omit<WallScene, 'time'> {
-  const { next, state, days, meeting } = facts;
+  const { next, state, meeting } = facts;
   const quiet = { look: 'quiet', presenters: '', numerals: '', bar: null, chip: '' } as const;
-  const plain = { ...quiet, title: meeting, spoken: 'Not started', next: '' };
-  if (isOver(facts)) return { ...plain, message: 'Ended' };
-  if (!next) return { ...plain, message: 'Nothing planned yet' };
-  const first = `First: ${itemTitle(days, next.item.id)}`;
+  const plain = { ...quiet, title: meeting, spoken: t('timer.notStarted'), next: '' };
+  if (isOver(facts)) return { ...plain, message: t('timer.ended') };
+  if (!next) return { ...plain, message: t('timer.nothingPlanned') };
+  const first = t('timer.first', { title: shownTitle(next.item) });
   const start = nextStart(facts);
   const left = start === null ? 0 : start - now;
-  if (start === null || left <= 0) return { ...plain, message: 'Not started yet', next: first };
+  if (start === null || left <= 0) return { ...plain, message: t('timer.notStartedYet'), next: first };
   if (left > COUNTED) {
-    const verb = state.phase === 'ended' ? 'Continues' : 'Starts';
+    const verb = state.phase === 'ended' ? t('timer.continuesHeading') : t('timer.startsHeading');
     return { ...plain, message: `${verb}\n${dateAndTime(start, facts)}`, next: first };
   }
   // Rounded up: it starts when nothing is left.
@@ -126,8 +130,8 @@ function waiting(facts: WallFacts, now: Instant): Omit<WallScene, 'time'> {
     ...plain,
     numerals: formatTimer(whole),
     message: '',
-    spoken: `Starts in ${minutesWord(Math.ceil(left / 60_000))}`,
-    chip: `Starts ${clockOf(start, facts.ownZone)}`,
+    spoken: t('timer.spoken.startsIn', { count: Math.ceil(left / 60_000) }),
+    chip: t('timer.starts', { when: clockOf(start, facts.ownZone) }),
     next: first,
   };
 }

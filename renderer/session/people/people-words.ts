@@ -1,9 +1,10 @@
-// What other people do, in words: "writing here", "reading Archive formats", "last seen 8 s ago, trying again". Pure.
+// What other people do, in words: "writing here", "reading Archive formats", "last seen 8 s ago, reconnecting". Pure.
 
 import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
+import { formatList, t } from '../../../shared/i18n/translate.ts';
 import type { PersonHere } from '../sync-types.ts';
 
 export type Doing = 'writing' | 'selecting' | 'reading';
@@ -22,18 +23,7 @@ export function doingOf({ caret }: WhereAbouts): Doing {
   return same ? 'writing' : 'selecting';
 }
 
-const IN: Readonly<Record<Doing, string>> = {
-  writing: 'writing in ',
-  selecting: 'selecting in ',
-  reading: 'reading ',
-};
-const VIEWS: Readonly<Record<string, string>> = {
-  plan: 'in the plan',
-  run: 'in the minutes',
-  actions: 'at the action items',
-  publish: 'publishing',
-  history: 'looking at its history',
-};
+const VIEWS = ['plan', 'run', 'actions', 'publish', 'history'] as const;
 
 /** "writing here" when they are in the item `here`, else "reading Archive formats"; '' when nothing is known. */
 export function doingWords(
@@ -43,12 +33,14 @@ export function doingWords(
 ): string {
   const item = itemOf(person);
   if (person.view === 'run' && item !== null) {
-    if (item === here) return `${doingOf(person)} here`;
+    if (item === here) return t('people.doingHere', { doing: doingOf(person) });
     const title = titleOf(item);
-    if (title !== null) return IN[doingOf(person)] + title;
+    if (title !== null) return t('people.doingIn', { doing: doingOf(person), title });
   }
   const title = person.view === 'plan' && item !== null ? titleOf(item) : null;
-  return title === null ? (VIEWS[person.view] ?? '') : `planning ${title}`;
+  if (title !== null) return t('people.planning', { title });
+  const view = VIEWS.find((each) => each === person.view);
+  return view ? t('people.inView', { view: t(`common.view.${view}`) }) : '';
 }
 
 /** What was heard last, for a list of people that this computer no longer hears: "was writing here". */
@@ -58,18 +50,18 @@ export function wasWords(
   titleOf: (item: ItemId) => string | null,
 ): string {
   const words = doingWords(person, here, titleOf);
-  return words && `was ${words}`;
+  return words && t('people.lastActivity', { activity: words });
 }
 
-/** "last seen 8 s ago, trying again", "away since 11:07"; `null` for who is live. */
+/** "last seen 8 s ago, reconnecting", "away since 11:07"; `null` for who is live. */
 export function doubtWords(
   { liveness, lastSeen }: Pick<PersonHere, 'liveness' | 'lastSeen'>,
   now: Instant,
   zone: TimeZone,
 ): string | null {
   if (liveness === 'live') return null;
-  if (liveness === 'away') return `away since ${clockAt(lastSeen, zone)}`;
-  return `last seen ${Math.max(1, Math.round((now - lastSeen) / 1000))} s ago, trying again`;
+  if (liveness === 'away') return t('people.awaySince', { time: clockAt(lastSeen, zone) });
+  return t('people.reconnecting', { seconds: Math.max(1, Math.round((now - lastSeen) / 1000)) });
 }
 
 /** "11:07" in `zone`. */
@@ -79,14 +71,11 @@ export function clockAt(at: Instant, zone: TimeZone): string {
 
 /** "Mara Okafor", "Mara Okafor and Tomo Kimura", "Mara Okafor, Tomo Kimura and 3 others". */
 export function nameList(names: readonly string[]): string {
-  const [first = '', second = '', third] = names;
-  if (names.length <= 1) return first;
-  if (names.length === 2) return `${first} and ${second}`;
-  if (names.length === 3) return `${first}, ${second} and ${third}`;
-  return `${first}, ${second} and ${names.length - 2} others`;
+  if (names.length <= 3) return formatList(names);
+  return formatList([...names.slice(0, 2), t('people.others', { count: names.length - 2 })]);
 }
 
 /** "Mara" of "Mara Okafor", for chips; the whole of what is not a first and a last name. */
 export function firstName(name: string): string {
-  return name.trim().split(/\s+/)[0] || 'Somebody';
+  return name.trim().split(/\s+/)[0] || t('common.somebody');
 }

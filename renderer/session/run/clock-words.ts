@@ -3,6 +3,7 @@
 import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../shared/domain/time.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 
 export type ClockTone = 'neutral' | 'accent' | 'ok' | 'warn' | 'over';
 /** What the numerals count; over always counts what is over. */
@@ -33,10 +34,10 @@ export function numerals(clock: Clock, counting: Counting): string {
 
 /** What the numerals are. */
 export function countingWord(clock: Clock, counting: Counting): string {
-  if (clock.phase === 'before') return 'Planned';
-  if (clock.remaining === null) return 'Elapsed';
-  if (clock.remaining <= 0) return 'Over';
-  return counting === 'elapsed' ? 'Elapsed' : 'Remaining';
+  if (clock.phase === 'before') return t('run.planned');
+  if (clock.remaining === null) return t('timer.elapsed');
+  if (clock.remaining <= 0) return t('timer.over');
+  return counting === 'elapsed' ? t('timer.elapsed') : t('timer.remaining');
 }
 
 /** The phase in a chip; `null` where the word over the numerals says all. `until` is the planned end of a break. */
@@ -44,19 +45,19 @@ export function phaseWord(clock: Clock, paused: Duration, until: string | null):
   const { phase, remaining } = clock;
   switch (phase) {
     case 'wrap-up':
-      return `Wrap up, ${minutesUp(remaining)} min left`;
+      return t('timer.wrapUpLeft', { count: minutesUp(remaining) });
     case 'last-minute':
-      return 'Last minute';
+      return t('timer.lastMinute');
     case 'over': {
       const over = Math.floor(Math.abs(remaining ?? 0) / MINUTE);
-      return over === 0 ? 'Time is up' : `Over by ${over} min`;
+      return over === 0 ? t('timer.timeUp') : t('timer.overBy', { count: over });
     }
     case 'paused':
-      return `Paused ${formatTimer(paused)}`;
+      return t('timer.paused', { time: formatTimer(paused) });
     case 'break':
-      return until === null ? 'Break' : `Break until ${until}`;
+      return until === null ? t('common.kind.break') : t('timer.breakUntil', { time: until });
     case 'untimed':
-      return 'No length planned';
+      return t('timer.noLimit');
     default:
       return null;
   }
@@ -65,11 +66,13 @@ export function phaseWord(clock: Clock, paused: Duration, until: string | null):
 /** The timer's name for those who hear it: whole minutes, so that it does not change every second. */
 export function timerName(clock: Clock): string {
   const { phase, remaining, elapsed, length } = clock;
-  if (phase === 'before') return 'Not started';
-  if (remaining === null || length === null) return `${minutesWord(Math.floor(elapsed / MINUTE))} elapsed`;
-  const paused = phase === 'paused' ? ', paused' : '';
-  if (remaining <= 0) return `Over by ${minutesWord(Math.floor(-remaining / MINUTE))}${paused}`;
-  return `${minutesWord(minutesUp(remaining))} left of ${Math.round(length / MINUTE)}${paused}`;
+  if (phase === 'before') return t('timer.notStarted');
+  if (remaining === null || length === null)
+    return t('timer.spoken.elapsed', { count: Math.floor(elapsed / MINUTE) });
+
+  if (remaining <= 0)
+    return t('timer.spoken.overBy', { count: Math.floor(Math.abs(remaining) / MINUTE), phase });
+  return t('timer.spoken.leftOf', { count: minutesUp(remaining), total: Math.round(length / MINUTE), phase });
 }
 
 /** What is said when a phase begins; '' for those that are not said. */
@@ -77,19 +80,14 @@ export function spokenPhase(clock: Clock): string {
   const left = minutesUp(clock.remaining);
   switch (clock.phase) {
     case 'wrap-up':
-      return `${minutesWord(left)} left.`;
+      return t('timer.spoken.left', { count: left });
     case 'last-minute':
-      return '1 minute left.';
+      return t('timer.spoken.left', { count: 1 });
     case 'over':
-      return 'Over time.';
+      return t('timer.spoken.over');
     default:
       return '';
   }
-}
-
-/** "1 minute", "5 minutes", for those who hear it. */
-export function minutesWord(count: number): string {
-  return count === 1 ? '1 minute' : `${count} minutes`;
 }
 
 function minutesUp(remaining: Duration | null): number {

@@ -5,11 +5,12 @@ import { formatClock, formatDate } from '../../../shared/domain/calendar/display
 import { instantOf, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { heldTimes } from '../../../shared/domain/run/held-times.ts';
-import { endWord, isOnTime } from '../../../shared/domain/run/pace-word.ts';
+import { isOnTime } from '../../../shared/domain/run/on-time.ts';
 import { type Expected, heldOn } from '../../../shared/domain/run/project-day.ts';
 import type { Clock } from '../../../shared/domain/run/run-clock.ts';
 import { type Duration, type Instant, MINUTE } from '../../../shared/domain/time.ts';
-import { clockOf, expectedWord } from './pace-words.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { clockOf, endWord, expectedWord } from './pace-words.ts';
 import type { RunFacts } from './use-run-facts.ts';
 
 /** When what comes next is planned to start; `null` without a time. */
@@ -33,17 +34,18 @@ const ANOTHER_DAY = 12 * 60 * MINUTE;
 /** "Starts Wed 11 Mar 11:00"; once that has passed "Was due 11:00, 20 min late"; "Ended" after the last day. */
 export function startWord(facts: RunFacts, now: Instant): string | null {
   const { next, plans, days } = facts;
-  if (isOver(facts)) return 'Ended';
+  if (isOver(facts)) return t('timer.ended');
   if (!next) return null;
   const { day } = next;
   const start = plans.get(day.id)?.slots.get(next.item.id)?.start ?? null;
   const date = days.length > 1 ? `${formatDate(day.date, 'short')} ` : '';
-  if (start === null) return date ? `Starts ${date.trim()}` : null;
+  if (start === null) return date ? t('timer.starts', { when: date.trim() }) : null;
   // In whole minutes, as clocks show them.
   const late = Math.floor((now - (nextStart(facts) ?? now)) / MINUTE) * MINUTE;
-  if (late <= 0 || isOnTime(late)) return `Starts ${date}${formatClock(start)}`;
-  if (late > ANOTHER_DAY) return `Was due ${formatDate(day.date, 'short')} ${formatClock(start)}`;
-  return `Was due ${formatClock(start)}, ${endWord(late as Duration).text}`;
+  if (late <= 0 || isOnTime(late)) return t('timer.starts', { when: date + formatClock(start) });
+  if (late > ANOTHER_DAY)
+    return t('timer.wasDue', { date: formatDate(day.date, 'short'), time: formatClock(start) });
+  return t('timer.wasDueLate', { time: formatClock(start), delay: endWord(late as Duration).text });
 }
 
 /** When a day ends, or did: with the planned time beside it where that is another one. */
@@ -58,7 +60,7 @@ export function endOfDay(
   const ended = heldTimes(day, state, zone)?.end ?? null;
   const at = ended === null ? expected : { low: ended, likely: ended, high: ended };
   const time = at && expectedWord(at, to === null ? null : momentOf(date, to, zone), zone, date);
-  const verb = ended !== null ? 'Ended' : time === null ? 'Ends' : 'Ends about';
+  const verb = ended !== null ? t('timer.ended') : time === null ? t('timer.ends') : t('timer.endsAbout');
   if (time !== null) return { verb, time, planned };
   return planned === null ? null : { verb, time: planned, planned: null };
 }
@@ -80,5 +82,6 @@ export function untilWord(facts: RunFacts, clock: Clock): string | null {
   if (floating) return there;
   const letters = zoneLetters(zone, end);
   const here = clockOf(end, ownZone, date);
-  return `${there}${letters ? ` ${letters}` : ''}${here === there ? '' : ` (${here} here)`}`;
+  const time = letters ? `${there} ${letters}` : there;
+  return here === there ? time : t('timer.timeHere', { time, local: here });
 }

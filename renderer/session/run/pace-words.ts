@@ -2,15 +2,19 @@
 
 import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import { daysBetween, instantOf, wallTime, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
-import { isOnTime } from '../../../shared/domain/run/pace-word.ts';
+import { formatDuration } from '../../../shared/domain/plan/estimate.ts';
+import { isOnTime } from '../../../shared/domain/run/on-time.ts';
 import type { Expected } from '../../../shared/domain/run/project-day.ts';
 import {
   type CalendarDate,
   DAY_MINUTES,
+  type Duration,
   type Instant,
   MINUTE,
   type TimeZone,
 } from '../../../shared/domain/time.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 
 /** "11:04" by the clocks of `zone`; with "+1" when that is the day after `date`. */
 export function clockOf(instant: Instant, zone: TimeZone, date?: CalendarDate): string {
@@ -39,6 +43,28 @@ export function nearestMinute(at: Instant): Instant {
   return (Math.round(at / MINUTE) * MINUTE) as Instant;
 }
 
+export interface PaceWord {
+  readonly text: string;
+  readonly tone: 'ok' | 'over' | 'neutral';
+}
+
+/** "8 min behind", "3 min ahead", "On time". */
+export function paceWord(behind: Duration | null): PaceWord {
+  return againstPlan(behind, 'run.pace.behind', 'run.pace.ahead');
+}
+
+/** "12 min late", "5 min early", "On time": an end time compared with the plan. */
+export function endWord(late: Duration | null): PaceWord {
+  return againstPlan(late, 'run.pace.late', 'run.pace.early');
+}
+
+function againstPlan(late: Duration | null, more: MessageKey, less: MessageKey): PaceWord {
+  if (late === null) return { text: t('run.pace.notPlanned'), tone: 'neutral' };
+  if (isOnTime(late)) return { text: t('run.pace.onTime'), tone: 'ok' };
+  const duration = formatDuration((Math.round(Math.abs(late) / MINUTE) * MINUTE) as Duration);
+  return { text: t(late > 0 ? more : less, { duration }), tone: late > 0 ? 'over' : 'ok' };
+}
+
 export interface PlannedTimes {
   readonly start: number | null;
   readonly end: number | null;
@@ -59,5 +85,5 @@ export function plannedWord(
   const letters = zoneLetters(zone, at);
   const named = letters ? `${here} ${letters}` : here;
   const mine = clockOf(at, own, date);
-  return mine === formatClock(slot.start) ? named : `${named}, ${mine} your time`;
+  return mine === formatClock(slot.start) ? named : t('timer.yourTime', { time: named, local: mine });
 }

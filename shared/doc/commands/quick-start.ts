@@ -26,14 +26,19 @@ export function lastBlockOf(doc: Y.Doc, newId: NewId, day: Day): BlockId | null 
 export function startWithoutAgenda(
   doc: Y.Doc,
   newId: NewId,
-  { at, by, zone }: { readonly at: Instant; readonly by: string; readonly zone: TimeZone },
+  {
+    title,
+    at,
+    by,
+    zone,
+  }: { readonly title: string; readonly at: Instant; readonly by: string; readonly zone: TimeZone },
 ): ItemId | null {
   const { date, minutes } = wallTime(at, zone);
   const { days } = readMeeting(doc);
   const day = days.find((each) => each.date === date) ?? days[0];
   return command(doc, () => {
     const block = day ? lastBlockOf(doc, newId, day) : addEmptyDay(doc, newId, date);
-    const item = block && addItem(doc, newId, block, { title: 'Discussion', start: timeOfDay(minutes) });
+    const item = block && addItem(doc, newId, block, { title, start: timeOfDay(minutes) });
     if (item) appendRunEvent(doc, { id: newId() as EventId, type: 'start', item, at, by });
     return item;
   });

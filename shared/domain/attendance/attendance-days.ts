@@ -5,7 +5,7 @@ import type { PersonId } from '../ids.ts';
 import type { Person } from '../meeting.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 import type { Attendance, Stretch } from './attendance.ts';
-import { type AttendancePhrases, ENGLISH_PHRASES } from './attendance-phrases.ts';
+import { type AttendancePhrases, ENGLISH_PHRASES, type SummaryPhrases } from './attendance-phrases.ts';
 import { type ClockOf, timesWords } from './attendance-words.ts';
 import { type Attended, attendedIn } from './attended.ts';
 
@@ -80,10 +80,15 @@ export function daysOf(
 }
 
 /** "present", "not Wed", "not present"; '' where attendance was not taken, and for who is only named. */
-export function attendedWords(person: Person, days: readonly SatDay[], clock: ClockOf | null): string {
+export function attendedWords(
+  person: Person,
+  days: readonly SatDay[],
+  clock: ClockOf | null,
+  phrases: SummaryPhrases = ENGLISH_PHRASES,
+): string {
   if (person.kind === 'named' || days.every(({ attended }) => attended === null)) return '';
-  const { came, words } = daysOf(person, days, clock);
-  return came ? words || 'present' : 'not present';
+  const { came, words } = daysOf(person, days, clock, phrases);
+  return came ? words || phrases.present : phrases.absent;
 }
 
 /** "Wed", or where that could be several "Wed 11 Mar". */

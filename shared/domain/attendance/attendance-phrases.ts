@@ -15,9 +15,20 @@ export interface AttendancePhrases {
   others(count: number): string;
 }
 
-export const ENGLISH_PHRASES: AttendancePhrases = {
+/** For lists of people, which also say who was there throughout or not at all. */
+export interface SummaryPhrases extends AttendancePhrases {
+  readonly present: string;
+  readonly absent: string;
+}
+
+/** An attendance note that is stored in English and translated when shown. */
+export const OFF_AND_ON = 'off and on';
+
+export const ENGLISH_PHRASES: SummaryPhrases = {
+  present: 'present',
+  absent: 'not present',
   locale: DEFAULT_LOCALE,
-  offAndOn: 'off and on',
+  offAndOn: OFF_AND_ON,
   partly: 'for a part',
   and: 'and',
   from: (time) => `from ${time}`,

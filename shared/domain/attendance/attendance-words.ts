@@ -2,18 +2,19 @@
 
 import type { Instant } from '../time.ts';
 import type { Stretch } from './attendance.ts';
-import { type AttendancePhrases, ENGLISH_PHRASES } from './attendance-phrases.ts';
+import { type AttendancePhrases, ENGLISH_PHRASES, OFF_AND_ON } from './attendance-phrases.ts';
 import { type Attended, isEarly, isLate } from './attended.ts';
 
 export type ClockOf = (at: Instant) => string;
 
 /** "from 10:40", "10:40–12:00", "until 10:50 and from 11:10", "off and on"; '' for all of `within`, or none of it. */
 export function timesWords(
-  { part, times, note }: Attended,
+  { part, times, note: stored }: Omit<Attended, 'person'>,
   within: readonly Stretch[],
   clock: ClockOf,
   phrases: AttendancePhrases = ENGLISH_PHRASES,
 ): string {
+  const note = stored === OFF_AND_ON ? phrases.offAndOn : stored;
   const words = part === 'part' ? partWords(times, within, clock, phrases) : '';
   return words === '' || note === '' || words === note ? words || note : `${words}, ${note}`;
 }

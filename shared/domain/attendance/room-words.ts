@@ -11,22 +11,13 @@ export function timesOfItem({ items }: Attendance, item: AgendaItem): readonly S
   return [item, ...item.slots].flatMap(({ id }) => items.get(id) ?? []).sort((a, b) => a.from - b.from);
 }
 
-/** "14 present, Jonas from 10:40"; of many who were there for a part only, the first two are named. */
-export function roomWords(
-  attended: readonly Attended[],
-  within: readonly Stretch[],
-  clock: ClockOf,
-  nameOf: (name: string) => string,
-): string {
-  const there = attended.filter(({ part }) => part !== 'none');
-  const partly = there.filter(({ part }) => part === 'part');
-  const named = partly.length > 3 ? partly.slice(0, 2) : partly;
-  const rest = partly.length - named.length;
-  return [
-    `${there.length} present`,
-    ...named.map((one) => `${nameOf(one.person.name)} ${timesWords(one, within, clock)}`),
-    ...(rest > 0 ? [`${rest} others for a part`] : []),
-  ].join(', ');
+/** Who attended an item, as plain data that can be cached and worded in any language. */
+export interface ItemAttendance {
+  readonly within: readonly Stretch[];
+  readonly present: number;
+  /** Names of those who came that day but missed the item. */
+  readonly absent: readonly string[];
+  readonly partly: readonly (Omit<Attended, 'person'> & { readonly name: string })[];
 }
 
 /**
@@ -40,9 +31,19 @@ export function decisionWords(
   clock: ClockOf,
   phrases: AttendancePhrases = ENGLISH_PHRASES,
 ): string {
+  const room = itemAttendance(attendance, people, item);
+  return room ? describeAttendance(room, clock, phrases) : '';
+}
+
+/** `null` if attendance was not taken. */
+export function itemAttendance(
+  attendance: Attendance,
+  people: readonly Person[],
+  item: AgendaItem,
+): ItemAttendance | null {
   const within = timesOfItem(attendance, item);
   const attended = attendedIn(attendance, people, within);
-  if (!attended) return '';
+  if (!attended) return null;
   const there = attended.filter(({ part }) => part !== 'none');
   const day = attendance.sittings.filter(({ from, to }) =>
     within.some((time) => time.from >= from && (to === null || time.from < to)),
@@ -52,20 +53,25 @@ export function decisionWords(
     ({ person }) => person.kind !== 'guest' && !there.some((one) => one.person === person),
   );
   const partly = there.filter(({ part }) => part === 'part');
-  const without =
-    away.length === 0
-      ? ''
-      : `, ${phrases.without(
-          few(
-            away.map(({ person }) => person.name),
-            phrases,
-          ),
-        )}`;
+  return {
+    within,
+    present: there.length,
+    absent: away.map(({ person }) => person.name),
+    partly: partly.map(({ person, ...times }) => ({ name: person.name, ...times })),
+  };
+}
+
+export function describeAttendance(
+  { within, present, absent, partly }: ItemAttendance,
+  clock: ClockOf,
+  phrases: AttendancePhrases,
+): string {
+  const without = absent.length === 0 ? '' : `, ${phrases.without(few(absent, phrases))}`;
   const parts = few(
-    partly.map((one) => `${one.person.name} ${timesWords(one, within, clock, phrases)}`),
+    partly.map((one) => `${one.name} ${timesWords(one, within, clock, phrases)}`),
     phrases,
   );
-  return `${phrases.inRoom(there.length)}${without}${parts === '' ? '' : `; ${parts}`}`;
+  return `${phrases.inRoom(present)}${without}${parts === '' ? '' : `; ${parts}`}`;
 }
 
 /** More than four are a count: the head of the minutes has all of them with their times. */

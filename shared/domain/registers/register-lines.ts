@@ -3,13 +3,11 @@
 
 import type { ActionItemNode, RemarkNode, RichInline } from '../../text/rich-text.ts';
 import { readAttendance } from '../attendance/attendance.ts';
-import { decisionWords } from '../attendance/room-words.ts';
-import { wallTime } from '../calendar/zones.ts';
+import { type ItemAttendance, itemAttendance } from '../attendance/room-words.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
 import type { MeetingRecord, Person } from '../meeting.ts';
 import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
-import { formatClock } from '../plan/plan-times.ts';
 import { deriveRun } from '../run/run-state.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
 import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
@@ -51,8 +49,8 @@ export interface DecisionLine extends ItemOfLine {
   readonly number: number;
   readonly replaces: DecisionId | null;
   readonly text: string;
-  /** Who was in the room, in a line; '' where attendance was not taken. */
-  readonly room: string;
+  /** Who was in the room, with the meeting's time zone; `null` if attendance was not taken. */
+  readonly room: (ItemAttendance & { readonly zone: TimeZone | null }) | null;
 }
 
 /** Information, a question or a parked topic. */
@@ -84,7 +82,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
   const { meta, days, people } = record;
   const { actions, decisions, remarks } = collectRegisters(record);
   const places = placesOf(record);
-  const rooms = decisions.length === 0 ? new Map<ItemId, string>() : roomsOf(record);
+  const rooms = decisions.length === 0 ? null : roomsOf(record);
   return {
     title: meta.title,
     series: meta.series,
@@ -103,7 +101,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
     }),
     decisions: decisions.flatMap(({ decision, item, text, number }) => {
       const place = places.get(item);
-      return place ? [{ ...decision.attrs, ...place, number, text, room: rooms.get(item) ?? '' }] : [];
+      return place ? [{ ...decision.attrs, ...place, number, text, room: rooms?.get(item) ?? null }] : [];
     }),
     remarks: remarks.flatMap(({ remark, item, text, number }) => {
       const place = places.get(item);
@@ -125,14 +123,15 @@ function placesOf(record: MeetingRecord): ReadonlyMap<ItemId, ItemOfLine> {
   );
 }
 
-/** Who was in the room for each item, by the clock of the meeting. */
-function roomsOf(record: MeetingRecord): ReadonlyMap<ItemId, string> {
+/** Who was in the room for each item. */
+function roomsOf(record: MeetingRecord): ReadonlyMap<ItemId, DecisionLine['room']> {
   const attendance = readAttendance(record, deriveRun(record.run).stays);
   const zone = record.meta.timeZone;
-  const clock = (at: Parameters<typeof wallTime>[0]) =>
-    `${formatClock(wallTime(at, zone ?? ('UTC' as TimeZone)).minutes)}${zone ? '' : ' UTC'}`;
   return new Map(
-    agendaItems(record.days).map((item) => [item.id, decisionWords(attendance, record.people, item, clock)]),
+    agendaItems(record.days).map((item) => {
+      const room = itemAttendance(attendance, record.people, item);
+      return [item.id, room && { ...room, zone }];
+    }),
   );
 }
 

@@ -42,7 +42,7 @@ export interface ReportBlock extends Totals {
 }
 
 export interface ReportSum extends Totals {
-  readonly title: string;
+  readonly kind: 'postponed' | 'unused' | 'soFar' | 'total';
 }
 
 export interface ReportDay {
@@ -87,13 +87,13 @@ export function reportRun(days: readonly Day[], run: RunState, zone: TimeZone): 
     const window = minutes((plan.to ?? 0) - (plan.from ?? 0));
     const free = end === null ? 0 : Math.max(0, window - items.planned - gone);
     const others = [
-      sumOf('Taken out of the day', gone, 0),
-      sumOf('Pauses and free time', free, wholeMinutes(held?.paused ?? (0 as Duration))),
+      sumOf('postponed', gone, 0),
+      sumOf('unused', free, wholeMinutes(held?.paused ?? (0 as Duration))),
     ].filter(({ planned, spent }) => planned > 0 || spent > 0);
     const plannedEnd = at(plan.to);
     return {
       ...{ day, date, blocks, held, plannedStart: at(plan.from), plannedEnd },
-      sums: [...others, { title: end === null ? 'So far' : 'In all', ...sum([items, ...others]) }],
+      sums: [...others, { kind: end === null ? 'soFar' : 'total', ...sum([items, ...others]) }],
       late: end === null || plannedEnd === null ? null : ((end - plannedEnd) as Duration),
     };
   });
@@ -137,18 +137,6 @@ function withSlots(item: AgendaItem): readonly AgendaItem[] {
   return [item, ...item.slots.filter(({ cancelled }) => cancelled === null).flatMap(withSlots)];
 }
 
-/** "Planned 10:00–11:30, held 10:20–12:20"; while it runs "started 10:20". */
-export function timesWord(
-  { plannedStart, plannedEnd, held }: ReportDay,
-  clock: (at: Instant) => string,
-): string {
-  const planned = plannedStart && plannedEnd && `Planned ${clock(plannedStart)}–${clock(plannedEnd)}`;
-  const real =
-    held &&
-    (held.end === null ? `started ${clock(held.start)}` : `held ${clock(held.start)}–${clock(held.end)}`);
-  return [planned, real].filter(Boolean).join(', ');
-}
-
 /** Days on which something is over already: what is still live has taken nothing yet. */
 export function heldDays(report: readonly ReportDay[]): readonly ReportDay[] {
   return report.filter(({ blocks }) => blocks.some(({ lines }) => lines.some(({ spent }) => spent !== null)));
@@ -170,9 +158,9 @@ export function deltaWord(delta: Duration): string {
   return minutes === 0 ? '0' : minutes < 0 ? `−${-minutes}` : `+${minutes}`;
 }
 
-function sumOf(title: string, planned: number, spent: number): ReportSum {
+function sumOf(kind: ReportSum['kind'], planned: number, spent: number): ReportSum {
   return {
-    title,
+    kind,
     planned: planned as Duration,
     spent: spent as Duration,
     over: (spent - planned) as Duration,

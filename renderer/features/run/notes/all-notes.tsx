@@ -5,6 +5,7 @@ import { useLocation } from 'wouter';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { cx } from '../../../ui/cx.ts';
 import page from '../item-page.module.css';
@@ -23,7 +24,7 @@ export function AllNotes({ scroller }: { readonly scroller: RefObject<HTMLElemen
   );
   return (
     <article className={cx(page.sheet, styles.all)}>
-      <h1>{title || 'Untitled meeting'}</h1>
+      <h1>{title || t('common.untitledMeeting')}</h1>
       {days.map((day) => (
         <Fragment key={day.id}>
           {days.length > 1 && <h2 className={styles.day}>{formatDate(day.date, 'weekday')}</h2>}

@@ -1,5 +1,6 @@
 import { type ReactNode, type RefObject, useEffect, useState } from 'react';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { useIsFinding } from '../find-in-run.tsx';
@@ -9,11 +10,8 @@ import { AllNotes } from './all-notes.tsx';
 import styles from './notes.module.css';
 
 const SETTING = 'run.layout';
-const LAYOUTS = [
-  { id: 'item', label: 'One item' },
-  { id: 'all', label: 'All notes' },
-] as const;
-type Layout = (typeof LAYOUTS)[number]['id'];
+const LAYOUTS = ['item', 'all'] as const;
+type Layout = (typeof LAYOUTS)[number];
 
 /** The middle of Run: one item or the whole meeting. The choice is remembered on this device. */
 export function MinutesPage(props: {
@@ -36,7 +34,13 @@ export function MinutesPage(props: {
     <>
       {!isFinding && (
         <div className={styles.layout} data-sticky={isAll}>
-          <Segmented label="Notes layout" size="sm" options={LAYOUTS} value={layout} onChange={choose} />
+          <Segmented
+            label={t('run.notesLayout')}
+            size="sm"
+            options={LAYOUTS.map((id) => ({ id, label: t(`run.layout.${id}`) }))}
+            value={layout}
+            onChange={choose}
+          />
         </div>
       )}
       {isAll ? <AllNotes scroller={props.scroller} /> : <ItemPage found={props.found} />}

@@ -6,6 +6,7 @@ import { itemText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useFileDesk } from '../../../session/file-desk.tsx';
 import { useOpenMeeting, useReadOnly } from '../../../session/meeting-context.tsx';
@@ -86,8 +87,8 @@ function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): 
       <div className={styles.head}>
         <ItemTitle as="h2" item={item} onRenamed={() => focusMinutes(true)} />
         {presenters && <span className={styles.presenters}>{presenters}</span>}
-        {isLive && <Chip tone="accent">Now</Chip>}
-        {item.confidential && <Chip>Confidential</Chip>}
+        {isLive && <Chip tone="accent">{t('run.now')}</Chip>}
+        {item.confidential && <Chip>{t('run.confidential')}</Chip>}
       </div>
       {prep && <Preparation item={item} text={prep} people={people} isCompact />}
       {minutes && (
@@ -95,8 +96,8 @@ function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): 
           <TextEditor
             text={minutes}
             carets={carets}
-            label={`Minutes of ${shownTitle(item)}`}
-            placeholder="Add notes"
+            label={t('run.minutesOf', { title: shownTitle(item) })}
+            placeholder={t('run.addNotes')}
             people={people}
             {...services}
             readOnly={readOnly}

@@ -1,7 +1,9 @@
 import { useEffect, useState } from 'react';
 import { setGuestOf } from '../../../../shared/doc/commands/people.ts';
+import { OFF_AND_ON } from '../../../../shared/domain/attendance/attendance-phrases.ts';
 import { formatTimes, readTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { clockOf } from '../../../session/run/pace-words.ts';
 import { Checkbox } from '../../../ui/checkbox.tsx';
@@ -14,8 +16,6 @@ import { useRun } from '../run-context.tsx';
 import styles from './attendance.module.css';
 import type { Sitting } from './sitting.ts';
 import type { Taking } from './use-taking.ts';
-
-const OFF_AND_ON = 'off and on';
 
 /** One person: here or not, since when, and what else there is to say; the times are typed where they stand. */
 export function AttendanceRow(props: {
@@ -46,21 +46,21 @@ export function AttendanceRow(props: {
   const setTimes = (text: string) => {
     const typed = readTimes(text, sitting, zone);
     if (typed) taking.setTimes(person, typed);
-    else toasts.show({ text: `${text} ends before it begins. Type times like 10:40–12:00.`, tone: 'warn' });
+    else toasts.show({ text: t('people.invalidTimes', { text }), tone: 'warn' });
   };
   const entries: MenuEntry[] = [];
   if (presences.length > 0) {
     const isOff = note === OFF_AND_ON;
     entries.push({
       id: 'off',
-      label: isOff ? 'Not off and on' : 'Off and on',
+      label: isOff ? t('people.unmarkOffAndOn') : t('people.markOffAndOn'),
       onAction: () => taking.setNote(person, isOff ? '' : OFF_AND_ON),
     });
   }
   if (person.apology === null) {
     entries.push({
       id: 'apology',
-      label: 'Apologies...',
+      label: t('people.addApologies'),
       onAction: () => {
         taking.edit(person, { apology: '' });
         setExcusing('asked');
@@ -69,7 +69,7 @@ export function AttendanceRow(props: {
   } else {
     entries.push({
       id: 'apology',
-      label: 'No apologies',
+      label: t('people.removeApologies'),
       onAction: () => taking.edit(person, { apology: null }),
     });
   }
@@ -77,7 +77,7 @@ export function AttendanceRow(props: {
     const isFor = person.guestOf.includes(item.id);
     entries.push({
       id: 'guest',
-      label: isFor ? 'Not a guest for this item' : 'Guest for this item',
+      label: isFor ? t('people.removeGuest') : t('people.addGuest'),
       onAction: () =>
         setGuestOf(
           doc,
@@ -86,7 +86,7 @@ export function AttendanceRow(props: {
         ),
     });
   }
-  const part = person.kind === 'guest' ? 'guest' : person.role || person.remark;
+  const part = person.kind === 'guest' ? t('people.role.guest') : person.role || person.remark;
   return (
     <li className={cx(styles.row, props.isNext && styles.next)}>
       <Checkbox
@@ -97,29 +97,33 @@ export function AttendanceRow(props: {
       />
       {times !== '' && (
         <InlineText
-          label={`Times of ${person.name}`}
+          label={t('people.timesFor', { name: person.name })}
           value={times}
           onCommit={setTimes}
           className={styles.times}
         />
       )}
       <MenuButton
-        label={`More about ${person.name}`}
+        label={t('run.optionsFor', { name: person.name })}
         icon={<Ellipsis size={14} />}
         size="sm"
         items={entries}
         className={styles.menu}
       />
-      {(note || (part && person.apology === null)) && <span className={styles.about}>{note || part}</span>}
+      {(note || (part && person.apology === null)) && (
+        <span className={styles.about}>
+          {note === OFF_AND_ON ? t('people.attended.offAndOn') : note || part}
+        </span>
+      )}
       {person.apology !== null && (
         <span className={cx(styles.about, styles.apology)}>
-          Apologies:
+          {t('people.apologies')}
           <InlineText
             // A field of its own for each time that it is asked for.
             key={excusing}
-            label={`Reason of ${person.name}`}
+            label={t('people.absenceReason', { name: person.name })}
             value={person.apology}
-            placeholder="no reason given"
+            placeholder={t('people.noReason')}
             startEditing={excusing === 'typing'}
             onCommit={(apology) => taking.edit(person, { apology })}
             className={styles.reason}

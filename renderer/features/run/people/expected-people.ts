@@ -3,6 +3,7 @@
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { foldName } from '../../../../shared/domain/people/person-search.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 
 export interface Expected {
   readonly person: Person;
@@ -20,9 +21,9 @@ export function expectedFor(
     if (person.kind !== 'absent' && person.apology === null && !found.has(person.id))
       found.set(person.id, { person, part });
   };
-  for (const person of byIds(item.presenters, people)) add(person, 'presents');
-  for (const person of byIds(moderators, people)) add(person, 'moderator');
-  for (const person of people) if (person.guestOf.includes(item.id)) add(person, 'guest for this item');
+  for (const person of byIds(item.presenters, people)) add(person, t('people.role.presenter'));
+  for (const person of byIds(moderators, people)) add(person, t('people.role.moderator'));
+  for (const person of people) if (person.guestOf.includes(item.id)) add(person, t('people.role.itemGuest'));
   for (const person of people) if (person.kind === 'attendee') add(person, person.remark || person.role);
   return [...found.values()];
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import styles from '../clock.module.css';
 import type { Expected } from './expected-people.ts';
@@ -16,9 +17,15 @@ export function ExpectedPeople(props: {
   const most = props.shortly ? 3 : LISTED;
   const rest = expected.length - most;
   return (
-    <section aria-label="Expected" className={styles.section}>
+    <section aria-label={t('people.expected')} className={styles.section}>
       <div className={styles.sectionHead}>
-        <h3>{expected.length === 0 ? 'People' : props.shortly ? 'Expected, not here' : 'Expected'}</h3>
+        <h3>
+          {expected.length === 0
+            ? t('common.people')
+            : props.shortly
+              ? t('people.notHereYet')
+              : t('people.expected')}
+        </h3>
         {expected.length > 0 && <span>{expected.length}</span>}
       </div>
       <ul>
@@ -26,7 +33,7 @@ export function ExpectedPeople(props: {
           <PersonLine key={person.id} name={person.name} note={part} avatar={<Avatar name={person.name} />} />
         ))}
       </ul>
-      {rest > 1 && <p className={styles.rest}>and {rest} others</p>}
+      {rest > 1 && <p className={styles.rest}>{t('people.andOthers', { count: rest })}</p>}
       {props.children}
     </section>
   );

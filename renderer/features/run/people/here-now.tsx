@@ -2,6 +2,7 @@
 
 import { useStore } from 'zustand';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useFollow } from '../../../session/people/follow.ts';
 import { doingWords, doubtWords, itemOf } from '../../../session/people/people-words.ts';
 import { markOf, useSeconds } from '../../../session/people/use-people.ts';
@@ -28,9 +29,9 @@ export function HereNow(props: {
   const now = useSeconds(people.some(({ liveness }) => liveness === 'doubtful'));
   const here = shown?.item.id ?? null;
   return (
-    <section aria-label="Here now" className={styles.section}>
+    <section aria-label={t('people.hereNow')} className={styles.section}>
       <div className={styles.sectionHead}>
-        <h3>Here now</h3>
+        <h3>{t('people.hereNow')}</h3>
         <span>{people.length}</span>
       </div>
       <ul>
@@ -56,11 +57,13 @@ export function HereNow(props: {
                   <Button
                     size="sm"
                     variant="quiet"
-                    aria-label={`${followed ? 'Stop following' : 'Follow'} ${shownName(person.name)}`}
+                    aria-label={t(followed ? 'people.unfollowNamed' : 'people.followNamed', {
+                      name: shownName(person.name),
+                    })}
                     preventFocusOnPress
                     onPress={() => (followed ? follow.stop() : follow.follow(person.user))}
                   >
-                    {followed ? 'Following' : 'Follow'}
+                    {followed ? t('people.unfollow') : t('people.follow')}
                   </Button>
                 )
               }

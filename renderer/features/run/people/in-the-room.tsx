@@ -1,6 +1,7 @@
 // How many of the people are in the room, and who is not. Opens the list in which attendance is taken.
 
 import type { Person } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useReadOnly } from '../../../session/meeting-context.tsx';
 import { nameList } from '../../../session/people/people-words.ts';
 import { clockOf } from '../../../session/run/pace-words.ts';
@@ -27,20 +28,20 @@ export function InTheRoom() {
   );
   const why = (person: Person) => {
     const left = presencesOf(person).at(-1)?.to;
-    if (left) return `${person.name} (left ${clockOf(left, zone)})`;
-    return person.apology === null ? person.name : `${person.name} (apologies)`;
+    if (left) return t('people.nameLeft', { name: person.name, time: clockOf(left, zone) });
+    return person.apology === null ? person.name : t('people.nameExcused', { name: person.name });
   };
   return (
-    <section aria-label="In the room" className={clock.section}>
+    <section aria-label={t('people.inRoom')} className={clock.section}>
       <div className={clock.sectionHead}>
-        <h3>{sitting.state === 'over' ? 'Present today' : 'In the room'}</h3>
-        <span>
-          {here.length} of {here.length + away.length}
-        </span>
+        <h3>{sitting.state === 'over' ? t('people.presentToday') : t('people.inRoom')}</h3>
+        <span>{t('common.partOf', { part: here.length, total: here.length + away.length })}</span>
       </div>
-      {away.length > 0 && <p className={styles.summary}>Without {nameList(away.map(why))}</p>}
+      {away.length > 0 && (
+        <p className={styles.summary}>{t('people.absentNames', { names: nameList(away.map(why)) })}</p>
+      )}
       <NewlyConnected />
-      <TakeButton label="Attendance" />
+      <TakeButton label={t('people.attendance')} />
     </section>
   );
 }
@@ -72,10 +73,10 @@ function NewlyConnected() {
   return (
     <div className={styles.acts}>
       <span className={styles.summary}>
-        {nameList(names)} {names.length === 1 ? 'is' : 'are'} connected.
+        {t('people.online', { names: nameList(names), count: names.length })}
       </span>
       <Button size="sm" onPress={() => taking.allHere(waiting, connected.strangers)}>
-        {names.length === 1 ? 'Is here' : 'Are here'}
+        {t('people.markPresent')}
       </Button>
     </div>
   );

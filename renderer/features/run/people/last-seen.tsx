@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useIsOffline, usePeopleHere, useSyncStatus } from '../../../session/meeting-context.tsx';
 import { clockAt, type WhereAbouts, wasWords } from '../../../session/people/people-words.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -22,9 +23,9 @@ export function LastSeen(props: {
   const { since } = useSyncStatus();
   const titleOf = useTitles();
   return (
-    <section aria-label="Last seen" className={styles.section}>
+    <section aria-label={t('people.lastSeen')} className={styles.section}>
       <div className={styles.sectionHead}>
-        <h3>Last seen</h3>
+        <h3>{t('people.lastSeen')}</h3>
         {since !== null && <span>{clockAt(since, ownZone)}</span>}
       </div>
       <ul>
@@ -32,7 +33,7 @@ export function LastSeen(props: {
           const place = places.get(user);
           const was = place
             ? wasWords(place, shown?.item.id ?? null, titleOf)
-            : `last seen ${clockAt(lastSeen, ownZone)}`;
+            : t('people.lastSeenAt', { time: clockAt(lastSeen, ownZone) });
           return (
             <PersonLine
               key={user}
@@ -43,11 +44,7 @@ export function LastSeen(props: {
           );
         })}
       </ul>
-      {state.item !== null && (
-        <p className={styles.rest}>
-          Your clock runs on. If the others move on, you can follow when you are back.
-        </p>
-      )}
+      {state.item !== null && <p className={styles.rest}>{t('people.offlineHint')}</p>}
     </section>
   );
 }

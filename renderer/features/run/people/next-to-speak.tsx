@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import type { Person } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { callsOf } from '../../../session/run/calls.ts';
 import { clockOf } from '../../../session/run/pace-words.ts';
@@ -24,15 +25,15 @@ export function NextToSpeak() {
   const speakers = speakersOf(item, people);
   if (speakers.length === 0) return null;
   const noteOf = ({ id, kind }: Person): string => {
-    const part = kind === 'guest' ? 'guest' : item.title;
+    const part = kind === 'guest' ? t('people.role.guest') : item.title;
     if (!told) return part;
-    if (!connected.people.has(id)) return 'not in Quorum, call them';
-    return `${told.isPutOff ? 'told it is later' : 'called'}, starts about ${clockOf(told.start, zone)}`;
+    if (!connected.people.has(id)) return t('people.notJoined');
+    return t('people.notified', { delayed: told.isPutOff, time: clockOf(told.start, zone) });
   };
   return (
-    <section aria-label="Next to speak" className={styles.section}>
+    <section aria-label={t('people.nextToSpeak')} className={styles.section}>
       <div className={styles.sectionHead}>
-        <h3>Next to speak</h3>
+        <h3>{t('people.nextToSpeak')}</h3>
       </div>
       <ul>
         {speakers.map((person) => (

@@ -2,6 +2,7 @@
 // While attendance is taken, its list stands here instead.
 
 import { useMemo } from 'react';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useIsOffline, usePeopleHere } from '../../../session/meeting-context.tsx';
 import { isPresent } from '../../../session/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -46,7 +47,7 @@ export function PeopleHere() {
         <InTheRoom />
       ) : (
         <ExpectedPeople expected={missing} shortly={listed.length > 0}>
-          <TakeButton label="Take attendance" />
+          <TakeButton label={t('people.takeAttendance')} />
         </ExpectedPeople>
       )}
     </>

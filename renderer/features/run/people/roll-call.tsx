@@ -1,4 +1,5 @@
 import type { Person } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import styles from './attendance.module.css';
@@ -28,14 +29,14 @@ export function RollCall(props: {
     <>
       {props.start !== null && (
         <Segmented
-          label="Since when those you tick are here"
+          label={t('people.arrivalTime')}
           size="sm"
           className={styles.since}
           value={props.since}
           onChange={props.onSince}
           options={[
-            { id: 'start', label: `Here since ${props.start}` },
-            { id: 'now', label: 'Since now' },
+            { id: 'start', label: t('people.hereSince', { time: props.start }) },
+            { id: 'now', label: t('people.justArrived') },
           ]}
         />
       )}
@@ -43,8 +44,8 @@ export function RollCall(props: {
         {count > 0 && !isEveryone && (
           <Button size="sm" onPress={() => taking.allHere(waiting, connected.strangers)}>
             {count === 1
-              ? `${waiting[0]?.name ?? connected.strangers[0]} is here`
-              : `The ${count} connected are here`}
+              ? t('people.markNamed', { name: waiting[0]?.name ?? connected.strangers[0] ?? '' })
+              : t('people.markOnline', { count })}
           </Button>
         )}
         {expected.length > 1 && (
@@ -56,7 +57,7 @@ export function RollCall(props: {
               props.onSince('now');
             }}
           >
-            {props.isFirst ? 'Everyone is here' : 'The others are here'}
+            {props.isFirst ? t('people.markEveryone') : t('people.markRest')}
           </Button>
         )}
       </div>

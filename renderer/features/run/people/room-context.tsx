@@ -13,6 +13,7 @@ import {
 import { tinykeys } from 'tinykeys';
 import { type Attendance, readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useSync } from '../../../session/meeting-context.tsx';
 import { KEYS, toBinding } from '../../../ui/shortcuts.ts';
 import { useOffered } from '../../../ui/view-commands.tsx';
@@ -89,7 +90,14 @@ export function RoomProvider(props: { readonly columns: Columns; readonly childr
       () =>
         readOnly
           ? []
-          : [{ id: 'attendance', label: 'Take attendance', keys: KEYS.attendance, run: () => take(null) }],
+          : [
+              {
+                id: 'attendance',
+                label: t('people.takeAttendance'),
+                keys: KEYS.attendance,
+                run: () => take(null),
+              },
+            ],
       [readOnly, take],
     ),
   );

@@ -1,6 +1,6 @@
 import { Users } from 'lucide-react';
 import { attendedIn } from '../../../../shared/domain/attendance/attended.ts';
-import { roomWords, timesOfItem } from '../../../../shared/domain/attendance/room-words.ts';
+import { timesOfItem } from '../../../../shared/domain/attendance/room-words.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { firstName } from '../../../session/people/people-words.ts';
 import { clockOf } from '../../../session/run/pace-words.ts';
@@ -9,6 +9,7 @@ import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import styles from './attendance.module.css';
 import { useRoom } from './room-context.tsx';
+import { roomWords } from './room-summary.ts';
 
 /** "14 present, Jonas from 10:40": who was in the room for an item. A press opens the attendance of its day. */
 export function RoomFact({ item }: { readonly item: AgendaItem }) {

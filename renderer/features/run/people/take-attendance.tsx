@@ -7,6 +7,7 @@ import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useSync } from '../../../session/meeting-context.tsx';
 import { clockOf } from '../../../session/run/pace-words.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -63,7 +64,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
   const { date } = wallTime(sitting.from, zone);
   return (
     <section
-      aria-label="Attendance"
+      aria-label={t('people.attendance')}
       className={clock.section}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || event.defaultPrevented) return;
@@ -74,22 +75,24 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
     >
       <div className={cx(clock.sectionHead, styles.head)}>
         <h3>
-          {sitting.state === 'over' ? `Attendance, ${formatDate(date, 'short')}` : 'Attendance'}
+          {sitting.state === 'over'
+            ? t('people.attendanceOn', { date: formatDate(date, 'short') })
+            : t('people.attendance')}
           <span className={styles.count}>
-            {here.length} of {here.length + away.length}
+            {t('common.partOf', { part: here.length, total: here.length + away.length })}
           </span>
         </h3>
         <Button size="sm" variant="quiet" onPress={done}>
-          Done
+          {t('common.done')}
         </Button>
       </div>
       <TextField
-        label="Name of somebody who comes or leaves"
+        label={t('people.findOrAdd')}
         hideLabel
         autoFocus
         value={typed}
         onChange={setTyped}
-        placeholder="Type a name, then Enter"
+        placeholder={t('people.findOrAddHint')}
         aria-describedby={hintId}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || event.nativeEvent.isComposing || event.ctrlKey || event.metaKey)
@@ -100,13 +103,13 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
       />
       <p id={hintId} className={styles.hint} aria-live="polite">
         {first && enterWords(first, taking, sitting)}
-        {isNew && `${typed.trim()} is on no list yet.`}
+        {isNew && t('people.notListed', { name: typed.trim() })}
       </p>
       {isNew && (
         <div className={styles.acts}>
           {item && (
             <Button size="sm" onPress={enter}>
-              Guest for this item
+              {t('people.addGuest')}
             </Button>
           )}
           <Button
@@ -116,7 +119,7 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
               setTyped('');
             }}
           >
-            Attendee
+            {t('people.attendee')}
           </Button>
         </div>
       )}
@@ -147,6 +150,8 @@ export function TakeAttendance({ sitting }: { readonly sitting: Sitting }) {
 }
 
 function enterWords(person: Person, taking: Taking, { state }: Sitting): string {
-  if (!taking.isHere(person)) return `Enter: ${person.name} ${state === 'over' ? 'was there' : 'is here'}`;
-  return state === 'over' ? `Enter: ${person.name} was not there` : `Enter: ${person.name} leaves`;
+  if (!taking.isHere(person)) return t('people.enter.present', { name: person.name });
+  return state === 'over'
+    ? t('people.enter.absent', { name: person.name })
+    : t('people.enter.left', { name: person.name });
 }

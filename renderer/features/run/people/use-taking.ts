@@ -21,6 +21,7 @@ import type { TypedTimes } from '../../../../shared/domain/attendance/attendance
 import type { ItemId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { clockOf } from '../../../session/run/pace-words.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -78,13 +79,15 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
     const wasSlip = isSlip(tick, now);
     ticked.current.delete(person.id);
     record(person, (all) => (wasSlip ? tick.before : leave(all, now)));
-    announce(wasSlip ? 'Taken back.' : `${person.name} left at ${clockOf(now, zone)}.`);
+    announce(
+      wasSlip ? t('common.undone') : t('people.leftAt', { name: person.name, time: clockOf(now, zone) }),
+    );
   };
   const wasAway = (person: Person) => {
     const before = presencesOf(person);
     record(person, () => []);
     toasts.show({
-      text: `${person.name} was not there`,
+      text: t('people.markedAbsent', { name: person.name }),
       subject: 'meeting',
       undo: () => {
         const again = before.map((presence) => ({ ...presence, spans: [] }));
@@ -103,18 +106,18 @@ export function useTaking(sitting: Sitting, since: Instant | null): Taking {
         return;
       }
       doc.transact(() => come(person), LOCAL);
-      announce(`${person.name} is here.`);
+      announce(t('people.arrived', { name: person.name }));
     },
     allHere: (people, names) => {
       doc.transact(() => {
         people.forEach(come);
         for (const name of names) add(name, null);
       }, LOCAL);
-      announce(`${people.length + names.length} are here.`);
+      announce(t('people.markedPresent', { count: people.length + names.length }));
     },
     newcomer: (name, item) => {
       doc.transact(() => add(name, item), LOCAL);
-      announce(`${name} is here.`);
+      announce(t('people.arrived', { name }));
     },
     setTimes: (person, typed) => record(person, (now) => retime(now, typed)),
     setNote: (person, note) => record(person, (now) => now.map((one) => ({ ...one, note }))),

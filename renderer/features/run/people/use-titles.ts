@@ -1,5 +1,5 @@
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { itemTitle } from '../../../../shared/domain/plan/find-item.ts';
+import { itemTitle } from '../../../session/agenda/item-title.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 
 export function useTitles(): (item: ItemId) => string | null {

@@ -85,7 +85,7 @@ describe('action items', () => {
     expect(grouped(registers, 'person')).toEqual([
       ['Jonas', 'both'],
       ['Rüya Aksoy', 'both', 'hers', 'also hers'],
-      ['Nobody', 'nobody'],
+      ['Unassigned', 'nobody'],
     ]);
   });
 
@@ -173,7 +173,7 @@ describe('decisions', () => {
       number,
       replaces: replaces as DecisionId | null,
       text: id,
-      room: '',
+      room: null,
       ...place,
     };
   };

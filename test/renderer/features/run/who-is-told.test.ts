@@ -51,12 +51,12 @@ describe('who is told of a new plan', () => {
 
   test('the app calls who has it open, the chair tells the others, and nobody whose start stays', () => {
     expect(told(null)).toEqual({
-      called: ['Wanda 11:50 and 12:20'],
-      others: ['Teo 11:50', 'Mia 12:20', 'Yael not reached'],
+      called: ['Wanda (11:50 and 12:20)'],
+      others: ['Teo (11:50)', 'Mia (12:20)', 'Yael (won’t fit)'],
     });
   });
 
   test('the chair tells whose item leaves the day', () => {
-    expect(told('c' as ItemId).others).toContain('Wanda to Thu 12 Mar');
+    expect(told('c' as ItemId).others).toContain('Wanda (to Thu 12 Mar)');
   });
 });

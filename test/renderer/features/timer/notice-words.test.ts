@@ -8,8 +8,8 @@ const inMinutes = (minutes: number) => (NOW + minutes * 60_000) as Instant;
 
 test('a speaker is called in words, by their own clocks', () => {
   const words = (minutes: number, isPutOff = false) =>
-    callWords('Your item', { start: inMinutes(minutes), isPutOff }, NOW, BERLIN);
-  expect(words(5)).toBe('Your item starts in about 5 min, at 19:38');
-  expect(words(0)).toBe('Your item is next, in a moment');
-  expect(words(12, true)).toBe('Your item starts later, at about 19:45');
+    callWords('Budget', { start: inMinutes(minutes), isPutOff }, NOW, BERLIN);
+  expect(words(5)).toBe('Your item “Budget” starts in about 5 min, at 19:38');
+  expect(words(0)).toBe('Your item “Budget” is about to start');
+  expect(words(12, true)).toBe('Your item “Budget” starts later, at about 19:45');
 });

@@ -31,11 +31,11 @@ describe('what somebody does', () => {
     ['writing here', place({ caret: caret(SEARCH, [1, 2], [1, 2]) })],
     ['selecting here', place({ caret: caret(SEARCH, [1, 2], [1, 3]) })],
     ['writing in Archive formats', place({ caret: caret(ARCHIVE, [1]) })],
-    ['in the minutes', place({ item: GONE })],
-    ['in the plan', place({ view: 'plan', item: null })],
+    ['in Run', place({ item: GONE })],
+    ['in Plan', place({ view: 'plan', item: null })],
     ['planning Archive formats', place({ view: 'plan', item: ARCHIVE })],
-    ['at the action items', place({ view: 'actions', item: null })],
-    ['publishing', place({ view: 'publish', item: null })],
+    ['in Actions', place({ view: 'actions', item: null })],
+    ['in Publish', place({ view: 'publish', item: null })],
     ['', place({ view: 'a view of a newer Quorum', item: null })],
   ])('%s', (words, where) => {
     expect(doingWords(where, SEARCH, titleOf)).toBe(words);
@@ -52,10 +52,10 @@ describe('what somebody does', () => {
     const later = (ms: number) => (lastSeen + ms) as Instant;
     expect(doubtWords({ liveness: 'live', lastSeen }, later(9000), zone)).toBe(null);
     expect(doubtWords({ liveness: 'doubtful', lastSeen }, later(8200), zone)).toBe(
-      'last seen 8 s ago, trying again',
+      'last seen 8 s ago, reconnecting',
     );
     expect(doubtWords({ liveness: 'doubtful', lastSeen }, later(-500), zone)).toBe(
-      'last seen 1 s ago, trying again',
+      'last seen 1 s ago, reconnecting',
     );
     expect(doubtWords({ liveness: 'away', lastSeen }, later(90_000), zone)).toBe('away since 11:07');
   });

@@ -7,8 +7,7 @@ import {
   spokenPhase,
   timerName,
 } from '../../../../renderer/session/run/clock-words.ts';
-import { plannedWord } from '../../../../renderer/session/run/pace-words.ts';
-import { paceWord } from '../../../../shared/domain/run/pace-word.ts';
+import { paceWord, plannedWord } from '../../../../renderer/session/run/pace-words.ts';
 import type { Clock } from '../../../../shared/domain/run/run-clock.ts';
 import { deltaWord } from '../../../../shared/domain/run/run-report.ts';
 import { type CalendarDate, type Duration, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
@@ -49,7 +48,7 @@ describe('the clock in words', () => {
     expect(phaseWord(clock('break', 60), NONE, '11:00 MST (19:00 here)')).toBe(
       'Break until 11:00 MST (19:00 here)',
     );
-    expect(phaseWord(clock('untimed', 60, null), NONE, null)).toBe('No length planned');
+    expect(phaseWord(clock('untimed', 60, null), NONE, null)).toBe('No time limit');
   });
 
   test('its name changes by the minute, not by the second', () => {

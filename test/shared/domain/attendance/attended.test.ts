@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { roomWords } from '../../../../renderer/features/run/people/room-summary.ts';
 import { readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import { timesWords } from '../../../../shared/domain/attendance/attendance-words.ts';
 import { attendedIn } from '../../../../shared/domain/attendance/attended.ts';
-import { roomWords } from '../../../../shared/domain/attendance/room-words.ts';
 import type { AttendanceSpan } from '../../../../shared/domain/meeting.ts';
 import { clock, someone, span, stretch } from '../attendance-builders.ts';
 

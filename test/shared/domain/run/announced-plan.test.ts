@@ -85,8 +85,8 @@ test('planned against actual counts it as taken out', () => {
   ]);
   const [report] = reportRun([subject], run, ZONE);
   expect(report?.sums).toEqual([
-    { title: 'Taken out of the day', planned: minutes(55), spent: 0, over: -minutes(55) },
-    { title: 'In all', planned: minutes(180), spent: minutes(125), over: -minutes(55) },
+    { kind: 'postponed', planned: minutes(55), spent: 0, over: -minutes(55) },
+    { kind: 'total', planned: minutes(180), spent: minutes(125), over: -minutes(55) },
   ]);
   expect(report?.late).toBe(-minutes(47));
 });

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { timesWord } from '../../../../renderer/features/run/times-rows.ts';
+import { endWord } from '../../../../renderer/session/run/pace-words.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { endWord } from '../../../../shared/domain/run/pace-word.ts';
-import { minutesOf, reportRun, timesWord } from '../../../../shared/domain/run/run-report.ts';
+import { minutesOf, reportRun } from '../../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { type Instant, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
 import { day, item } from '../../../renderer/features/plan/builders.ts';
@@ -44,7 +45,7 @@ describe('planned against actual', () => {
     ]);
     expect(report?.blocks.map(({ over }) => over)).toEqual([minutes(5), 0]);
     expect(report?.sums).toEqual([
-      { title: 'In all', planned: minutes(60), spent: minutes(65), over: minutes(5) },
+      { kind: 'total', planned: minutes(60), spent: minutes(65), over: minutes(5) },
     ]);
   });
 
@@ -58,17 +59,17 @@ describe('planned against actual', () => {
       plain('5', at(200), 'end'),
     ];
     const [report] = reportRun([short], deriveRun(presses), ZONE);
-    expect(report && timesWord(report, clock)).toBe('Planned 10:00–11:30, held 10:20–12:20');
+    expect(report && timesWord(report, clock)).toBe('Planned 10:00–11:30 · Actual 10:20–12:20');
     expect(endWord(report?.late ?? null).text).toBe('50 min late');
     expect(report?.sums).toEqual([
-      { title: 'Pauses and free time', planned: 0, spent: minutes(60), over: minutes(60) },
-      { title: 'In all', planned: minutes(90), spent: minutes(120), over: minutes(30) },
+      { kind: 'unused', planned: 0, spent: minutes(60), over: minutes(60) },
+      { kind: 'total', planned: minutes(90), spent: minutes(120), over: minutes(30) },
     ]);
     const [running] = reportRun([short], deriveRun(presses.slice(0, 4)), ZONE);
-    expect(running && timesWord(running, clock)).toBe('Planned 10:00–11:30, started 10:20');
+    expect(running && timesWord(running, clock)).toBe('Planned 10:00–11:30 · Started 10:20');
     expect(running?.late).toBeNull();
     expect(running?.sums.at(-1), 'what is to come is neither won nor lost').toEqual({
-      title: 'So far',
+      kind: 'soFar',
       planned: minutes(60),
       spent: minutes(100),
       over: minutes(40),
@@ -86,8 +87,8 @@ describe('planned against actual', () => {
       ZONE,
     );
     expect(report?.sums).toEqual([
-      { title: 'Pauses and free time', planned: minutes(30), spent: 0, over: -minutes(30) },
-      { title: 'In all', planned: minutes(90), spent: minutes(60), over: -minutes(30) },
+      { kind: 'unused', planned: minutes(30), spent: 0, over: -minutes(30) },
+      { kind: 'total', planned: minutes(90), spent: minutes(60), over: -minutes(30) },
     ]);
     expect(report?.late).toBe(-minutes(30));
   });
@@ -125,7 +126,7 @@ describe('planned against actual', () => {
       ]),
       ZONE,
     );
-    expect(report?.sums.map(({ title }) => title)).toEqual(['In all']);
+    expect(report?.sums.map(({ kind }) => kind)).toEqual(['total']);
   });
 
   test('what is live says when it was really started', () => {
@@ -164,7 +165,7 @@ describe('planned against actual', () => {
           const all = report?.sums.at(-1);
           const [planned, spent, over] = [sum('planned'), sum('spent'), sum('over')];
           expect(all).toEqual({
-            title: 'In all',
+            kind: 'total',
             planned: minutes(planned),
             spent: minutes(spent),
             over: minutes(over),
