@@ -80,7 +80,7 @@ test('files are attached to an item, shown, renamed, removed and brought back, a
   await preview.getByText('Page 3 of 3').waitFor();
   await preview.getByText('Slide 3').waitFor();
   await page.keyboard.press('+');
-  await preview.getByText('125 %').waitFor();
+  await preview.getByText('125%').waitFor();
   await page.keyboard.press('Alt+ArrowRight');
   await preview.getByRole('heading', { name: 'Room.png' }).waitFor();
   const picture = preview.getByRole('img', { name: 'Room.png' });
@@ -91,13 +91,13 @@ test('files are attached to an item, shown, renamed, removed and brought back, a
   await page.keyboard.press('Escape');
   await preview.waitFor({ state: 'detached' });
 
-  await files().getByRole('button', { name: 'More for Slides.pdf' }).click();
+  await files().getByRole('button', { name: 'Options for Slides.pdf' }).click();
   await page.getByRole('menuitem', { name: /^Rename/ }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Formats, final');
   await page.keyboard.press('Enter');
   await files().getByRole('button', { name: 'Formats, final.pdf', exact: true }).waitFor();
 
-  await files().getByRole('button', { name: 'More for Room.png' }).click();
+  await files().getByRole('button', { name: 'Options for Room.png' }).click();
   await page.getByRole('menuitem', { name: 'Remove' }).click();
   await files().getByRole('button', { name: 'Room.png', exact: true }).waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
@@ -138,13 +138,13 @@ test('an image pasted into the minutes is a file of the item, in print, and in t
   );
   await files().getByRole('button', { name: 'Whiteboard.png', exact: true }).waitFor();
   const image = minutes.getByRole('group', { name: /^Image/ });
-  await image.getByRole('button', { name: 'Description: none' }).click();
+  await image.getByRole('button', { name: 'Add description' }).click();
   await page.keyboard.type('Four boxes and an arrow');
   await page.keyboard.press('Enter');
   await image.getByRole('slider').focus();
   await page.keyboard.press('End');
   await page.keyboard.press('ArrowLeft');
-  await expectWidth(image.getByRole('slider'), '95 % of the text');
+  await expectWidth(image.getByRole('slider'), '95% of the text width');
 
   await page.getByRole('link', { name: 'Publish', exact: true }).click();
   // Before it has begun, an agenda is offered.

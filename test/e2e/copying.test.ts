@@ -136,7 +136,7 @@ test('an action item that is copied into another meeting is still for the same p
   await expect.poll(() => lines.count()).toBe(3);
   await lines
     .first()
-    .getByRole('button', { name: /^Who, when/ })
+    .getByRole('button', { name: /^Edit details/ })
     .click();
   await other.getByRole('combobox', { name: 'With' }).press('ArrowDown');
   await expect

@@ -111,7 +111,7 @@ describe('moving lines', () => {
     await type('second');
     await press('Enter');
     await type('third');
-    const handle = page.locator('main').getByRole('button', { name: /^Line:/ });
+    const handle = page.locator('main').getByRole('button', { name: 'Line options' });
     const grip = await handle.boundingBox();
     const first = await mara().getByText('first').boundingBox();
     if (!grip || !first) throw new Error('Handle or line is not on screen');
@@ -204,7 +204,7 @@ test('a link says where it goes, below it, and loses its address and no word', a
   await card.waitFor();
   const [line, box] = [await mara().getByRole('link').boundingBox(), await card.boundingBox()];
   expect(box?.y).toBeGreaterThanOrEqual((line?.y ?? 0) + (line?.height ?? 0));
-  await card.getByRole('button', { name: 'Remove the link' }).click();
+  await card.getByRole('button', { name: 'Remove link' }).click();
   expect(await outline()).toEqual(['see https://www.example.org/plans now']);
   expect(await mara().getByRole('link').count()).toBe(0);
 });

@@ -620,7 +620,7 @@ describe('links', () => {
   test('a link is called as its page is called, when one asks and the page says it', async () => {
     await type('see https://example.org/plan and https://example.org/private now');
     const card = page.getByRole('region', { name: 'Link to example.org' });
-    const button = card.getByRole('button', { name: 'Call it as the page is called' });
+    const button = card.getByRole('button', { name: 'Use page title' });
     await field().getByRole('link').first().click();
     await button.click();
     await card.waitFor({ state: 'detached' });
@@ -748,7 +748,9 @@ describe('the toolbar', () => {
     expect(await tools.evaluateAll((all) => all.filter((tool) => tool.tabIndex === 0).length)).toBe(1);
     await tools.first().focus();
     await press('ArrowRight', 'ArrowRight');
-    expect(await page.evaluate(() => document.activeElement?.getAttribute('aria-label'))).toBe('Strike');
+    expect(await page.evaluate(() => document.activeElement?.getAttribute('aria-label'))).toBe(
+      'Strikethrough',
+    );
   });
 
   test('marks the selection and says so', async () => {

@@ -24,7 +24,7 @@ const versions = () => page.getByRole('listbox', { name: 'Versions' }).getByRole
 const version = () => page.getByRole('main', { name: 'Version' });
 const minutes = () => page.getByRole('textbox', { name: /^Minutes/ });
 const view = (name: string) =>
-  page.getByRole('navigation', { name: 'Views of the meeting' }).getByRole('link', { name }).click();
+  page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();
 
 async function write(words: string): Promise<void> {
   await view('Run');
@@ -37,7 +37,7 @@ test('a version is kept by name, compared, restored and the restore undone', asy
   await openSample(page);
   await write(`${'Read aloud\n'.repeat(9)}Agreed: the old index stays.`);
   await page.keyboard.press(shortcut('history'));
-  await page.getByRole('button', { name: 'Keep a version' }).click();
+  await page.getByRole('button', { name: 'Save version' }).click();
   await page.keyboard.type('Before the vote');
   await page.keyboard.press('Enter');
   await versions().filter({ hasText: 'Before the vote' }).waitFor();
@@ -66,12 +66,12 @@ test('a version is kept by name, compared, restored and the restore undone', asy
   expect(await change.locator('del').textContent()).toBe(' Nobody knows why.');
   // What was folded is read on by key.
   const fold = version()
-    .getByRole('button', { name: /lines without a change$/ })
+    .getByRole('button', { name: /unchanged lines$/ })
     .first();
   await fold.press('Enter');
   expect(await fold.evaluate((button) => button === document.activeElement)).toBe(true);
   await page.getByRole('button', { name: 'Undo' }).click();
-  await version().getByText('Nothing changed').waitFor();
+  await version().getByText('No changes').waitFor();
   await view('Run');
   await minutes().getByText('Agreed: the old index stays. Nobody knows why.').waitFor();
   expect(app.problems).toEqual([]);

@@ -1,7 +1,7 @@
 // Finds words in the texts on screen, says how often they stand in the whole meeting, and replaces them. Esc goes back to
 // where one was; Alt Enter goes on writing at what was found.
 
-import { ChevronDown, ChevronRight, ChevronUp, X } from 'lucide-react';
+import { CaseSensitive, ChevronDown, ChevronRight, ChevronUp, WholeWord, X } from 'lucide-react';
 import {
   type KeyboardEvent,
   type RefObject,
@@ -43,10 +43,9 @@ export interface FindBarProps {
   readonly onEnd: () => void;
 }
 
-// i18n-ignore: the signs are icons
 const OPTIONS = [
-  { id: 'matchCase', label: 'editor.find.matchCase', sign: 'Aa' },
-  { id: 'wholeWord', label: 'editor.find.wholeWords', sign: <u>ab</u> },
+  { id: 'matchCase', label: 'editor.find.matchCase', sign: <CaseSensitive size={18} /> },
+  { id: 'wholeWord', label: 'editor.find.wholeWords', sign: <WholeWord size={18} /> },
   { id: 'matchAccents', label: 'editor.find.matchAccents', sign: 'é' },
 ] as const;
 

@@ -10,6 +10,7 @@ import { agendaItems } from '../plan/find-item.ts';
 import { type CardChanges, type Change, compareCards } from './compare-cards.ts';
 import { alignLines, type LinePair, linesChanged } from './compare-lines.ts';
 import * as cards from './record-cards.ts';
+import { runCards } from './run-cards.ts';
 
 export interface RecordChange {
   /** The item it is about; `null` for the other parts of the meeting. */
@@ -138,7 +139,7 @@ export function compareParts(
       const where = { id: card?.id ?? null, item: null, place: t('common.proposals'), isIn: 'both' } as const;
       return { part: 'proposals', ...where, changes, texts };
     }),
-    ...others('run', t('history.part.timer'), cards.runCards),
+    ...others('run', t('history.part.timer'), runCards),
     ...others('attachments', t('common.files'), cards.attachmentCards),
     ...others('next', t('history.part.next'), cards.nextCards),
   ];

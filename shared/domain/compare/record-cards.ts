@@ -7,7 +7,6 @@ import { attendanceOfRecord } from '../attendance/record-attendance.ts';
 import { isImportSource } from '../files/import-source.ts';
 import type { ItemId } from '../ids.ts';
 import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
-import type { RunEvent } from '../run/run-event.ts';
 import type { Card, Fact } from './compare-cards.ts';
 
 export interface Names extends Wording {
@@ -132,7 +131,7 @@ export function itemCards({ days }: MeetingRecord, names: Names): ItemCard[] {
     ];
     const name = itemName(item, names);
     const card = { id: item.id, item: item.id, name, prefix: '', list, facts, source: item };
-    return [card, ...item.slots.flatMap((slot) => cardsOf(slot, `round ${item.id}`, name))];
+    return [card, ...item.slots.flatMap((slot) => cardsOf(slot, `round-${item.id}`, name))];
   };
   return days.flatMap((day) =>
     day.blocks.flatMap((block) => {
@@ -198,53 +197,4 @@ export function nextCards({ next }: MeetingRecord, { t }: Wording): PlacedCard[]
     ];
     return { id, item: null, ...named(title || t('history.nextMeeting')), list: 'next', facts };
   });
-}
-
-export function runCards({ run }: MeetingRecord, names: Names): PlacedCard[] {
-  return run.map((event) => {
-    const item = 'item' in event ? event.item : event.type === 'next' ? event.to : null;
-    const by = event.by === '' ? '' : ` (${event.by})`;
-    return { id: event.id, item, ...named(`${pressWords(event, run, names)}${by}`), list: null, facts: [] };
-  });
-}
-
-function pressWords(event: RunEvent, run: readonly RunEvent[], names: Names): string {
-  const { t } = names;
-  switch (event.type) {
-    case 'start':
-      return t('history.timer.start', { title: names.item(event.item) });
-    case 'next':
-      return t('history.timer.next', { title: names.item(event.to) });
-    case 'back':
-      return t('history.timer.back', { title: names.item(event.to) });
-    case 'skip':
-      return t('history.timer.skip', { title: names.item(event.item) });
-    case 'replan':
-      return t('history.timer.replan', { count: event.changes.length });
-    case 'hand-over':
-      return t('history.timer.handOver', { name: names.person(event.person), role: event.role });
-    case 'extend':
-      return t('history.timer.extend', {
-        sign: event.minutes < 0 ? '' : '+',
-        minutes: event.minutes,
-        title: names.item(event.item),
-      });
-    case 'backdate': {
-      const late = run.find(({ id }) => id === event.event);
-      return late && late.type !== 'backdate' && late.type !== 'undo'
-        ? t('history.timer.corrected', { event: pressWords(late, run, names) })
-        : t('history.timer.correctedOther');
-    }
-    case 'undo': {
-      const undone = run.find(({ id }) => id === event.event);
-      return undone && undone.type !== 'undo'
-        ? t('history.timer.undone', { event: pressWords(undone, run, names) })
-        : t('history.timer.undoneOther');
-    }
-    case 'end':
-      return t(names.isOneDay ? 'history.timer.endMeeting' : 'history.timer.endDay');
-    case 'pause':
-    case 'resume':
-      return t(`history.timer.${event.type}`);
-  }
 }
