@@ -32,7 +32,7 @@ export async function convert(command: ConvertCommand, now: Instant): Promise<Re
   const opened = await importInput(name, input.value, { newId, now, timeZone, date, dateOrder });
   if (!opened.ok) return { ok: false, error: `${command.input}: ${opened.error.message}` };
 
-  const { record, report, attachments } = opened.value;
+  const { record, report, attachments, notice = '' } = opened.value;
   const meeting: OpenedMeeting = {
     record: command.zone === null ? record : { ...record, meta: { ...record.meta, timeZone: command.zone } },
     attachments,
@@ -42,7 +42,7 @@ export async function convert(command: ConvertCommand, now: Instant): Promise<Re
     warnings.push(`Warning: ${terminalLine(message)}\n`),
   );
   if (!rendered.ok) return rendered;
-  const summary = describeImport(meeting.record, report) + warnings.join('');
+  const summary = describeImport(meeting.record, report) + notice + warnings.join('');
   if (command.output === null) return ok({ bytes: rendered.value, summary });
   const written = await writeOutput(command.output, rendered.value);
   return written.ok ? ok({ bytes: null, summary }) : written;

@@ -31,7 +31,7 @@ export function describeImport(record: MeetingRecord, report: FidelityReport | n
   if (findings.length > 0) {
     const left = findings.filter(isLeftOut).length;
     lines.push(
-      `Please check: ${count(findings.length - left, 'doubtful reading')}, ${count(left, 'text')} without a place in the meeting.`,
+      `Please check: ${count(findings.length - left, 'warning')}, ${count(left, 'passage')} not imported.`,
     );
     const rank = (finding: Finding): number => (isDateQuestion(finding) ? 0 : isLeftOut(finding) ? 2 : 1);
     for (const finding of findings.toSorted((a, b) => rank(a) - rank(b)))

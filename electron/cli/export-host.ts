@@ -5,10 +5,12 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { mediaType, previewOf } from '../../shared/domain/files/file-kinds.ts';
+import { message } from '../../shared/i18n/message.ts';
 import type { ExportHost } from '../../shared/publish/export-copy.ts';
 import { ExportError } from '../../shared/publish/exported.ts';
 import { dataAddress } from '../../shared/publish/images.ts';
 import type { Typesetter } from '../../shared/publish/pdf/write-pdf.ts';
+import { CommandError } from './command-error.ts';
 
 const require = createRequire(import.meta.url);
 
@@ -21,7 +23,7 @@ const typesetter: Typesetter = {
   readFont: (path) => readFile(require.resolve(`@fontsource/${path}`)),
   compile: async (source, files, fonts) => {
     const { NodeCompiler } = await import('@myriaddreamin/typst-ts-node-compiler').catch(() => {
-      throw new ExportError(
+      throw new CommandError(
         `The PDF typesetter is not installed for ${process.platform}-${process.arch}. Install Quorum with its optional dependencies.`,
       );
     });
@@ -38,7 +40,7 @@ const typesetter: Typesetter = {
     compiler.evictCache(0);
     if (!document)
       throw new ExportError(
-        `The PDF could not be typeset: ${compiled.takeError()?.shortDiagnostics[0]?.message}`,
+        message('publish.error.pdf', { detail: String(compiled.takeError()?.shortDiagnostics[0]?.message) }),
       );
     return compiler.pdf(document);
   },

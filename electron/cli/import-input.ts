@@ -4,14 +4,13 @@ import { importFile } from '../../shared/import/import-file.ts';
 import type { ImportProblem } from '../../shared/import/import-problem.ts';
 import type { OpenedFile } from '../../shared/import/open-file.ts';
 import type { ImportOptions } from '../../shared/import/recognise/read-record.ts';
-import type { Finding } from '../../shared/import/report/fidelity-report.ts';
 
 /** The one meeting that `convert` works on: the newest in the file, or the one on `options.date`. */
 export async function importInput(
   name: string,
   bytes: Uint8Array,
   options: ImportOptions,
-): Promise<Result<OpenedFile, Pick<ImportProblem, 'message'>>> {
+): Promise<Result<OpenedFile & { readonly notice?: string }, Pick<ImportProblem, 'message'>>> {
   const documents = unpackDocuments({ name, bytes });
   if (!documents.ok) return documents;
   const [document, ...more] = documents.value;
@@ -32,7 +31,6 @@ export async function importInput(
       .join(', ') + (all.length > 10 ? ', ...' : '');
   if (!chosen) return fail({ message: `No meeting in this file is on ${date}. It has: ${dates}` });
   if (date || earlier.length === 0) return ok({ ...newest, ...chosen });
-  const message = `This file has ${all.length} meetings (${dates}). The newest was converted; choose another with --date.`;
-  const notice: Finding = { kind: 'date', line: null, text: '', message };
-  return ok({ ...newest, report: { ...newest.report, findings: [notice, ...newest.report.findings] } });
+  const notice = `This file has ${all.length} meetings (${dates}). The newest was converted; choose another with --date.\n`;
+  return ok({ ...newest, notice });
 }

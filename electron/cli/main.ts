@@ -76,9 +76,7 @@ try {
   process.exitCode = await run();
 } catch (error) {
   const reason = error instanceof Error ? error.message : String(error);
-  process.stderr.write(
-    `quorum: something went wrong that should not: ${terminalLine(reason.split('\n')[0] ?? '')}\n`,
-  );
+  process.stderr.write(`quorum: unexpected error: ${terminalLine(reason.split('\n')[0] ?? '')}\n`);
   if (process.env.QUORUM_DEBUG && error instanceof Error) process.stderr.write(`${error.stack}\n`);
   process.exitCode = FAULT;
 }

@@ -16,6 +16,7 @@ import { withoutAccess } from '../../shared/publish/without-access.ts';
 import { countConfidential } from '../../shared/publish/without-confidential.ts';
 import { writeBundle } from '../../shared/publish/write-bundle.ts';
 import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
+import { CommandError } from './command-error.ts';
 import { createExportHost } from './export-host.ts';
 import { readInput } from './files.ts';
 import type { OutputArguments } from './output-arguments.ts';
@@ -57,7 +58,7 @@ export async function renderOutput(
     for (const message of describeWarnings(warnings)) warn(message);
     return ok(bytes);
   } catch (error) {
-    if (error instanceof ExportError) return fail(error.message);
+    if (error instanceof ExportError || error instanceof CommandError) return fail(error.message);
     throw error;
   }
 }
@@ -88,7 +89,7 @@ async function publishOptions(
   const usual = defaultPublishOptions(command.what, now);
   const beyond = days?.find((number) => number > record.days.length);
   if (beyond !== undefined)
-    throw new ExportError(`--days: there is no day ${beyond}; the meeting has ${record.days.length}.`);
+    throw new CommandError(`--days: there is no day ${beyond}; the meeting has ${record.days.length}.`);
   return {
     ...usual,
     ...{ paper, preparation, footer, confidential, approval, embed, recurring },
@@ -105,17 +106,17 @@ function findPerson({ people }: MeetingRecord, query: string): PersonId {
   const exact = people.filter(({ name }) => name.toLowerCase() === wanted);
   const [found, other] =
     exact.length > 0 ? exact : people.filter(({ name }) => ` ${name.toLowerCase()}`.includes(` ${wanted}`));
-  if (!found) throw new ExportError(`--person: nobody in the meeting is called '${query}'.`);
-  if (other) throw new ExportError(`--person: '${query}' could be ${found.name} or ${other.name}.`);
+  if (!found) throw new CommandError(`--person: nobody in the meeting is called '${query}'.`);
+  if (other) throw new CommandError(`--person: '${query}' could be ${found.name} or ${other.name}.`);
   return found.id;
 }
 
 async function readLogo(path: string): Promise<string> {
   const file = await readInput(path);
-  if (!file.ok) throw new ExportError(`--logo: ${file.error}`);
+  if (!file.ok) throw new CommandError(`--logo: ${file.error}`);
   const picture = file.value.length <= MAX_LOGO && readPicture(file.value);
   if (!picture)
-    throw new ExportError(
+    throw new CommandError(
       `--logo: ${path} must be a PNG, JPEG, GIF or WebP picture of at most ${MAX_LOGO / 1e6} MB.`,
     );
   return dataAddress(`image/${picture.type}`, picture.bytes);

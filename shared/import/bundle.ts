@@ -8,7 +8,8 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { type BundleHistory, HISTORY_ENTRY, historyEntry } from '../domain/files/bundle-history.ts';
 import type { MeetingId } from '../domain/ids.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
-import type { ImportProblem } from './import-problem.ts';
+import { message } from '../i18n/message.ts';
+import { type ImportProblem, importProblem } from './import-problem.ts';
 import { readMeetingJson } from './meeting-json.ts';
 
 export interface Bundle {
@@ -29,8 +30,8 @@ export function readBundle(bytes: Uint8Array): Result<Bundle, ImportProblem> {
   if (!entries.ok) return entries;
   const json = entries.value[MEETING];
   if (json === undefined) {
-    const message = 'This archive holds no meeting. Open a .quorum file that Quorum saved.';
-    return fail({ code: 'no-meeting', message });
+    const reason = message('import.error.bundleEmpty');
+    return fail(importProblem('no-meeting', reason));
   }
   const record = readMeetingJson(strFromU8(json));
   if (!record.ok) return record;
@@ -39,7 +40,7 @@ export function readBundle(bytes: Uint8Array): Result<Bundle, ImportProblem> {
     const content = hash === null ? undefined : entries.value[`attachments/${hash}`];
     if (hash === null || content === undefined || attachments.has(hash)) continue;
     if (bytesToHex(sha256(content)) !== hash) {
-      return damaged(`the file “${name}” is not the one that was saved`);
+      return fail(importProblem('damaged', message('import.error.attachmentDamaged', { name })));
     }
     attachments.set(hash, content);
   }
@@ -88,13 +89,8 @@ function unpack(bytes: Uint8Array): Result<Record<string, Uint8Array>, ImportPro
     if (!tooLarge) return ok(entries);
   } catch {
     // fflate's errors are about offsets in the archive; to the user all of them mean the same.
-    return damaged('the archive cannot be unpacked. It may not have been saved or sent completely');
+    return fail(importProblem('damaged', message('import.error.bundleDamaged')));
   }
-  const message = 'This file would unpack to more than a meeting with its files can be. It was not opened.';
-  return fail({ code: 'too-large', message });
-}
-
-function damaged(problem: string): Result<never, ImportProblem> {
-  const message = `This file is damaged: ${problem}. Get a fresh copy of it and open that.`;
-  return fail({ code: 'damaged', message });
+  const reason = message('import.error.bundleTooLarge');
+  return fail(importProblem('too-large', reason));
 }

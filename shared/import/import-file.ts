@@ -3,10 +3,11 @@
 
 import { strFromU8 } from 'fflate';
 import { fail, ok, type Result } from '../base/result.ts';
+import { message } from '../i18n/message.ts';
 import { zipDirectory } from './formats/unzip.ts';
 import { type ImportFormat, importAdvice, importFormatOf } from './import-formats.ts';
 import { importPages } from './import-page.ts';
-import { type ImportProblem, Refusal, TOO_COMPLEX } from './import-problem.ts';
+import { type ImportProblem, importProblem, Refusal, TOO_COMPLEX } from './import-problem.ts';
 import { isZip, MAX_PAGE_BYTES, type OpenedFile, openFile, tooLarge } from './open-file.ts';
 import type { ImportOptions } from './recognise/read-record.ts';
 import { isTooComplex } from './tree/html-tree.ts';
@@ -14,22 +15,21 @@ import type { Page } from './tree/page.ts';
 
 interface Reader {
   readonly maxBytes: number;
-  /** Completes "It cannot be read as ...". */
-  readonly noun: string;
+  readonly format: ImportFormat;
   readonly load: () => Promise<{ readPages(bytes: Uint8Array, options: ImportOptions): Promise<Page[]> }>;
 }
 
 const MB = 1024 * 1024;
 
 const READERS = {
-  word: { maxBytes: 100 * MB, noun: 'a Word document', load: () => import('./formats/word.ts') },
-  excel: { maxBytes: 100 * MB, noun: 'an Excel workbook', load: () => import('./formats/excel.ts') },
+  word: { maxBytes: 100 * MB, format: 'word', load: () => import('./formats/word.ts') },
+  excel: { maxBytes: 100 * MB, format: 'excel', load: () => import('./formats/excel.ts') },
   calendar: {
     maxBytes: MAX_PAGE_BYTES,
-    noun: 'a calendar file',
+    format: 'calendar',
     load: () => import('./formats/calendar.ts'),
   },
-  mhtml: { maxBytes: MAX_PAGE_BYTES, noun: 'an exported web page', load: () => import('./formats/mhtml.ts') },
+  mhtml: { maxBytes: MAX_PAGE_BYTES, format: 'mhtml', load: () => import('./formats/mhtml.ts') },
 } satisfies Partial<Record<ImportFormat, Reader>>;
 
 export async function importFile(
@@ -48,13 +48,10 @@ export async function importFile(
   try {
     pages = await readPages(bytes, options);
   } catch (error) {
-    if (error instanceof Refusal) return fail({ code: error.code, message: error.message });
+    if (error instanceof Refusal) return fail(importProblem(error.code, error.reason));
     if (isTooComplex(error)) return fail(TOO_COMPLEX);
     // The libraries' own messages are about offsets and tags.
-    return fail({
-      code: 'damaged',
-      message: `This file is damaged: it cannot be read as ${reader.noun}. Save or download it again.`,
-    });
+    return fail(importProblem('damaged', message('import.error.damaged', { format: reader.format })));
   }
   const imported = importPages(pages, name, options);
   return imported.ok ? ok({ ...imported.value, kind: 'page', attachments: new Map() }) : imported;
@@ -62,22 +59,14 @@ export async function importFile(
 
 function refusalOf(name: string, head: string): ImportProblem | null {
   const advice = importAdvice(head.startsWith('{\\rtf') ? '.rtf' : name);
-  if (advice !== null) return { code: 'unsupported', message: advice };
+  if (advice !== null) return importProblem('unsupported', advice);
   // Office keeps both its old formats and its encrypted new ones in a compound file.
   const isCompound = head.startsWith('\xd0\xcf\x11\xe0');
   const isLockedZip = head.startsWith('PK\x03\x04') && (head.charCodeAt(6) & 1) === 1;
   if (isLockedZip || (isCompound && /x$/i.test(name))) {
-    return {
-      code: 'encrypted',
-      message: 'This file is protected by a password. Save a copy without one and import that.',
-    };
+    return importProblem('encrypted', message('import.error.password'));
   }
-  return isCompound
-    ? {
-        code: 'unsupported',
-        message: 'This file is in an old Office format. Save it as .docx or .xlsx and import that.',
-      }
-    : null;
+  return isCompound ? importProblem('unsupported', message('import.error.oldOffice')) : null;
 }
 
 function readerOf(name: string, bytes: Uint8Array, head: string): Reader | null {

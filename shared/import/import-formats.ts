@@ -1,17 +1,19 @@
 // The one table of what can be imported. File dialogs, drag and drop, paste and the command line all derive from it.
 
+import type { Message, MessageKey } from '../i18n/message.ts';
+
 export const IMPORT_FORMATS = {
-  word: { label: 'Word', extensions: ['docx'] },
-  excel: { label: 'Excel', extensions: ['xlsx'] },
-  csv: { label: 'CSV', extensions: ['csv', 'tsv'] },
-  calendar: { label: 'calendar invitations', extensions: ['ics'] },
-  markdown: { label: 'Markdown', extensions: ['md', 'markdown'] },
-  text: { label: 'plain text', extensions: ['txt'] },
-  html: { label: 'web pages', extensions: ['html', 'htm', 'xhtml', 'xml'] },
-  mhtml: { label: 'Confluence exports', extensions: ['doc', 'mht', 'mhtml'] },
-  zip: { label: 'zip archives', extensions: ['zip'] },
-  quorum: { label: 'files saved by Quorum', extensions: ['quorum', 'json', 'pdf'] },
-} as const satisfies Record<string, { label: string; extensions: readonly string[] }>;
+  word: { extensions: ['docx'] },
+  excel: { extensions: ['xlsx'] },
+  csv: { extensions: ['csv', 'tsv'] },
+  calendar: { extensions: ['ics'] },
+  markdown: { extensions: ['md', 'markdown'] },
+  text: { extensions: ['txt'] },
+  html: { extensions: ['html', 'htm', 'xhtml', 'xml'] },
+  mhtml: { extensions: ['doc', 'mht', 'mhtml'] },
+  zip: { extensions: ['zip'] },
+  quorum: { extensions: ['quorum', 'json', 'pdf'] },
+} as const satisfies Record<string, { extensions: readonly string[] }>;
 
 export type ImportFormat = keyof typeof IMPORT_FORMATS;
 
@@ -24,13 +26,10 @@ const BY_EXTENSION = new Map<string, ImportFormat>(
 /** Without the dot. */
 export const IMPORT_EXTENSIONS: readonly string[] = [...BY_EXTENSION.keys()];
 
-const ADVICE: readonly (readonly [RegExp, string])[] = [
-  [/\.(?:odt|rtf|pages)$/i, 'This kind of document cannot be read. Save it as .docx and import that.'],
-  [
-    /\.(?:xls|ods|numbers)$/i,
-    'This kind of spreadsheet cannot be read. Save it as .xlsx or .csv and import that.',
-  ],
-  [/\.(?:vtt|srt)$/i, 'This is a transcript. Open its meeting and add it to the files there.'],
+const ADVICE: readonly (readonly [RegExp, MessageKey])[] = [
+  [/\.(?:odt|rtf|pages)$/i, 'import.error.documentFormat'],
+  [/\.(?:xls|ods|numbers)$/i, 'import.error.sheetFormat'],
+  [/\.(?:vtt|srt)$/i, 'import.error.transcript'],
 ];
 
 export function importFormatOf(name: string): ImportFormat | null {
@@ -38,6 +37,7 @@ export function importFormatOf(name: string): ImportFormat | null {
 }
 
 /** What to do with a well-known kind of file that cannot be imported; `null` for any other. */
-export function importAdvice(name: string): string | null {
-  return ADVICE.find(([pattern]) => pattern.test(name))?.[1] ?? null;
+export function importAdvice(name: string): Message | null {
+  const key = ADVICE.find(([pattern]) => pattern.test(name))?.[1];
+  return key ? { key } : null;
 }

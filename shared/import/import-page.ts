@@ -3,6 +3,7 @@
 
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
+import { message } from '../i18n/message.ts';
 import { readHtmlPage } from './formats/html-page.ts';
 import { readMarkdownPage } from './formats/markdown-page.ts';
 import {
@@ -12,7 +13,7 @@ import {
 } from './formats/quorum/meeting-markdown.ts';
 import { readCsvPage } from './formats/sheet-page.ts';
 import { importFormatOf } from './import-formats.ts';
-import { type ImportProblem, NO_MEETING, TOO_COMPLEX } from './import-problem.ts';
+import { type ImportProblem, importProblem, NO_MEETING, TOO_COMPLEX } from './import-problem.ts';
 import { findAgendaText, textOfPage } from './recognise/agenda/agenda-text.ts';
 import { dateResolver } from './recognise/dates/date-order.ts';
 import { findTitle } from './recognise/outline/find-title.ts';
@@ -90,7 +91,7 @@ function withinLimits(read: () => Imported): Imported {
 
 function readMeetings(written: Page, name: string, options: ImportOptions): ImportedMeeting[] {
   const report = draftReport();
-  for (const { kind, line, text, message } of written.findings ?? []) report.find(kind, line, text, message);
+  for (const { kind, line, text, reason } of written.findings ?? []) report.find(kind, line, text, reason);
   const page = isMeetbotPage(written) ? cleanMeetbotPage(written, report) : written;
   const resolve = dateResolver(page, name, options.dateOrder, report);
   const outlined = inferHeadings(page);
@@ -124,8 +125,8 @@ function place(
 /** A page that Quorum wrote itself. */
 function readOwn(source: PageSource, version: number, options: ImportOptions): Imported {
   if (version > MEETING_MARKDOWN_VERSION) {
-    const message = `This page was written by a newer Quorum (form ${version}). Update Quorum, then open it again.`;
-    return fail({ code: 'newer-version', message });
+    const reason = message('import.error.newerVersion', { version, supported: MEETING_MARKDOWN_VERSION });
+    return fail(importProblem('newer-version', reason));
   }
   const report = draftReport();
   return ok(finish(readMeetingMarkdown(source.text, report, options), source.name, report));

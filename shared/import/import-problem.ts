@@ -1,3 +1,5 @@
+import { inEnglish, type Message, message, UserError } from '../i18n/message.ts';
+
 export type ImportProblemCode =
   | 'empty'
   | 'binary'
@@ -9,30 +11,29 @@ export type ImportProblemCode =
   | 'unsupported'
   | 'damaged';
 
-/** Why nothing was imported. `message` is one or two sentences for the user: what is wrong and what to do next. */
+/** Why nothing was imported. */
 export interface ImportProblem {
   readonly code: ImportProblemCode;
+  /** What is wrong and what to do next. */
+  readonly reason: Message;
+  /** `reason` in English. */
   readonly message: string;
 }
 
-export const TOO_COMPLEX: ImportProblem = {
-  code: 'too-complex',
-  message:
-    'This file is far longer, or nested far deeper, than the notes of a meeting. Copy only the agenda and the minutes into a new file and import that.',
-};
+export function importProblem(code: ImportProblemCode, reason: Message): ImportProblem {
+  return { code, reason, message: inEnglish(reason) };
+}
 
-export const NO_MEETING: ImportProblem = {
-  code: 'no-meeting',
-  message:
-    'This file has no text to import. If it is a scan or a picture, import the document that it was made from.',
-};
+export const TOO_COMPLEX: ImportProblem = importProblem('too-complex', message('import.error.tooComplex'));
+
+export const NO_MEETING: ImportProblem = importProblem('no-meeting', message('import.error.noText'));
 
 /** Thrown by a format reader that knows why it cannot go on. */
-export class Refusal extends Error implements ImportProblem {
+export class Refusal extends UserError implements ImportProblem {
   readonly code: ImportProblemCode;
 
-  constructor(code: ImportProblemCode, message: string) {
-    super(message);
+  constructor(code: ImportProblemCode, reason: Message) {
+    super(reason);
     this.code = code;
   }
 }

@@ -4,9 +4,10 @@
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
+import { message } from '../i18n/message.ts';
 import { meetingSchema } from './formats/quorum/meeting-schema.ts';
 import { withoutDangling } from './formats/quorum/without-dangling.ts';
-import type { ImportProblem } from './import-problem.ts';
+import { type ImportProblem, importProblem } from './import-problem.ts';
 
 /** Opens the block of data in a web page that Quorum wrote. */
 export const MEETING_IN_PAGE = '<script type="application/json" id="quorum-meeting">';
@@ -19,22 +20,21 @@ export function readMeetingJson(text: string): Result<MeetingRecord, ImportProbl
   if (!parsed.ok) return parsed;
   const file = parsed.value;
   if (typeof file !== 'object' || file === null || !('format' in file) || file.format !== FORMAT) {
-    const message =
-      'This JSON file does not hold a meeting of Quorum. Open one that Quorum saved, or save the page as HTML or Markdown and open that.';
-    return fail({ code: 'no-meeting', message });
+    const reason = message('import.error.notMeetingJson');
+    return fail(importProblem('no-meeting', reason));
   }
   const version = 'version' in file ? file.version : undefined;
   if (typeof version !== 'number' || !Number.isInteger(version) || version < 1)
     return damaged('version', 'is missing');
   if (version > VERSION) {
-    const message = `This meeting was saved by a newer Quorum (form ${version}; this one reads up to ${VERSION}). Update Quorum, then open it again.`;
-    return fail({ code: 'newer-version', message });
+    const reason = message('import.error.newerVersion', { version, supported: VERSION });
+    return fail(importProblem('newer-version', reason));
   }
   const checked = v.safeParse(meetingSchema, file, { abortEarly: true });
   // The schema is the types field by field; brands exist for the compiler only.
   if (checked.success) return ok(withoutDangling(checked.output as unknown as MeetingRecord));
   const [issue] = checked.issues;
-  return damaged(v.getDotPath(issue) ?? '', issue.message);
+  return damaged(v.getDotPath(issue) ?? '$', issue.message);
 }
 
 function parseJson(text: string): Result<unknown, ImportProblem> {
@@ -42,12 +42,14 @@ function parseJson(text: string): Result<unknown, ImportProblem> {
     return ok(JSON.parse(text));
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    return damaged('', `it is no complete JSON (${error.message.slice(0, 120)})`);
+    return fail(
+      importProblem('damaged', message('import.error.invalidJson', { detail: error.message.slice(0, 120) })),
+    );
   }
 }
 
-function damaged(path: string, problem: string): Result<never, ImportProblem> {
-  const where = path === '' ? '' : ` at ${path}`;
-  const message = `This file is damaged${where}: ${problem}. Open an earlier copy of it, or repair that place in a text editor.`;
-  return fail({ code: 'damaged', message });
+/** `detail` is a validator's diagnostic for whoever edits the JSON, and is not translated. */
+function damaged(path: string, detail: string): Result<never, ImportProblem> {
+  const reason = message('import.error.invalidField', { path, detail });
+  return fail(importProblem('damaged', reason));
 }

@@ -6,15 +6,16 @@ import { fail, ok, type Result } from '../base/result.ts';
 import type { BundleHistory } from '../domain/files/bundle-history.ts';
 import { readEmbeddedMeeting } from '../domain/files/embedded-meeting.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
+import { message } from '../i18n/message.ts';
 import { readBundle } from './bundle.ts';
 import { decodeText } from './formats/decode-text.ts';
 import { withPageImages } from './formats/quorum/page-images.ts';
 import { type ImportResult, importPage } from './import-page.ts';
-import type { ImportProblem } from './import-problem.ts';
+import { type ImportProblem, importProblem } from './import-problem.ts';
 import { MEETING_IN_PAGE, readMeetingJson } from './meeting-json.ts';
 import type { ImportOptions } from './recognise/read-record.ts';
 import { countRecord } from './report/count-record.ts';
-import type { Finding } from './report/fidelity-report.ts';
+import { createFinding, type Finding } from './report/fidelity-report.ts';
 
 export interface OpenedFile extends ImportResult {
   /** `page` was read with doubt and wants a look; the others are Quorum's own forms and exact. */
@@ -49,9 +50,8 @@ export function openFile(
   if (bytes.length > (isJson ? MAX_JSON_BYTES : MAX_PAGE_BYTES))
     return fail(tooLarge(bytes.length, isJson ? MAX_JSON_BYTES : MAX_PAGE_BYTES));
   if (/\.quorum$/i.test(name) && bytes.length > 0) {
-    const message =
-      'This .quorum file is damaged: it does not begin like one. Get a fresh copy of it and open that.';
-    return fail({ code: 'damaged', message });
+    const reason = message('import.error.bundleDamaged');
+    return fail(importProblem('damaged', reason));
   }
   const decoded = decodeText(bytes);
   if (!decoded.ok) return decoded;
@@ -69,18 +69,12 @@ export function openFile(
   return ok({ ...page.value, kind: 'page', report: { ...report, findings }, attachments: NO_FILES });
 }
 
-const ENCODING: Finding = {
-  kind: 'encoding',
-  line: null,
-  text: '',
-  message: 'This file is not valid UTF-8, so its encoding was guessed. Check letters with accents.',
-};
+const ENCODING: Finding = createFinding('encoding', null, '', message('import.finding.encoding'));
 
 function openPdf(name: string, bytes: Uint8Array): Result<OpenedFile, ImportProblem> {
   const bundle = readEmbeddedMeeting(bytes);
-  const message =
-    'This PDF does not contain a Quorum meeting. Import the document that it was made from, or paste its text. A PDF from Quorum must be saved with "Can be reopened in Quorum" (--embed).';
-  return bundle ? openBundle(name, bundle) : fail({ code: 'no-meeting', message });
+  const reason = message('import.error.pdf');
+  return bundle ? openBundle(name, bundle) : fail(importProblem('no-meeting', reason));
 }
 
 function openBundle(name: string, bytes: Uint8Array): Result<OpenedFile, ImportProblem> {
@@ -125,8 +119,7 @@ function firstCharacter(bytes: Uint8Array): string {
 }
 
 export function tooLarge(length: number, limit: number): ImportProblem {
-  const mb = (count: number): string => `${Math.ceil(count / 1024 / 1024)} MB`;
-  const most = mb(limit);
-  const message = `This file has ${mb(length)}; at most ${most} can be opened. Save only the page of the meeting, without its pictures, and open that.`;
-  return { code: 'too-large', message };
+  const mb = (count: number): number => Math.ceil(count / 1024 / 1024);
+  const reason = message('import.error.tooLarge', { size: mb(length), limit: mb(limit) });
+  return importProblem('too-large', reason);
 }

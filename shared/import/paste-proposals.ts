@@ -4,6 +4,7 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import type { RecordProposal } from '../domain/meeting.ts';
 import { formatClock } from '../domain/plan/plan-times.ts';
+import { message } from '../i18n/message.ts';
 import { type LineContext, readItem } from './paste/paste-lines.ts';
 import type { TextLine } from './paste/paste-rows.ts';
 import { type Pasted, type PasteOptions, type PasteProblem, readPasted } from './paste/paste-text.ts';
@@ -55,17 +56,12 @@ function readLines(lines: readonly TextLine[], context: LineContext): readonly I
     const last = drafts.at(-1);
     if (last && isInner) last.notes.push(paragraphNode([textNode(text)], line));
     else if (!/[\p{L}\p{N}]/u.test(text))
-      report.find('leftover', line, text, 'There are no words in this line. It was left out.');
+      report.find('leftover', line, text, message('import.finding.noWords'));
     else if (zoneOf(text) === 'proposals') report.read(line, text, 'section');
     else {
       const draft = readItem(text, line, context);
       if (draft.start !== null)
-        report.find(
-          'leftover',
-          line,
-          formatClock(draft.start),
-          'A proposal has no start yet. It was left out.',
-        );
+        report.find('leftover', line, formatClock(draft.start), message('import.finding.proposalStart'));
       drafts.push(draft);
     }
   }

@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { type Cue, MAX_TRANSCRIPT_BYTES, parseTranscript } from '../domain/files/transcript.ts';
+import { type Message, message } from '../i18n/message.ts';
 import { decodeText } from './formats/decode-text.ts';
 
 interface TranscriptFile {
@@ -7,15 +8,11 @@ interface TranscriptFile {
   arrayBuffer(): Promise<ArrayBuffer>;
 }
 
-/** The cues of a VTT or SRT file, or a sentence that says why there are none. */
-export async function readTranscript(file: TranscriptFile): Promise<Result<readonly Cue[], string>> {
+/** The cues of a VTT or SRT file, or why there are none. */
+export async function readTranscript(file: TranscriptFile): Promise<Result<readonly Cue[], Message>> {
   if (file.size > MAX_TRANSCRIPT_BYTES)
-    return fail(
-      `This transcript is larger than ${MAX_TRANSCRIPT_BYTES / 1024 / 1024} MB, so it cannot be shown or searched.`,
-    );
+    return fail(message('import.error.transcriptTooLarge', { limit: MAX_TRANSCRIPT_BYTES / 1024 / 1024 }));
   const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
   const cues = decoded.ok ? parseTranscript(decoded.value.text) : [];
-  return cues.length > 0
-    ? ok(cues)
-    : fail('This file has no timed text. Download the transcript again as VTT or SRT.');
+  return cues.length > 0 ? ok(cues) : fail(message('import.error.transcriptEmpty'));
 }

@@ -3,10 +3,8 @@
 import type { PublishWhat } from './publish-options.ts';
 
 export interface ExportFormat {
+  /** Stored with the version that an export saves. The interface's labels are in the `publish` catalog. */
   readonly name: string;
-  /** In a sentence: "Save web page". */
-  readonly noun: string;
-  readonly hint: string;
   readonly mediaType: string;
   /** The documents it can hold; the first is used where another is asked for. None: always the whole meeting, unredacted. */
   readonly holds: readonly PublishWhat[];
@@ -18,52 +16,38 @@ const DOCUMENTS = ['minutes', 'agenda', 'actions', 'decisions'] as const;
 export const EXPORT_FORMATS = {
   pdf: {
     name: 'PDF',
-    noun: 'PDF',
-    hint: 'to read, print',
     mediaType: 'application/pdf',
     holds: [...DOCUMENTS, 'pack'],
   },
   docx: {
     name: 'Word',
-    noun: 'Word document',
-    hint: 'to edit',
     mediaType: 'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
     holds: DOCUMENTS,
   },
-  html: { name: 'Web page', noun: 'web page', hint: 'one file', mediaType: 'text/html', holds: DOCUMENTS },
+  html: { name: 'Web page', mediaType: 'text/html', holds: DOCUMENTS },
   md: {
     name: 'Markdown',
-    noun: 'Markdown',
-    hint: 'for a wiki',
     mediaType: 'text/markdown',
     holds: DOCUMENTS,
   },
   eml: {
     name: 'E-mail',
-    noun: 'e-mail draft',
-    hint: 'with the PDF',
     mediaType: 'message/rfc822',
     holds: [...DOCUMENTS, 'pack'],
   },
   ics: {
     name: 'Calendar',
-    noun: 'calendar file',
-    hint: 'with agenda',
     mediaType: 'text/calendar',
     holds: ['agenda'],
   },
   csv: {
     name: 'CSV',
-    noun: 'CSV',
-    hint: 'attendance',
     mediaType: 'text/csv',
     holds: ['minutes', 'actions', 'decisions'],
   },
-  json: { name: 'JSON', noun: 'JSON', hint: 'for programs', mediaType: 'application/json', holds: [] },
+  json: { name: 'JSON', mediaType: 'application/json', holds: [] },
   quorum: {
     name: 'Quorum file',
-    noun: 'Quorum file',
-    hint: 'everything',
     mediaType: 'application/zip',
     holds: [],
   },

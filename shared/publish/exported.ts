@@ -1,5 +1,7 @@
 // What an export gives back.
 
+import { inEnglish, type Message, type MessageKey, message, UserError } from '../i18n/message.ts';
+
 export interface ExportWarning {
   readonly code: 'missing-glyph' | 'picture-left-out' | 'file-missing' | 'paper-unreadable';
   /** The character, or the name of the picture or file. */
@@ -12,23 +14,28 @@ export interface Exported {
 }
 
 /** An export that cannot be made, with a message for the user. */
-export class ExportError extends Error {}
+export class ExportError extends UserError {}
 
-const MESSAGES: Readonly<Record<ExportWarning['code'], string>> = {
-  'missing-glyph': 'No bundled font has these characters, so they are printed as □',
-  'picture-left-out': 'Pictures left out because they are missing, damaged or of an unsupported type',
-  'file-missing': 'Files left out because they are not on this computer',
-  'paper-unreadable': 'Not in the pack because they are damaged or password-protected',
+const MESSAGES: Readonly<Record<ExportWarning['code'], MessageKey>> = {
+  'missing-glyph': 'publish.warning.glyphs',
+  'picture-left-out': 'publish.warning.images',
+  'file-missing': 'publish.warning.files',
+  'paper-unreadable': 'publish.warning.pdfs',
 };
 const MAX_NAMED = 12;
 
 /** One sentence for each kind of warning. The app and the command line say the same. */
-export function describeWarnings(warnings: readonly ExportWarning[]): readonly string[] {
-  return Object.entries(MESSAGES).flatMap(([code, message]) => {
+export function describeWarnings(
+  warnings: readonly ExportWarning[],
+  format: (text: Message) => string = inEnglish,
+): readonly string[] {
+  return Object.entries(MESSAGES).flatMap(([code, key]) => {
     const subjects = [
       ...new Set(warnings.filter((each) => each.code === code).map(({ subject }) => subject)),
     ];
-    const more = subjects.length > MAX_NAMED ? ` and ${subjects.length - MAX_NAMED} more` : '';
-    return subjects.length === 0 ? [] : [`${message}: ${subjects.slice(0, MAX_NAMED).join(', ')}${more}.`];
+    const listed = subjects.slice(0, MAX_NAMED).join(', ');
+    const count = subjects.length - MAX_NAMED;
+    const names = count > 0 ? format(message('publish.warning.more', { names: listed, count })) : listed;
+    return subjects.length === 0 ? [] : [format(message(key, { names }))];
   });
 }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Instant } from '../../shared/domain/time.ts';
+import { ENGLISH } from '../../shared/i18n/message.ts';
 import { EXPORT_FORMATS, FORMAT_IDS, isRedacted } from '../../shared/publish/export-formats.ts';
 import { READ_EVERYTHING, secretsIn } from '../cli/redaction-table.ts';
 import { exported, exportedText, sample, samplePath } from '../shared/publish/export-samples.ts';
@@ -44,7 +45,7 @@ test.each(FORMAT_IDS)('%s holds no secret, or says that it holds all', async (id
   await format(EXPORT_FORMATS[id].name);
   if (id === 'pdf') await toggle('Can be reopened');
   if (id === 'ics') await toggle('Dial-in details');
-  const text = await READ_EVERYTHING[id](await downloaded(`Save ${EXPORT_FORMATS[id].noun}`));
+  const text = await READ_EVERYTHING[id](await downloaded(ENGLISH.format(`publish.save.${id}`)));
   expect(text).toContain('Mara Lind');
   if (isRedacted(id)) return expect(secretsIn(text)).toEqual([]);
   expect(text).toContain('ZZDECISION');

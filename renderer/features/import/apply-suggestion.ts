@@ -1,6 +1,7 @@
 // What a finding suggests, as a change of the record that is about to be imported. Pure.
 
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
 import { EMPTY_RICH_DOC } from '../../../shared/text/rich-text.ts';
 import { mergePeople } from './merge-people.ts';
@@ -22,15 +23,15 @@ export function suggestionOf(finding: Finding, record: MeetingRecord): Suggestio
     const to = record.people.find(({ name }) => name === suggestion);
     if (!from || !to || from === to) return null;
     return {
-      label: `The same as ${suggestion}`,
-      done: `Taken for ${suggestion}.`,
+      label: t('import.mergePerson', { name: suggestion }),
+      done: t('import.mergedPerson', { name: suggestion }),
       apply: (before) => mergePeople(before, from.id, to.id),
     };
   }
   if (kind === 'preparation' && (suggestion === 'minutes' || suggestion === 'preparation')) {
     return {
-      label: `Take it as ${suggestion}`,
-      done: `Taken as ${suggestion}.`,
+      label: t(`import.moveTo.${suggestion}`),
+      done: t(`import.movedTo.${suggestion}`),
       apply: (before) => moveText(before, text, suggestion),
     };
   }

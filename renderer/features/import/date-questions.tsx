@@ -4,12 +4,14 @@ import { CircleCheck, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DateField } from '../../ui/date-field.tsx';
 import { Select } from '../../ui/select.tsx';
+import { findingText } from './finding-text.ts';
 import styles from './import-view.module.css';
 import type { DateAnswers } from './use-reading.ts';
 
@@ -44,27 +46,24 @@ export function DateQuestion({
   const date = asking.answers.dates.get(source) ?? null;
   if (date === null && !findings.some(({ kind }) => kind === 'no-date')) return null;
   return (
-    <Question title="On which day is this meeting?" isAnswered={date !== null}>
-      <p className={styles.message}>The document gives no date.</p>
+    <Question title={t('import.askDate')} isAnswered={date !== null}>
+      <p className={styles.message}>{t('import.finding.noDate')}</p>
       <DateField
-        label="Date of the meeting"
+        label={t('import.meetingDate')}
         hideLabel
         value={date}
         onChange={(next) => answerDate(asking, source, next)}
       />
       <div>
         <Button size="sm" onPress={() => answerDate(asking, source, wallTime(now(), ownZone).date)}>
-          Today
+          {t('import.today')}
         </Button>
       </div>
     </Question>
   );
 }
 
-const ORDERS = [
-  { id: 'dmy', label: 'Day first' },
-  { id: 'mdy', label: 'Month first' },
-] as const;
+const ORDERS = ['dmy', 'mdy'] as const;
 
 export function DateOrderQuestion({
   asking: { answers, onAnswers },
@@ -76,17 +75,19 @@ export function DateOrderQuestion({
   const finding = findings.find(({ kind }) => kind === 'date-order');
   if (!finding && !answers.order) return null;
   return (
-    <Question title="Day first or month first?" isAnswered={!finding}>
+    <Question title={t('import.askOrder')} isAnswered={!finding}>
       {finding && (
         <p className={styles.message}>
-          “{finding.text}”. {finding.message}
+          {t('import.quoted', { text: finding.text })}
+          <br />
+          {findingText(finding)}
         </p>
       )}
       <Select
-        label="Date order"
+        label={t('import.dateOrder')}
         hideLabel
-        placeholder="Choose"
-        items={ORDERS}
+        placeholder={t('common.choose')}
+        items={ORDERS.map((id) => ({ id, label: t(`import.order.${id}`) }))}
         value={answers.order ?? null}
         onChange={(order) => onAnswers({ ...answers, order })}
       />

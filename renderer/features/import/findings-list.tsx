@@ -1,7 +1,10 @@
 import { CircleCheck } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { parseClock } from '../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
 import { Button } from '../../ui/button.tsx';
 import { suggestionOf } from './apply-suggestion.ts';
@@ -22,39 +25,37 @@ export interface FindingsListProps {
 
 export function FindingsList(props: FindingsListProps) {
   const { sorted, asksZone } = props;
-  const groups = sorted.groups.filter(({ title }) => !(asksZone && title === 'Time zone'));
-  const zoneFinding = sorted.groups.find(({ title }) => title === 'Time zone')?.findings[0];
+  const groups = sorted.groups.filter(({ id }) => !(asksZone && id === 'zone'));
+  const zoneFinding = sorted.groups.find(({ id }) => id === 'zone')?.findings[0];
   const count = groups.reduce((sum, group) => sum + group.findings.length, 0);
   return (
     <>
       <h2>
-        What needs a look{' '}
+        {t('import.needsReview')}{' '}
         <span>{count + props.questions + (asksZone && props.record.meta.timeZone === null ? 1 : 0)}</span>
       </h2>
       {props.children}
       {asksZone && (
         <ZoneQuestion finding={zoneFinding} zone={props.record.meta.timeZone} onZone={props.onZone} />
       )}
-      {count > 0 && <p className={styles.how}>Fix these now or after import.</p>}
+      {count > 0 && <p className={styles.how}>{t('import.fixHint')}</p>}
       {count + props.questions === 0 && !asksZone && (
         <p className={styles.none}>
-          <CircleCheck /> Everything found its place.
+          <CircleCheck /> {t('import.noIssues')}
         </p>
       )}
       {groups.map((group) => (
-        <section key={group.title} className={styles.group}>
+        <section key={group.id} className={styles.group}>
           <h3>
-            {group.title} · {group.findings.length}
+            {t(`import.group.${group.id}`)} · {group.findings.length}
           </h3>
           <Findings findings={group.findings} {...props} />
         </section>
       ))}
       {sorted.leftOut.length > 0 && (
         <details className={styles.leftovers}>
-          <summary>Left out of the meeting · {sorted.leftOut.length}</summary>
-          <p className={styles.message}>
-            Tables of contents, buttons and the like. The original file still has them.
-          </p>
+          <summary>{t('import.skipped', { count: sorted.leftOut.length })}</summary>
+          <p className={styles.message}>{t('import.skippedHint')}</p>
           <Findings findings={sorted.leftOut} {...props} />
         </details>
       )}
@@ -84,11 +85,14 @@ function FindingLine(props: FindingsListProps & { readonly finding: Finding }) {
   // Reading the file again with a date undoes what was applied.
   const done = applied.finding === finding ? applied.done : '';
   const suggestion = suggestionOf(finding, record);
+  const time = finding.kind === 'time' ? parseClock(finding.suggestion ?? '') : null;
   return (
     <li className={styles.finding}>
-      <span className={styles.words}>{finding.text && `“${finding.text}”`}</span>
+      <span className={styles.words}>{finding.text && t('import.quoted', { text: finding.text })}</span>
       <span className={styles.end}>
-        {finding.line !== null && <span className={styles.line}>line {finding.line}</span>}
+        {finding.line !== null && (
+          <span className={styles.line}>{t('import.line', { line: finding.line })}</span>
+        )}
         {!done && suggestion && (
           <Button
             size="sm"
@@ -106,8 +110,8 @@ function FindingLine(props: FindingsListProps & { readonly finding: Finding }) {
           {done}
         </span>
       )}
-      {!suggestion && finding.suggestion !== undefined && !done && (
-        <span className={styles.message}>Perhaps {finding.suggestion}</span>
+      {time !== null && (
+        <span className={styles.message}>{t('import.didYouMean', { time: formatClock(time) })}</span>
       )}
     </li>
   );

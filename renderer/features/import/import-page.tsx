@@ -1,5 +1,6 @@
 import { ChevronLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Meter } from '../../ui/meter.tsx';
 import styles from './import-view.module.css';
@@ -14,10 +15,10 @@ export function ImportPage(props: {
   return (
     <div className={styles.page}>
       <header className={styles.bar}>
-        <a href={props.homeHref} className={styles.back} aria-label="Home">
+        <a href={props.homeHref} className={styles.back} aria-label={t('common.home')}>
           <ChevronLeft />
         </a>
-        <h1>Import</h1>
+        <h1>{t('import.title')}</h1>
         <span className={styles.file}>{props.name}</span>
         {props.action}
       </header>
@@ -38,13 +39,11 @@ export function Progress(props: {
         <p role="status">{props.text}</p>
         {props.total > 1 && (
           <>
-            <Meter label="Progress" value={props.done} max={props.total} />
-            <p>
-              {props.done} of {props.total}
-            </p>
+            <Meter label={t('import.progress')} value={props.done} max={props.total} />
+            <p>{t('common.partOf', { part: props.done, total: props.total })}</p>
           </>
         )}
-        <Button onPress={props.onCancel}>Cancel</Button>
+        <Button onPress={props.onCancel}>{t('common.cancel')}</Button>
       </div>
     </main>
   );

@@ -5,6 +5,7 @@ import { ArrowDownToLine } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import { isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
@@ -52,7 +53,7 @@ export function ImportReview(props: {
       props.onImported(await makeMeeting(services, { ...opened, record }, source));
     } catch (error) {
       setBusy(false);
-      setProblem(error instanceof Error ? error.message : String(error));
+      setProblem(errorText(error));
     }
   };
 
@@ -67,17 +68,17 @@ export function ImportReview(props: {
           isDisabled={busy || asking.isBusy || questions > 0 || duplicates === null}
           onPress={() => void importIt()}
         >
-          {busy ? 'Importing...' : duplicate ? 'Import a second copy' : 'Import this meeting'}
+          {busy ? t('import.importing') : duplicate ? t('import.importCopy') : t('import.importMeeting')}
         </Button>
       }
     >
       <div className={styles.review}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls and holds nothing else to focus */}
-        <main className={styles.understood} aria-label="What was understood" tabIndex={0}>
+        <main className={styles.understood} aria-label={t('import.preview')} tabIndex={0}>
           <div className={styles.column}>
             {problem && (
               <Strip tone="over" boxed role="status">
-                <strong>Nothing was imported.</strong> {problem}
+                <strong>{t('import.nothingImported')}</strong> {problem}
               </Strip>
             )}
             {duplicate && (
@@ -88,24 +89,26 @@ export function ImportReview(props: {
                 className={styles.notice}
                 actions={
                   <Button size="sm" onPress={() => props.onImported(duplicate)}>
-                    Open it
+                    {t('import.openExisting')}
                   </Button>
                 }
               >
-                This meeting is already in your library.
+                {t('import.alreadyHave')}
               </Strip>
             )}
-            <h2>{record.meta.title || 'Untitled meeting'}</h2>
+            <h2>{record.meta.title || t('common.untitledMeeting')}</h2>
             <p className={styles.kept}>
               {counts.join(', ')}.{' '}
-              {questions > 0 ? 'Confirm the date to continue.' : lines > 0 && needLook(lines)}{' '}
-              {opened.kind === 'page' && 'The original file is kept with the meeting.'}
+              {questions > 0
+                ? t('import.confirmDate')
+                : lines > 0 && t('import.linesToReview', { count: lines })}{' '}
+              {opened.kind === 'page' && t('import.originalKept')}
             </p>
             <People record={record} />
             <RecordOutline record={record} isDated={questions === 0} />
           </div>
         </main>
-        <aside className={styles.findings} aria-label="What needs a look">
+        <aside className={styles.findings} aria-label={t('import.needsReview')}>
           <FindingsList
             sorted={sorted}
             record={record}
@@ -124,9 +127,9 @@ export function ImportReview(props: {
 }
 
 const LISTS = [
-  ['Attendees', 'attendee'],
-  ['Guests', 'guest'],
-  ['Absent', 'absent'],
+  ['import.attendees', 'attendee'],
+  ['import.guests', 'guest'],
+  ['import.absent', 'absent'],
 ] as const;
 
 function People({ record }: { readonly record: MeetingRecord }) {
@@ -135,13 +138,9 @@ function People({ record }: { readonly record: MeetingRecord }) {
     return (
       names.length > 0 && (
         <p key={kind} className={styles.kept}>
-          <strong>{label}:</strong> {names.join(', ')}
+          <strong>{t(label)}</strong> {names.join(', ')}
         </p>
       )
     );
   });
-}
-
-function needLook(lines: number): string {
-  return lines === 1 ? '1 line needs a look.' : `${lines} lines need a look.`;
 }

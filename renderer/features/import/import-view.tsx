@@ -3,7 +3,8 @@
 import { FolderOpen } from 'lucide-react';
 import { useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { IMPORT_FORMATS } from '../../../shared/import/import-formats.ts';
+import { formatList, t, translate } from '../../../shared/i18n/translate.ts';
+import { IMPORT_FORMATS, type ImportFormat } from '../../../shared/import/import-formats.ts';
 import type { ImportProblem } from '../../../shared/import/import-problem.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { Button } from '../../ui/button.tsx';
@@ -43,11 +44,11 @@ function Steps(props: ImportViewProps & { readonly source: OpenedFile }) {
   const { files, isBusy, done, total } = useReading(source, answers);
   const [first] = files ?? [];
   if (!files || !first) {
-    const name = total > 1 ? `${total} files` : source.name;
+    const name = total > 1 ? t('import.fileCount', { count: total }) : source.name;
     return (
       <ImportPage homeHref={homeHref} name={name}>
         <Progress
-          text={`Reading ${name}...`}
+          text={t('import.reading', { name })}
           done={done}
           total={total}
           onCancel={() => location.assign(homeHref)}
@@ -74,7 +75,7 @@ function Steps(props: ImportViewProps & { readonly source: OpenedFile }) {
   );
 }
 
-const FORMATS = new Intl.ListFormat('en-GB').format(Object.values(IMPORT_FORMATS).map(({ label }) => label));
+const FORMATS = Object.keys(IMPORT_FORMATS) as readonly ImportFormat[];
 
 function Start(props: {
   readonly problem: ImportProblem | null;
@@ -89,16 +90,13 @@ function Start(props: {
         <div className={styles.dropArea}>
           {problem && (
             <Strip tone="warn" boxed role="status" className={styles.problem}>
-              <strong>Nothing was imported from {props.name}.</strong> {problem.message}
+              <strong>{t('import.failed', { name: props.name })}</strong> {translate(problem.reason)}
             </Strip>
           )}
-          <h2>Import agendas and minutes</h2>
-          <p>
-            Quorum reads {FORMATS}. Drop files or a folder on this window, paste text, or choose files. You
-            can review everything before it is imported.
-          </p>
+          <h2>{t('import.heading')}</h2>
+          <p>{t('import.intro', { formats: formatList(FORMATS.map((id) => t(`import.format.${id}`))) })}</p>
           <Button variant="primary" icon={<FolderOpen />} onPress={props.onChooseFile}>
-            Choose files...
+            {t('import.chooseFiles')}
           </Button>
         </div>
       </main>

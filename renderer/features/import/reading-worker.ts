@@ -1,9 +1,10 @@
 // Reads what is to be imported away from the page: a file may be hundreds of megabytes, each of them unpacked and hashed.
 
 import { fail, type Result } from '../../../shared/base/result.ts';
+import { message } from '../../../shared/i18n/message.ts';
 import { unpackDocuments } from '../../../shared/import/formats/zip-documents.ts';
 import { importFile } from '../../../shared/import/import-file.ts';
-import type { ImportProblem } from '../../../shared/import/import-problem.ts';
+import { type ImportProblem, importProblem } from '../../../shared/import/import-problem.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { ImportOptions } from '../../../shared/import/recognise/read-record.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
@@ -29,7 +30,7 @@ self.onmessage = async ({ data }: MessageEvent<ReadingJob>) => {
   // A reader that fails to load, or has a bug, must not cost the other files of an archive.
   const answer = await read(data).catch(
     (error: unknown): ReadingAnswer =>
-      fail({ code: 'unsupported', message: `Quorum could not read this file: ${error}` }),
+      fail(importProblem('unsupported', message('import.error.unexpected', { detail: String(error) }))),
   );
   const files = 'value' in answer ? [...answer.value.attachments.values()] : [];
   self.postMessage(answer, { transfer: files.map(({ buffer }) => buffer as ArrayBuffer) });

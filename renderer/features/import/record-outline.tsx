@@ -1,9 +1,11 @@
-import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
+import { formatClock, formatClockRange, formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { type DayPlan, planDay } from '../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
 import styles from './import-view.module.css';
@@ -35,7 +37,7 @@ export function RecordOutline({
       ))}
       {record.proposals.length > 0 && (
         <section className={styles.day}>
-          <h3>Proposals</h3>
+          <h3>{t('common.proposals')}</h3>
           <ul>
             {record.proposals.map((proposal) => (
               <li key={proposal.id} className={styles.item}>
@@ -65,16 +67,17 @@ function DayOutline(props: {
   return (
     <section className={styles.day}>
       <h3>
-        {props.isDated
-          ? `${formatDate(day.date, 'weekday')} ${day.date.slice(0, 4)}`
-          : 'Date to be confirmed'}
+        {props.isDated ? formatDate(day.date, 'shortWithYear') : t('import.dateUnconfirmed')}
         {day.title && `, ${day.title}`}
       </h3>
       {day.blocks.map((block) => (
         <div key={block.id}>
           {(block.title || block.moderators.length > 0) && (
             <div className={styles.block}>
-              {[block.title, block.moderators.length > 0 && `Moderator ${namesOf(block.moderators)}`]
+              {[
+                block.title,
+                block.moderators.length > 0 && t('import.moderator', { names: namesOf(block.moderators) }),
+              ]
                 .filter(Boolean)
                 .join(' · ')}
             </div>
@@ -119,18 +122,16 @@ function ItemLine(props: {
       )}
     >
       <time>
-        {typeof at?.start === 'number' ? formatClock(at.start) : ''}
-        {typeof at?.start === 'number' && typeof at.end === 'number' && at.end > at.start
-          ? `–${formatClock(at.end)}`
-          : ''}
+        {typeof at?.start === 'number' &&
+          (at.end !== null && at.end > at.start ? formatClockRange(at.start, at.end) : formatClock(at.start))}
       </time>
       <span>
-        <span className={styles.itemTitle}>{item.title}</span>
+        <span className={styles.itemTitle}>{shownTitle(item)}</span>
         {who && <span className={styles.who}> · {who}</span>}
       </span>
       <span className={styles.itemEnd}>
-        {item.cancelled !== null && <Chip>Cancelled</Chip>}
-        {actions > 0 && <Chip tone="accent">{actions === 1 ? '1 action' : `${actions} actions`}</Chip>}
+        {item.cancelled !== null && <Chip>{t('common.status.cancelled')}</Chip>}
+        {actions > 0 && <Chip tone="accent">{t('import.count.actions', { count: actions })}</Chip>}
       </span>
     </li>
   );

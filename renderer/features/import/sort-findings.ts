@@ -1,9 +1,10 @@
 // Puts what the import doubted into the groups a person works through. Pure.
 
 import { type Finding, type FindingKind, isLeftOut } from '../../../shared/import/report/fidelity-report.ts';
+import { findingText } from './finding-text.ts';
 
 export interface FindingGroup {
-  readonly title: string;
+  readonly id: 'zone' | 'times' | 'people' | 'notes' | 'formatting';
   readonly findings: readonly Finding[];
 }
 
@@ -13,19 +14,19 @@ export interface SortedFindings {
   readonly leftOut: readonly Finding[];
 }
 
-const GROUPS: readonly { readonly title: string; readonly kinds: readonly FindingKind[] }[] = [
-  { title: 'Time zone', kinds: ['time-zone'] },
-  { title: 'Dates and times', kinds: ['date', 'time', 'untimed', 'duration'] },
-  { title: 'People', kinds: ['person', 'look-alike', 'user-name'] },
-  { title: 'Actions and notes', kinds: ['action', 'preparation', 'proposal'] },
-  { title: 'Form of the page', kinds: ['unplaced', 'columns', 'link', 'image', 'encoding'] },
+const GROUPS: readonly { readonly id: FindingGroup['id']; readonly kinds: readonly FindingKind[] }[] = [
+  { id: 'zone', kinds: ['time-zone'] },
+  { id: 'times', kinds: ['date', 'time', 'untimed', 'duration'] },
+  { id: 'people', kinds: ['person', 'look-alike', 'user-name'] },
+  { id: 'notes', kinds: ['action', 'preparation', 'proposal'] },
+  { id: 'formatting', kinds: ['unplaced', 'columns', 'link', 'image', 'encoding'] },
 ];
 
 export function sortFindings(findings: readonly Finding[]): SortedFindings {
   const kept = findings.filter((finding) => !isLeftOut(finding));
   return {
-    groups: GROUPS.map(({ title, kinds }) => ({
-      title,
+    groups: GROUPS.map(({ id, kinds }) => ({
+      id,
       findings: kept.filter((finding) => kinds.includes(finding.kind)),
     })).filter((group) => group.findings.length > 0),
     leftOut: findings.filter(isLeftOut),
@@ -38,9 +39,10 @@ export function sameMessage(
 ): readonly { readonly message: string; readonly findings: readonly Finding[] }[] {
   const clusters = new Map<string, Finding[]>();
   for (const finding of findings) {
-    const cluster = clusters.get(finding.message);
+    const text = findingText(finding);
+    const cluster = clusters.get(text);
     if (cluster) cluster.push(finding);
-    else clusters.set(finding.message, [finding]);
+    else clusters.set(text, [finding]);
   }
   return [...clusters].map(([message, list]) => ({ message, findings: list }));
 }

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { DateOrder } from '../../../shared/import/recognise/dates/date-order.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import type { FileSelection } from '../../../shared/ipc/file-selection.ts';
@@ -36,7 +37,7 @@ export function useReading(source: FileSelection, answers: DateAnswers): Reading
     // Not a bad file: the error boundary shows it.
     worker.onerror = ({ message }) =>
       setRead(() => {
-        throw new Error(`${source.name} was not read: ${message || 'its worker did not start'}`);
+        throw new Error(message ? t('import.error.unexpected', { detail: message }) : t('common.notLoaded'));
       });
     const readOne = async (file: OpenedFile): Promise<ReadingAnswer> => {
       const options = { date: answers.dates.get(file), dateOrder: answers.order };

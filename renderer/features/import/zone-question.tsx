@@ -1,10 +1,12 @@
 import { CircleCheck, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ZoneBox } from '../../ui/zone-box.tsx';
+import { findingText } from './finding-text.ts';
 import styles from './import-view.module.css';
 
 /** Asks for the zone of the times. Nothing is chosen beforehand: a wrong zone is worse than none. */
@@ -20,14 +22,11 @@ export function ZoneQuestion(props: {
     <div className={styles.ask} data-answered={zone !== null}>
       <div className={styles.askHead}>
         {zone === null ? <TriangleAlert /> : <CircleCheck />}
-        <span>In which time zone are these times?</span>
+        <span>{t('import.askZone')}</span>
       </div>
-      <p className={styles.message}>
-        {finding ? finding.message : 'The page does not say.'}
-        {finding?.text && !finding.message.includes(finding.text) && ` It has “${finding.text}”.`}
-      </p>
+      <p className={styles.message}>{finding ? findingText(finding) : t('import.finding.noZone')}</p>
       <ZoneBox
-        label="Time zone of the meeting"
+        label={t('import.meetingZone')}
         hideLabel
         value={zone}
         at={now()}
@@ -37,12 +36,12 @@ export function ZoneQuestion(props: {
         }}
       />
       {later ? (
-        <p className={styles.message}>The times stay as written. Choose the zone in Plan when you know it.</p>
+        <p className={styles.message}>{t('import.zoneLaterHint')}</p>
       ) : (
         zone === null && (
           <div>
             <Button size="sm" onPress={() => setLater(true)}>
-              Decide later
+              {t('import.decideLater')}
             </Button>
           </div>
         )

@@ -1,6 +1,7 @@
 // What was chosen in Publish, as it is kept in this computer's settings, and the export options that follow from it.
 
 import * as v from 'valibot';
+import { REGION_OPTIONS } from '../../../shared/domain/calendar/region.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
@@ -38,7 +39,7 @@ const parts = v.object(
 
 /** Shared by the meetings of a series. Minutes and agendas have switches of their own. */
 const seriesSchema = v.object({
-  paper: v.exactOptional(v.picklist(['A4', 'Letter'])),
+  paper: v.exactOptional(v.picklist(REGION_OPTIONS.paper)),
   logo: text,
   footer: text,
   minutes: v.exactOptional(parts),

@@ -1,4 +1,5 @@
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { CompleteFormat } from '../../../shared/publish/export-formats.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { useServices } from '../../session/services.tsx';
@@ -18,20 +19,17 @@ export function CompleteFileNote(props: { readonly format: CompleteFormat; reado
   return (
     <div className={styles.meaning}>
       <p className={styles.whole}>
-        This file always holds the whole meeting, including{' '}
-        {countConfidential(props.record) > 0 && 'confidential items, '}
-        dial-in details and e-mail addresses.
-        {props.format === 'quorum' &&
-          ' It also holds attachments and deleted items, and merges when opened in Quorum.'}
+        {t('publish.completeFile', { confidential: countConfidential(props.record) > 0 })}{' '}
+        {props.format === 'quorum' && t('publish.completeBundle')}
       </p>
       {props.format === 'json' && (
         <Button
           size="sm"
           onPress={() =>
-            void saveSchema().catch((error: Error) => show({ text: error.message, tone: 'warn' }))
+            void saveSchema().catch((error: Error) => show({ text: errorText(error), tone: 'warn' }))
           }
         >
-          Get the JSON Schema
+          {t('publish.saveSchema')}
         </Button>
       )}
     </div>

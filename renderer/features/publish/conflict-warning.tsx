@@ -3,6 +3,7 @@ import { countConflicts } from '../../../shared/doc/conflicts.ts';
 import { itemsOf } from '../../../shared/doc/locate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Strip } from '../../ui/strip.tsx';
 
@@ -17,9 +18,9 @@ export function ConflictWarning(props: {
   if (items.length === 0) return null;
   return (
     <Strip tone="warn" boxed role="status">
-      Resolve conflicting edits before you publish:
+      {t('publish.conflicts')}
       {items.map(({ id, title }) => {
-        const name = title || 'Untitled item';
+        const name = title || t('common.untitledItem');
         return <div key={id}>{itemPath ? <a href={itemPath(id)}>{name}</a> : name}</div>;
       })}
     </Strip>

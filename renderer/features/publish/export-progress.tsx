@@ -1,3 +1,5 @@
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import styles from './publish-view.module.css';
@@ -5,12 +7,12 @@ import type { Saving } from './use-save.ts';
 import type { Stage } from './worker/messages.ts';
 
 /** In order. */
-const STAGES: Readonly<Record<Stage | 'start', string>> = {
-  start: 'Preparing...',
-  engine: 'Loading the PDF engine...',
-  fonts: 'Loading fonts...',
-  layout: 'Laying out pages...',
-  papers: 'Adding attachments...',
+const STAGES: Readonly<Record<Stage | 'start', MessageKey>> = {
+  start: 'publish.stage.start',
+  engine: 'publish.stage.engine',
+  fonts: 'publish.stage.fonts',
+  layout: 'publish.stage.layout',
+  papers: 'publish.stage.papers',
 };
 
 export function ExportProgress(props: { readonly stage: Stage | 'start'; readonly onCancel: () => void }) {
@@ -18,11 +20,11 @@ export function ExportProgress(props: { readonly stage: Stage | 'start'; readonl
   return (
     <div className={styles.progress}>
       <label>
-        {STAGES[props.stage]}
+        {t(STAGES[props.stage])}
         <progress max={steps.length + 1} value={steps.indexOf(props.stage) + 1} />
       </label>
       <Button size="sm" onPress={props.onCancel}>
-        Cancel
+        {t('common.cancel')}
       </Button>
     </div>
   );

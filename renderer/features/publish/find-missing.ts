@@ -4,6 +4,8 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters, itemNumbers } from '../../../shared/domain/registers/registers.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { PublishWhat } from '../../../shared/publish/publish-options.ts';
 import { isMinuted, plannable } from './record-items.ts';
 
@@ -19,22 +21,20 @@ export function findMissing(record: MeetingRecord, what: PublishWhat): readonly 
   const placesOf = (ids: readonly ItemId[]) =>
     ids.map((item) => ({
       item,
-      label: `${numbers.get(item) ?? ''} ${items.find(({ id }) => id === item)?.title ?? ''}`.trim(),
+      label:
+        `${numbers.get(item) ?? ''} ${items.find(({ id }) => id === item)?.title || t('common.untitledItem')}`.trim(),
     }));
-  const missing = (ids: readonly ItemId[], one: string, many: string): readonly Missing[] =>
-    ids.length === 0
-      ? []
-      : [{ text: ids.length === 1 ? one : `${ids.length} ${many}`, places: placesOf(ids) }];
+  const missing = (ids: readonly ItemId[], key: MessageKey): readonly Missing[] =>
+    ids.length === 0 ? [] : [{ text: t(key, { count: ids.length }), places: placesOf(ids) }];
 
   if (what === 'agenda') {
     const untimed = items.filter((item) => itemEstimate(item) === null).map(({ id }) => id);
     const alone = items.filter((item) => item.presenters.length === 0 && item.kind === 'topic');
     return [
-      ...missing(untimed, '1 item has no length', 'items have no length'),
+      ...missing(untimed, 'publish.missing.duration'),
       ...missing(
         alone.map(({ id }) => id),
-        '1 item has no presenter',
-        'items have no presenter',
+        'publish.missing.presenter',
       ),
     ];
   }
@@ -44,8 +44,8 @@ export function findMissing(record: MeetingRecord, what: PublishWhat): readonly 
   const undated = open.filter(({ action }) => action.attrs.due === null).map(({ item }) => item);
   const silent = items.filter((item) => !isMinuted(item)).map(({ id }) => id);
   return [
-    ...missing(silent, '1 item has no minutes', 'items have no minutes'),
-    ...missing(unowned, '1 action has no assignee', 'actions have no assignee'),
-    ...missing(undated, '1 action has no due date', 'actions have no due date'),
+    ...missing(silent, 'publish.missing.minutes'),
+    ...missing(unowned, 'publish.missing.assignee'),
+    ...missing(undated, 'publish.missing.due'),
   ];
 }

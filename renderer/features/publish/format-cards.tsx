@@ -1,6 +1,7 @@
 import { ToggleButton } from 'react-aria-components/ToggleButton';
 import { ToggleButtonGroup } from 'react-aria-components/ToggleButtonGroup';
-import { EXPORT_FORMATS, FORMAT_IDS, type FormatId } from '../../../shared/publish/export-formats.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { FORMAT_IDS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import styles from './publish-view.module.css';
 
 export function FormatCards(props: {
@@ -9,7 +10,7 @@ export function FormatCards(props: {
 }) {
   return (
     <ToggleButtonGroup
-      aria-label="Format"
+      aria-label={t('publish.formats')}
       selectionMode="single"
       disallowEmptySelection
       selectedKeys={[props.value]}
@@ -21,8 +22,8 @@ export function FormatCards(props: {
     >
       {FORMAT_IDS.map((id) => (
         <ToggleButton key={id} id={id} className={styles.format ?? ''}>
-          <b>{EXPORT_FORMATS[id].name}</b>
-          <span className={styles.hint}>{EXPORT_FORMATS[id].hint}</span>
+          <b>{t(`publish.format.${id}`)}</b>
+          <span className={styles.hint}>{t(`publish.formatHint.${id}`)}</span>
         </ToggleButton>
       ))}
     </ToggleButtonGroup>

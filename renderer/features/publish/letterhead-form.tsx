@@ -1,3 +1,4 @@
+import { t } from '../../../shared/i18n/translate.ts';
 import { MAX_FOOTER, MAX_LOGO, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
 import { Button } from '../../ui/button.tsx';
@@ -21,7 +22,7 @@ export function LetterheadForm(props: {
     if (logo) choose('series', { logo });
     else
       show({
-        text: `Choose a PNG, JPEG, GIF or WebP picture of at most ${MAX_LOGO / 1e6} MB.`,
+        text: t('publish.badLogo', { limit: MAX_LOGO / 1e6 }),
         tone: 'warn',
       });
   };
@@ -29,17 +30,21 @@ export function LetterheadForm(props: {
     <>
       <hr className={styles.rule} />
       <div className={styles.option}>
-        {options.logo ? <img className={styles.logo} src={options.logo} alt="Logo" /> : 'Logo'}
+        {options.logo ? (
+          <img className={styles.logo} src={options.logo} alt={t('publish.logo')} />
+        ) : (
+          t('publish.logo')
+        )}
         <Button size="sm" onPress={() => (options.logo ? choose('series', { logo: '' }) : void pickLogo())}>
-          {options.logo ? 'Remove logo' : 'Add logo...'}
+          {options.logo ? t('publish.removeLogo') : t('publish.addLogo')}
         </Button>
       </div>
       <TextField
-        label="Footer"
+        label={t('publish.footer')}
         value={options.footer ?? ''}
         maxLength={MAX_FOOTER}
         onChange={(footer) => choose('series', { footer })}
-        description={`Your choices are saved on this computer for ${series ? `the series ${series}` : 'this meeting'}.`}
+        description={series ? t('publish.savedForSeries', { series }) : t('publish.savedForMeeting')}
       />
     </>
   );

@@ -4,14 +4,18 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
-import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { stampWords } from '../../../shared/publish/build-printable.ts';
+import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
+import type { MeetingRecord, Publication } from '../../../shared/domain/meeting.ts';
+import type { TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { latestPublished, type Published, publicationOf } from '../../../shared/publish/published.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { publishedName } from '../../session/versions.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { rich } from '../../ui/rich-message.ts';
 import { Strip } from '../../ui/strip.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
@@ -34,23 +38,24 @@ export function MinutesState(props: {
       {published ? (
         <>
           <b>
-            {published.isAmended ? 'Changed since version' : 'Version'} {published.version}
+            {t(published.isAmended ? 'publish.changedSince' : 'publish.version', {
+              version: published.version,
+            })}
           </b>
-          <div className={styles.hint}>
-            Published{published.publication.by && ` by ${published.publication.by}`},{' '}
-            {stampWords(published.publication.at, record.meta.timeZone ?? ownZone)}
-          </div>
-          {published.isAmended && before && <a href={props.changesHref(before)}>What changed</a>}
+          <div className={styles.hint}>{byline(published.publication, record.meta.timeZone ?? ownZone)}</div>
+          {published.isAmended && before && (
+            <a href={props.changesHref(before)}>{t('publish.whatChanged')}</a>
+          )}
         </>
       ) : (
         <>
-          <b>Draft minutes</b>
-          <div className={styles.hint}>Copies say so until they are published.</div>
+          <b>{t('publish.draft')}</b>
+          <div className={styles.hint}>{t('publish.draftHint')}</div>
         </>
       )}
       {!readOnly && (published === null || published.isAmended) && (
         <Button size="sm" onPress={() => setAsks(true)}>
-          Publish version {next}...
+          {t('publish.publishVersion', { version: next })}
         </Button>
       )}
       {asks && <PublishDialog record={record} version={next} onClose={() => setAsks(false)} />}
@@ -66,6 +71,15 @@ function useKeptVersions(): ReadonlyMap<string, string> {
   }, [versions]);
   const list = useStore(versions.list, ({ versions }) => versions);
   return new Map((list ?? []).flatMap(({ id, why, name }) => (why === 'published' ? [[name, id]] : [])));
+}
+
+function byline({ at, by }: Publication, zone: TimeZone): string {
+  const { date, minutes } = wallTime(at, zone);
+  return t(by ? 'publish.publishedBy' : 'publish.publishedOn', {
+    name: by,
+    date: formatDate(date, 'long'),
+    time: formatClock(minutes),
+  });
 }
 
 function toneOf(published: Published | null): 'neutral' | 'ok' | 'warn' {
@@ -86,7 +100,7 @@ function PublishDialog(props: {
     publishMinutes(doc, newId, { at: now(), by: me.name, ...publicationOf(record) });
     const step = undo.last();
     toasts.show({
-      text: `Published as version ${version}`,
+      text: t('publish.published', { version }),
       tone: 'ok',
       subject: 'meeting',
       ...(step && { undo: () => void undo.undo(step) }),
@@ -95,30 +109,24 @@ function PublishDialog(props: {
   };
   return (
     <Dialog
-      title={`Publish the minutes as version ${version}?`}
+      title={t('publish.confirm.title', { version })}
       role="alertdialog"
       size="sm"
       isOpen
       onOpenChange={(isOpen) => !isOpen && onClose()}
       footer={
         <>
-          <Button onPress={onClose}>Cancel</Button>
+          <Button onPress={onClose}>{t('common.cancel')}</Button>
           <Button variant="primary" autoFocus onPress={publish}>
-            Publish
+            {t('publish.confirm.button')}
           </Button>
         </>
       }
     >
       <ConflictWarning record={record} />
       <div className={styles.meaning}>
-        <p>
-          Everybody who has this meeting sees that the minutes are agreed, and copies are headed{' '}
-          <b>Minutes, version {version}</b>. They stay in history as they are now.
-        </p>
-        <p>
-          They can still be changed; copies then say so, until you publish the next version. Task updates and
-          attachments don't count as edits. Action items and decisions keep the numbers they have.
-        </p>
+        <p>{rich('publish.confirm.effect', { version, b: (text) => <b>{text}</b> })}</p>
+        <p>{t('publish.confirm.laterEdits')}</p>
       </div>
     </Dialog>
   );

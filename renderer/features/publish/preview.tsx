@@ -1,4 +1,6 @@
 import { useMemo, useState } from 'react';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { FormatId, RedactedFormat } from '../../../shared/publish/export-formats.ts';
 import { Button } from '../../ui/button.tsx';
 import { PdfView } from '../../ui/pdf/pdf-view.tsx';
@@ -7,16 +9,16 @@ import { ExportProgress } from './export-progress.tsx';
 import styles from './publish-view.module.css';
 import { type PreviewInput, usePreview } from './use-preview.ts';
 
-const REFLOWS = 'Shown as PDF. The file has the same content, but its own line and page breaks.';
-const HOLDS_MORE = 'Shown as PDF. The file holds the whole meeting, also what is not shown here.';
+const REFLOWS = 'publish.preview.reflows';
+const HOLDS_MORE = 'publish.preview.containsMore';
 
 /** What stands in for each format, and what the reader should know of that. */
-const PREVIEWS: Readonly<Record<FormatId, readonly [shown: RedactedFormat, note?: string]>> = {
+const PREVIEWS: Readonly<Record<FormatId, readonly [shown: RedactedFormat, note?: MessageKey]>> = {
   pdf: ['pdf'],
   docx: ['pdf', REFLOWS],
   html: ['pdf', REFLOWS],
   md: ['md'],
-  eml: ['pdf', 'This PDF is attached to the e-mail.'],
+  eml: ['pdf', 'publish.preview.attached'],
   ics: ['ics'],
   csv: ['csv'],
   json: ['pdf', HOLDS_MORE],
@@ -30,7 +32,7 @@ export function Preview(props: Omit<PreviewInput, 'format'> & { readonly format:
   const [viewerProblem, setViewerProblem] = useState('');
   const { content, messages = [] } = preview.outcome ?? {};
   const problem = preview.isCancelled
-    ? 'The preview was cancelled.'
+    ? t('publish.preview.cancelled')
     : content === null
       ? messages.join(' ')
       : viewerProblem;
@@ -39,25 +41,38 @@ export function Preview(props: Omit<PreviewInput, 'format'> & { readonly format:
     preview.retry();
   };
   return (
-    <main className={styles.desk} aria-label="Preview" aria-busy={preview.stage !== null}>
+    <main className={styles.desk} aria-label={t('publish.preview.title')} aria-busy={preview.stage !== null}>
       {problem ? (
         <div className={styles.instead}>
           <p role="status">{problem}</p>
-          <Button onPress={retry}>{preview.isCancelled ? 'Show preview' : 'Try again'}</Button>
+          <Button onPress={retry}>
+            {preview.isCancelled ? t('publish.preview.show') : t('common.tryAgain')}
+          </Button>
         </div>
       ) : (
         <>
-          {note && <Strip tone="neutral">{note}</Strip>}
+          {note && <Strip tone="neutral">{t(note)}</Strip>}
           {messages.map((message) => (
             <Strip key={message} tone="warn" role="status">
               {message}
             </Strip>
           ))}
           {content instanceof Blob && (
-            <PdfView bytes={content} name="Pages" zoom={1} embedded onProblem={setViewerProblem} />
+            <PdfView
+              bytes={content}
+              name={t('publish.preview.pages')}
+              zoom={1}
+              embedded
+              onProblem={setViewerProblem}
+            />
           )}
           {typeof content === 'string' && (
-            <textarea className={styles.source} aria-label="File content" readOnly value={content} />
+            <textarea
+              className={styles.source}
+              aria-label={t('publish.preview.content')}
+              readOnly
+              value={content}
+            />
           )}
         </>
       )}

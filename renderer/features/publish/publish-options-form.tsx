@@ -3,6 +3,8 @@
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { LANGUAGE_NAMES, LANGUAGES } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type RedactedFormat } from '../../../shared/publish/export-formats.ts';
 import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import { isExtract, type PublishOptions, type PublishWhat } from '../../../shared/publish/publish-options.ts';
@@ -18,20 +20,20 @@ import type { Choose } from './use-choices.ts';
 
 const ALL = '*';
 
-export const WHAT_NAMES: Readonly<Record<PublishWhat, string>> = {
-  minutes: 'Minutes',
-  agenda: 'Agenda',
-  actions: 'Action items',
-  decisions: 'Decisions',
-  pack: 'Meeting pack',
+const WHAT_NAMES: Readonly<Record<PublishWhat, MessageKey>> = {
+  minutes: 'common.minutes',
+  agenda: 'common.agenda',
+  actions: 'publish.document.actions',
+  decisions: 'publish.document.decisions',
+  pack: 'publish.document.pack',
 };
 
 const LAID_OUT: readonly RedactedFormat[] = ['pdf', 'eml', 'docx', 'html'];
 const DOCUMENTS: readonly RedactedFormat[] = [...LAID_OUT, 'md'];
 
 interface PartSwitch {
-  readonly label: string;
-  readonly hint?: string;
+  readonly label: MessageKey;
+  readonly hint?: MessageKey;
   readonly formats: readonly RedactedFormat[];
   readonly when?: (what: PublishWhat, record: MeetingRecord) => boolean;
   /** It has no effect while this one is off. */
@@ -42,41 +44,49 @@ const inMinutes = (what: PublishWhat): boolean => what === 'minutes';
 
 const PARTS: Readonly<Record<Part, PartSwitch>> = {
   summary: {
-    label: 'Summary first',
-    hint: 'decisions and actions at the front',
+    label: 'publish.option.summary',
+    hint: 'publish.option.summaryHint',
     formats: LAID_OUT,
     when: inMinutes,
   },
-  preparation: { label: 'Preparation notes', formats: DOCUMENTS },
-  actualTimes: { label: 'Actual times', formats: DOCUMENTS, when: inMinutes },
+  preparation: { label: 'publish.option.preparation', formats: DOCUMENTS },
+  actualTimes: { label: 'publish.option.actualTimes', formats: DOCUMENTS, when: inMinutes },
   timesTable: {
-    label: 'Planned vs. actual table',
+    label: 'publish.option.timesTable',
     formats: DOCUMENTS,
     when: inMinutes,
     needs: 'actualTimes',
   },
-  dialIn: { label: 'Dial-in details', hint: 'phone numbers and passcodes', formats: [...DOCUMENTS, 'ics'] },
+  dialIn: {
+    label: 'publish.option.dialIn',
+    hint: 'publish.option.dialInHint',
+    formats: [...DOCUMENTS, 'ics'],
+  },
   attachments: {
-    label: 'Attachments list',
+    label: 'publish.option.attachments',
     formats: DOCUMENTS,
     when: (what, { attachments }) => what !== 'pack' && attachments.length > 0,
   },
-  proposals: { label: 'Proposals', formats: DOCUMENTS, when: (_, { proposals }) => proposals.length > 0 },
+  proposals: {
+    label: 'common.proposals',
+    formats: DOCUMENTS,
+    when: (_, { proposals }) => proposals.length > 0,
+  },
   comments: {
-    label: 'Comments on proposals',
+    label: 'publish.option.comments',
     formats: DOCUMENTS,
     when: (_, { comments }) => comments.length > 0,
     needs: 'proposals',
   },
-  approval: { label: 'Approval and signatures', formats: LAID_OUT, when: inMinutes },
+  approval: { label: 'publish.option.approval', formats: LAID_OUT, when: inMinutes },
   embed: {
-    label: 'Can be reopened in Quorum',
-    hint: 'the PDF carries what it prints as data',
+    label: 'publish.option.embed',
+    hint: 'publish.option.embedHint',
     formats: ['pdf', 'eml'],
   },
   recurring: {
-    label: 'Repeating event',
-    hint: 'off: this date only',
+    label: 'publish.option.recurring',
+    hint: 'publish.option.recurringHint',
     formats: ['ics'],
     when: (_, { meta }) => Boolean(meta.repeat),
   },
@@ -95,7 +105,7 @@ export function PublishOptionsForm(props: {
   const readOnly = useReadOnly();
   const documents = EXPORT_FORMATS[format].holds.map((id) => ({
     id,
-    label: format === 'csv' && id === 'minutes' ? 'Attendance' : WHAT_NAMES[id],
+    label: format === 'csv' && id === 'minutes' ? t('publish.document.attendance') : t(WHAT_NAMES[id]),
   }));
   const parts = (Object.entries(PARTS) as [Part, PartSwitch][]).filter(
     ([, { formats, when }]) => !isExtract(what) && formats.includes(format) && (when?.(what, record) ?? true),
@@ -104,18 +114,18 @@ export function PublishOptionsForm(props: {
     <>
       {documents.length > 1 && (
         <Option
-          label="Document"
+          label={t('publish.option.document')}
           items={documents}
           value={what}
           onChange={(id) => choose('meeting', { what: id, begun: hasBegun(record) })}
         />
       )}
-      {what === 'pack' && <p className={styles.hint}>The agenda, followed by its attached PDFs.</p>}
+      {what === 'pack' && <p className={styles.hint}>{t('publish.document.packHint')}</p>}
       {what === 'actions' && (
         <Option<string>
-          label="Person"
+          label={t('publish.option.person')}
           items={[
-            { id: ALL, label: 'Everyone' },
+            { id: ALL, label: t('publish.option.everyone') },
             ...record.people.map(({ id, name }) => ({ id, label: name })),
           ]}
           value={options.person ?? ALL}
@@ -124,10 +134,10 @@ export function PublishOptionsForm(props: {
       )}
       {record.days.length > 1 && (
         <Option<string>
-          label="Days"
+          label={t('publish.option.days')}
           items={[
-            { id: ALL, label: 'All' },
-            ...record.days.map(({ id }, index) => ({ id, label: `Day ${index + 1}` })),
+            { id: ALL, label: t('publish.option.allDays') },
+            ...record.days.map(({ id }, index) => ({ id, label: t('common.day', { number: index + 1 }) })),
           ]}
           value={options.days?.[0] ?? ALL}
           onChange={(day) => choose('meeting', { day })}
@@ -135,7 +145,7 @@ export function PublishOptionsForm(props: {
       )}
       {format !== 'csv' && (
         <Option
-          label="Language"
+          label={t('publish.option.language')}
           items={LANGUAGES.map((id) => ({ id, label: LANGUAGE_NAMES[id] }))}
           value={meetingLanguage(record)}
           isDisabled={readOnly}
@@ -144,13 +154,13 @@ export function PublishOptionsForm(props: {
       )}
       {LAID_OUT.includes(format) && (
         <div className={styles.option}>
-          Paper
+          {t('publish.option.paper')}
           <Segmented
-            label="Paper"
+            label={t('publish.option.paper')}
             size="sm"
             options={[
               { id: 'A4', label: 'A4' },
-              { id: 'Letter', label: 'Letter' },
+              { id: 'Letter', label: t('publish.option.letter') },
             ]}
             value={options.paper}
             onChange={(paper) => choose('series', { paper })}
@@ -160,8 +170,8 @@ export function PublishOptionsForm(props: {
       <div className={styles.parts}>
         {countConfidential(record) > 0 && (
           <Switch
-            label="Confidential items"
-            description="off: left out, with their actions and files"
+            label={t('publish.option.confidential')}
+            description={t('publish.option.confidentialHint')}
             checked={options.confidential}
             onChange={(confidential) => choose('meeting', { confidential })}
           />
@@ -169,8 +179,8 @@ export function PublishOptionsForm(props: {
         {parts.map(([part, { label, hint, needs }]) => (
           <Switch
             key={part}
-            label={label}
-            description={hint}
+            label={t(label)}
+            description={hint && t(hint)}
             checked={Boolean(options[part] && options[needs ?? part])}
             isDisabled={needs !== undefined && !options[needs]}
             onChange={(on) =>

@@ -5,7 +5,8 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { currentRegion } from '../../../shared/domain/calendar/region.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { EXPORT_FORMATS, isRedacted } from '../../../shared/publish/export-formats.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { isRedacted } from '../../../shared/publish/export-formats.ts';
 import { hasMinutes } from '../../../shared/publish/publish-options.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -18,7 +19,7 @@ import { FormatCards } from './format-cards.tsx';
 import { MinutesState } from './minutes-state.tsx';
 import { MissingList } from './missing-list.tsx';
 import { Preview } from './preview.tsx';
-import { PublishOptionsForm, WHAT_NAMES } from './publish-options-form.tsx';
+import { PublishOptionsForm } from './publish-options-form.tsx';
 import styles from './publish-view.module.css';
 import { SendDialog } from './send-dialog.tsx';
 import { type Choose, useChoices } from './use-choices.ts';
@@ -67,9 +68,9 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
 
   return (
     <div className={styles.view}>
-      <section className={styles.options} aria-label="What to publish">
+      <section className={styles.options} aria-label={t('publish.options')}>
         <div className={styles.scroll}>
-          <h1>Publish {WHAT_NAMES[options.what].toLowerCase()}</h1>
+          <h1>{t(`publish.heading.${options.what}`)}</h1>
           <ConflictWarning record={record} itemPath={props.itemPath} />
           {hasMinutes(pdfOptions.what) && <MinutesState record={record} changesHref={props.changesHref} />}
           <FormatCards value={format} onChange={(id) => choose('meeting', { format: id })} />
@@ -95,11 +96,11 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
             icon={<FileDown />}
             onPress={() => void saving.save(format, options)}
           >
-            Save {EXPORT_FORMATS[format].noun}
+            {t(`publish.save.${format}`)}
             {format === 'pdf' && <Kbd keys="Ctrl P" inherit />}
           </Button>
           <Button icon={<Send />} onPress={() => setSending('chosen')}>
-            Send or copy summary...
+            {t('publish.sendOrCopy')}
           </Button>
         </div>
       </section>

@@ -2,6 +2,8 @@
 
 import { useMemo, useState } from 'react';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import type { MessageKey } from '../../../shared/i18n/message.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { isMailAddress, mailtoLink, recipientsOf } from '../../../shared/publish/mail/write-mail.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -15,7 +17,6 @@ import { Strip } from '../../ui/strip.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { SaveStatus } from './export-progress.tsx';
-import { WHAT_NAMES } from './publish-options-form.tsx';
 import styles from './publish-view.module.css';
 import { useSave } from './use-save.ts';
 
@@ -27,24 +28,20 @@ export function SendDialog(props: {
   const { record, options } = props;
   const { host } = useServices();
   const saving = useSave(record);
-  const [status, setStatus] = useState('Quorum prepares the e-mail; you send it from your mail app.');
+  const [status, setStatus] = useState<MessageKey>('publish.send.hint');
   const copy = useMemo(() => redact(record, options), [record, options]);
   const summary = useMemo(() => summarize(copy), [copy]);
   const unreachable = copy.recipients.filter((address) => !isMailAddress(address)).length;
 
   const report = (copied: boolean): void =>
-    setStatus(copied ? 'Summary copied.' : 'The clipboard could not be used.');
+    setStatus(copied ? 'publish.send.copied' : 'publish.send.copyFailed');
   const openMailApp = (): void => {
     const { href, isShortened } = mailtoLink(copy);
     host.openExternal(href);
-    setStatus(
-      isShortened
-        ? 'The summary was shortened to fit. Use Copy summary to paste all of it.'
-        : 'Handed to your mail app, without the PDF.',
-    );
+    setStatus(isShortened ? 'publish.send.shortened' : 'publish.send.opened');
   };
   const saveDraft = async (): Promise<void> => {
-    if (await saving.save('eml', options)) setStatus('Draft saved. Open the file to send it.');
+    if (await saving.save('eml', options)) setStatus('publish.send.draftSaved');
   };
   const close = (): void => {
     saving.cancel();
@@ -52,19 +49,21 @@ export function SendDialog(props: {
   };
   return (
     <Dialog
-      title={`Send ${WHAT_NAMES[options.what].toLowerCase()}`}
+      title={t(`publish.send.title.${options.what}`)}
       size="lg"
       isOpen
       onOpenChange={(isOpen) => !isOpen && close()}
       footer={
         <div className={styles.ways}>
           <Button onPress={() => void copyRichText(summary.html, summary.markdown).then(report)}>
-            Copy summary
+            {t('publish.send.copy')}
           </Button>
-          <Button onPress={() => void copyText(summary.markdown).then(report)}>Copy as Markdown</Button>
-          <Button onPress={openMailApp}>E-mail without PDF</Button>
+          <Button onPress={() => void copyText(summary.markdown).then(report)}>
+            {t('publish.send.copyMarkdown')}
+          </Button>
+          <Button onPress={openMailApp}>{t('publish.send.withoutPdf')}</Button>
           <Button variant="primary" autoFocus onPress={() => void saveDraft()}>
-            Save draft with PDF
+            {t('publish.send.saveDraft')}
           </Button>
         </div>
       }
@@ -73,24 +72,20 @@ export function SendDialog(props: {
       <div className={styles.meaning}>
         {options.confidential && countConfidential(record) > 0 && (
           <Strip tone="warn" boxed>
-            Confidential items are included.
+            {t('publish.send.confidential')}
           </Strip>
         )}
         <TextField
-          label="To"
+          label={t('publish.send.to')}
           isReadOnly
           value={recipientsOf(copy).join(', ')}
-          description={
-            unreachable === 0
-              ? undefined
-              : `${unreachable} ${unreachable === 1 ? 'person has' : 'people have'} no valid e-mail address. Add addresses under People in Plan.`
-          }
+          description={unreachable === 0 ? undefined : t('publish.send.noAddress', { count: unreachable })}
         />
-        <TextField label="Subject" isReadOnly value={summary.subject} />
-        <TextField label="Summary" isReadOnly multiline rows={11} value={summary.text} />
+        <TextField label={t('publish.send.subject')} isReadOnly value={summary.subject} />
+        <TextField label={t('publish.send.summary')} isReadOnly multiline rows={11} value={summary.text} />
         <SaveStatus saving={saving} />
         <p role="status" className={styles.whole}>
-          {status}
+          {t(status)}
         </p>
       </div>
     </Dialog>

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { meetingChoicesKey, seriesChoicesKey } from '../../session/publish-settings.ts';
 import { useServices } from '../../session/services.tsx';
@@ -36,7 +37,7 @@ export function useChoices(series: string): readonly [Choices | null, Choose] {
         ...readChoices(kept, kept)[scope],
         ...change,
       }))
-      .catch(() => show({ text: 'This choice could not be saved for next time.', tone: 'warn' }));
+      .catch(() => show({ text: t('publish.optionNotSaved'), tone: 'warn' }));
   };
   return [choices, choose];
 }

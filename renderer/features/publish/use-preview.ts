@@ -3,6 +3,7 @@
 
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { errorText, translate } from '../../../shared/i18n/translate.ts';
 import { exportCopy } from '../../../shared/publish/export-copy.ts';
 import type { RedactedFormat } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
@@ -56,13 +57,13 @@ export function usePreview(input: PreviewInput): Preview {
         createExportHost(files, { signal, onStage: setStage }),
       );
       const content = format === 'pdf' ? new Blob([bytes as BlobPart]) : new TextDecoder().decode(bytes);
-      if (!signal.aborted) setOutcome({ input, content, messages: describeWarnings(warnings) });
+      if (!signal.aborted) setOutcome({ input, content, messages: describeWarnings(warnings, translate) });
     } catch (error) {
       if (!signal.aborted)
         setOutcome({
           input,
           content: null,
-          messages: [error instanceof Error ? error.message : String(error)],
+          messages: [errorText(error)],
         });
     }
     if (!signal.aborted) setStage(null);

@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { errorText, t, translate } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -47,11 +48,15 @@ export function useSave(record: MeetingRecord): Saving {
       if (outcome === 'cancelled') return false;
       // What was handed out can be found again in history. Nobody waits for that.
       versions.keep('saved', EXPORT_FORMATS[format].name).catch(console.warn);
-      const notes = describeWarnings(warnings).join(' ');
-      show(notes ? { text: `Saved. ${notes}`, tone: 'warn' } : { text: 'Saved', tone: 'ok' });
+      const notes = describeWarnings(warnings, translate).join(' ');
+      show(
+        notes
+          ? { text: t('publish.savedWithWarnings', { warnings: notes }), tone: 'warn' }
+          : { text: t('publish.saved'), tone: 'ok' },
+      );
       return true;
     } catch (error) {
-      if (!signal.aborted) setProblem(error instanceof Error ? error.message : String(error));
+      if (!signal.aborted) setProblem(errorText(error));
       return false;
     } finally {
       if (!signal.aborted) cancel();

@@ -6,6 +6,7 @@ import { readRecord } from '../../../shared/doc/record.ts';
 import type { BundleHistory } from '../../../shared/domain/files/bundle-history.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { t, translate } from '../../../shared/i18n/translate.ts';
 import type { Bundle } from '../../../shared/import/bundle.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import type { Library } from '../../storage/library.ts';
@@ -21,9 +22,9 @@ export interface ExistingMeeting {
 }
 
 const PROBLEMS = {
-  invalid: 'The edit history in this file is damaged.',
-  'newer-version': 'This file was saved by a newer version of Quorum. Update Quorum to merge it.',
-  unrelated: 'This file and your meeting have no edit history in common.',
+  invalid: 'import.merge.damaged',
+  'newer-version': 'import.merge.newerVersion',
+  unrelated: 'import.merge.unrelated',
 } as const;
 
 function listMeetings(library: Library): Promise<readonly MeetingSummary[]> {
@@ -76,7 +77,7 @@ export async function mergeHistory(
   { meeting, state }: BundleHistory,
 ): Promise<Result<'changed' | 'unchanged', string>> {
   const opened = await services.library.open(meeting);
-  if (!opened.ok) return fail(opened.error.message);
+  if (!opened.ok) return fail(translate(opened.error.reason));
   let outcome: Applied | 'unrelated';
   try {
     outcome = dryRun(opened.value.doc, state);
@@ -84,7 +85,7 @@ export async function mergeHistory(
   } finally {
     await opened.value.close();
   }
-  if (outcome !== 'changed' && outcome !== 'unchanged') return fail(PROBLEMS[outcome]);
+  if (outcome !== 'changed' && outcome !== 'unchanged') return fail(t(PROBLEMS[outcome]));
   await services.library.restore(meeting);
   if (outcome === 'unchanged') return ok(outcome);
   const edited = await editStored(services)(meeting, (doc) => applyHistory(doc, state) !== 'invalid');

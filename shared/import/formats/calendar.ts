@@ -5,13 +5,14 @@ import { Temporal } from 'temporal-polyfill';
 import { findIana } from 'windows-iana';
 import { isTimeZone, wallTime } from '../../domain/calendar/zones.ts';
 import type { CalendarDate, TimeZone } from '../../domain/time.ts';
+import { message } from '../../i18n/message.ts';
 import { Refusal } from '../import-problem.ts';
 import { tableOf } from '../paste/paste-rows.ts';
 import { isPlanned } from '../recognise/agenda/item-line.ts';
 import { givenNameFirst } from '../recognise/people/person-entries.ts';
 import type { ImportOptions } from '../recognise/read-record.ts';
 import { zoneOf } from '../recognise/vocabulary.ts';
-import type { Finding } from '../report/fidelity-report.ts';
+import { createFinding, type Finding } from '../report/fidelity-report.ts';
 import { oneLine, textOf } from '../tree/html-text.ts';
 import { MAX_NODES, type TreeBudget } from '../tree/html-tree.ts';
 import type { Page, PagePart } from '../tree/page.ts';
@@ -30,7 +31,7 @@ const MOST_STEPS = 20_000;
 
 export async function readPages(bytes: Uint8Array, options: ImportOptions): Promise<Page[]> {
   const decoded = decodeText(unfolded(bytes));
-  if (!decoded.ok) throw new Refusal(decoded.error.code, decoded.error.message);
+  if (!decoded.ok) throw new Refusal(decoded.error.code, decoded.error.reason);
   const parsed = ICAL.parse(
     decoded.value.text
       .trim()
@@ -40,12 +41,9 @@ export async function readPages(bytes: Uint8Array, options: ImportOptions): Prom
   );
   const calendars: unknown[][] = typeof parsed[0] === 'string' ? [parsed] : parsed;
   const events = calendars.flatMap((one) => new ICAL.Component(one).getAllSubcomponents('vevent'));
-  if (events.length === 0) throw new Refusal('no-meeting', 'This calendar file has no events.');
+  if (events.length === 0) throw new Refusal('no-meeting', message('import.error.noEvents'));
   if (events.length > MOST_EVENTS)
-    throw new Refusal(
-      'too-large',
-      `This calendar has more than ${MOST_EVENTS} events. Export a shorter period.`,
-    );
+    throw new Refusal('too-large', message('import.error.tooManyEvents', { limit: MOST_EVENTS }));
   const budget = { nodes: MAX_NODES, steps: MOST_STEPS };
   const moved = new Map(
     events
@@ -145,16 +143,15 @@ function eventPage(
     lines.some(({ nodes }) => isPlanned(textOf(nodes))) &&
     !lines.some(({ nodes }) => zoneOf(textOf(nodes)) === 'agenda');
   const notices = [
-    event.isRecurring() &&
-      'This event repeats. Its first date is the meeting, and upcoming dates are listed as next meetings.',
-    text(component, 'status') === 'CANCELLED' && 'The calendar marks this event as cancelled.',
+    event.isRecurring() && message('import.finding.eventRepeats'),
+    text(component, 'status') === 'CANCELLED' && message('import.finding.eventCancelled'),
   ];
   return {
     title,
     isInvitation: true,
     ...((event.isRecurring() || event.isRecurrenceException()) && { series: title }),
-    findings: notices.flatMap((message): Finding[] =>
-      message ? [{ kind: 'date', line: null, text: title, message }] : [],
+    findings: notices.flatMap((reason): Finding[] =>
+      reason ? [createFinding('date', null, title, reason)] : [],
     ),
     parts: [
       headingPart(title, 1, 1),

@@ -2,7 +2,8 @@
 // declares, else as Windows-1252, the usual case of old exports.
 
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { ImportProblem } from '../import-problem.ts';
+import { message } from '../../i18n/message.ts';
+import { type ImportProblem, importProblem } from '../import-problem.ts';
 
 /** In every browser and in Node, but not in the ECMAScript library that this layer is checked against. */
 declare const TextDecoder: new (
@@ -43,12 +44,11 @@ function strictly(bytes: Uint8Array, encoding: string): string | null {
 
 function textOnly(text: string, sure: boolean): Result<DecodedText, ImportProblem> {
   if (text.trim() === '') {
-    return fail({ code: 'empty', message: 'This file is empty. Choose the file that holds the meeting.' });
+    return fail(importProblem('empty', message('import.error.empty')));
   }
   if (isBinary(text)) {
-    const message =
-      'This is not a text file. Save the page as HTML or Markdown, or choose a .quorum file, and open that.';
-    return fail({ code: 'binary', message });
+    const reason = message('import.error.binary');
+    return fail(importProblem('binary', reason));
   }
   return ok({ text, sure });
 }

@@ -1,6 +1,7 @@
 // The XML parts of a Word or Excel file, checked against our limits before a library sees them.
 
 import { zipSync } from 'fflate';
+import { message } from '../../i18n/message.ts';
 import { Refusal } from '../import-problem.ts';
 import { TooComplex } from '../tree/html-tree.ts';
 import { unzipExactly, zipDirectory } from './unzip.ts';
@@ -18,10 +19,7 @@ export interface OfficePackage {
 export function openOfficePackage(bytes: Uint8Array): OfficePackage {
   const sizes = new Map([...zipDirectory(bytes)].filter(([name]) => /\.(?:xml|rels)$/.test(name)));
   if ([...sizes.values()].reduce((sum, size) => sum + size, 0) > MAX_XML_MB * 1024 * 1024) {
-    throw new Refusal(
-      'too-large',
-      `The text of this file unpacks to more than ${MAX_XML_MB} MB. Save only the meeting as a new file and import that.`,
-    );
+    throw new Refusal('too-large', message('import.error.tooMuchText', { limit: MAX_XML_MB }));
   }
   const parts = unzipExactly(bytes, sizes);
   let markup = 0;

@@ -2,7 +2,8 @@
 
 import { strFromU8 } from 'fflate';
 import mammoth from 'mammoth';
-import type { Finding } from '../report/fidelity-report.ts';
+import { message } from '../../i18n/message.ts';
+import { createFinding, type Finding } from '../report/fidelity-report.ts';
 import { textOf } from '../tree/html-text.ts';
 import { MAX_NODES, parseHtmlFragment } from '../tree/html-tree.ts';
 import type { Page } from '../tree/page.ts';
@@ -34,14 +35,7 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
     .map(([, xml]) => wordsOf(strFromU8(xml)));
   const findings = [...new Set(margins)]
     .filter((text) => /\p{L}/u.test(text))
-    .map(
-      (text): Finding => ({
-        kind: 'leftover',
-        line: null,
-        text,
-        message: 'This is the header or footer of the pages.',
-      }),
-    );
+    .map((text): Finding => createFinding('leftover', null, text, message('import.finding.headerFooter')));
   return [{ ...page, findings }];
 }
 

@@ -1,8 +1,9 @@
 // A zip archive of documents: a folder of minutes, or Google Docs' "Download as web page".
 
 import { fail, ok, type Result } from '../../base/result.ts';
+import { message } from '../../i18n/message.ts';
 import { importFormatOf } from '../import-formats.ts';
-import { type ImportProblem, TOO_COMPLEX } from '../import-problem.ts';
+import { type ImportProblem, importProblem, TOO_COMPLEX } from '../import-problem.ts';
 import { isTooComplex } from '../tree/html-tree.ts';
 import { unzipExactly, zipDirectory } from './unzip.ts';
 
@@ -23,12 +24,11 @@ export function unpackDocuments(file: PackedDocument): Result<readonly PackedDoc
       ([path]) => (importFormatOf(path) ?? 'zip') !== 'zip' && !/(?:^|\/)\.[^/]/.test(path),
     );
     if (documents.length === 0)
-      return fail({ code: 'no-meeting', message: 'This archive has no documents that can be imported.' });
+      return fail(importProblem('no-meeting', message('import.error.archiveEmpty')));
     if (documents.reduce((sum, [, size]) => sum + size, 0) > MAX_UNPACKED_MB * 1024 * 1024) {
-      return fail({
-        code: 'too-large',
-        message: `This archive unpacks to more than ${MAX_UNPACKED_MB} MB. Unpack it and import its files.`,
-      });
+      return fail(
+        importProblem('too-large', message('import.error.archiveTooLarge', { limit: MAX_UNPACKED_MB })),
+      );
     }
     return ok(
       [...unzipExactly(file.bytes, new Map(documents))].map(([path, bytes]) => ({
@@ -38,12 +38,7 @@ export function unpackDocuments(file: PackedDocument): Result<readonly PackedDoc
     );
   } catch (error) {
     return fail(
-      isTooComplex(error)
-        ? TOO_COMPLEX
-        : {
-            code: 'damaged',
-            message: 'This archive is damaged or protected by a password. Unpack it and import its files.',
-          },
+      isTooComplex(error) ? TOO_COMPLEX : importProblem('damaged', message('import.error.archiveDamaged')),
     );
   }
 }

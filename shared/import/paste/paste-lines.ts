@@ -3,6 +3,7 @@
 
 import type { ItemKind } from '../../domain/meeting.ts';
 import type { TimeOfDay } from '../../domain/time.ts';
+import { message } from '../../i18n/message.ts';
 import {
   type BlockDraft,
   type DayDraft,
@@ -71,12 +72,11 @@ export function readAgendaLines(lines: readonly TextLine[], context: LineContext
       startBlock(words.replace(/:$/, ''), line);
       startHours(begin);
     } else if (/[\p{L}\p{N}]/u.test(text)) addItem(readItem(text, line, context));
-    else report.find('leftover', line, text, 'There are no words in this line.');
+    else report.find('leftover', line, text, message('import.finding.noWords'));
   }
   startHours(null);
   for (const [day, text] of written)
-    if (day.blocks.length === 0)
-      report.find('leftover', day.line, text, 'Nothing is planned below this day.');
+    if (day.blocks.length === 0) report.find('leftover', day.line, text, message('import.finding.emptyDay'));
   return days.filter((day) => day.blocks.length > 0);
 
   /** "Day 1", and in the next line its date, are one day. */
@@ -116,12 +116,12 @@ export function readAgendaLines(lines: readonly TextLine[], context: LineContext
     const found = splitNames(names);
     addBlock(line).moderators = found.names;
     for (const words of [...found.notes, ...found.rest]) {
-      report.find('leftover', line, words, 'This stands beside a moderator and has no place in the meeting.');
+      report.find('leftover', line, words, message('import.finding.besideModerator'));
     }
   }
 
   function startHours(hours: HoursLine | null): void {
-    if (at.hours) report.find('leftover', at.hours.line, at.hours.text, 'No item starts at this time.');
+    if (at.hours) report.find('leftover', at.hours.line, at.hours.text, message('import.finding.unusedTime'));
     at.hours = hours;
     at.isAlone = false;
   }
@@ -147,7 +147,12 @@ export function readItem(text: string, line: number, { report, accepts, readLine
   const short = readLine(text);
   if (short) {
     for (const { typed, candidates } of short.unclear) {
-      report.find('look-alike', line, typed, `This could be ${candidates.join(' or ')}. Nobody was taken.`);
+      report.find(
+        'look-alike',
+        line,
+        typed,
+        message('import.finding.severalPeople', { names: candidates.join(', ') }),
+      );
     }
     const { kind, start, duration, title, presenters, tickets } = short;
     const plain = { end: null, presenterNote: '', cancelled: false };

@@ -3,6 +3,7 @@
 import type { AttachmentId, NewId } from '../../domain/ids.ts';
 import type { Attachment } from '../../domain/meeting.ts';
 import type { CalendarDate } from '../../domain/time.ts';
+import { message } from '../../i18n/message.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { oneLine, textOf } from '../tree/html-text.ts';
 import { linesWithin } from '../tree/lines.ts';
@@ -32,9 +33,9 @@ export function readAttachments(parts: readonly Placed[], newId: NewId, report: 
     }
     for (const { nodes, line } of linesWithin(part.nodes, part.line)) {
       const text = textOf(nodes);
-      if (FURNITURE.test(text)) report.find('furniture', line, text, 'A button of the page.');
+      if (FURNITURE.test(text)) report.find('furniture', line, text, message('import.finding.button'));
       else if (NAME.test(fileWords(text).text)) files.push(lineFile(text, line, newId, report));
-      else report.find('leftover', line, text, 'This line among the attachments is no file name.');
+      else report.find('leftover', line, text, message('import.finding.noFileName'));
     }
   }
   return files;
@@ -65,7 +66,7 @@ function tableFiles(
         'leftover',
         row.line,
         filled.map((one) => one.text).join(' | '),
-        'This row of the attachments names no file.',
+        message('import.finding.noFileName'),
       );
       return [];
     }

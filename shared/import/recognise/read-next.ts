@@ -2,6 +2,7 @@
 
 import type { NewId, NextMeetingId } from '../../domain/ids.ts';
 import type { NextMeeting } from '../../domain/meeting.ts';
+import { message } from '../../i18n/message.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { firstLine } from '../tree/first-line.ts';
 import { isElement, isList, linesOf, oneLine, textOf } from '../tree/html-text.ts';
@@ -24,12 +25,7 @@ export function readNextMeetings(parts: readonly Placed[], newId: NewId, report:
     return lines.flatMap(({ nodes, line }) => {
       const meeting = meetingOf(nodes, newId);
       if (meeting) return [meeting];
-      report.find(
-        'leftover',
-        line,
-        textOf(nodes),
-        'No date was recognised in this line about next meetings.',
-      );
+      report.find('leftover', line, textOf(nodes), message('import.finding.nextWithoutDate'));
       return [];
     });
   });

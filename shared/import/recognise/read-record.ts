@@ -1,10 +1,11 @@
 // Puts a meeting together from the sections of a page: people first, since names in texts are told by them; then the agenda;
 // then what refers to its items.
 
-import { formatDate, wallTime } from '../../domain/calendar/zones.ts';
+import { wallTime } from '../../domain/calendar/zones.ts';
 import type { BlockId, DayId, NewId } from '../../domain/ids.ts';
 import type { Day, MeetingRecord, Person, RecordItem } from '../../domain/meeting.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
+import { message } from '../../i18n/message.ts';
 import { readAgendaLines } from '../paste/paste-lines.ts';
 import type { TextLine } from '../paste/paste-rows.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
@@ -29,7 +30,6 @@ import { createPeopleBook, type PeopleBook } from './people/people-book.ts';
 import { personEntries } from './people/person-entries.ts';
 import { guestItems } from './people/read-guests.ts';
 import { readPeople } from './people/read-people.ts';
-
 import type { Placed } from './placed-part.ts';
 import { readAttachments } from './read-attachments.ts';
 import { readLogistics } from './read-logistics.ts';
@@ -154,7 +154,7 @@ function pageModerators(parts: readonly Placed[], report: ReportDraft): string[]
     const entries = personEntries(entry);
     report.read(entry.line, textOf(entry.nodes), 'moderator');
     if (entries.some(({ remark }) => remark !== ''))
-      report.find('leftover', entry.line, textOf(entry.nodes), 'This says more than the name of the chair.');
+      report.find('leftover', entry.line, textOf(entry.nodes), message('import.finding.besideChair'));
     return entries.map(({ name }) => name).filter(Boolean);
   });
 }
@@ -183,9 +183,13 @@ function reportDates(days: readonly Day[], dates: PageDates, report: ReportDraft
   const [first, last] = [sorted[0], sorted.at(-1)];
   if (first === undefined || last === undefined || dates.first === null) return;
   if (first === dates.first && (dates.last ?? dates.first) === last) return;
-  const words = `${formatDate(first, 'long')} to ${formatDate(last, 'long')}`;
-  const message = `The head of the page gives other dates than its days, which go from ${words}. The days were kept.`;
-  report.find('date', dates.line, `${dates.first} – ${dates.last ?? dates.first}`, message);
+
+  const reason = message('import.finding.datesDiffer', {
+    firstDate: first,
+    lastDate: last,
+    single: first === last,
+  });
+  report.find('date', dates.line, `${dates.first} – ${dates.last ?? dates.first}`, reason);
 }
 
 function withGuests(people: PeopleBook, items: readonly RecordItem[]): readonly Person[] {

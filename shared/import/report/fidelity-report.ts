@@ -1,6 +1,10 @@
 // What an import understood, what it understood with doubt, and what it could not place. Together with the record it
 // accounts for every visible word of the page: a word is in the record, in `readings`, or in a finding that `isLeftOut`.
 
+import { formatDate } from '../../domain/calendar/zones.ts';
+import type { CalendarDate } from '../../domain/time.ts';
+import { inEnglish, type Message, message } from '../../i18n/message.ts';
+
 export type FindingKind =
   /** The zone is not stated, or stated in a way that is no zone name. */
   | 'time-zone'
@@ -43,6 +47,9 @@ export interface Finding {
   readonly line: number | null;
   /** The words of the page it is about; '' when it is about something missing. */
   readonly text: string;
+  /** Worded by `explainFinding`. Values whose names end in "Date" are calendar dates. */
+  readonly reason: Message;
+  /** The explanation in English. */
   readonly message: string;
   /** What to take instead, ready to be applied. */
   readonly suggestion?: string;
@@ -89,9 +96,31 @@ export function isLeftOut(finding: Finding): boolean {
   return LEFT_OUT.includes(finding.kind);
 }
 
+export function explainFinding(
+  { kind, reason }: Pick<Finding, 'kind' | 'reason'>,
+  format: (text: Message) => string,
+  showDate: (date: CalendarDate, style: 'long') => string,
+): string {
+  const values = Object.entries(reason.values ?? {}).map(([name, value]) => [
+    name,
+    name.endsWith('Date') ? showDate(value as CalendarDate, 'long') : value,
+  ]);
+  const text = format({ ...reason, values: Object.fromEntries(values) });
+  return kind === 'unplaced' ? format(message('import.finding.keptInDetails', { reason: text })) : text;
+}
+
+export function createFinding(
+  kind: FindingKind,
+  line: number | null,
+  text: string,
+  reason: Message,
+): Finding {
+  return { kind, line, text, reason, message: explainFinding({ kind, reason }, inEnglish, formatDate) };
+}
+
 /** Collects findings and readings while a page is read. */
 export interface ReportDraft {
-  find(kind: FindingKind, line: number | null, text: string, message: string, suggestion?: string): void;
+  find(kind: FindingKind, line: number | null, text: string, reason: Message, suggestion?: string): void;
   read(line: number, text: string, as: string): void;
   /** Turns the leftovers so far into `unplaced` findings, and gives their texts for the caller to keep. */
   keepLeftovers(): string[];
@@ -102,8 +131,8 @@ export function draftReport(): ReportDraft {
   const findings: Finding[] = [];
   const readings: Reading[] = [];
   return {
-    find(kind, line, text, message, suggestion) {
-      const finding = { kind, line, text: text.trim(), message };
+    find(kind, line, text, reason, suggestion) {
+      const finding = createFinding(kind, line, text.trim(), reason);
       findings.push(suggestion === undefined ? finding : { ...finding, suggestion });
     },
     read(line, text, as) {
@@ -112,11 +141,7 @@ export function draftReport(): ReportDraft {
     keepLeftovers: () =>
       findings.flatMap((finding, index) => {
         if (finding.kind !== 'leftover') return [];
-        findings[index] = {
-          ...finding,
-          kind: 'unplaced',
-          message: `${finding.message} It is kept in the meeting's details.`,
-        };
+        findings[index] = createFinding('unplaced', finding.line, finding.text, finding.reason);
         return finding.text === '' ? [] : [finding.text];
       }),
     finish: () => ({

@@ -1,9 +1,10 @@
 import type { ActionId, NewId, PersonId } from '../../domain/ids.ts';
 import type { CalendarDate } from '../../domain/time.ts';
+import { message } from '../../i18n/message.ts';
 import type { ActionItemNode, ActionStatus, ProgressNote, RichInline } from '../../text/rich-text.ts';
 import type { ResolveDate } from '../recognise/dates/dates.ts';
 import { type ActionText, deferral, readActionText } from '../recognise/outcomes/action-text.ts';
-import type { PeopleBook } from '../recognise/people/people-book.ts';
+import type { MentionRole, PeopleBook } from '../recognise/people/people-book.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { inlineText, sliceInline, tidyInline } from './rich-inline.ts';
 
@@ -36,15 +37,15 @@ export function actionNode(
   });
   for (const words of parts.read) report.read(at, words, 'action item');
   const name =
-    (as: string) =>
+    (as: MentionRole) =>
     (person: string): PersonId =>
       people.name(people.fullName(person), at, as);
-  const assignees = parts.assignees.map(name('The assignee'));
-  const helpers = parts.helpers.map(name('The helper'));
+  const assignees = parts.assignees.map(name('assignee'));
+  const helpers = parts.helpers.map(name('helper'));
   const notes = [...parts.notes.map(({ from, to }) => sliceInline(line, from, to)), ...remarks];
   const { status, deferredTo } = statusOf(done, notes, line, at, context);
   if (assignees.length === 0) {
-    report.find('action', at, text, 'Nobody is named for this action item. Choose who does it.');
+    report.find('action', at, text, message('import.finding.noAssignee'));
   }
   reportTail(parts, text, at, report);
   return {
@@ -65,7 +66,7 @@ export function actionNode(
 /** A date that was left in the text because it does not stand where a due date stands is worth a look. */
 function reportTail(parts: ActionText, text: string, at: number, report: ReportDraft): void {
   if (parts.due === null && parts.assignees.length > 0 && parts.from > 0) {
-    report.find('action', at, text, 'No due date was found for this action item.');
+    report.find('action', at, text, message('import.finding.noDueDate'));
   }
 }
 
@@ -84,9 +85,8 @@ function statusOf(
   const to = remarks.map(deferral).find((target) => target !== null) ?? null;
   if (done) {
     if (to !== null) {
-      const message =
-        'This action item is ticked, but its remark puts it off. Kept as done, with the remark as a progress note.';
-      context.report.find('action', at, inlineText(line), message, `deferred to ${to}`);
+      const reason = message('import.finding.doneButDeferred', { target: to });
+      context.report.find('action', at, inlineText(line), reason, `deferred to ${to}`);
     }
     return { status: 'done', deferredTo: null };
   }

@@ -1,3 +1,4 @@
+import { message } from '../../i18n/message.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { cleanNodes } from '../tree/clean-nodes.ts';
 import { isBlank } from '../tree/html-text.ts';
@@ -11,7 +12,7 @@ export function cleanText(
 ): { readonly nodes: readonly HtmlNode[]; readonly tickets: readonly string[] } {
   const cleaned = cleanNodes(nodes, line);
   for (const { line: at, text } of cleaned.removed) {
-    report.find('furniture', at, text, 'A placeholder of the ticket system. The ticket itself is kept.');
+    report.find('furniture', at, text, message('import.finding.ticketPlaceholder'));
   }
   const isEmpty =
     isBlank(cleaned.nodes) && !cleaned.nodes.some((node) => node.type === 'element' && node.tag === 'hr');

@@ -1,6 +1,7 @@
 // The texts of a meeting out of HTML: paragraphs, lists, headings, and the action items and decisions inside them, in whatever
 // way the page marks those. Works on cleaned nodes (clean-nodes.ts). What the schema cannot hold is said to the report.
 
+import { message } from '../../i18n/message.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc, type RichInline } from '../../text/rich-text.ts';
 import { checkRichDoc } from '../../text/rich-text-check.ts';
 import { markerOf } from '../recognise/outcomes/text-markers.ts';
@@ -24,7 +25,7 @@ export function richDoc(nodes: readonly HtmlNode[], line: number, context: TextC
     'leftover',
     line,
     textOf(nodes),
-    `This text cannot be kept as a whole: it ${checked.error.problem}.`,
+    message('import.finding.invalidText', { detail: checked.error.problem }),
   );
   return EMPTY_RICH_DOC;
 }

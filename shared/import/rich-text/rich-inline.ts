@@ -1,5 +1,6 @@
 // Running text: HTML nodes to marked texts, and the cutting and tidying of such lines. Links pass only through safeHref.
 
+import { message } from '../../i18n/message.ts';
 import type { RichInline, RichMark } from '../../text/rich-text.ts';
 import { joinTexts } from '../../text/rich-text-check.ts';
 import { safeHref } from '../../text/safe-href.ts';
@@ -77,12 +78,7 @@ function ownMark(
   if (href !== null) return { type: 'link', attrs: { href } };
   if (target !== '' && target !== '#' && !isPersonMark(attrs)) {
     const shown = target.length > 200 ? `${target.slice(0, 199)}…` : target;
-    report?.find(
-      'link',
-      line,
-      text,
-      `This link leads to no web, mail or phone address (${shown}). Its words are kept.`,
-    );
+    report?.find('link', line, text, message('import.finding.badLink', { address: shown }));
   }
   return null;
 }
@@ -96,12 +92,12 @@ export function pictureText(
   if (/\b(?:emoticon|emoji)\b/.test(attrs.class ?? '')) return attrs['data-emoji-fallback'] ?? text;
   // An empty alternative text says that the picture is decoration.
   if (attrs.alt === '') return '';
-  const source = /^https?:\/\/([^/?#]+)/i.exec(attrs.src ?? '')?.[1] ?? 'the page';
+  const source = /^https?:\/\/([^/?#]+)/i.exec(attrs.src ?? '')?.[1];
   report?.find(
     'image',
     line,
     text,
-    `A picture from ${source} was not loaded. Add it as a file if it is needed.`,
+    source ? message('import.finding.remoteImage', { source }) : message('import.finding.image'),
   );
   return text;
 }

@@ -6,6 +6,7 @@ import { Temporal } from 'temporal-polyfill';
 import { addDays } from '../../domain/calendar/zones.ts';
 import type { Day, RecordItem } from '../../domain/meeting.ts';
 import { type CalendarDate, MINUTE } from '../../domain/time.ts';
+import { message } from '../../i18n/message.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { ExportError } from '../exported.ts';
 import { cleanText } from '../html-text.ts';
@@ -27,8 +28,7 @@ export function writeIcs(copy: Copy): string {
   const { days, meta } = copy.record;
   const dates = days.map(({ date }) => date).sort();
   const [first, last] = [dates[0], dates.at(-1)];
-  if (first === undefined || last === undefined)
-    throw new ExportError('The meeting has no date yet, so it cannot go into a calendar.');
+  if (first === undefined || last === undefined) throw new ExportError(message('publish.error.noDate'));
   const rule = recurrenceRule(copy);
   const lines = [
     'BEGIN:VCALENDAR',

@@ -4,6 +4,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { previewOf } from '../../domain/files/file-kinds.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
+import { message } from '../../i18n/message.ts';
 import { layOut } from '../build-printable.ts';
 import { ExportError, type ExportWarning } from '../exported.ts';
 import { bytesOfAddress } from '../images.ts';
@@ -30,7 +31,7 @@ export async function preparePdf(
     .filter(({ name }) => options.what === 'pack' && previewOf(name) === 'pdf')
     .sort((a, b) => order.indexOf(a.item) - order.indexOf(b.item));
   if (files.reduce((sum, { size }) => sum + (size ?? 0), 0) > MAX_PACK_MB * 1e6) {
-    throw new ExportError(`The attached PDFs are too large for one pack (over ${MAX_PACK_MB} MB).`);
+    throw new ExportError(message('publish.error.packTooLarge', { limit: MAX_PACK_MB }));
   }
   const papers: PackPaper[] = [];
   const warnings: ExportWarning[] = [];

@@ -63,7 +63,7 @@ describe('readMeetingJson', () => {
 
   test('refuses two things with one id', () => {
     expect(problem(changed('people.1.id', record.people[0]?.id)).message).toContain(
-      'at people: has an id twice',
+      'at people: duplicate ID',
     );
   });
 
@@ -71,7 +71,7 @@ describe('readMeetingJson', () => {
     ['block', 'days.1.blocks.0.id', record.days[0]?.blocks[0]?.id],
     ['item', 'days.1.blocks.0.items.0.id', record.days[0]?.blocks[0]?.items[0]?.id],
   ])('refuses one id for a %s in two days: a document keeps them side by side', (_, path, id) => {
-    expect(problem(changed(path, id)).message).toContain('at days: has the id of a block or an item twice');
+    expect(problem(changed(path, id)).message).toContain('at days: duplicate block or item ID');
   });
 
   test('takes no link that could do harm', () => {

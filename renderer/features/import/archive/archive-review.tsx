@@ -3,6 +3,7 @@
 import { ArrowDownToLine } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { errorText, t, translate } from '../../../../shared/i18n/translate.ts';
 import { isDateQuestion } from '../../../../shared/import/report/fidelity-report.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -25,8 +26,6 @@ export interface ArchiveReviewProps {
   readonly seriesHref: (series: string) => string;
 }
 
-const meetings = (count: number): string => (count === 1 ? '1 meeting' : `${count} meetings`);
-
 export function ArchiveReview({ files, asking, homeHref, seriesHref }: ArchiveReviewProps) {
   const services = useServices();
   const toasts = useToasts();
@@ -45,9 +44,10 @@ export function ArchiveReview({ files, asking, homeHref, seriesHref }: ArchiveRe
   );
   const undated = chosen.filter(({ opened }) => opened.report.findings.some(isDateQuestion));
   const failed = files.flatMap(({ source, result }) =>
-    result.ok ? [] : [`${source.name}: ${result.error.message}`],
+    result.ok ? [] : [`${source.name}: ${translate(result.error.reason)}`],
   );
-  const name = files.length === 1 ? (files[0]?.source.name ?? '') : `${files.length} files`;
+  const name =
+    files.length === 1 ? (files[0]?.source.name ?? '') : t('import.fileCount', { count: files.length });
 
   const run = async (): Promise<void> => {
     running.current = new AbortController();
@@ -62,15 +62,13 @@ export function ArchiveReview({ files, asking, homeHref, seriesHref }: ArchiveRe
       });
       const undo = (): void => {
         Promise.all(made.map((id) => services.library.remove(id))).catch(() =>
-          toasts.show({ text: 'The import could not be undone.', tone: 'warn' }),
+          toasts.show({ text: t('import.undoFailed'), tone: 'warn' }),
         );
       };
-      toasts.show({ text: `Imported ${meetings(made.length)}`, undo });
+      toasts.show({ text: t('import.importedCount', { count: made.length }), undo });
       location.replace(seriesHref(series.trim()));
     } catch (error) {
-      setProblem(
-        signal.aborted ? 'You cancelled the import.' : error instanceof Error ? error.message : String(error),
-      );
+      setProblem(signal.aborted ? t('import.cancelled') : errorText(error));
       setDone(null);
     }
   };
@@ -79,7 +77,7 @@ export function ArchiveReview({ files, asking, homeHref, seriesHref }: ArchiveRe
     return (
       <ImportPage homeHref={homeHref} name={name}>
         <Progress
-          text={`Importing ${meetings(chosen.length)}...`}
+          text={t('import.importingCount', { count: chosen.length })}
           done={done}
           total={chosen.length}
           onCancel={() => running.current?.abort()}
@@ -96,22 +94,20 @@ export function ArchiveReview({ files, asking, homeHref, seriesHref }: ArchiveRe
       name={name}
       action={
         <Button variant="primary" icon={<ArrowDownToLine />} isDisabled={!isReady} onPress={() => void run()}>
-          Import {meetings(chosen.length)}
+          {t('import.importCount', { count: chosen.length })}
         </Button>
       }
     >
       <div className={styles.review}>
-        <main className={styles.understood} aria-label="Meetings found">
+        <main className={styles.understood} aria-label={t('import.meetingsFound')}>
           <div className={styles.column}>
             {problem && (
               <Strip tone="warn" boxed role="status" className={styles.notice}>
-                <strong>Nothing was imported.</strong> {problem}
+                <strong>{t('import.nothingImported')}</strong> {problem}
               </Strip>
             )}
-            <h2>{meetings(entries.length)} found</h2>
-            <p className={styles.kept}>
-              Meetings that are already in your library are skipped unless you tick them.
-            </p>
+            <h2>{t('import.foundCount', { count: entries.length })}</h2>
+            <p className={styles.kept}>{t('import.duplicatesSkipped')}</p>
             {undated.length > 0 && (
               <Strip
                 tone="warn"
@@ -120,11 +116,11 @@ export function ArchiveReview({ files, asking, homeHref, seriesHref }: ArchiveRe
                 className={styles.notice}
                 actions={
                   <Button size="sm" onPress={skipUndated}>
-                    Skip undated
+                    {t('import.skipUndated')}
                   </Button>
                 }
               >
-                Confirm the date of {meetings(undated.length)} to continue.
+                {t('import.confirmDates', { count: undated.length })}
               </Strip>
             )}
             <ul className={styles.day}>
@@ -141,28 +137,23 @@ export function ArchiveReview({ files, asking, homeHref, seriesHref }: ArchiveRe
             </ul>
           </div>
         </main>
-        <aside className={styles.findings} aria-label="Import options">
+        <aside className={styles.findings} aria-label={t('import.options')}>
           <DateOrderQuestion
             asking={asking}
             findings={entries.flatMap(({ opened }) => opened.report.findings)}
           />
           <div className={styles.ask} data-answered>
             <TextField
-              label="Series"
-              description="The meetings are listed together under this name."
+              label={t('common.series')}
+              description={t('import.seriesHint')}
               value={series}
               onChange={setSeries}
             />
-            <ZoneBox
-              label="Time zone, where a file names none"
-              value={timeZone}
-              at={services.now()}
-              onZone={setZone}
-            />
+            <ZoneBox label={t('import.defaultZone')} value={timeZone} at={services.now()} onZone={setZone} />
           </div>
           {failed.length > 0 && (
             <section className={styles.group}>
-              <h3>Could not be read · {failed.length}</h3>
+              <h3>{t('import.unreadable', { count: failed.length })}</h3>
               {[...new Set(failed)].map((text) => (
                 <p key={text} className={styles.cluster}>
                   {text}

@@ -1,10 +1,12 @@
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { isDateQuestion } from '../../../../shared/import/report/fidelity-report.ts';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import { DateField } from '../../../ui/date-field.tsx';
 import { countWords } from '../count-words.ts';
 import { type Asking, answerDate } from '../date-questions.tsx';
+import { findingText } from '../finding-text.ts';
 import styles from './archive-row.module.css';
 import type { ArchiveEntry } from './import-archive.ts';
 
@@ -35,22 +37,29 @@ export function ArchiveRow({ entry, asking, isChosen, isDuplicate, onChosen }: A
           {source.name} · {countWords(record).join(', ')}
           {doubts.length > 0 && (
             <details>
-              <summary>{doubts.length} to check</summary>
+              <summary>{t('import.toCheck', { count: doubts.length })}</summary>
               {doubts
-                .map(
-                  ({ line, text, message }) =>
-                    `${line === null ? '' : `Line ${line}: `}${text && `“${text.slice(0, 80)}” `}${message}`,
+                .map((finding) =>
+                  [
+                    finding.line !== null && t('import.line', { line: finding.line }),
+                    finding.text && t('import.quoted', { text: finding.text.slice(0, 80) }),
+                    findingText(finding),
+                  ]
+                    .filter(Boolean)
+                    .join(' · '),
                 )
                 .join('\n')}
             </details>
           )}
         </div>
       </div>
-      {(isDuplicate || entry.isRepeat) && <Chip>{isDuplicate ? 'Already imported' : 'Duplicate'}</Chip>}
-      {needsDate && <Chip tone="warn">Needs a date</Chip>}
+      {(isDuplicate || entry.isRepeat) && (
+        <Chip>{isDuplicate ? t('import.alreadyImported') : t('import.duplicate')}</Chip>
+      )}
+      {needsDate && <Chip tone="warn">{t('import.needsDate')}</Chip>}
       {given !== null || report.findings.some(({ kind }) => kind === 'no-date') ? (
         <DateField
-          label={`Date of ${source.name}`}
+          label={t('import.dateOf', { name: source.name })}
           hideLabel
           value={given}
           onChange={(next) => answerDate(asking, source, next)}

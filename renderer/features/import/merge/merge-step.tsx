@@ -1,13 +1,14 @@
 // Comes before the import review. A Quorum file of a meeting that is already here is merged into it; if it cannot be,
 // the user decides.
 
-import { ChevronLeft } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../../shared/import/open-file.ts';
 import { findExisting, mergeHistory } from '../../../session/file-sync/merge-bundle.ts';
 import { type Services, useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
+import { ImportPage } from '../import-page.tsx';
 import page from '../import-view.module.css';
 import { keepAttachments } from '../make-meeting.ts';
 import styles from './merge-step.module.css';
@@ -42,59 +43,46 @@ export function MergeStep(props: {
 
   if (notice === null) return props.children;
   return (
-    <div className={page.page}>
-      <header className={page.bar}>
-        <a href={props.homeHref} className={page.back} aria-label="Home">
-          <ChevronLeft />
-        </a>
-        <h1>Import</h1>
-        <span className={page.file}>{props.name}</span>
-      </header>
+    <ImportPage homeHref={props.homeHref} name={props.name}>
       <main className={page.start} aria-live="polite">
         {notice === 'busy' ? (
-          <p>Reading {props.name}...</p>
+          <p>{t('import.reading', { name: props.name })}</p>
         ) : (
           <div className={styles.card}>
             <h2>{notice.heading}</h2>
             <p>{notice.text}</p>
             <div className={styles.actions}>
               <Button variant="primary" autoFocus onPress={() => props.onOpen(notice.meeting)}>
-                Open my meeting
+                {t('import.merge.open')}
               </Button>
               <Button onPress={() => setResult({ of: opened, notice: null })}>
-                Import as a separate copy
+                {t('import.merge.separate')}
               </Button>
             </div>
           </div>
         )}
       </main>
-    </div>
+    </ImportPage>
   );
 }
 
 async function merge(services: Services, opened: OpenedFile): Promise<Notice | null> {
   const existing = await findExisting(services.library, opened);
   if (existing === null) return null;
-  const title = `“${existing.title || 'Untitled meeting'}”`;
+  const title = existing.title || t('common.untitledMeeting');
   const notice = (heading: string, text: string): Notice => ({ meeting: existing.id, heading, text });
   if (existing.history === null) {
-    return notice(
-      `You already have ${title}`,
-      'This file can’t be merged, because it doesn’t carry your meeting’s edit history. Files from older versions of Quorum, separate copies and copies with items left out never do.',
-    );
+    return notice(t('import.merge.exists', { title }), t('import.merge.noHistory'));
   }
-  const failed = `Couldn’t merge into ${title}`;
+  const failed = t('import.merge.failed', { title });
   try {
     await keepAttachments(services.library.shelf(existing.id), opened);
     const merged = await mergeHistory(services, existing.history);
     if (!merged.ok) return notice(failed, merged.error);
     return merged.value === 'changed'
-      ? notice(
-          `Merged into ${title}`,
-          'The changes in this file were combined with yours. The previous version is in History.',
-        )
-      : notice(`${title} is up to date`, 'You already have every change in this file.');
+      ? notice(t('import.merge.done', { title }), t('import.merge.doneHint'))
+      : notice(t('import.merge.upToDate', { title }), t('import.merge.upToDateHint'));
   } catch (error) {
-    return notice(failed, error instanceof Error ? error.message : String(error));
+    return notice(failed, errorText(error));
   }
 }

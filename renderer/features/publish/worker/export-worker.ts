@@ -5,12 +5,13 @@ import init, {
   TypstCompilerBuilder,
 } from '@myriaddreamin/typst-ts-web-compiler/pkg/typst_ts_web_compiler.mjs';
 import engineUrl from '@myriaddreamin/typst-ts-web-compiler/wasm?url';
+import { message } from '../../../../shared/i18n/message.ts';
 import { writeDocx } from '../../../../shared/publish/docx/write-docx.ts';
 import { ExportError, type Exported } from '../../../../shared/publish/exported.ts';
 import { type Typesetter, writePdf } from '../../../../shared/publish/pdf/write-pdf.ts';
 import { NOT_LOADED, type WorkerAnswer, type WorkerRequest } from './messages.ts';
 
-const answer = (message: WorkerAnswer): void => postMessage(message);
+const answer = (data: WorkerAnswer): void => postMessage(data);
 const FULL_DIAGNOSTICS = 3;
 let memory: WebAssembly.Memory | null = null;
 
@@ -49,7 +50,7 @@ const compile: Typesetter['compile'] = async (source, files, fonts) => {
     for (const [name, bytes] of files) compiler.map_shadow(`/${name}`, bytes);
     const { result, diagnostics } = compiler.compile('/main.typ', null, 'pdf', FULL_DIAGNOSTICS);
     if (result instanceof Uint8Array) return result;
-    throw new ExportError(`The PDF could not be typeset: ${diagnostics?.[0]?.message}`);
+    throw new ExportError(message('publish.error.pdf', { detail: String(diagnostics?.[0]?.message) }));
   } finally {
     compiler.free();
   }
@@ -74,7 +75,10 @@ addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
     (error: unknown) =>
       answer({
         kind: 'failed',
-        message: error instanceof ExportError ? error.message : `The export failed: ${error}`,
+        reason:
+          error instanceof ExportError
+            ? error.reason
+            : message('publish.error.unexpected', { detail: String(error) }),
       }),
   );
 });

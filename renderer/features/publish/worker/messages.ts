@@ -1,3 +1,4 @@
+import { type Message, message } from '../../../../shared/i18n/message.ts';
 import type { Exported } from '../../../../shared/publish/exported.ts';
 import type { Printable } from '../../../../shared/publish/layout/model.ts';
 import type { PdfJob, PdfStage } from '../../../../shared/publish/pdf/write-pdf.ts';
@@ -13,7 +14,6 @@ export type WorkerAnswer =
   | { readonly kind: 'stage'; readonly stage: Stage }
   /** `memory` is what WebAssembly holds, in bytes. It never gives any back. */
   | { readonly kind: 'done'; readonly result: Exported; readonly memory: number }
-  | { readonly kind: 'failed'; readonly message: string };
+  | { readonly kind: 'failed'; readonly reason: Message };
 
-export const NOT_LOADED =
-  'The export tools could not be loaded. Reconnect and try again, or save a web page instead.';
+export const NOT_LOADED: Message = message('publish.error.notLoaded');

@@ -40,7 +40,7 @@ async function run(request: WorkerRequest, { signal, onStage }: Progress): Promi
         running.onmessage = ({ data }: MessageEvent<WorkerAnswer>) => {
           if (data.kind === 'stage') onStage(data.stage);
           else if (data.kind === 'done') resolve(data);
-          else reject(new ExportError(data.message));
+          else reject(new ExportError(data.reason));
         };
         running.postMessage(request);
       },

@@ -12,6 +12,7 @@ import type {
   NextMeeting,
 } from '../../../domain/meeting.ts';
 import type { CalendarDate, TimeZone } from '../../../domain/time.ts';
+import { message } from '../../../i18n/message.ts';
 import { isCalendarDate } from '../../../text/rich-text-attrs.ts';
 import type { ImportOptions } from '../../recognise/read-record.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
@@ -44,7 +45,7 @@ export function readMeetingMarkdown(
   const { intro, sections } = sectionsOf(parseMarkdownTree(text), 2);
   const lost = (line: number, words: string): void => {
     if (words.trim() !== '')
-      report.find('leftover', line, unmask(words), 'This has no place in a meeting. It was not imported.');
+      report.find('leftover', line, unmask(words), message('import.finding.unrecognised'));
   };
   const people = createMarkdownPeople(newId, lost);
   for (const section of sections) if (section.heading === 'People') people.read(section);

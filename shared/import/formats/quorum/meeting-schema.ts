@@ -14,14 +14,14 @@ const MOST_LEVELS = 6;
 const MOST_ENTRIES = 20_000;
 
 const text = v.pipe(v.string(), v.maxLength(200_000));
-const id = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{1,128}$/, 'is no id'));
+const id = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{1,128}$/, 'invalid ID'));
 const ids = v.pipe(v.array(id), v.maxLength(MOST_ENTRIES));
 const date = v.pipe(
   v.string(),
-  v.check((value) => isCalendarDate(value), 'is no date'),
+  v.check((value) => isCalendarDate(value), 'invalid date'),
 );
 const whole = v.pipe(v.number(), v.safeInteger());
-const sha256 = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'is no SHA-256 in hex'));
+const sha256 = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'invalid SHA-256 hash'));
 
 const richDoc = v.pipe(
   v.unknown(),
@@ -38,14 +38,11 @@ function list<Schema extends v.GenericSchema<unknown, { readonly id: string }>>(
   return v.pipe(
     v.array(entity),
     v.maxLength(MOST_ENTRIES),
-    v.check(
-      (entries) => new Set(entries.map((entry) => entry.id)).size === entries.length,
-      'has an id twice',
-    ),
+    v.check((entries) => new Set(entries.map((entry) => entry.id)).size === entries.length, 'duplicate ID'),
   );
 }
 
-const zone = v.nullable(v.pipe(v.string(), v.check(isTimeZone, 'is no time zone that is known here')));
+const zone = v.nullable(v.pipe(v.string(), v.check(isTimeZone, 'unknown time zone')));
 
 const meta = v.object({
   title: text,
@@ -56,7 +53,7 @@ const meta = v.object({
   repeat: v.exactOptional(
     v.pipe(
       v.string(),
-      v.check((text) => parseRecurrence(text) !== null, 'Not a recurrence rule'),
+      v.check((text) => parseRecurrence(text) !== null, 'invalid recurrence rule'),
     ),
   ),
   language: v.exactOptional(v.picklist(LANGUAGES)),
@@ -182,7 +179,7 @@ const attachment = v.object({
 
 const next = v.object({ id, title: text, dates: text, mode: text, note: text });
 
-const lineName = v.pipe(v.string(), v.check(isLineName, 'is no name of a line'));
+const lineName = v.pipe(v.string(), v.check(isLineName, 'invalid line name'));
 const lines = v.optional(v.pipe(v.array(lineName), v.maxLength(MOST_ENTRIES)), []);
 const publication = v.object({ id, at: instant, by: text, seal: text, lines, hidden: lines });
 
@@ -190,7 +187,7 @@ export const meetingSchema = v.object({
   meta,
   logistics: list(joinWay),
   people: list(person),
-  days: v.pipe(list(day), v.check(areOnlyOnce, 'has the id of a block or an item twice')),
+  days: v.pipe(list(day), v.check(areOnlyOnce, 'duplicate block or item ID')),
   proposals: list(proposal),
   comments: v.optional(list(comment), []),
   run: list(runEvent),

@@ -1,6 +1,7 @@
 // Times on a 12-hour clock without "am" or "pm".
 
 import { timeOfDay } from '../../../domain/time.ts';
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { ItemDraft } from './agenda-draft.ts';
 
@@ -26,12 +27,7 @@ export function withAfternoons(items: readonly ItemDraft[], report: ReportDraft)
         : item.end;
     if (start !== item.start && !isReported) {
       isReported = true;
-      report.find(
-        'time',
-        item.line,
-        item.title,
-        'The times from here on have no "am" or "pm". They were read as afternoon times.',
-      );
+      report.find('time', item.line, item.title, message('import.finding.afternoon'));
     }
     return { ...item, start, end };
   });

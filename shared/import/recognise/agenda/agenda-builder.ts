@@ -1,5 +1,6 @@
 // Collects days, blocks and items in reading order.
 
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { type HtmlNode, TooComplex } from '../../tree/html-tree.ts';
 import { type DayLabel, mergeLabels } from '../dates/day-label.ts';
@@ -65,7 +66,7 @@ export function createAgendaBuilder(report: ReportDraft): AgendaBuilder {
     block.moderators = names;
     report.read(line, names.join(', '), 'moderator');
     for (const words of [...notes, ...rest]) {
-      report.find('leftover', line, words, 'This stands beside a moderator and is not a name.');
+      report.find('leftover', line, words, message('import.finding.besideModerator'));
     }
   }
 

@@ -1,6 +1,7 @@
 // Reads the agenda and the minutes of a page as one stream of headings, rows and lines. A topic that repeats the title of a
 // listed item holds the minutes of that item.
 
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { firstLine } from '../../tree/first-line.ts';
 import { isBlank, isElement, textOf } from '../../tree/html-text.ts';
@@ -74,7 +75,7 @@ export function readAgenda(parts: readonly Placed[], { report, accepts }: Agenda
       builder.addItem({ ...itemOf([textNode('Notes')], line), notes });
     else
       for (const text of visibleLines(notes, line, report))
-        report.find('leftover', line, text, 'This line of the agenda is not an item.');
+        report.find('leftover', line, text, message('import.finding.notAnItem'));
   }
 
   /** Opens a new item, or the minutes of a listed one. Gives the place for its text. */

@@ -1,5 +1,6 @@
 // Agenda tables. Columns carry over from one table to the next, so that days may be tables of their own or rows of one.
 
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { textOf } from '../../tree/html-text.ts';
 import { withoutHead } from '../../tree/lines.ts';
@@ -28,12 +29,12 @@ export function createTableReader(
     ) {
       at.columns = guessColumns(part);
       at.heads = [];
-      const message = 'This table has no column headings. Its columns were taken by what they hold.';
+      const reason = message('import.finding.noHeadings');
       report.find(
         'columns',
         part.line,
         part.rows[0]?.cells.map((cell) => cell.text).join(' | ') ?? '',
-        message,
+        reason,
       );
     }
     for (const row of part.rows) {
@@ -75,8 +76,7 @@ export function createTableReader(
           if (day) startDay(day.label, row.line);
           const context = { columns, heads: at.heads, report, accepts, day: day?.cell };
           const { item, moderators } = readItemRow(row, context);
-          if (item.title === '')
-            report.find('columns', row.line, words, 'This row has no topic. It became an untitled item.');
+          if (item.title === '') report.find('columns', row.line, words, message('import.finding.noTopic'));
           addItem(item, moderators);
         }
       }

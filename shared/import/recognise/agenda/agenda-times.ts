@@ -4,6 +4,7 @@
 import { parseEstimate } from '../../../domain/plan/estimate.ts';
 import { formatClock } from '../../../domain/plan/plan-times.ts';
 import { DAY_MINUTES, MINUTE, type TimeOfDay } from '../../../domain/time.ts';
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { ItemDraft } from './agenda-draft.ts';
 
@@ -57,18 +58,12 @@ export function lengthOf(item: ItemDraft, next: ItemDraft | undefined, report: R
   if (item.start === null || item.kind === 'close') return '';
   if (item.end !== null) return lengthText(item, item.end, report);
   if (next === undefined) {
-    report.find(
-      'duration',
-      item.line,
-      item.title,
-      'The page does not say when this last item of the day ends. Set its length.',
-    );
+    report.find('duration', item.line, item.title, message('import.finding.noEnd'));
     return '';
   }
   if (next.start !== null) return lengthText(item, next.start, report);
-  const message =
-    'The item after this one has no start, so the length of this one is unknown. Give it one in Plan.';
-  report.find('untimed', item.line, item.title, message);
+  const reason = message('import.finding.nextHasNoStart');
+  report.find('untimed', item.line, item.title, reason);
   return '';
 }
 
@@ -79,7 +74,7 @@ function lengthText(item: ItemDraft, end: TimeOfDay, report: ReportDraft): strin
   if (end < start && overnight <= DAY_MINUTES / 2 && start >= DAY_MINUTES / 2) return String(overnight);
   if (end < start) {
     const afternoon = end + DAY_MINUTES / 2;
-    const message = 'The next time written is earlier than the start of this item. No length was set.';
+    const reason = message('import.finding.endsBeforeStart');
     const suggestion =
       afternoon > start && afternoon - start <= LONGEST_ITEM && afternoon < DAY_MINUTES
         ? [formatClock(afternoon)]
@@ -88,7 +83,7 @@ function lengthText(item: ItemDraft, end: TimeOfDay, report: ReportDraft): strin
       'time',
       item.line,
       `${formatClock(start)} ${item.title}, ${formatClock(end)}`,
-      message,
+      reason,
       ...suggestion,
     );
   }
@@ -104,16 +99,11 @@ function reportUntimed(
   report: ReportDraft,
 ): void {
   if (duration !== '' && (flow !== null || !isFirst)) return;
-  const what = duration === '' ? 'neither a start nor a length' : 'a length but no start';
-  report.find(
-    'untimed',
-    item.line,
-    item.title,
-    `This item has ${what} on the page. Give it what is missing in Plan.`,
-  );
+  const reason = message(duration === '' ? 'import.finding.untimed' : 'import.finding.noStart');
+  report.find('untimed', item.line, item.title, reason);
 }
 
 function reportOverlap(item: ItemDraft, minutes: number, report: ReportDraft): void {
-  const message = `What is planned before this item runs ${minutes} min past its start. Both are kept as written.`;
-  report.find('time', item.line, item.title, message);
+  const reason = message('import.finding.overlap', { minutes });
+  report.find('time', item.line, item.title, reason);
 }

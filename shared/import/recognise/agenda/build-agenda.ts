@@ -4,6 +4,7 @@ import { addDays } from '../../../domain/calendar/zones.ts';
 import type { BlockId, DayId, ItemId, PersonId } from '../../../domain/ids.ts';
 import type { Day, RecordItem } from '../../../domain/meeting.ts';
 import type { CalendarDate, TimeOfDay } from '../../../domain/time.ts';
+import { message } from '../../../i18n/message.ts';
 import { EMPTY_RICH_DOC, type RichDoc } from '../../../text/rich-text.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
 import { cleanText } from '../../rich-text/clean-text.ts';
@@ -17,7 +18,7 @@ import type { BlockDraft, DayDraft, ItemDraft } from './agenda-draft.ts';
 import { type ItemTimes, timeItems } from './agenda-times.ts';
 import { hasOutcome, splitMinutes, splitNotes } from './split-notes.ts';
 
-const NO_DATE = 'The document does not say on which day the meeting is.';
+const NO_DATE = message('import.finding.noDate');
 
 export interface AgendaContext extends TextContext {
   /** The meeting's first day by its head, `null` when it does not say. */
@@ -67,7 +68,7 @@ export function buildDays(drafts: readonly DayDraft[], context: AgendaContext): 
 
 function moderatorsOf(block: BlockDraft, context: AgendaContext): PersonId[] {
   const names = block.moderators.length > 0 ? block.moderators : context.moderators;
-  return [...new Set(names.map((name) => context.people.name(name, block.line, 'The moderator')))];
+  return [...new Set(names.map((name) => context.people.name(name, block.line, 'moderator')))];
 }
 
 function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): RecordItem {
@@ -92,7 +93,7 @@ function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): 
     reportSplit(draft, split.minutes.length > 0, report);
   }
   const presenters = draft.presenters.map((name) =>
-    people.name(people.fullName(name), draft.line, 'The presenter'),
+    people.name(people.fullName(name), draft.line, 'presenter'),
   );
   readGuests([...prep, ...split.minutes], id, draft.line, people);
   return {
@@ -117,10 +118,8 @@ function textOfItem(nodes: readonly HtmlNode[], line: number, context: TextConte
 }
 
 function reportSplit(draft: ItemDraft, isMinutes: boolean, report: TextContext['report']): void {
-  const message = isMinutes
-    ? 'The page does not divide this text into preparation and minutes. Something came out of it, so all of it was taken as minutes.'
-    : 'The page does not divide this text into preparation and minutes. Nothing came out of it, so all of it was taken as preparation.';
-  report.find('preparation', draft.line, draft.title, message, isMinutes ? 'preparation' : 'minutes');
+  const reason = isMinutes ? message('import.finding.asMinutes') : message('import.finding.asPreparation');
+  report.find('preparation', draft.line, draft.title, reason, isMinutes ? 'preparation' : 'minutes');
 }
 
 /** One short line beside a struck title says why it was struck. */

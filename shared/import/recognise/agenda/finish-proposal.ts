@@ -3,6 +3,7 @@
 
 import type { ItemId, PersonId, ProposalId } from '../../../domain/ids.ts';
 import type { ProposalState, RecordProposal } from '../../../domain/meeting.ts';
+import { message } from '../../../i18n/message.ts';
 import { EMPTY_RICH_DOC } from '../../../text/rich-text.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
 import { cleanText } from '../../rich-text/clean-text.ts';
@@ -71,22 +72,12 @@ export function finishProposal(
   const body = [...draft.body];
   let state: ProposalState = written ?? (draft.struck ? 'declined' : same ? 'scheduled' : 'open');
   if ((state === 'scheduled' || state === 'merged') && named === null) {
-    report.find(
-      'proposal',
-      line,
-      draft.state,
-      `This proposal is ${state} by the page, but no agenda item has its title. Kept as open.`,
-    );
+    report.find('proposal', line, draft.state, message('import.finding.proposalWithoutItem', { state }));
     state = 'open';
   }
   if (written !== null) report.read(line, draft.state, 'state');
   if (written === null && state === 'scheduled') {
-    report.find(
-      'proposal',
-      line,
-      draft.title,
-      'An agenda item has the same title, so this proposal counts as scheduled.',
-    );
+    report.find('proposal', line, draft.title, message('import.finding.proposalScheduled'));
   }
   let reason = '';
   if (state === 'declined') {
@@ -103,15 +94,15 @@ export function finishProposal(
       textOf(body),
     )?.[0];
     if (doubt !== undefined) {
-      const message = 'The notes say that this proposal is not needed any more. Kept as open.';
-      report.find('proposal', line, doubt, message, 'declined');
+      const reason = message('import.finding.proposalObsolete');
+      report.find('proposal', line, doubt, reason, 'declined');
     }
   }
   const nodes = cleanText(body, line, report).nodes;
   return {
     id: context.newId() as ProposalId,
     title: draft.title,
-    requestedBy: draft.names.map((name): PersonId => context.people.name(name, line, 'The requester')),
+    requestedBy: draft.names.map((name): PersonId => context.people.name(name, line, 'requester')),
     requestNote: draft.notes.join('; '),
     presenters: [],
     estimate: draft.estimate,
@@ -137,7 +128,7 @@ function suggestItem(draft: ProposalDraft, items: readonly KnownItem[], report: 
     'proposal',
     draft.line,
     draft.title,
-    'An agenda item has a similar title. Kept as open.',
+    message('import.finding.proposalSimilar', { title: near[0].title }),
     near[0].title,
   );
 }

@@ -2,6 +2,7 @@
 // that it is not lost.
 
 import { parseEstimate } from '../../../domain/plan/estimate.ts';
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { firstLine, isStruck, splitStruck } from '../../tree/first-line.ts';
 import { textOf } from '../../tree/html-text.ts';
@@ -110,12 +111,7 @@ function readWhen(row: PageRow, context: RowContext, topic: PageCell | undefined
   if (durationCell) {
     duration = durationCell.text;
     if (!parseEstimate(duration)) {
-      report.find(
-        'duration',
-        row.line,
-        duration,
-        'This length was not understood. It is kept as written and counts as none.',
-      );
+      report.find('duration', row.line, duration, message('import.finding.badDuration'));
     }
   }
   if (time) {
@@ -129,12 +125,7 @@ function readWhen(row: PageRow, context: RowContext, topic: PageCell | undefined
       duration = timeCell.text;
     else {
       kept.push(paragraphNode([textNode(`Time: ${timeCell.text}`)], row.line));
-      report.find(
-        'time',
-        row.line,
-        timeCell.text,
-        'This time was not understood. It is kept in the preparation notes and no start is set.',
-      );
+      report.find('time', row.line, timeCell.text, message('import.finding.badTime'));
     }
   }
   const end = readCellTime(endCell?.text ?? '');

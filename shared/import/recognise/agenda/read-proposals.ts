@@ -2,6 +2,7 @@
 
 import type { RecordProposal } from '../../../domain/meeting.ts';
 import { parseEstimate } from '../../../domain/plan/estimate.ts';
+import { message } from '../../../i18n/message.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
 import { firstLine, isStruck } from '../../tree/first-line.ts';
 import { textOf } from '../../tree/html-text.ts';
@@ -59,12 +60,7 @@ function proposalOf(
   const length: Column = at('duration') ? 'duration' : 'time';
   const estimate = at(length)?.text ?? '';
   if (estimate !== '' && !parseEstimate(estimate)) {
-    report.find(
-      'duration',
-      row.line,
-      estimate,
-      'This length was not understood. It is kept as written and counts as none.',
-    );
+    report.find('duration', row.line, estimate, message('import.finding.badDuration'));
   }
   const used = new Set<Column | null>(['topic', 'requester', length, 'notes', 'state', 'number']);
   if (askers === at('presenter')) used.add('presenter');
@@ -114,7 +110,7 @@ function listed(
         'leftover',
         entry.line,
         textOf(entry.nodes),
-        'This line among the proposals is no proposal.',
+        message('import.finding.notAProposal'),
       );
       return [];
     }

@@ -1,6 +1,6 @@
 // Whether 3/9/2027 is in March or September: the user's answer, else the document's other dates, else a question.
 
-import { formatDate } from '../../../domain/calendar/display.ts';
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { Page } from '../../tree/page.ts';
 import { numberedLines } from '../../tree/sections.ts';
@@ -45,7 +45,7 @@ function findOrder(page: Page, fileName: string, date: WrittenDate, report: Repo
   if (fileName.includes(mdy)) evidence.add('mdy');
   const [only] = evidence;
   if (only && evidence.size === 1) return only;
-  const message = `This date is ambiguous: ${formatDate(dmy, 'long')} (day first) or ${formatDate(mdy, 'long')} (month first).`;
-  report.find('date-order', place?.line ?? null, place?.text ?? '', message);
+  const reason = message('import.finding.ambiguousDate', { dayFirstDate: dmy, monthFirstDate: mdy });
+  report.find('date-order', place?.line ?? null, place?.text ?? '', reason);
   return 'dmy';
 }

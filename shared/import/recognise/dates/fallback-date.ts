@@ -1,4 +1,5 @@
 import type { CalendarDate } from '../../../domain/time.ts';
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { numberedLines } from '../../tree/sections.ts';
 import { markerOf } from '../outcomes/text-markers.ts';
@@ -19,7 +20,7 @@ export function fallbackDate(
       .replaceAll('_', ' ');
     const { first } = datesOf(spelled, resolve);
     if (first === null) continue;
-    report.find('date', null, name, 'The date was taken from the name of the document.');
+    report.find('date', null, name, message('import.finding.dateFromName'));
     return first;
   }
   const opening = parts.slice(0, 6).filter(({ zone }) => zone === 'other' || zone === 'logistics');
@@ -28,8 +29,7 @@ export function fallbackDate(
       continue;
     const { first } = datesOf(text.replace(/https?:\S+/g, ''), resolve);
     if (first === null) continue;
-    if (!isDateLine(text))
-      report.find('date', line, text, 'The date of the meeting was taken from this line.');
+    if (!isDateLine(text)) report.find('date', line, text, message('import.finding.dateFromLine'));
     return first;
   }
   return null;

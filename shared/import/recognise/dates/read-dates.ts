@@ -2,6 +2,7 @@
 
 import { isTimeZone } from '../../../domain/calendar/zones.ts';
 import type { CalendarDate, TimeOfDay, TimeZone } from '../../../domain/time.ts';
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { oneLine, textOf } from '../../tree/html-text.ts';
 import { linesWithin, type NodeLine } from '../../tree/lines.ts';
@@ -51,7 +52,7 @@ export function readPageDates(
   for (const { nodes, line } of linesOfZone(parts, 'date')) {
     const text = textOf(nodes);
     if (text.length > LONGEST_LINE || /^\D*https?:/.test(text)) {
-      report.find('leftover', line, text, 'This is not a date.');
+      report.find('leftover', line, text, message('import.finding.notADate'));
       continue;
     }
     const found = datesOf(text, resolve);
@@ -60,7 +61,7 @@ export function readPageDates(
       ABBREVIATION.test(text.replace('UTC', '')) && !text.includes('/') ? '' : (ZONE.exec(text)?.[0] ?? '');
     const opening = openingOf(isTimeZone(zone) ? text.replace(zone, ' ') : text);
     if (found.first === null && opening.start === null) {
-      report.find('leftover', line, text, 'No date or time was recognised here.');
+      report.find('leftover', line, text, message('import.finding.notADate'));
       continue;
     }
     dates = {
@@ -73,15 +74,8 @@ export function readPageDates(
     const rest = oneLine(opening.rest.replace(FILLER, ' '));
     report.read(line, rest === '' ? text : withoutWords(text, rest), 'date');
     if (rest === '') continue;
-    if (!ABBREVIATION.test(rest))
-      report.find('leftover', line, rest, 'These words beside the date were not understood.');
-    else
-      report.find(
-        'leftover',
-        line,
-        rest,
-        'These words beside the date say something of the time zone. Choose the zone yourself.',
-      );
+    if (!ABBREVIATION.test(rest)) report.find('leftover', line, rest, message('import.finding.besideDate'));
+    else report.find('leftover', line, rest, message('import.finding.unknownZone'));
   }
   return dates.first === null ? { ...dates, ...datesOf(title, resolve) } : dates;
 }
@@ -158,25 +152,21 @@ export function readTimeZone(
     if ((text.includes('/') || text === 'UTC') && isTimeZone(text)) {
       stated ??= text;
       report.read(line, text, 'time zone');
-    } else
-      report.find(
-        'leftover',
-        line,
-        text,
-        'This is said of the time zone, but it is no zone name. Choose the zone yourself.',
-      );
+    } else report.find('leftover', line, text, message('import.finding.unknownZone'));
   }
   const zone = given ?? stated;
   if (zone !== null) return zone;
   const mention = words
     .map(({ line, text }) => ({ line, text: ABBREVIATION.exec(text)?.[0] }))
     .find(({ text }) => text !== undefined);
-  const hint = mention ? ` “${mention.text}” is mentioned in line ${mention.line}.` : '';
+
   report.find(
     'time-zone',
     mention?.line ?? null,
     mention?.text ?? '',
-    `The page does not state the time zone of its times. Choose it.${hint}`,
+    mention?.text
+      ? message('import.finding.zoneMentioned', { text: mention.text, line: mention.line })
+      : message('import.finding.noZone'),
   );
   return null;
 }

@@ -4,6 +4,7 @@
 import type { ItemId } from '../../../domain/ids.ts';
 import type { Day, RecordItem } from '../../../domain/meeting.ts';
 import { plainText } from '../../../domain/registers/registers.ts';
+import { message } from '../../../i18n/message.ts';
 import { EMPTY_RICH_DOC, type RichBlock } from '../../../text/rich-text.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
@@ -51,8 +52,8 @@ export function readOutcomes(
     });
     if (blocks.length === 0) return [];
     const title = zone === 'actions' ? 'Action items' : 'Decisions';
-    const message = `The page keeps these apart from its agenda. They were put into an item of their own, “${title}”.`;
-    context.report.find('action', line, title, message);
+    const reason = message('import.finding.separateOutcomes', { title });
+    context.report.find('action', line, title, reason);
     return [outcomeItem(title, blocks, context)];
   });
 }
@@ -98,12 +99,7 @@ function outcomeNodes(placed: Extract<Placed, { under: string }>, context: TextC
   if (part.kind === 'table') return tableNodes(part, mark, context);
   const whole = textOf(part.nodes);
   if (DERIVED.test(whole)) {
-    context.report.find(
-      'furniture',
-      part.line,
-      whole,
-      'A report that the wiki made of its tasks. Quorum makes its own.',
-    );
+    context.report.find('furniture', part.line, whole, message('import.finding.taskReport'));
     return [];
   }
   return markLines(linesWithin(part.nodes, part.line), mark);

@@ -1,6 +1,7 @@
 // Gives each part of a page its section. A heading is an agenda item unless both its words and its content say otherwise, so
 // text that no recogniser understands stays in place under its heading.
 
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { textOf } from '../../tree/html-text.ts';
 import type { PagePart } from '../../tree/page.ts';
@@ -137,7 +138,7 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft): Pla
   }
 }
 
-const CONTENTS = 'A table of contents. It lists what the page has, so it was not imported.';
+const CONTENTS = message('import.finding.contents');
 
 function withoutFurniture(parts: readonly PagePart[], report: ReportDraft): PagePart[] {
   const contents = contentsOf({ title: '', parts });
@@ -146,7 +147,7 @@ function withoutFurniture(parts: readonly PagePart[], report: ReportDraft): Page
     const text = textOf(part.nodes);
     if (isContentsList(part, contents)) report.find('contents', part.line, text, CONTENTS);
     else if (FURNITURE.test(text))
-      report.find('furniture', part.line, text, 'A line of the wiki around the page.');
+      report.find('furniture', part.line, text, message('import.finding.wikiText'));
     else return true;
     return false;
   });

@@ -4,17 +4,20 @@
 import type { ItemId, NewId, PersonId } from '../../../domain/ids.ts';
 import type { Person, PersonKind } from '../../../domain/meeting.ts';
 import { BLANK_PERSON } from '../../../domain/people/blank-person.ts';
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { TooComplex } from '../../tree/html-tree.ts';
 import { isUserName, lookAlike, nameKey } from './names.ts';
 
 export type PersonFields = Partial<Omit<Person, 'id' | 'name' | 'kind' | 'guestOf'>>;
 
+export type MentionRole = 'moderator' | 'presenter' | 'requester' | 'assignee' | 'helper';
+
 export interface PeopleBook {
   /** Puts somebody on a list of the meeting, or adds to what is known of them. */
   list(name: string, kind: PersonKind, fields: PersonFields, line: number): PersonId;
   /** Somebody the page names at `line`; new people are `named`. */
-  name(name: string, line: number, as: string): PersonId;
+  name(name: string, line: number, as: MentionRole): PersonId;
   isKnown(name: string): boolean;
   /** "Mira" is "Mira Oltman" where only one listed person has that name; any other name stays as it is. */
   fullName(name: string): string;
@@ -33,7 +36,7 @@ const MOST_PEOPLE = 10_000;
 interface Mention {
   readonly id: PersonId;
   readonly line: number;
-  readonly as: string;
+  readonly as: MentionRole;
 }
 
 /** Whoever is listed twice keeps what is said of them in both places. */
@@ -87,12 +90,7 @@ export function createPeopleBook(
       if (!known)
         for (const word of nameKey(name).split(' ')) byWord.set(word, byWord.has(word) ? null : name);
       if (!known && isUserName(name)) {
-        report.find(
-          'user-name',
-          line,
-          name,
-          'The page shows a user name here. Give this person their real name.',
-        );
+        report.find('user-name', line, name, message('import.finding.userName'));
       }
       const strongest = known && known.kind !== 'named' ? known.kind : kind;
       people.set(nameKey(name), { ...person, ...merged(person, fields), kind: strongest });
@@ -126,11 +124,11 @@ export function createPeopleBook(
         if (person?.kind !== 'named') continue;
         const other = comparable ? lookAlike(person.name, listed) : null;
         if (other !== null) {
-          const message = `${as} “${person.name}” is not on the list of attendees but looks like “${other}”. Kept as written.`;
-          report.find('look-alike', line, person.name, message, other);
+          const reason = message('import.finding.similarName', { other });
+          report.find('look-alike', line, person.name, reason, other);
         } else if (listed.length > 0) {
-          const message = `${as} “${person.name}” is not on the list of attendees. Kept as a person the meeting names.`;
-          report.find('person', line, person.name, message);
+          const reason = message('import.finding.unlisted', { role: as });
+          report.find('person', line, person.name, reason);
         }
       }
       return [...people.values()];

@@ -1,5 +1,6 @@
 // The lists of people of a page: attendees, guests, apologies and note-takers of the meeting as a whole.
 
+import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { cleanNodes } from '../../tree/clean-nodes.ts';
 import { textOf } from '../../tree/html-text.ts';
@@ -29,7 +30,7 @@ export function readPeople(parts: readonly Placed[], people: PeopleBook, report:
     const lines = bodyLines(own.filter((part) => part.kind === 'text'));
     const entries = lines.flatMap((line) => {
       if (!line.listed && /^\S+: /.test(textOf(line.nodes)) && !listsPeople(line)) {
-        report.find('leftover', line.line, textOf(line.nodes), 'This line is not a list of names.');
+        report.find('leftover', line.line, textOf(line.nodes), message('import.finding.notNames'));
         return [];
       }
       // A single bullet holds the whole list.
@@ -55,7 +56,7 @@ function add(
 ): void {
   const { remark, email } = entry;
   if (entry.name === '') {
-    report.find('leftover', line, remark, 'No name was recognised here.');
+    report.find('leftover', line, remark, message('import.finding.noName'));
     return;
   }
   const name = zone === 'note-taker' ? people.fullName(entry.name) : entry.name;
@@ -124,7 +125,7 @@ function readTable(table: PageTable, reading: Reading): void {
         .map((cell) => cell.text)
         .filter(Boolean)
         .join(' | ');
-      if (text !== '') reading.report.find('leftover', line, text, 'No name was recognised here.');
+      if (text !== '') reading.report.find('leftover', line, text, message('import.finding.noName'));
       continue;
     }
     for (const entry of entries) {

@@ -21,6 +21,7 @@ const finding = (kind: FindingKind, words: string, suggestion?: string): Finding
   kind,
   line: 12,
   text: words,
+  reason: { key: 'import.finding.noName' },
   message: '',
   ...(suggestion !== undefined && { suggestion }),
 });

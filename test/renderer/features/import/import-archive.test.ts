@@ -35,6 +35,6 @@ test('a cancelled archive leaves no meeting behind', async () => {
 
   expect((await library.read('m-1' as MeetingId)).meta.series).toBe('Garden');
   for (const id of ['m-2', 'm-3', 'm-4'])
-    await expect(library.read(id as MeetingId)).rejects.toThrow('No meeting');
+    await expect(library.read(id as MeetingId)).rejects.toThrow('not on this device');
   library.close();
 });

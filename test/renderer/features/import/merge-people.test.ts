@@ -4,7 +4,11 @@ import { mergePeople } from '../../../../renderer/features/import/merge-people.t
 import { sortFindings } from '../../../../renderer/features/import/sort-findings.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
-import type { Finding, FindingKind } from '../../../../shared/import/report/fidelity-report.ts';
+import {
+  createFinding,
+  type Finding,
+  type FindingKind,
+} from '../../../../shared/import/report/fidelity-report.ts';
 import { action, day, doc, emptyRecord, ids, item, person } from '../../../shared/publish/sample-record.ts';
 
 const minutes = doc(
@@ -41,20 +45,21 @@ describe('two names taken for one person', () => {
 });
 
 test('what was understood is counted in words, without what there is none of', () => {
-  expect(countWords(record)).toEqual(['1 day', '1 item', '1 action', '3 people']);
-  expect(countWords(emptyRecord())).toEqual(['Nothing but a title']);
+  expect(countWords(record)).toEqual(['1 item', '1 action', '3 people']);
+  expect(countWords(emptyRecord())).toEqual(['Title only']);
 });
 
 describe('what needs a look', () => {
-  const finding = (kind: FindingKind): Finding => ({ kind, line: 1, text: kind, message: '' });
+  const finding = (kind: FindingKind): Finding =>
+    createFinding(kind, 1, kind, { key: 'import.finding.noName' });
 
   test('is grouped, and what is left out of the meeting stands apart', () => {
     const { groups, leftOut } = sortFindings(
       (['leftover', 'person', 'duration', 'time', 'furniture'] as const).map(finding),
     );
-    expect(groups.map(({ title, findings }) => [title, ...findings.map(({ kind }) => kind)])).toEqual([
-      ['Dates and times', 'duration', 'time'],
-      ['People', 'person'],
+    expect(groups.map(({ id, findings }) => [id, ...findings.map(({ kind }) => kind)])).toEqual([
+      ['times', 'duration', 'time'],
+      ['people', 'person'],
     ]);
     expect(leftOut.map(({ kind }) => kind)).toEqual(['leftover', 'furniture']);
   });

@@ -52,7 +52,7 @@ describe('what the minutes lack', () => {
 describe('what an agenda lacks', () => {
   test('are lengths and presenters, not minutes', () => {
     const record = meeting(item('Budget', { duration: '', presenters: ids('p1') }), item('Rooms'));
-    expect(words(record, 'agenda')).toEqual(['1 item has no length', '1 item has no presenter']);
+    expect(words(record, 'agenda')).toEqual(['1 item has no duration', '1 item has no presenter']);
   });
 });
 
