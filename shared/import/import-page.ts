@@ -4,6 +4,7 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { message } from '../i18n/message.ts';
+import { ENGLISH_TITLES } from './default-titles.ts';
 import { readHtmlPage } from './formats/html-page.ts';
 import { readMarkdownPage } from './formats/markdown-page.ts';
 import {
@@ -95,7 +96,9 @@ function readMeetings(written: Page, name: string, options: ImportOptions): Impo
   const page = isMeetbotPage(written) ? cleanMeetbotPage(written, report) : written;
   const resolve = dateResolver(page, name, options.dateOrder, report);
   const outlined = inferHeadings(page);
-  const series = page.isInvitation ? null : splitSeries(outlined, name, resolve);
+  const series = page.isInvitation
+    ? null
+    : splitSeries(outlined, name, resolve, (options.titles ?? ENGLISH_TITLES).series);
   // Findings about the whole document go with its newest meeting.
   return (series?.map(inferHeadings) ?? [outlined])
     .map((one, index) => {

@@ -31,12 +31,16 @@ export function layOut(copy: Copy): Printable {
   const subtitle = subtitleOf(context);
   return {
     language: copy.language,
+    locale: copy.locale,
     paper: options.paper,
     title,
     status,
     description: words(' · ', status, subtitle),
     authors: [noteTakerOf(context)].filter((name) => name !== ''),
-    masthead: [copy.record.meta.series, `${status}, ${stampWords(options.now, copy.zone, copy.locale)}`],
+    masthead: [
+      copy.record.meta.series,
+      `${status}, ${stampWords(options.now, copy.zone, copy.locale, copy.hours)}`,
+    ],
     logo: options.logo?.startsWith('data:image/')
       ? { type: 'image', src: options.logo, alt: t('logo'), width: null }
       : null,

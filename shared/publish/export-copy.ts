@@ -2,11 +2,14 @@
 
 import { strToU8 } from 'fflate';
 import { fileName } from '../domain/files/file-name.ts';
+import type { Language } from '../domain/language.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { layOut } from './build-printable.ts';
 import { writeIcs } from './calendar/write-ics.ts';
-import type { FormatId, RedactedFormat } from './export-formats.ts';
+import { type FormatId, LAID_OUT, type RedactedFormat } from './export-formats.ts';
 import type { Exported, ExportWarning } from './exported.ts';
+import { translator } from './labels/labels.ts';
+import { meetingLanguage } from './labels/meeting-language.ts';
 import type { Printable } from './layout/model.ts';
 import { summarize } from './mail/summary.ts';
 import { writeEml } from './mail/write-mail.ts';
@@ -63,7 +66,9 @@ const WRITERS: Readonly<Record<RedactedFormat, Writer>> = {
   eml: async (copy, host) => {
     const { bytes, warnings } = await pdf(copy, host);
     return {
-      bytes: strToU8(writeEml(copy, { name: exportName('pdf', copy.record, copy.options), bytes })),
+      bytes: strToU8(
+        writeEml(copy, { name: nameIn(copy.language, 'pdf', copy.record, copy.options), bytes }),
+      ),
       warnings,
     };
   },
@@ -76,10 +81,23 @@ export async function exportCopy(
   options: PublishOptions,
   host: ExportHost,
 ): Promise<Exported> {
-  return WRITERS[format](redact(record, options), host);
+  // Programs read the other formats, so their times and dates are the same for every user.
+  const region = LAID_OUT.includes(format) ? options.region : undefined;
+  return WRITERS[format](redact(record, { ...options, region }), host);
 }
 
 /** "Web team weekly, minutes.pdf". */
-export function exportName(format: FormatId, { meta }: MeetingRecord, { what }: PublishOptions): string {
-  return `${fileName(meta.title)}, ${format === 'csv' && !isExtract(what) ? 'attendance' : what}.${format}`;
+export function exportName(format: FormatId, record: MeetingRecord, options: PublishOptions): string {
+  return nameIn(meetingLanguage(record, options.fallbackLanguage), format, record, options);
+}
+
+function nameIn(
+  language: Language,
+  format: FormatId,
+  { meta }: MeetingRecord,
+  { what }: PublishOptions,
+): string {
+  const t = translator(language);
+  const content = format === 'csv' && !isExtract(what) ? 'attendance' : what;
+  return `${fileName(meta.title, t('untitledMeeting'))}, ${language === 'en' ? content : t(content)}.${format}`;
 }

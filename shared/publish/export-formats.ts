@@ -61,6 +61,9 @@ export type CompleteFormat = {
 }[FormatId];
 export type RedactedFormat = Exclude<FormatId, CompleteFormat>;
 
+/** Documents with a page layout, for people to read. */
+export const LAID_OUT: readonly RedactedFormat[] = ['pdf', 'eml', 'docx', 'html'];
+
 export function isRedacted(format: FormatId): format is RedactedFormat {
   return EXPORT_FORMATS[format].holds.length > 0;
 }

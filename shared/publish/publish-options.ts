@@ -1,4 +1,6 @@
+import type { Region } from '../domain/calendar/region.ts';
 import type { AttachmentId, DayId, PersonId } from '../domain/ids.ts';
+import type { Language } from '../domain/language.ts';
 import type { Instant, TimeZone } from '../domain/time.ts';
 
 /** `pack` is the agenda followed by its attached PDFs. */
@@ -56,6 +58,10 @@ export interface PublishOptions {
   readonly images?: ReadonlyMap<AttachmentId, string>;
   /** The reader's zone: named beside the meeting's where they differ, and used where the meeting has none. */
   readonly ownZone?: TimeZone;
+  /** For a meeting whose language is neither chosen nor detectable. English unless given. */
+  readonly fallbackLanguage?: Language;
+  /** For PDF, Word, web page and mail. 24-hour and day first unless given; only English dates can put the month first. */
+  readonly region?: Pick<Region, 'clock' | 'dateOrder'> | undefined;
 }
 
 /** The usual copy: minutes without ways to dial in, an agenda with them and without what only minutes have. */

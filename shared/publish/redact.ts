@@ -1,5 +1,6 @@
 // The one redaction step. Every writer except JSON and `.quorum` is given a `Copy` and never sees the whole meeting.
 
+import type { Region } from '../domain/calendar/region.ts';
 import { filesInTexts } from '../domain/files/text-files.ts';
 import type { DayId, DecisionId, ItemId } from '../domain/ids.ts';
 import type { Language } from '../domain/language.ts';
@@ -23,6 +24,7 @@ export interface Copy {
   readonly options: PublishOptions;
   readonly language: Language;
   readonly locale: string;
+  readonly hours: Region['clock'];
   readonly t: Translate;
   /** The meeting's zone, else the reader's. */
   readonly zone: TimeZone | null;
@@ -47,7 +49,7 @@ export interface Copy {
 }
 
 export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
-  const language = meetingLanguage(meeting);
+  const language = meetingLanguage(meeting, options.fallbackLanguage);
   const t = translator(language);
   const whole = options.dialIn ? meeting : withoutAccess(meeting);
   const open = options.confidential ? whole : withoutConfidential(whole);
@@ -69,7 +71,8 @@ export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
     record: { ...record, people: record.people.map((person) => ({ ...person, email: '' })) },
     options,
     language,
-    locale: LOCALES[language],
+    locale: language === 'en' && options.region?.dateOrder === 'month-first' ? 'en-US' : LOCALES[language],
+    hours: options.region?.clock ?? '24',
     t,
     zone,
     status: options.status ?? statusWords(meeting, options.what, t),

@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Instant } from '../../shared/domain/time.ts';
+import { loadTranslator, matchLanguage } from '../../shared/i18n/load-translator.ts';
 import { ENGLISH } from '../../shared/i18n/message.ts';
-import { EXPORT_FORMATS, FORMAT_IDS, isRedacted } from '../../shared/publish/export-formats.ts';
+import { FORMAT_IDS, isRedacted } from '../../shared/publish/export-formats.ts';
 import { READ_EVERYTHING, secretsIn } from '../cli/redaction-table.ts';
 import { exported, exportedText, sample, samplePath } from '../shared/publish/export-samples.ts';
 import { type App, startApp } from './support/app.ts';
@@ -42,7 +43,7 @@ async function downloaded(button: string): Promise<Buffer> {
 }
 
 test.each(FORMAT_IDS)('%s holds no secret, or says that it holds all', async (id) => {
-  await format(EXPORT_FORMATS[id].name);
+  await format(ENGLISH.format(`publish.format.${id}`));
   if (id === 'pdf') await toggle('Can be reopened');
   if (id === 'ics') await toggle('Dial-in details');
   const text = await READ_EVERYTHING[id](await downloaded(ENGLISH.format(`publish.save.${id}`)));
@@ -111,7 +112,7 @@ test('the preview can be cancelled, and a failed export says why and saves nothi
   await page.reload();
   await app.context.route('**/*.wasm', () => {});
   await openView(page, 'Publish');
-  await previewOf(page).getByRole('progressbar', { name: 'Loading the PDF engine' }).waitFor();
+  await previewOf(page).getByRole('progressbar', { name: 'Loading PDF tools' }).waitFor();
   await press('Cancel');
   await shown('The preview was cancelled.');
   await app.context.route('**/*.wasm', (route) => route.fulfill({ body: 'damaged' }));
@@ -144,4 +145,27 @@ test('the web page fits a phone', async () => {
     await phone.setContent(await exportedText('html', sample('awkward.quorum'), { what }));
     expect(await phone.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   }
+});
+
+test.each([
+  ['en-US', 'Budget, agenda.html', ['March 9, 2027', '1:30–2:00pm']],
+  ['de-DE', 'Budget, Tagesordnung.html', ['lang="de"', '9. März 2027', '13:30–14:00']],
+] as const)('a meeting without a language exports as a user in %s expects', async (locale, name, parts) => {
+  const t = (await loadTranslator(matchLanguage([locale]))).format;
+  await app.close();
+  app = await startApp({ locale });
+  page = await app.open('#/import');
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(t('import.chooseFiles'))]);
+  const buffer = Buffer.from('# Budget\n\nDate: 2027-03-09\n\n## Agenda\n\n- 13:30–14:00 Marketing');
+  await chooser.setFiles({ name: 'a.md', mimeType: 'text/markdown', buffer });
+  await press(t('import.importMeeting'));
+  await page
+    .getByRole('navigation')
+    .getByRole('link', { name: t('common.view.publish') })
+    .click();
+  await format(t('publish.format.html'));
+  await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
+  const [download] = await Promise.all([page.waitForEvent('download'), press(t('publish.save.html'))]);
+  expect(download.suggestedFilename()).toBe(name);
+  for (const part of parts) expect(readFileSync(await download.path(), 'utf8')).toContain(part);
 });

@@ -48,7 +48,7 @@ test.for(BROWSERS)(
     await guest.click('//*[@role = "textbox"]//*[text()[contains(., "written by the host")]]');
     await guest.type('typed by a guest');
     await minutesOf(host).getByText('typed by a guest').waitFor();
-    await expectShown('Saved on this computer');
+    await expectShown('Saved on this device');
 
     await host.close();
     await guest.reload();

@@ -73,9 +73,9 @@ describe.each(pages)('a meeting from $name', ({ file, name }) => {
 });
 
 async function view(page: Page, name: string): Promise<void> {
-  await page.getByRole('navigation', { name: 'Views of the meeting' }).getByRole('link', { name }).click();
+  await page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();
 }
 
 async function expectSaved(page: Page): Promise<void> {
-  await page.getByText('Saved on this computer').first().waitFor();
+  await page.getByText('Saved on this device').first().waitFor();
 }

@@ -24,7 +24,7 @@ afterEach(async () => {
 });
 
 const view = (name: string) =>
-  page.getByRole('navigation', { name: 'Views of the meeting' }).getByRole('link', { name }).click();
+  page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();
 const options = () => page.getByRole('region', { name: 'What to publish' });
 /** The copy as it will be; its margins repeat what it is called. */
 const copy = () => previewOf(page);
@@ -46,7 +46,7 @@ test('minutes are published as a version, and say so when they are changed', asy
   await page.getByRole('alertdialog').getByRole('button', { name: 'Publish', exact: true }).click();
   await options().getByText('Version 1', { exact: true }).waitFor();
   await options()
-    .getByText(/^Published by Ines Maur, /)
+    .getByText(/^Published by Ines Maur on /)
     .waitFor();
   await called('Minutes, version 1');
 

@@ -10,7 +10,7 @@ import type { ImportOptions } from '../../../shared/import/recognise/read-record
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { newId } from '../../platform/ids.ts';
 
-export interface ReadingJob extends Pick<ImportOptions, 'now' | 'date' | 'dateOrder'> {
+export interface ReadingJob extends Pick<ImportOptions, 'now' | 'date' | 'dateOrder' | 'titles'> {
   readonly source: OpenedFile;
 }
 

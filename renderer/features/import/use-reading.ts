@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { defaultTitles } from '../../../shared/import/default-titles.ts';
 import type { DateOrder } from '../../../shared/import/recognise/dates/date-order.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import type { FileSelection } from '../../../shared/ipc/file-selection.ts';
@@ -49,6 +50,7 @@ export function useReading(source: FileSelection, answers: DateAnswers): Reading
         worker.postMessage({
           source: { name: file.name, bytes: file.bytes },
           now: now(),
+          titles: defaultTitles(t),
           ...options,
         } satisfies ReadingJob);
       });

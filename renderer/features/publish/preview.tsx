@@ -68,6 +68,7 @@ export function Preview(props: Omit<PreviewInput, 'format'> & { readonly format:
           )}
           {typeof content === 'string' && (
             <textarea
+              translate="no"
               className={styles.source}
               aria-label={t('publish.preview.content')}
               readOnly

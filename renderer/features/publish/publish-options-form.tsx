@@ -5,7 +5,7 @@ import { LANGUAGE_NAMES, LANGUAGES } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { EXPORT_FORMATS, type RedactedFormat } from '../../../shared/publish/export-formats.ts';
+import { EXPORT_FORMATS, LAID_OUT, type RedactedFormat } from '../../../shared/publish/export-formats.ts';
 import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import { isExtract, type PublishOptions, type PublishWhat } from '../../../shared/publish/publish-options.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
@@ -28,7 +28,6 @@ const WHAT_NAMES: Readonly<Record<PublishWhat, MessageKey>> = {
   pack: 'publish.document.pack',
 };
 
-const LAID_OUT: readonly RedactedFormat[] = ['pdf', 'eml', 'docx', 'html'];
 const DOCUMENTS: readonly RedactedFormat[] = [...LAID_OUT, 'md'];
 
 interface PartSwitch {
@@ -147,7 +146,7 @@ export function PublishOptionsForm(props: {
         <Option
           label={t('publish.option.language')}
           items={LANGUAGES.map((id) => ({ id, label: LANGUAGE_NAMES[id] }))}
-          value={meetingLanguage(record)}
+          value={meetingLanguage(record, options.fallbackLanguage)}
           isDisabled={readOnly}
           onChange={(language) => editMeta(doc, { language })}
         />

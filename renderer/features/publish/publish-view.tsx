@@ -2,8 +2,9 @@
 
 import { FileDown, Send } from 'lucide-react';
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
-import { currentRegion } from '../../../shared/domain/calendar/region.ts';
+import { currentRegion, displayLanguage } from '../../../shared/domain/calendar/region.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { isLanguage } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isRedacted } from '../../../shared/publish/export-formats.ts';
@@ -49,14 +50,21 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
   const saving = useSave(record);
   const [sending, setSending] = useState<'minutes' | 'chosen' | null>(props.sendsMinutes ? 'minutes' : null);
   const format = choices.meeting.format ?? 'pdf';
+  const { paper, clock, dateOrder } = currentRegion();
+  const language = displayLanguage();
   const { options, pdfOptions, minutesOptions } = useMemo(() => {
-    const usual = { now: now(), paper: currentRegion().paper };
-    return {
-      options: { ...optionsOf(choices, format, record, usual), ownZone },
-      pdfOptions: { ...optionsOf(choices, 'pdf', record, usual), ownZone },
-      minutesOptions: { ...optionsOf({ ...choices, meeting: {} }, 'pdf', record, usual), ownZone },
+    const usual = { now: now(), paper };
+    const user = {
+      ownZone,
+      region: { clock, dateOrder },
+      fallbackLanguage: isLanguage(language) ? language : 'en',
     };
-  }, [choices, format, record, now, ownZone]);
+    return {
+      options: { ...optionsOf(choices, format, record, usual), ...user },
+      pdfOptions: { ...optionsOf(choices, 'pdf', record, usual), ...user },
+      minutesOptions: { ...optionsOf({ ...choices, meeting: {} }, 'pdf', record, usual), ...user },
+    };
+  }, [choices, format, record, now, ownZone, paper, clock, dateOrder, language]);
 
   const savePdf = useEffectEvent(() => {
     props.onPdfAnswered();

@@ -1,9 +1,9 @@
-// Dates and times for the screen, in the user's regional formats. Documents and exports use the fixed formats of
+// Dates and times for the screen, in the user's regional formats. Stored text and data exports use the fixed formats of
 // zones.ts and plan-times.ts.
 
 import { formatClock as format24Hours, parseClock } from '../plan/plan-times.ts';
 import { type CalendarDate, DAY_MINUTES, type TimeOfDay, timeOfDay } from '../time.ts';
-import { currentRegion, displayLanguage } from './region.ts';
+import { currentRegion, displayLanguage, type Region } from './region.ts';
 import { addDays, formatDate as formatDateIn, formatDateRange as formatRangeIn } from './zones.ts';
 
 /** The locale for `Intl` dates. Of the interface languages, only English can put a month's name before the day. */
@@ -32,8 +32,12 @@ export function formatNearDate(date: CalendarDate, today: CalendarDate): string 
 
 /** "13:30" or "1:30pm", with "+1" on the following day. */
 export function formatClock(minutes: number): string {
+  return formatClockAs(minutes, currentRegion().clock);
+}
+
+export function formatClockAs(minutes: number, clock: Region['clock']): string {
   const text = format24Hours(minutes);
-  if (currentRegion().clock === '24') return text;
+  if (clock === '24') return text;
   const hour = Number(text.slice(0, 2));
   return `${hour % 12 || 12}${text.slice(2, 5)}${hour < 12 ? 'am' : 'pm'}${text.slice(5)}`;
 }

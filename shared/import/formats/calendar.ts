@@ -6,6 +6,7 @@ import { findIana } from 'windows-iana';
 import { isTimeZone, wallTime } from '../../domain/calendar/zones.ts';
 import type { CalendarDate, TimeZone } from '../../domain/time.ts';
 import { message } from '../../i18n/message.ts';
+import { ENGLISH_TITLES } from '../default-titles.ts';
 import { Refusal } from '../import-problem.ts';
 import { tableOf } from '../paste/paste-rows.ts';
 import { isPlanned } from '../recognise/agenda/item-line.ts';
@@ -84,7 +85,7 @@ function eventPage(
   options: ImportOptions,
 ): Page {
   const event = new ICAL.Event(component, { exceptions: [] });
-  const title = oneLine(text(component, 'summary')) || 'Untitled meeting';
+  const title = oneLine(text(component, 'summary')) || (options.titles ?? ENGLISH_TITLES).meeting;
   const tzid = String(component.getFirstProperty('dtstart')?.getParameter('tzid') ?? '');
   const own = ianaZone(tzid);
   const hasOffset = (time: Time | null): boolean =>

@@ -16,7 +16,11 @@ const STYLES = [
   "p[style-name='List Bullet'] => ul > li:fresh",
   "p[style-name='List Number'] => ol > li:fresh",
   'comment-reference => sup',
+  "p[style-name='Footer'] => footer:fresh",
 ];
+
+/** A body paragraph in the footer's style. Quorum's own exports start with one, whose date is not the meeting's. */
+const MARGIN_LINE = /<footer>.*?<\/footer>/gs;
 
 export async function readPages(bytes: Uint8Array): Promise<Page[]> {
   const { parts, archive } = openOfficePackage(bytes);
@@ -28,12 +32,17 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
     externalFileAccess: false,
     convertImage: mammoth.images.imgElement(async () => ({ src: '' })),
   });
-  const page = readHtmlPage(value.replace(/<\/(?:p|h\d|li)>/g, '$&\n'), { nodes: MAX_NODES });
+  const page = readHtmlPage(value.replace(MARGIN_LINE, '\n').replace(/<\/(?:p|h\d|li)>/g, '$&\n'), {
+    nodes: MAX_NODES,
+  });
   // mammoth skips page headers and footers.
   const margins = [...parts]
     .filter(([name]) => /^word\/(?:header|footer)\d*\.xml$/.test(name))
     .map(([, xml]) => wordsOf(strFromU8(xml)));
-  const findings = [...new Set(margins)]
+  const inBody = (value.match(MARGIN_LINE) ?? []).map((html) =>
+    textOf(parseHtmlFragment(html, 1, { nodes: MAX_NODES })),
+  );
+  const findings = [...new Set([...inBody, ...margins])]
     .filter((text) => /\p{L}/u.test(text))
     .map((text): Finding => createFinding('leftover', null, text, message('import.finding.headerFooter')));
   return [{ ...page, findings }];

@@ -2,6 +2,7 @@
 
 import type { JoinWayId, NewId } from '../../domain/ids.ts';
 import type { JoinWay, JoinWayKind } from '../../domain/meeting.ts';
+import type { DefaultTitles } from '../default-titles.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { isBlank, linesOf, textOf } from '../tree/html-text.ts';
 import type { PagePart } from '../tree/page.ts';
@@ -17,7 +18,7 @@ const LONGEST_DETAILS = 1500;
 const LONGEST_ENTRY = 100_000;
 
 /** Makes an item "Notes" of the text outside all sections, unless it is short and the meeting has other items. */
-export function withNotesItem(parts: readonly Placed[], hasItems: boolean): readonly Placed[] {
+export function withNotesItem(parts: readonly Placed[], hasItems: boolean, title: string): readonly Placed[] {
   const rest = parts.flatMap(({ zone, part }) =>
     zone === 'other' && !(part.kind === 'text' && part.isMetadata) ? [part] : [],
   );
@@ -27,7 +28,7 @@ export function withNotesItem(parts: readonly Placed[], hasItems: boolean): read
   if (!rest[0] || isBlank(nodes) || (hasItems && !isContent)) return parts;
   const taken = new Set<PagePart>(rest);
   return [
-    { zone: 'agenda', role: 'item', part: headingPart('Notes', 1, rest[0].line) },
+    { zone: 'agenda', role: 'item', part: headingPart(title, 1, rest[0].line) },
     ...rest.map((part) => placedText('agenda', '', part)),
     { zone: 'agenda', role: 'listing', part: headingPart('', 1, rest[0].line) },
     ...parts.filter(({ part }) => !taken.has(part)),
@@ -35,7 +36,12 @@ export function withNotesItem(parts: readonly Placed[], hasItems: boolean): read
 }
 
 /** What is still outside all sections, and what the recognisers left over, as details of the meeting. */
-export function restAsDetails(parts: readonly Placed[], newId: NewId, report: ReportDraft): JoinWay[] {
+export function restAsDetails(
+  parts: readonly Placed[],
+  newId: NewId,
+  report: ReportDraft,
+  titles: DefaultTitles,
+): JoinWay[] {
   const lines = parts.flatMap(({ zone, part }) =>
     zone === 'other' ? visibleLines(contentOf(part), part.line, report) : [],
   );
@@ -44,13 +50,13 @@ export function restAsDetails(parts: readonly Placed[], newId: NewId, report: Re
   return [
     ...entries(
       'phone',
-      'Dial-in',
+      titles.dialIn,
       all.filter((line) => ACCESS.test(line)),
       newId,
     ),
     ...entries(
       'other',
-      'Notes',
+      titles.notes,
       all.filter((line) => !ACCESS.test(line)),
       newId,
     ),

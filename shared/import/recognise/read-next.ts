@@ -72,7 +72,7 @@ function meetingOf(nodes: readonly HtmlNode[], newId: NewId): NextMeeting | null
   const note = [...(isName ? [] : [after]), ...linesOf(rest)].filter((line) => line !== '').join(' ');
   return {
     id: newId() as NextMeetingId,
-    title: before !== '' ? before : isName ? after : 'Next meeting',
+    title: before !== '' ? before : isName ? after : '',
     dates,
     mode: modeOf(`${before} ${after} ${note}`),
     note,

@@ -6,6 +6,7 @@ import type { BlockId, DayId, NewId } from '../../domain/ids.ts';
 import type { Day, MeetingRecord, Person, RecordItem } from '../../domain/meeting.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import { message } from '../../i18n/message.ts';
+import { type DefaultTitles, ENGLISH_TITLES } from '../default-titles.ts';
 import { readAgendaLines } from '../paste/paste-lines.ts';
 import type { TextLine } from '../paste/paste-rows.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
@@ -44,6 +45,8 @@ export interface ImportOptions {
   readonly date?: CalendarDate | undefined;
   /** How to read 3/9/2027. */
   readonly dateOrder?: DateOrder | undefined;
+  /** English unless given. */
+  readonly titles?: DefaultTitles;
 }
 
 export interface PlacedPage extends Omit<TitledPage, 'parts'> {
@@ -56,14 +59,14 @@ export interface PlacedPage extends Omit<TitledPage, 'parts'> {
 }
 
 export function readRecord(placed: PlacedPage, report: ReportDraft, options: ImportOptions): MeetingRecord {
-  const { newId, now } = options;
+  const { newId, now, titles = ENGLISH_TITLES } = options;
   const { page, fileName, lines, resolve } = placed;
-  const parts = withNotesItem(placed.parts, lines.length > 0 || hasAgenda(placed.parts));
+  const parts = withNotesItem(placed.parts, lines.length > 0 || hasAgenda(placed.parts), titles.notes);
   const people = createPeopleBook(newId, report);
   readPeople(parts, people, report);
   const accepts = (name: string): boolean =>
     people.isKnown(people.fullName(name)) || (people.isEmpty() && name.includes(' '));
-  const agenda = readAgenda(parts, { report, accepts });
+  const agenda = readAgenda(parts, { report, accepts }, titles.notes);
   const typed = readAgendaLines(lines, { report, accepts, readLine: () => null });
   typed[0]?.blocks.unshift(...agenda.splice(0).flatMap(({ blocks }) => blocks));
   agenda.push(...typed);
@@ -95,16 +98,16 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     moderators,
   });
   reportDates(planned, dates, report);
-  const days = withOutcomes(planned, readOutcomes(parts, planned, text), from, newId);
+  const days = withOutcomes(planned, readOutcomes(parts, planned, text, titles), from, newId);
   const items = days.flatMap((day) => day.blocks.flatMap((block) => block.items));
   const proposals = readProposals(parts, knownItems(items), text);
   const attachments = readAttachments(parts, newId, report);
   const logistics = readLogistics(parts, newId, report);
   const next = [...readNextMeetings(parts, newId, report), ...agenda.flatMap((day) => mentioned(day, newId))];
-  logistics.push(...restAsDetails(parts, newId, report));
+  logistics.push(...restAsDetails(parts, newId, report, titles));
   return {
     meta: {
-      title: placed.title === '' ? 'Untitled meeting' : placed.title,
+      title: placed.title === '' ? titles.meeting : placed.title,
       series: page.series ?? '',
       timeZone,
       template: false,
@@ -118,7 +121,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     run: [],
     attendance: [],
     attachments,
-    next,
+    next: next.map((meeting) => ({ ...meeting, title: meeting.title || titles.nextMeeting })),
     publications: [],
   };
 }

@@ -14,7 +14,7 @@ import {
 import type { Exported, ExportWarning } from '../exported.ts';
 import { cleanText } from '../html-text.ts';
 import { LOGO_ROOM } from '../images.ts';
-import { LOCALES, translator } from '../labels/labels.ts';
+import { translator } from '../labels/labels.ts';
 import type { Printable } from '../layout/model.ts';
 import { INDENT, MARGIN, PAPER_SIZES, paginate } from '../layout/pages.ts';
 import { docxBlocks, type Place, TWIPS } from './docx-blocks.ts';
@@ -74,7 +74,7 @@ export async function writeDocx(doc: Printable): Promise<Exported> {
     description: cleanText(doc.description),
     creator: author,
     lastModifiedBy: author,
-    styles: documentStyles(LOCALES[doc.language]),
+    styles: documentStyles(doc.locale),
     numbering: {
       config: [
         { reference: 'bullets', levels: listLevels(null) },

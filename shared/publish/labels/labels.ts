@@ -21,10 +21,10 @@ export function translator(language: Language): Translate {
     );
 }
 
-export function attendancePhrases(language: Language): AttendancePhrases {
+export function attendancePhrases(language: Language, locale: string = LOCALES[language]): AttendancePhrases {
   const t = translator(language);
   return {
-    locale: LOCALES[language],
+    locale,
     offAndOn: t('offAndOn'),
     partly: t('partly'),
     and: t('and'),

@@ -13,8 +13,8 @@ const STOP_WORDS: Readonly<Record<Language, string>> = {
 const MIN_DISTINCT_WORDS = 3;
 const SAMPLED_ITEMS = 40;
 
-/** The language that was chosen for the meeting; else the one its texts are clearly in; else English. */
-export function meetingLanguage({ meta, days }: MeetingRecord): Language {
+/** The language that was chosen for the meeting; else the one its texts are clearly in; else `fallback`. */
+export function meetingLanguage({ meta, days }: MeetingRecord, fallback: Language = 'en'): Language {
   if (meta.language) return meta.language;
   const texts = agendaItems(days)
     .slice(0, SAMPLED_ITEMS)
@@ -28,5 +28,5 @@ export function meetingLanguage({ meta, days }: MeetingRecord): Language {
     const stopWords = new Set(STOP_WORDS[language].split(' '));
     return { language, hits: words.filter((word) => stopWords.has(word)) };
   }).sort((a, b) => b.hits.length - a.hits.length);
-  return best && new Set(best.hits).size >= MIN_DISTINCT_WORDS ? best.language : 'en';
+  return best && new Set(best.hits).size >= MIN_DISTINCT_WORDS ? best.language : fallback;
 }

@@ -28,6 +28,8 @@ export const TRANSLATIONS = {
     'Proposition sans titre',
     'Propuesta sin título',
   ],
+  somebody: ['Somebody', 'Jemand', 'Quelqu’un', 'Alguien'],
+  attendance: ['Attendance', 'Anwesenheit', 'Présences', 'Asistencia'],
   page: ['Page', 'Seite', 'Page', 'Página'],
   pageOf: ['of', 'von', 'sur', 'de'],
   contents: ['Contents', 'Inhalt', 'Sommaire', 'Índice'],
@@ -38,6 +40,9 @@ export const TRANSLATIONS = {
   dayAfter: ['the day after', 'am Folgetag', 'le lendemain', 'al día siguiente'],
   dayBefore: ['the day before', 'am Vortag', 'la veille', 'el día anterior'],
   online: ['online', 'online', 'en ligne', 'en línea'],
+  virtual: ['virtual', 'online', 'en ligne', 'en línea'],
+  'in person': ['in person', 'vor Ort', 'en présentiel', 'presencial'],
+  hybrid: ['hybrid', 'hybrid', 'hybride', 'híbrida'],
   toJoin: ['To join', 'Zugang', 'Accès', 'Acceso'],
   slides: ['Slides', 'Folien', 'Diapositives', 'Diapositivas'],
   leftOut: [
@@ -94,6 +99,13 @@ export const TRANSLATIONS = {
   closed: [
     'The meeting closed at {0} on {1}.',
     'Die Sitzung endete am {1} um {0} Uhr.',
+    'La séance a été levée le {1} à {0}.',
+    'La reunión terminó el {1} a las {0}.',
+  ],
+  // German says "Uhr" only after a 24-hour time.
+  closed12: [
+    'The meeting closed at {0} on {1}.',
+    'Die Sitzung endete am {1} um {0}.',
     'La séance a été levée le {1} à {0}.',
     'La reunión terminó el {1} a las {0}.',
   ],

@@ -3,9 +3,8 @@
 import { formatDate, formatDateRange, wallTime } from '../../domain/calendar/zones.ts';
 import { endingOf, formatSize } from '../../domain/files/file-kinds.ts';
 import type { ItemId, ProposalId } from '../../domain/ids.ts';
-import type { RecordProposal } from '../../domain/meeting.ts';
-import { shownName } from '../../domain/people/peer-colour.ts';
-import { findItem } from '../../domain/plan/find-item.ts';
+import type { NextMeeting, RecordProposal } from '../../domain/meeting.ts';
+import { agendaItems, findItem } from '../../domain/plan/find-item.ts';
 import { standsFor } from '../../domain/plan/proposal-lineage.ts';
 import { deltaWord, heldDays, minutesOf, reportRun, type Totals } from '../../domain/run/run-report.ts';
 import type { Duration } from '../../domain/time.ts';
@@ -22,20 +21,33 @@ import {
   words,
 } from './blocks.ts';
 import type { Context } from './context.ts';
-import { cancellation } from './days.ts';
+import { cancellation, titleOf as itemTitle } from './days.ts';
 import type { Block, Row, Span } from './model.ts';
 import { createTextLayout } from './rich-text.ts';
 import { dayName, dayTimes } from './times.ts';
 
-export function closingLine({ run, zone, options, clock, t, locale }: Context): readonly Block[] {
+export function closingLine({ run, zone, options, clock, t, locale, hours }: Context): readonly Block[] {
   const end = run.stays.at(-1)?.end;
   if (!options.actualTimes || run.phase !== 'ended' || zone === null || !end) return [];
-  return paragraph(t('closed', clock(end), formatDate(wallTime(end, zone).date, 'long', locale)), 'break');
+  return paragraph(
+    t(
+      hours === '12' ? 'closed12' : 'closed',
+      clock(end),
+      formatDate(wallTime(end, zone).date, 'long', locale),
+    ),
+    'break',
+  );
+}
+
+/** The three usual modes are stored in English; any other is the user's own text. */
+export function nextMeetingLine({ title, dates, mode }: NextMeeting, t: Context['t']): readonly Span[] {
+  const isUsual = mode === 'virtual' || mode === 'in person' || mode === 'hybrid';
+  return joined(' · ', [bold(title), dates, isUsual ? t(mode) : mode]);
 }
 
 export function nextMeetings({ record, t }: Context): readonly Block[] {
-  const lines = record.next.flatMap(({ title, dates, mode, note }) =>
-    paragraph(joined('\n', [joined(' · ', [bold(title), dates, mode]), dim(note)])),
+  const lines = record.next.flatMap((next) =>
+    paragraph(joined('\n', [nextMeetingLine(next, t), dim(next.note)])),
   );
   return section(t('next'), 'next-meetings', lines);
 }
@@ -107,7 +119,7 @@ function proposalRow(proposal: RecordProposal, context: Context): Row {
     .flatMap(({ by, at, text }) => {
       const head = words(
         ', ',
-        shownName(by),
+        by.trim() || t('somebody'),
         zone ? formatDate(wallTime(at, zone).date, 'long', locale) : '',
       );
       return paragraph(joined(' ', [dim(`${head}:`), text]));
@@ -144,6 +156,7 @@ export function timesTable(context: Context): readonly Block[] {
     const texts = ['', title, minutes(sum('planned')), minutes(sum('spent')), deltaWord(sum('over'))];
     return sums.length === 0 ? [] : [{ cells: cells(...texts.map(bold)) }];
   };
+  const titles = new Map(agendaItems(record.days).map((item) => [item.id, itemTitle(item, context)]));
   const rows = heldDays(reportRun(record.days, run, zone)).flatMap(({ day, blocks, sums }) => [
     {
       shaded: true,
@@ -151,10 +164,10 @@ export function timesTable(context: Context): readonly Block[] {
     },
     ...blocks
       .flatMap(({ lines }) => lines)
-      .map(({ item, title, start, planned, spent, over }) => ({
+      .map(({ item, start, planned, spent, over }) => ({
         cells: cells(
           context.clock(start),
-          joined(' ', [itemLink(item, context), title]),
+          joined(' ', [itemLink(item, context), titles.get(item) ?? '']),
           minutes(planned),
           minutes(spent) || t(start === null ? 'notRun' : 'notOver'),
           over === null ? '' : deltaWord(over),

@@ -8,11 +8,11 @@ import {
   type SatDay,
 } from '../../domain/attendance/attendance-days.ts';
 import { decisionWords } from '../../domain/attendance/room-words.ts';
+import { formatClockAs } from '../../domain/calendar/display.ts';
 import { wallTime } from '../../domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../domain/ids.ts';
 import type { Person, RecordItem } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
-import { formatClock } from '../../domain/plan/plan-times.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import { attendancePhrases } from '../labels/labels.ts';
 import type { Copy } from '../redact.ts';
@@ -46,9 +46,9 @@ export function createContext(copy: Copy): Context {
   const attendance = readAttendance(record, run.stays);
   const held = sittingsOf(run.stays.filter(({ item }) => items.has(item)));
   const sittings = attendedByDay(attendance, record.people, held, zone ?? ('UTC' as TimeZone));
-  const phrases = attendancePhrases(copy.language);
+  const phrases = attendancePhrases(copy.language, copy.locale);
   const clock: Context['clock'] = (at) =>
-    at === null || zone === null ? '' : formatClock(wallTime(at, zone).minutes);
+    at === null || zone === null ? '' : formatClockAs(wallTime(at, zone).minutes, copy.hours);
   return {
     ...copy,
     title: record.meta.title.trim() || t('untitledMeeting'),

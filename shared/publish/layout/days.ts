@@ -42,7 +42,7 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
         cancellation(item, context),
       ]);
       // The day's hours say when it closed, and the line could end up alone on a page.
-      const isPlainClose = item.kind === 'close' && ['', 'Close'].includes(item.title);
+      const isPlainClose = item.kind === 'close' && ['', 'Close', t('close')].includes(item.title);
       return [...paragraph(isPlainClose ? '' : line, 'break'), ...textsOf(item, level - 1, context, lines)];
     }
     const isMissed = mayBeMissed && item.cancelled === null && !wasReached(item);
@@ -101,10 +101,11 @@ export function agendaOfDay(day: Day<RecordItem>, context: Context): readonly Bl
     ...paragraph(blockLine(block, context)).map((line) => ({ cells: [[line]] })),
     ...agendaLines(block).map(row),
   ]);
+  const timeWidth = context.hours === '12' ? 20 : 15;
   const columns: readonly Column[] = [
-    [t('time'), 15],
+    [t('time'), timeWidth],
     [t('number'), 8],
-    [t('topic'), 42],
+    [t('topic'), 57 - timeWidth],
     [t('presenter'), 23],
     [t('length'), 12],
   ];
@@ -175,9 +176,9 @@ function textsOf(item: RecordItem, level: number, context: Context, lines: Place
   ];
 }
 
-function plannedTime({ id }: RecordItem, day: Day, { days }: Context): string {
+function plannedTime({ id }: RecordItem, day: Day, { days, hours }: Context): string {
   const slot = days.get(day.id)?.plan.slots.get(id);
-  return formatSpan(slot?.start, slot?.end);
+  return formatSpan(slot?.start, slot?.end, hours);
 }
 
 export function titleOf({ title, kind, cancelled }: RecordItem, { t }: Context): Span {

@@ -7,6 +7,8 @@ import type { Paper } from '../publish-options.ts';
 
 export interface Printable {
   readonly language: Language;
+  /** For spell checking: "en-US". */
+  readonly locale: string;
   readonly paper: Paper;
   readonly title: string;
   readonly status: string;

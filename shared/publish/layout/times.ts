@@ -1,24 +1,38 @@
 // Dates and times in words.
 
 import { clockElsewhere, momentOf } from '../../domain/calendar/day-clock.ts';
+import { formatClockAs } from '../../domain/calendar/display.ts';
 import { formatDate, formatDateRange, wallTime, zoneCity, zoneLabel } from '../../domain/calendar/zones.ts';
 import type { Day } from '../../domain/meeting.ts';
-import { formatClock } from '../../domain/plan/plan-times.ts';
 import { heldTimes } from '../../domain/run/held-times.ts';
 import { DAY_MINUTES, type Instant, type TimeZone } from '../../domain/time.ts';
 import { inBrackets, words } from './blocks.ts';
 import type { Context } from './context.ts';
 
 /** A start alone where there is no length. */
-export function formatSpan(start: number | null = null, end: number | null = null): string {
-  if (start === null) return '';
-  return end === null || end === start ? formatClock(start) : `${formatClock(start)}–${formatClock(end)}`;
+export function formatSpan(
+  start: number | null = null,
+  end: number | null = null,
+  hours: Context['hours'] = '24',
+): string {
+  return start === null ? '' : timeRange(formatClockAs(start, hours), formatClockAs(end ?? start, hours));
+}
+
+/** "09:00–09:10" or "9:00–9:10am": a suffix that both ends share is written once. */
+function timeRange(from: string, to: string): string {
+  if (to === '' || to === from) return from;
+  return `${from.replace(/[ap]m$/, (suffix) => (to.endsWith(suffix) ? '' : suffix))}–${to}`;
 }
 
 /** Without a zone, the date alone: in UTC it may be off by one, but the hour would simply be wrong. */
-export function stampWords(now: Instant, zone: TimeZone | null, locale?: string): string {
+export function stampWords(
+  now: Instant,
+  zone: TimeZone | null,
+  locale?: string,
+  hours: Context['hours'] = '24',
+): string {
   const { date, minutes } = wallTime(now, zone ?? ('UTC' as TimeZone));
-  return words(' ', formatDate(date, 'long', locale), zone === null ? '' : formatClock(minutes));
+  return words(' ', formatDate(date, 'long', locale), zone === null ? '' : formatClockAs(minutes, hours));
 }
 
 export function meetingDates({ record, locale }: Context): string {
@@ -40,8 +54,7 @@ export function actualAndPlanned(
   planned: string,
   { clock, options, t }: Context,
 ): string {
-  const actual =
-    held && options.actualTimes ? words('–', ...new Set([clock(held.start), clock(held.end)])) : '';
+  const actual = held && options.actualTimes ? timeRange(clock(held.start), clock(held.end)) : '';
   if (actual === '' || actual === planned) return planned;
   return words(' ', actual, inBrackets(planned && t('planned', planned)));
 }
@@ -55,7 +68,7 @@ export function dayTimes(day: Day, context: Context): string {
     days.size === 1 && !context.hasAllItems
       ? first && last && { start: first.start, end: last.end }
       : zone && heldTimes(day, run, zone);
-  return actualAndPlanned(held, formatSpan(plan?.start, plan?.end), context);
+  return actualAndPlanned(held, formatSpan(plan?.start, plan?.end, context.hours), context);
 }
 
 /** The hours with their zone and, before the meeting, the reader's own hours where they differ. */
@@ -79,11 +92,15 @@ function common([first = '', ...others]: readonly string[]): string {
   return others.every((text) => text === first) ? first : '';
 }
 
-function ownSpan(day: Day, zone: TimeZone, own: TimeZone, { days, t }: Context): string {
+function ownSpan(day: Day, zone: TimeZone, own: TimeZone, { days, t, hours }: Context): string {
   const { from = null, to = null } = days.get(day.id)?.plan ?? {};
   if (from === null || to === null) return '';
   const shown = clockElsewhere(day.date, zone, own);
   const shift = Math.floor(shown(from) / DAY_MINUTES);
   const [start, end] = [from, to].map((each) => shown(each) - shift * DAY_MINUTES);
-  return words(' ', formatSpan(start, end), shift === 0 ? '' : t(shift > 0 ? 'dayAfter' : 'dayBefore'));
+  return words(
+    ' ',
+    formatSpan(start, end, hours),
+    shift === 0 ? '' : t(shift > 0 ? 'dayAfter' : 'dayBefore'),
+  );
 }

@@ -2,7 +2,8 @@
 
 import type { RichInline, RichMark } from '../../text/rich-text.ts';
 import { cleanText, escapeHtml } from '../html-text.ts';
-import { bold, joined, spans, textOfSpans } from '../layout/blocks.ts';
+import { nextMeetingLine } from '../layout/annex.ts';
+import { joined, spans, textOfSpans } from '../layout/blocks.ts';
 import { type Context, createContext } from '../layout/context.ts';
 import { agendaList, dayHeading, minutesOfDay } from '../layout/days.ts';
 import { joinFacts, peopleFacts, subtitleOf } from '../layout/head.ts';
@@ -92,7 +93,7 @@ function listsOf(context: Context): readonly List[] {
     title: textOfSpans(dayHeading(day, t('agenda'), context).spans),
     lines: agendaList(day, context),
   }));
-  const next = record.next.map(({ title, dates, mode }) => joined(' · ', [bold(title), dates, mode]));
+  const next = record.next.map((meeting) => nextMeetingLine(meeting, t));
   return [
     ...(registers.length > 0 ? registers : agenda),
     ...(next.length > 0 ? [{ title: t('next'), lines: next }] : []),

@@ -18,7 +18,7 @@ export async function importPage(page: Page, file: string, steps: ImportSteps = 
   const confirm = page.getByRole('button', { name: /^Import (this meeting|a second copy)/ });
   await confirm.waitFor();
   await steps.review?.();
-  const zone = page.getByRole('combobox', { name: 'Time zone of the meeting' });
+  const zone = page.getByRole('combobox', { name: 'Meeting time zone' });
   if (await zone.isVisible()) {
     await zone.fill(steps.zone ?? 'Phoenix');
     await page

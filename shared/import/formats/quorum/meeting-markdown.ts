@@ -14,6 +14,7 @@ import type {
 import type { CalendarDate, TimeZone } from '../../../domain/time.ts';
 import { message } from '../../../i18n/message.ts';
 import { isCalendarDate } from '../../../text/rich-text-attrs.ts';
+import { ENGLISH_TITLES } from '../../default-titles.ts';
 import type { ImportOptions } from '../../recognise/read-record.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { oneLine } from '../../tree/html-text.ts';
@@ -85,7 +86,7 @@ export function readMeetingMarkdown(
   const attachments = linesIn(named('Attachments'), lost).map((line) => readAttachment(line, context));
   return {
     meta: {
-      title: title === '' ? 'Untitled meeting' : title,
+      title: title === '' ? (options.titles ?? ENGLISH_TITLES).meeting : title,
       series: field(fields, 'series'),
       timeZone: options.timeZone ?? (isTimeZone(zone) ? (zone as TimeZone) : null),
       template: false,

@@ -2,6 +2,7 @@
 // listed item holds the minutes of that item.
 
 import { message } from '../../../i18n/message.ts';
+import { ENGLISH_TITLES } from '../../default-titles.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { firstLine } from '../../tree/first-line.ts';
 import { isBlank, isElement, textOf } from '../../tree/html-text.ts';
@@ -35,7 +36,11 @@ export interface AgendaReaderContext {
 /** Longer text above an item is no introduction to it, but an item of its own. */
 const LONGEST_INTRO = 600;
 
-export function readAgenda(parts: readonly Placed[], { report, accepts }: AgendaReaderContext): DayDraft[] {
+export function readAgenda(
+  parts: readonly Placed[],
+  { report, accepts }: AgendaReaderContext,
+  notesTitle: string = ENGLISH_TITLES.notes,
+): DayDraft[] {
   const builder = createAgendaBuilder(report);
   const readTable = createTableReader({ ...builder, addItem: list }, report, accepts);
   /** Listed items that have no minutes yet, by `topicKey`. */
@@ -72,7 +77,7 @@ export function readAgenda(parts: readonly Placed[], { report, accepts }: Agenda
     if (isBlank(notes)) return;
     const line = notes.find((node) => isElement(node))?.line ?? section?.part.line ?? 1;
     if (isSubstantial(notes) || !builder.days.at(-1)?.blocks.at(-1)?.items.length)
-      builder.addItem({ ...itemOf([textNode('Notes')], line), notes });
+      builder.addItem({ ...itemOf([textNode(notesTitle)], line), notes });
     else
       for (const text of visibleLines(notes, line, report))
         report.find('leftover', line, text, message('import.finding.notAnItem'));

@@ -6,6 +6,7 @@ import type { Day, RecordItem } from '../../../domain/meeting.ts';
 import { plainText } from '../../../domain/registers/registers.ts';
 import { message } from '../../../i18n/message.ts';
 import { EMPTY_RICH_DOC, type RichBlock } from '../../../text/rich-text.ts';
+import type { DefaultTitles } from '../../default-titles.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { TextContext } from '../../rich-text/action-node.ts';
 import { cleanText } from '../../rich-text/clean-text.ts';
@@ -35,6 +36,7 @@ export function readOutcomes(
   parts: readonly Placed[],
   days: readonly Day<RecordItem>[],
   context: TextContext,
+  titles: DefaultTitles,
 ): RecordItem[] {
   const known = new Set(
     days.flatMap((day) => day.blocks.flatMap((block) => block.items.flatMap(outcomesOf))),
@@ -51,7 +53,7 @@ export function readOutcomes(
       return !isKnown;
     });
     if (blocks.length === 0) return [];
-    const title = zone === 'actions' ? 'Action items' : 'Decisions';
+    const title = titles[zone];
     const reason = message('import.finding.separateOutcomes', { title });
     context.report.find('action', line, title, reason);
     return [outcomeItem(title, blocks, context)];

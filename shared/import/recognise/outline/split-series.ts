@@ -19,7 +19,12 @@ const LONGEST_MEETING = 6;
 const MOST_MEETINGS = 2000;
 
 /** Newest first; `null` for a document about one meeting. Text above the first date goes with the newest. */
-export function splitSeries(page: Page, fileName: string, resolve: ResolveDate): Page[] | null {
+export function splitSeries(
+  page: Page,
+  fileName: string,
+  resolve: ResolveDate,
+  untitled: string,
+): Page[] | null {
   const { parts } = page;
   const dated = parts.flatMap((part, index) => {
     const date = meetingDate(part, resolve);
@@ -53,7 +58,7 @@ export function splitSeries(page: Page, fileName: string, resolve: ResolveDate):
     titled.title ||
     (zoneOf(own) === null && own) ||
     findTitle({ title: '', parts: [] }, fileName).title ||
-    'Imported notes';
+    untitled;
   return starts
     .map((start, i) => ({ ...start, body: parts.slice(start.index + 1, starts[i + 1]?.index) }))
     .sort((a, b) => b.date.localeCompare(a.date))
