@@ -2,6 +2,7 @@ import { useCallback } from 'react';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { archivePaths } from '../../../shared/domain/files/archive-paths.ts';
 import { fileName } from '../../../shared/domain/files/file-name.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { errorText, formatList, t } from '../../../shared/i18n/translate.ts';
 import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
 import { HostError } from '../../platform/host.ts';
@@ -18,7 +19,7 @@ export function useSaveAll(): () => Promise<void> {
   return useCallback(async () => {
     const record = readRecord(doc);
     const { attachments, days, meta } = withoutConfidential(record);
-    const paths = archivePaths(attachments, days);
+    const paths = archivePaths(attachments, days, shownTitle);
     const entries: ZipEntry[] = [];
     const missing: string[] = [];
     for (const { id, name, sha256, date } of attachments) {

@@ -3,7 +3,8 @@ import { fail, type Result } from '../../../../shared/base/result.ts';
 import { type Cue, splitTranscript, transcriptSpans } from '../../../../shared/domain/files/transcript.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
-import { t } from '../../../../shared/i18n/translate.ts';
+import { type Message, message } from '../../../../shared/i18n/message.ts';
+import { t, translate } from '../../../../shared/i18n/translate.ts';
 import { readTranscript } from '../../../../shared/import/read-transcript.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { useWhereabouts } from '../use-whereabouts.ts';
@@ -17,14 +18,14 @@ export function TranscriptText({ file, item }: { readonly file: Attachment; read
   const days = useMeeting((meeting) => meeting.days);
   const run = useMeeting((meeting) => meeting.run);
   const where = useWhereabouts(file);
-  const [read, setRead] = useState<Result<readonly Cue[], string> | null>(null);
+  const [read, setRead] = useState<Result<readonly Cue[], Message> | null>(null);
   const hash = where.kind === 'here' ? file.sha256 : null;
   useEffect(() => {
     let isCurrent = true;
     if (hash !== null) {
       void files
         .read(hash)
-        .then((blob) => (blob ? readTranscript(blob) : fail(t('attachments.transcript.damaged'))))
+        .then((blob) => (blob ? readTranscript(blob) : fail(message('attachments.transcript.damaged'))))
         .then((result) => isCurrent && setRead(result));
     }
     return () => {
@@ -41,7 +42,7 @@ export function TranscriptText({ file, item }: { readonly file: Attachment; read
     ) : (
       <p role="status">{t('attachments.transcript.loading')}</p>
     );
-  if (!read.ok) return <p role="alert">{read.error}</p>;
+  if (!read.ok) return <p role="alert">{translate(read.error)}</p>;
   const shown = parts.filter(({ span }) => !item || !span || span.item === item);
   if (shown.length === 0) return <p className={styles.quiet}>{t('attachments.transcript.nothing')}</p>;
   return shown.map(({ span, cues }) => (
