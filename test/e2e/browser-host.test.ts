@@ -91,7 +91,7 @@ describe('in a browser, opening a file', () => {
     const chooser = page.waitForEvent('filechooser');
     const opened = openFile();
     await (await chooser).setFiles(join(folder, 'large.md'));
-    expect(await opened).toBe('too-large: large.md is larger than 64 MB, more than Quorum reads.');
+    expect(await opened).toBe('too-large: large.md is too large. The limit is 64 MB.');
   });
 
   test('that the user cancels gives nothing', async () => {

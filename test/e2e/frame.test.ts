@@ -31,7 +31,7 @@ async function newMeeting(page: Page, title: string): Promise<void> {
   await page.keyboard.type(title);
   await page.keyboard.press('Enter');
   await page.getByRole('heading', { level: 1, name: title }).waitFor();
-  await page.getByText('Saved on this computer').first().waitFor();
+  await page.getByText('Saved on this device').first().waitFor();
 }
 
 /** Imports our own page as a user does; `review` runs while the report is on screen. */
@@ -77,7 +77,7 @@ describe('the library', () => {
     const page = await app.open();
     await newMeeting(page, 'Board meeting');
     await page.keyboard.press(shortcut('home'));
-    await page.getByRole('button', { name: 'More for Board meeting' }).click();
+    await page.getByRole('button', { name: 'Options for Board meeting' }).click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
     await page.getByRole('heading', { level: 1, name: 'Plan your first meeting' }).waitFor();
     await page.getByRole('button', { name: 'Undo' }).click();

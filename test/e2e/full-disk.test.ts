@@ -7,7 +7,7 @@ import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
 
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
-const SAVED = 'Saved on this computer';
+const SAVED = 'Saved on this device';
 
 let app: App;
 

@@ -28,7 +28,7 @@ beforeAll(async () => {
   page = await app.open();
   await page.getByRole('heading', { level: 1 }).waitFor();
   await openSample(page);
-  await page.getByText('Saved on this computer').first().waitFor();
+  await page.getByText('Saved on this device').first().waitFor();
   await page.evaluate(() => navigator.serviceWorker.ready);
   // The PDF engine is kept from its first use on.
   await exportAs(page, 'PDF');

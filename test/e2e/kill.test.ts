@@ -1,6 +1,6 @@
 // What "saved" is worth: the browser is ended with SIGKILL in the middle of typing, and everything that was called
 // saved is there when it starts again. First the storage alone, told at each single save; then the app as its user sees
-// it: a person types minutes and reads "Saved on this computer".
+// it: a person types minutes and reads "Saved on this device".
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, globSync, mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
@@ -67,7 +67,7 @@ async function debuggerAddress(child: ChildProcess): Promise<string> {
   throw new Error('The browser did not start');
 }
 
-const SAVED = 'Saved on this computer';
+const SAVED = 'Saved on this device';
 /** The words about saving follow what happens after at most this time: a save shorter than it has no words. */
 const WORDS_FOLLOW = 400;
 
@@ -206,7 +206,7 @@ describe('the app, killed while its user writes minutes', () => {
     await third.kill();
   }, 120_000);
 
-  test(`shows every word again that stood beside "Saved on this computer", ${ROUNDS} times`, async () => {
+  test(`shows every word again that stood beside "Saved on this device", ${ROUNDS} times`, async () => {
     const first = await start('#/');
     await importPage(first.page, PAGE);
     await first.page.goto(first.page.url().replace(/plan$/, 'run'));

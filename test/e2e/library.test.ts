@@ -52,7 +52,7 @@ test('an empty library leads to the templates, one press and a date make a meeti
   await page.getByRole('button', { name: 'Start from a template' }).click();
   await heading(1, 'Templates').waitFor();
   expect(await axeFinds()).toEqual([]);
-  await page.getByRole('button', { name: 'New meeting from Multi-day virtual meeting' }).click();
+  await page.getByRole('button', { name: 'Use template: Multi-day virtual meeting' }).click();
   await dialog('New from template').getByLabel('First day').fill('2027-05-13');
   await dialog('New from template').getByText('Thu 13 May, Fri 14 May, Mon 17 May').waitFor();
   expect(await axeFinds()).toEqual([]);
@@ -60,11 +60,11 @@ test('an empty library leads to the templates, one press and a date make a meeti
   await page.keyboard.press('Enter');
   await heading(1, 'Spring days').waitFor();
   expect(await page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
-  expect((await titles())[0]).toContain('Welcome and aims');
+  expect((await titles())[0]).toContain('Welcome and goals');
 });
 
 test('a meeting becomes a template, which is edited like a plan, listed apart and never run', async () => {
-  await page.getByRole('button', { name: 'More for Spring days' }).click();
+  await page.getByRole('button', { name: 'Options for Spring days' }).click();
   await page.getByRole('menuitem', { name: 'Save as template' }).click();
   await page.getByText('Saved as a template: Spring days', { exact: true }).waitFor();
   await page.getByRole('link', { name: /^Templates/ }).click();
@@ -77,7 +77,7 @@ test('a meeting becomes a template, which is edited like a plan, listed apart an
   await heading(1, 'Spring days').getByRole('button').click();
   await page.getByRole('textbox', { name: 'Title of the meeting' }).fill('House days');
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'New meeting…' }).click();
+  await page.getByRole('button', { name: 'Use template' }).click();
   await dialog('New from template').getByRole('button', { name: 'Create meeting' }).click();
   await page.getByRole('link', { name: 'Run' }).waitFor();
   await page.getByRole('link', { name: 'Home' }).click();
@@ -86,7 +86,7 @@ test('a meeting becomes a template, which is edited like a plan, listed apart an
 });
 
 test('a copy has its plan on days that stay working days', async () => {
-  await page.getByRole('button', { name: 'More for Spring days' }).click();
+  await page.getByRole('button', { name: 'Options for Spring days' }).click();
   await page.getByRole('menuitem', { name: 'Duplicate…' }).click();
   await dialog('Duplicate').getByLabel('First day').fill('2027-06-02');
   await dialog('Duplicate').getByText('Wed 2 Jun, Thu 3 Jun, Fri 4 Jun').waitFor();
@@ -133,14 +133,14 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
 });
 
 test('a deleted meeting is kept for a while, and restored from its list', async () => {
-  await page.getByRole('button', { name: 'More for Spring days' }).click();
+  await page.getByRole('button', { name: 'Options for Spring days' }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await page.getByText('Deleted Spring days').first().waitFor();
   await page.getByRole('link', { name: 'Deleted meetings' }).click();
   await page.getByText(/^Deleted \w{3} \d+ \w{3}, kept until /).waitFor();
   expect(await axeFinds()).toEqual([]);
   await page.getByRole('button', { name: 'Restore Spring days' }).click();
-  await page.getByText('Nothing deleted').waitFor();
+  await page.getByText('No deleted meetings').waitFor();
   await page.getByRole('link', { name: 'Home' }).click();
   await page.getByRole('link', { name: 'Spring days' }).waitFor();
 });

@@ -32,7 +32,7 @@ test('a meeting is there again after the browser has lost its database, and Home
   const page = await before.open();
   await page.getByRole('heading', { level: 1 }).waitFor();
   await openSample(page);
-  await page.getByText('Saved on this computer').first().waitFor();
+  await page.getByText('Saved on this device').first().waitFor();
   await page.clock.fastForward(60_000);
   await expect.poll(() => copied(page)).toBeGreaterThan(10_000);
   await before.close();
@@ -41,7 +41,7 @@ test('a meeting is there again after the browser has lost its database, and Home
   const after = await startApp({ profile, served });
   onTestFinished(() => after.close());
   const home = await after.open();
-  const notice = home.getByRole('status').filter({ hasText: 'Your meeting is back' });
+  const notice = home.getByRole('status').filter({ hasText: 'Your meeting was recovered' });
   await notice.waitFor();
   await notice.getByRole('button', { name: 'Close' }).click();
   await notice.waitFor({ state: 'detached' });

@@ -39,7 +39,7 @@ test('a slip of the pen leads to the line, marked in its text, and Back to what 
   await page.keyboard.type('nobody wtaches');
   const hit = page.getByRole('link', { name: /^Minutes.*nobody watches/ });
   await hit.waitFor();
-  await page.getByText('1 found, with words spelt nearly like that').waitFor();
+  await page.getByText('1 result with similar spelling').waitFor();
   expect(await page.locator('mark').allTextContents()).toEqual(['nobody', 'watches', 'nobody']);
   expect(await axeFinds()).toEqual([]);
   await page.waitForURL(/#\/search\/q=nobody\+wtaches$/);
@@ -57,7 +57,7 @@ test('a slip of the pen leads to the line, marked in its text, and Back to what 
   await page.goBack();
   await hit.waitFor();
   await page.getByRole('searchbox').fill('');
-  await page.getByRole('button', { name: 'All kinds Kind' }).click();
+  await page.getByRole('button', { name: 'All types Type' }).click();
   await page.getByRole('option', { name: 'Decision' }).click();
   await page.getByRole('link', { name: /^Decision.*two formats/ }).waitFor();
   await page.waitForURL(/#\/search\/kind=decision$/);

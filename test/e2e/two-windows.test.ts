@@ -39,7 +39,7 @@ test('two windows write one text, and neither overwrites the other', async () =>
   await minutesOf(one).getByText('From the second window.').waitFor();
 
   await Promise.all([write(one, '§'.repeat(12)), write(two, '¶'.repeat(12))]);
-  for (const page of [one, two]) await page.getByText('Saved on this computer').first().waitFor();
+  for (const page of [one, two]) await page.getByText('Saved on this device').first().waitFor();
   const texts = async () => [await minutesOf(one).textContent(), await minutesOf(two).textContent()];
   const letters = (text: string | null | undefined) => text?.replace(/[^§¶]/g, '').length ?? 0;
   await expect.poll(async () => (await texts()).map(letters)).toEqual([24, 24]);

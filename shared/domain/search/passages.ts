@@ -144,12 +144,16 @@ function saysSomething({ kind, title, text }: Passage): boolean {
   return text !== '' || (hasTitle && title !== '');
 }
 
-/** The block without action items and decisions. */
+/** The block without action items and decisions, and without the labels that `textLines` would add. */
 function said(block: RichBlock): readonly RichBlock[] {
   switch (block.type) {
     case 'actionItem':
     case 'decision':
       return [];
+    case 'remark':
+      return [{ type: 'paragraph', content: block.content ?? [] }];
+    case 'image':
+      return [{ type: 'paragraph', content: [{ type: 'text', text: block.attrs.alt }] }];
     case 'bulletList':
     case 'orderedList': {
       const content = block.content.map((entry) => ({ ...entry, content: entry.content.flatMap(said) }));

@@ -1,0 +1,121 @@
+// Home, templates, search, settings and the frame around a meeting.
+import type { Page } from 'playwright-core';
+import { test } from 'vitest';
+import { byRole, checkScreen, own, startTour, t, tourSample } from '../support/tour.ts';
+
+async function checkBothWidths(page: Page, screen: string, names: readonly string[] = []): Promise<void> {
+  await checkScreen(page, screen, names);
+  await page.setViewportSize({ width: 390, height: 800 });
+  await checkScreen(page, `${screen}-phone`, names);
+  await page.setViewportSize({ width: 1280, height: 800 });
+}
+
+async function checkPopup(
+  page: Page,
+  role: 'menu' | 'listbox' | 'dialog',
+  screen: string,
+  names: readonly string[] = [],
+): Promise<void> {
+  await page.getByRole(role).waitFor();
+  await checkScreen(page, screen, names);
+  await page.keyboard.press('Escape');
+  await page.getByRole(role).waitFor({ state: 'detached' });
+}
+
+test('settings, shortcuts and templates', async () => {
+  const { page } = await startTour();
+  await byRole(page, 'heading', 'library.first.title').waitFor();
+  await checkBothWidths(page, 'home-empty', ['Alt']);
+  await byRole(page, 'button', 'search.title').click();
+  await byRole(page, 'menuitem', 'app.keys.title').click();
+  await byRole(page, 'dialog', 'app.keys.title').waitFor();
+  await checkBothWidths(page, 'shortcuts', ['Alt']);
+  await page.keyboard.press('Escape');
+
+  await byRole(page, 'link', 'common.settings').click();
+  await byRole(page, 'button', 'settings.region.firstWeekday').click();
+  await checkPopup(page, 'listbox', 'settings');
+  const server = byRole(page, 'textbox', 'settings.server');
+  await server.fill('?');
+  await page.getByText('wss://sync.example.org').waitFor();
+  await byRole(page, 'button', 'settings.about').click();
+  await checkBothWidths(page, 'settings-bad-server');
+  await server.fill('');
+
+  await byRole(page, 'link', 'common.home').click();
+  await byRole(page, 'button', 'library.first.template').click();
+  await page.getByText(t('library.templates.empty')).waitFor();
+  await checkBothWidths(page, 'templates');
+  await byRole(page, 'button', 'library.newFromTemplate').click();
+  await checkPopup(page, 'menu', 'templates-menu');
+  const title = t('library.builtIn.board');
+  await byRole(page, 'button', 'library.templates.customizeNamed', { title }).click();
+  await page.getByRole('heading', { level: 1, name: title }).waitFor();
+  await byRole(page.getByRole('banner'), 'button', 'library.templates.use').click();
+  await page.getByRole('dialog').getByLabel(t('common.date')).fill('');
+  await checkPopup(page, 'dialog', 'template-use');
+  await byRole(page, 'link', 'common.home').click();
+  await byRole(page, 'link', 'library.templates').click();
+  await byRole(page, 'button', 'library.options', { title }).click();
+  await checkScreen(page, 'templates-own');
+
+  await byRole(page, 'menuitem', 'common.delete').click();
+  await byRole(page, 'link', 'library.deleted.title').click();
+  const restore = byRole(page, 'button', 'library.deleted.restore', { name: title });
+  await restore.waitFor();
+  await checkScreen(page, 'deleted');
+  await restore.click();
+  await page.getByText(t('library.deleted.empty')).waitFor();
+  await checkScreen(page, 'deleted-empty');
+}, 120_000);
+
+test('meetings and search', async () => {
+  const { app, page } = await startTour();
+  await tourSample(page);
+  await byRole(page, 'button', 'app.menu.label').click();
+  await checkPopup(page, 'menu', 'meeting-menu', ['Alt']);
+  await byRole(page, 'link', 'common.home').click();
+  await byRole(page, 'button', 'library.startNow').click();
+  await page.locator('.ProseMirror:focus').waitFor();
+  await byRole(page, 'link', 'common.home').click();
+  await byRole(page, 'region', 'library.live.now').waitFor();
+  await checkBothWidths(page, 'home');
+  await byRole(page, 'button', 'library.options', { title: own('Platform') }).click();
+  await byRole(page, 'menuitem', 'library.duplicate').click();
+  await byRole(page, 'radio', 'library.create.scope.everything').waitFor();
+  await checkPopup(page, 'dialog', 'duplicate');
+
+  await page.clock.setFixedTime(Date.now() + 14 * 24 * 3_600_000);
+  await page
+    .getByRole('navigation')
+    .getByRole('link', { name: own('Platform leads') })
+    .click();
+  await page.reload();
+  await byRole(page, 'heading', 'library.past').waitFor();
+  await checkBothWidths(page, 'series-past');
+  await page.goto(`${app.url}#/series/${own('Board')}`);
+  await page.getByText(t('library.series.empty')).waitFor();
+  await checkScreen(page, 'series-empty');
+
+  await byRole(page, 'button', 'search.title').click();
+  await byRole(page, 'menuitem', 'library.newMeeting').waitFor();
+  await checkScreen(page, 'palette', ['Alt']);
+  const query = own('archive');
+  await page.keyboard.insertText(query);
+  await page.locator('mark').first().waitFor();
+  await checkScreen(page, 'palette-results');
+  await byRole(page, 'menuitem', 'app.palette.searchAll', { query }).click();
+  await page.locator('main mark').first().waitFor();
+  await checkBothWidths(page, 'search');
+  await byRole(page, 'button', 'search.clear').click();
+  await page.getByText(t('search.introHint')).waitFor();
+  await byRole(page, 'button', 'search.filter.allTypes').click();
+  await checkScreen(page, 'search-types');
+  await byRole(page, 'option', 'search.kind.action').click();
+  await page.locator('[data-kind=action]').first().waitFor();
+  await checkScreen(page, 'search-actions');
+  await page.getByRole('searchbox').fill('zzzz');
+  await page.getByText(t('search.noneFiltered')).waitFor();
+  await byRole(page, 'button', 'search.filter.anyTime').click();
+  await checkPopup(page, 'listbox', 'search-nothing');
+}, 120_000);

@@ -1,0 +1,84 @@
+// What the app shows when a meeting is missing or damaged, or storage fails.
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import * as Y from 'yjs';
+import { crc32 } from '../../../renderer/storage/checksum.ts';
+import { rootOf } from '../../../shared/doc/schema.ts';
+import { byRole, checkScreen, own, startTour, t } from '../support/tour.ts';
+
+/** Adds a row to the open meeting's update log, and opens the meeting again. */
+async function reloadWithUpdate(page: Page, update: Uint8Array, crc: number): Promise<void> {
+  await page.evaluate(
+    ({ bytes, crc }) =>
+      new Promise((resolve) => {
+        const request = indexedDB.open('quorum');
+        request.onsuccess = () => {
+          const transaction = request.result.transaction('updates', 'readwrite');
+          const meeting = location.hash.split('/')[2];
+          transaction
+            .objectStore('updates')
+            .add({ meeting, at: Date.now(), bytes: new Uint8Array(bytes), crc });
+          transaction.oncomplete = () => resolve(null);
+        };
+      }),
+    { bytes: [...update], crc },
+  );
+  await page.reload();
+}
+
+test('missing and damaged meetings, and storage failures', async () => {
+  const { app, page } = await startTour();
+  await page.goto(`${app.url}#/nowhere`);
+  await byRole(page, 'heading', 'app.notFound.title').waitFor();
+  await checkScreen(page, 'page-not-found');
+  await page.goto(`${app.url}#/m/missing/plan`);
+  await byRole(page, 'heading', 'app.open.error.not-found').waitFor();
+  await checkScreen(page, 'meeting-not-found');
+  await byRole(page, 'button', 'app.failure.home').click();
+  await byRole(page, 'button', 'library.startNow').click();
+  await page.locator('.ProseMirror:focus').waitFor();
+
+  const add = await page.evaluateHandle(() => {
+    const original = IDBObjectStore.prototype.add;
+    IDBObjectStore.prototype.add = () => {
+      throw new DOMException('Full', 'QuotaExceededError');
+    };
+    return original;
+  });
+  await page.keyboard.insertText(own('Budget'));
+  await byRole(page, 'button', 'app.exportCopy').waitFor();
+  await checkScreen(page, 'disk-full', ['Alt']);
+  await add.evaluate((original) => {
+    IDBObjectStore.prototype.add = original;
+  });
+  await page.getByText(t('app.save.saved')).first().waitFor();
+
+  const doc = new Y.Doc();
+  rootOf(doc, 'people').set('overwritten', 7);
+  const update = Y.encodeStateAsUpdate(doc);
+  await reloadWithUpdate(page, update, crc32(update));
+  await byRole(page, 'button', 'app.repair.action').waitFor();
+  await page.setViewportSize({ width: 390, height: 800 });
+  await checkScreen(page, 'repair', ['Alt']);
+  await byRole(page, 'button', 'app.repair.action').click();
+  await page.getByText(t('app.repair.doneHint')).waitFor();
+  await checkScreen(page, 'repaired', ['Alt']);
+
+  await reloadWithUpdate(page, update, 0);
+  await page.getByText(t('app.failure.details')).click();
+  await checkScreen(page, 'damaged');
+  await byRole(page, 'button', 'app.open.intactCopy').click();
+  await page.getByText(t('app.readOnly.damaged')).waitFor();
+  await page.getByText(own('Budget')).waitFor();
+  await checkScreen(page, 'read-only', ['Alt']);
+
+  await page.addInitScript(() => {
+    indexedDB.open = () => {
+      throw new DOMException('Blocked', 'SecurityError');
+    };
+  });
+  await page.reload();
+  await page.getByText(t('app.storage.advice.unavailable')).waitFor();
+  await checkScreen(page, 'storage-blocked');
+  expect(app.problems.splice(0)).toHaveLength(1);
+}, 120_000);
