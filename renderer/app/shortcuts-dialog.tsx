@@ -1,5 +1,5 @@
 import { t } from '../../shared/i18n/translate.ts';
-import { LINE_KINDS, REMARK_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
+import { REMARK_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { Kbd } from '../ui/kbd.tsx';
 import { KEYS } from '../ui/shortcuts.ts';
@@ -48,7 +48,7 @@ const viewShortcuts = (): readonly ShortcutGroup[] => [
       { label: t('search.kind.action'), keys: ['Ctrl Shift A', 'a:'] },
       { label: t('common.decision'), keys: ['Ctrl Shift D', 'd:'] },
       ...REMARK_KINDS.map((kind) => ({
-        label: LINE_KINDS[kind].name,
+        label: t(`editor.kind.${kind}`),
         keys: [typedPrefix(kind)],
       })),
       { label: t('app.keys.bullets'), keys: ['-'] },
@@ -79,7 +79,8 @@ export function ShortcutsDialog(props: {
   const groups: readonly ShortcutGroup[] = [{ name: t('app.keys.general'), rows }, ...viewShortcuts()];
   return (
     <Dialog title={t('app.keys.title')} isOpen onOpenChange={(open) => !open && props.onClose()} size="lg">
-      <div className={styles.groups}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: lets the keyboard scroll the list */}
+      <div className={styles.groups} tabIndex={0}>
         {groups.map((group) => (
           <section key={group.name}>
             <h3>{group.name}</h3>
