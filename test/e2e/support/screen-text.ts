@@ -38,7 +38,7 @@ export function clippedText(): string[] {
       const { overflowX, overflowY, position, display, textOverflow } = getComputedStyle(box);
       if (display === 'contents' || display === 'inline') continue;
       const { left, right, top, bottom, width } = box.getBoundingClientRect();
-      const isForScreenReaders = width <= 1 && position === 'absolute';
+      const isForScreenReaders = width <= 1 && /absolute|fixed/.test(position);
       if (isForScreenReaders || (textOverflow === 'ellipsis' && /[àèìòù]/.test(box.textContent))) {
         isCut = false;
         break;
