@@ -54,7 +54,7 @@ test('missing and damaged meetings, and storage failures', async () => {
   await page.getByText(t('app.save.saved')).first().waitFor();
 
   const doc = new Y.Doc();
-  rootOf(doc, 'people').set('overwritten', 7);
+  rootOf(doc, 'people').set('invalid', new Y.Map([['name', 7]]));
   const update = Y.encodeStateAsUpdate(doc);
   await reloadWithUpdate(page, update, crc32(update));
   await byRole(page, 'button', 'app.repair.action').waitFor();
