@@ -16,14 +16,10 @@ export function SaveChip({ view }: { readonly view: MeetingView }) {
 
   return (
     <span className={cx(styles.chip, styles[state])} data-state={state} title={words}>
-      {state === 'saved' ? (
-        <span>
-          <span aria-hidden>{t('app.save.short')}</span>
-          <span className="visually-hidden">{words}</span>
-        </span>
-      ) : (
-        <span>{words}</span>
-      )}
+      <span className={styles.label} data-saved={t('app.save.short')} data-saving={t('app.save.saving')}>
+        {state === 'saved' && <span aria-hidden>{t('app.save.short')}</span>}
+        <span className={cx(state === 'saved' && 'visually-hidden')}>{words}</span>
+      </span>
     </span>
   );
 }

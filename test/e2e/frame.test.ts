@@ -27,7 +27,7 @@ afterEach(async () => {
 
 async function newMeeting(page: Page, title: string): Promise<void> {
   await page.getByRole('button', { name: /^New meeting/ }).click();
-  await page.getByRole('textbox', { name: 'Title of the meeting' }).waitFor();
+  await page.getByRole('textbox', { name: 'Meeting title' }).waitFor();
   await page.keyboard.type(title);
   await page.keyboard.press('Enter');
   await page.getByRole('heading', { level: 1, name: title }).waitFor();

@@ -54,7 +54,7 @@ test('an empty library leads to the templates, one press and a date make a meeti
   expect(await axeFinds()).toEqual([]);
   await page.getByRole('button', { name: 'Use template: Multi-day virtual meeting' }).click();
   await dialog('New from template').getByLabel('First day').fill('2027-05-13');
-  await dialog('New from template').getByText('Thu 13 May, Fri 14 May, Mon 17 May').waitFor();
+  await dialog('New from template').getByText('Thu 13 May · Fri 14 May · Mon 17 May').waitFor();
   expect(await axeFinds()).toEqual([]);
   await dialog('New from template').getByLabel('Title').fill('Spring days');
   await page.keyboard.press('Enter');
@@ -69,13 +69,13 @@ test('a meeting becomes a template, which is edited like a plan, listed apart an
   await page.getByText('Saved as a template: Spring days', { exact: true }).waitFor();
   await page.getByRole('link', { name: /^Templates/ }).click();
   await page.getByRole('link', { name: 'Spring days' }).click();
-  await page.getByText(/^A meeting made from this template/).waitFor();
+  await page.getByText(/^Meetings created from this template/).waitFor();
   expect(await axeFinds()).toEqual([]);
   expect(await page.getByRole('link', { name: 'Run' }).count()).toBe(0);
   await page.goto(page.url().replace('/plan', '/run'));
   await page.waitForURL(/\/plan$/);
   await heading(1, 'Spring days').getByRole('button').click();
-  await page.getByRole('textbox', { name: 'Title of the meeting' }).fill('House days');
+  await page.getByRole('textbox', { name: 'Meeting title' }).fill('House days');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Use template' }).click();
   await dialog('New from template').getByRole('button', { name: 'Create meeting' }).click();
@@ -89,7 +89,7 @@ test('a copy has its plan on days that stay working days', async () => {
   await page.getByRole('button', { name: 'Options for Spring days' }).click();
   await page.getByRole('menuitem', { name: 'Duplicate…' }).click();
   await dialog('Duplicate').getByLabel('First day').fill('2027-06-02');
-  await dialog('Duplicate').getByText('Wed 2 Jun, Thu 3 Jun, Fri 4 Jun').waitFor();
+  await dialog('Duplicate').getByText('Wed 2 Jun · Thu 3 Jun · Fri 4 Jun').waitFor();
   expect(await axeFinds()).toEqual([]);
   await dialog('Duplicate').getByLabel('Title').fill('Summer days');
   await page.keyboard.press('Enter');
@@ -110,15 +110,15 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
   await dialog('Announce a meeting').getByText('Monday 4 October to Tuesday 5 October').waitFor();
   expect(await axeFinds()).toEqual([]);
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Plan it: 4–5 October 2027' }).click();
+  await page.getByRole('button', { name: 'Plan meeting: 4–5 October 2027' }).click();
   const plan = dialog('Plan the next meeting');
   expect(await plan.getByLabel('First day').inputValue()).toBe('2027-10-04');
-  await plan.getByRole('radio', { name: 'Frame' }).click();
+  await plan.getByRole('radio', { name: 'Structure only' }).click();
   await plan.getByLabel('Series').fill('House days');
-  await plan.getByText('The open action item, for review').waitFor();
-  await plan.getByText(/1 parked topic, as proposals/).waitFor();
+  await plan.getByText('Carry over 1 open action item').waitFor();
+  await plan.getByText(/Add as proposals: .*1 parked topic/).waitFor();
   expect(await axeFinds()).toEqual([]);
-  await plan.getByRole('button', { name: 'Plan it' }).click();
+  await plan.getByRole('button', { name: 'Create meeting' }).click();
   await heading(2, 'Monday 4 October').waitFor();
   expect((await titles()).map((title) => title.trim())).toEqual(['Review of action items', 'Break', 'Close']);
   await page.getByText('The new house').first().waitFor();
@@ -127,8 +127,8 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
 
   // A second one takes over nothing of what waits in the first.
   await page.getByRole('button', { name: 'Plan the next one…' }).click();
-  await expect.poll(() => plan.getByRole('button', { name: 'Plan it' }).isEnabled()).toBe(true);
-  expect(await plan.getByText(/for review|as proposals/).count()).toBe(0);
+  await expect.poll(() => plan.getByRole('button', { name: 'Create meeting' }).isEnabled()).toBe(true);
+  expect(await plan.getByText(/open action item|as proposals/).count()).toBe(0);
   await page.keyboard.press('Escape');
 });
 
@@ -157,7 +157,7 @@ test('an action item that the next meeting took over is one task, and the meetin
   const rows = page.getByRole('row').filter({ hasText: 'Order the lunch' });
   await goTo('#/actions');
   await page.getByRole('radio', { name: /^All/ }).click();
-  await rows.getByRole('button', { name: 'State of: Order the lunch: Done' }).waitFor();
+  await rows.getByRole('button', { name: 'Status: Order the lunch: Done' }).waitFor();
   expect(await rows.count()).toBe(1);
 
   await goTo(before);
@@ -181,7 +181,7 @@ test('cells of a spreadsheet pasted on the page become the agenda of the day', a
   });
   const paste = dialog('Paste an agenda');
   await paste.getByRole('row', { name: '16:00 20 Maps Nova Lind' }).waitFor();
-  await paste.getByText('This length was not understood.').waitFor();
+  await paste.getByText('This duration wasn’t recognised.').waitFor();
   expect(await axeFinds()).toEqual([]);
   await paste.getByRole('button', { name: 'Add 2 items' }).click();
   await expect

@@ -52,7 +52,7 @@ test.each([
     const backup = page.getByRole('option').filter({ hasText: 'Before the format upgrade' });
     await backup.click();
     expect(await backup.count()).toBe(1);
-    await page.getByRole('radio', { name: 'Whole' }).click();
+    await page.getByRole('radio', { name: 'Full text' }).click();
     await page.getByRole('main', { name: 'Version' }).getByText('Written after the named version.').waitFor();
   },
   180_000,

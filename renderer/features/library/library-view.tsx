@@ -72,26 +72,28 @@ export function LibraryView(props: LibraryViewProps) {
       <div className={styles.column}>
         <div className={styles.head}>
           <h1>{titleOf(place, today)}</h1>
-          {latest ? (
-            <Button icon={<CalendarPlus />} onPress={() => acts.planNext(latest.id)}>
-              {t('library.planNext')}
-            </Button>
-          ) : (
-            <>
-              <Button icon={<Link2 />} onPress={acts.join}>
-                {t('library.join')}
+          <div className={styles.actions}>
+            {latest ? (
+              <Button icon={<CalendarPlus />} onPress={() => acts.planNext(latest.id)}>
+                {t('library.planNext')}
               </Button>
-              <Button icon={<ArrowDownToLine />} onPress={acts.importFile}>
-                {t('library.import')}
+            ) : (
+              <>
+                <Button icon={<Link2 />} onPress={acts.join}>
+                  {t('library.join')}
+                </Button>
+                <Button icon={<ArrowDownToLine />} onPress={acts.importFile}>
+                  {t('library.import')}
+                </Button>
+              </>
+            )}
+            {place.kind === 'home' && (
+              <Button icon={<Play />} onPress={acts.startNow}>
+                {t('library.startNow')}
               </Button>
-            </>
-          )}
-          {place.kind === 'home' && (
-            <Button icon={<Play />} onPress={acts.startNow}>
-              {t('library.startNow')}
-            </Button>
-          )}
-          <NewMeetingButton templates={templatesOf(meetings)} acts={acts} />
+            )}
+            <NewMeetingButton templates={templatesOf(meetings)} acts={acts} />
+          </div>
         </div>
         {place.kind === 'home' && <BroughtBackStrip />}
         {place.kind === 'templates' ? (

@@ -57,7 +57,7 @@ export function MakeDialog(props: MakeDialogProps) {
   );
 }
 
-const SCOPES = ['plan', 'everything'] as const;
+const SCOPES = ['plan' · 'everything'] as const;
 
 function MakeForm(
   props: MakeDialogProps & { readonly source: Source; readonly meetings: readonly MeetingSummary[] },

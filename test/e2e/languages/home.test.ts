@@ -3,6 +3,9 @@ import type { Page } from 'playwright-core';
 import { test } from 'vitest';
 import { byRole, checkScreen, own, startTour, t, tourSample } from '../support/tour.ts';
 
+/** React Aria translates this label itself, and has no pseudo-locale. */
+const COMBO_BOX = ['Show', 'suggestions'];
+
 async function checkBothWidths(page: Page, screen: string, names: readonly string[] = []): Promise<void> {
   await checkScreen(page, screen, names);
   await page.setViewportSize({ width: 390, height: 800 });
@@ -34,12 +37,12 @@ test('settings, shortcuts and templates', async () => {
 
   await byRole(page, 'link', 'common.settings').click();
   await byRole(page, 'button', 'settings.region.firstWeekday').click();
-  await checkPopup(page, 'listbox', 'settings');
+  await checkPopup(page, 'listbox', 'settings', COMBO_BOX);
   const server = byRole(page, 'textbox', 'settings.server');
   await server.fill('?');
   await page.getByText('wss://sync.example.org').waitFor();
   await byRole(page, 'button', 'settings.about').click();
-  await checkBothWidths(page, 'settings-bad-server');
+  await checkBothWidths(page, 'settings-bad-server', COMBO_BOX);
   await server.fill('');
 
   await byRole(page, 'link', 'common.home').click();

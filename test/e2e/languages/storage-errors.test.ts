@@ -3,26 +3,29 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { crc32 } from '../../../renderer/storage/checksum.ts';
+import { BROUGHT_BACK } from '../../../renderer/storage/safety/bring-back.ts';
 import { rootOf } from '../../../shared/doc/schema.ts';
 import { byRole, checkScreen, own, startTour, t } from '../support/tour.ts';
 
-/** Adds a row to the open meeting's update log, and opens the meeting again. */
-async function reloadWithUpdate(page: Page, update: Uint8Array, crc: number): Promise<void> {
+async function addRow(page: Page, table: string, row: object): Promise<void> {
   await page.evaluate(
-    ({ bytes, crc }) =>
+    ({ table, row }) =>
       new Promise((resolve) => {
         const request = indexedDB.open('quorum');
         request.onsuccess = () => {
-          const transaction = request.result.transaction('updates', 'readwrite');
-          const meeting = location.hash.split('/')[2];
-          transaction
-            .objectStore('updates')
-            .add({ meeting, at: Date.now(), bytes: new Uint8Array(bytes), crc });
+          const transaction = request.result.transaction(table, 'readwrite');
+          transaction.objectStore(table).add(row);
           transaction.oncomplete = () => resolve(null);
         };
       }),
-    { bytes: [...update], crc },
+    { table, row },
   );
+}
+
+/** Appends to the open meeting's update log, and opens the meeting again. */
+async function reloadWithUpdate(page: Page, bytes: Uint8Array, crc: number): Promise<void> {
+  const meeting = new URL(page.url()).hash.split('/')[2];
+  await addRow(page, 'updates', { meeting, at: Date.now(), bytes, crc });
   await page.reload();
 }
 
@@ -71,6 +74,11 @@ test('missing and damaged meetings, and storage failures', async () => {
   await page.getByText(t('app.readOnly.damaged')).waitFor();
   await page.getByText(own('Budget')).waitFor();
   await checkScreen(page, 'read-only', ['Alt']);
+
+  await addRow(page, 'settings', { key: BROUGHT_BACK, value: 1 });
+  await byRole(page, 'link', 'common.home').click();
+  await byRole(page.getByRole('status'), 'button', 'common.close').waitFor();
+  await checkScreen(page, 'recovered-phone');
 
   await page.addInitScript(() => {
     indexedDB.open = () => {
