@@ -1,3 +1,4 @@
+import type { SummaryPhrases } from '../domain/attendance/attendance-phrases.ts';
 import { formatClock } from '../domain/plan/plan-times.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { ENGLISH, type Translator } from '../i18n/message.ts';
@@ -7,6 +8,7 @@ export interface Wording {
   readonly t: Translator['format'];
   readonly date: (date: CalendarDate) => string;
   readonly clock: (minutes: number) => string;
+  readonly attendance?: () => SummaryPhrases;
 }
 
 /** The same on every device. */

@@ -82,11 +82,3 @@ function names(ids: ActionAttrs['assignees'], people: readonly Person[]): string
 export function dateWords(date: CalendarDate): string {
   return isCalendarDate(date) ? formatDate(date, 'short') : String(date);
 }
-
-export const STATUS_WORDS: Readonly<Record<ActionStatus, string>> = {
-  open: 'Open',
-  'in-progress': 'In progress',
-  done: 'Done',
-  deferred: 'Deferred',
-  cancelled: 'Cancelled',
-};

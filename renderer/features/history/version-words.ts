@@ -9,6 +9,7 @@ import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { EXPORT_FORMATS, FORMAT_IDS } from '../../../shared/publish/export-formats.ts';
 import { clockAt, nameList } from '../../session/people/people-words.ts';
 import type { Version } from '../../session/versions.ts';
 
@@ -19,7 +20,8 @@ export function versionTitle({ why, name }: Pick<Version, 'why' | 'name'>): stri
   const number = /\d+$/.exec(name)?.[0];
   if (why === 'published' && number) return t('history.publishedAs', { number });
   if (why !== 'saved' || name === '') return t(`history.reason.${why}`);
-  return t('history.savedAs', { format: name });
+  const format = FORMAT_IDS.find((id) => EXPORT_FORMATS[id].name === name);
+  return t('history.savedAs', { format: format ? t(`publish.format.${format}`) : name });
 }
 
 /** "Meeting started, Wed 11 Mar, 11:04", where it stands alone. */

@@ -11,11 +11,12 @@ import type { SummaryPhrases } from './attendance-phrases.ts';
 export function attendanceOfRecord(
   record: MeetingRecord,
   phrases?: SummaryPhrases,
+  format: (minutes: number) => string = formatClock,
 ): (person: Person) => string {
   const { people, meta } = record;
   const zone = meta.timeZone ?? ('UTC' as TimeZone);
   const attendance = readAttendance(record, deriveRun(record.run).stays);
   const days = attendedByDay(attendance, people, attendance.sittings, zone);
-  const clock = meta.timeZone && ((at: Instant) => formatClock(wallTime(at, zone).minutes));
+  const clock = meta.timeZone && ((at: Instant) => format(wallTime(at, zone).minutes));
   return (person) => attendedWords(person, days, clock, phrases);
 }

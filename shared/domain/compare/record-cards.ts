@@ -66,7 +66,7 @@ export function logisticsCards({ logistics }: MeetingRecord, { t }: Wording): Pl
 
 export function peopleCards(record: MeetingRecord, names: Names): PlacedCard[] {
   const { t } = names;
-  const attendance = attendanceOfRecord(record);
+  const attendance = attendanceOfRecord(record, names.attendance?.(), names.clock);
   return record.people.map((person) => {
     const facts = [
       fact('history.field.listedAs', t(`history.personKind.${person.kind}`)),
