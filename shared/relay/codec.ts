@@ -100,11 +100,13 @@ export function identifier(min: number, max: number = min): Codec<string> {
   return {
     write(value, output) {
       check(IDENTIFIER.test(value), 'Malformed identifier');
-      const codes = new Uint8Array(value.length).map((_, index) => value.charCodeAt(index));
+      const codes = new Uint8Array(value.length);
+      for (let index = 0; index < value.length; index += 1) codes[index] = value.charCodeAt(index);
       raw.write(codes, output);
     },
     read(input) {
-      const value: string = Reflect.apply(String.fromCharCode, null, raw.read(input));
+      let value = '';
+      for (const code of raw.read(input)) value += String.fromCharCode(code);
       check(IDENTIFIER.test(value), 'Malformed identifier');
       return value;
     },
@@ -145,7 +147,9 @@ export function list<T>(codec: Codec<T>, max: number): Codec<readonly T[]> {
     read(input) {
       const length = uint.read(input);
       check(length <= max, 'List too long');
-      return Array.from({ length }, () => codec.read(input));
+      const values: T[] = [];
+      while (values.length < length) values.push(codec.read(input));
+      return values;
     },
   };
 }

@@ -1,4 +1,4 @@
-// The relay on SQLite, in its own process: beside a direct link, beside Hocuspocus, and with many connections.
+// The relay on SQLite, in its own process: beside a direct link, beside Hocuspocus, with many connections and many meetings.
 // QUORUM_BENCH_SCALE=0.1 checks that it runs.
 import { join as joinPath } from 'node:path';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
@@ -12,12 +12,18 @@ import { openMeeting } from '../net/app/world.ts';
 import { closeClients, join, type Member, newRoom } from '../relay/support/members.ts';
 import { temporaryDatabase } from '../relay/support/temporary.ts';
 import { type Connect, measureCrowd, viaHocuspocus, viaRelay } from './relay/crowd.ts';
+import { measureIdle } from './relay/idle-meetings.ts';
 
 const RELAY = 'dist/electron/relay.js';
 const scaled = (count: number): number => Math.ceil(count * Number(process.env.QUORUM_BENCH_SCALE ?? 1));
 
 export async function bench(): Promise<readonly BenchResult[]> {
-  return [...(await benchKeys()), ...(await benchCrowd()), ...(await withServer(RELAY, benchConnections))];
+  return [
+    ...(await benchKeys()),
+    ...(await benchCrowd()),
+    ...(await withServer(RELAY, benchConnections)),
+    ...(await withServer(RELAY, benchIdle)),
+  ];
 }
 
 async function withServer<T>(program: string, use: (server: StartedRelay) => Promise<T>): Promise<T> {
@@ -66,6 +72,15 @@ async function benchCrowd(): Promise<readonly BenchResult[]> {
     figure(`${name}: relay (on disk, encrypted, signed)`, full, 'ms'),
     figure('relay / Hocuspocus', full / baseline, 'times', 1.5),
     figure("relay / Hocuspocus, without the receivers' signature checks", unverified / baseline, 'times'),
+  ];
+}
+
+async function benchIdle({ port }: StartedRelay): Promise<readonly BenchResult[]> {
+  const { sockets, loads } = await measureIdle(port, scaled(500));
+  const name = `${scaled(500)} idle shared meetings`;
+  return [
+    figure(`${name}: sockets opened`, sockets, 'count', 1),
+    figure(`${name}: documents loaded`, loads, 'count', 0),
   ];
 }
 

@@ -5,7 +5,7 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberRole } from '../../../shared/invite/invite.ts';
 import { type Decoded, decode, encode } from '../../../shared/relay/codec.ts';
-import type { Cursor, RecordKind, SignedRecord } from '../../../shared/relay/protocol.ts';
+import type { Cursor, Policy, RecordKind, SignedRecord } from '../../../shared/relay/protocol.ts';
 import {
   digestOf,
   mayAppend,
@@ -84,11 +84,25 @@ export function mergeMembers(members: readonly Member[]): readonly Member[] {
   return [...byKey.values()];
 }
 
+/** By the policy's own copy of each key, so that a room imports at most three. */
+const importedKeys = new WeakMap<Uint8Array, Promise<CryptoKey | null>>();
+
+function importAuthor(
+  { owner, writers, readers }: Policy,
+  author: Uint8Array,
+): Promise<CryptoKey | null> | null {
+  const raw = [...writers, ...readers, owner].find((key) => equalBytes(key, author));
+  if (!raw || !crypto.subtle) return null;
+  const key =
+    importedKeys.get(raw) ??
+    crypto.subtle.importKey('raw', raw.slice(), 'Ed25519', false, ['verify']).catch(() => null);
+  importedKeys.set(raw, key);
+  return key;
+}
+
 /** Off the main thread where WebCrypto has Ed25519. Plain HTTP pages and older browsers do not. */
-async function verify({ room }: RelayKeys, record: SignedRecord): Promise<boolean> {
-  const key = await crypto.subtle
-    ?.importKey('raw', record.author.slice(), 'Ed25519', false, ['verify'])
-    .catch(() => null);
+async function verify({ room, policy }: RelayKeys, record: SignedRecord): Promise<boolean> {
+  const key = await importAuthor(policy, record.author);
   if (!key) return verifyRecord(room, record);
   const digest = digestOf({ ...record, type: 'record', room });
   return crypto.subtle.verify('Ed25519', key, record.signature.slice(), digest.slice());
