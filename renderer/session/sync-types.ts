@@ -26,6 +26,8 @@ export interface Room {
   readonly seals?: readonly string[];
   readonly seriesSeals?: readonly string[];
   readonly relaysRevision?: number;
+  /** The address at which this device last read the log. A 0.1.0 relay keeps none. */
+  readonly logRelay?: string;
 }
 
 export type { Member };
@@ -51,6 +53,7 @@ export type SyncHint =
   | 'relay-refused'
   | 'server-quota'
   | 'server-full'
+  | 'server-unavailable'
   | 'peer-dropped'
   | 'other-version'
   | 'copies-differ';
@@ -61,6 +64,8 @@ export interface SyncStatus {
   readonly peers: number;
   /** Own changes that no other computer has yet. */
   readonly unsent: number;
+  /** Attachments that no other computer has yet. */
+  readonly unsentFiles: number;
   readonly lastConfirmedAt: Instant | null;
   /** When the connection was lost; `null` while live or alone. */
   readonly since: Instant | null;

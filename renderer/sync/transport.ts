@@ -51,6 +51,8 @@ export interface RemotePeer {
   readonly path: LinkPath | 'through-peer' | 'server';
   /** Unvalidated presence that came through a relay. The mesh delivers presence through Yjs awareness instead. */
   readonly presence?: { readonly state: unknown; readonly activeAt: number };
+  /** The attachments that it has, as told through a relay. The mesh tells this on the file channel instead. */
+  readonly files?: readonly string[] | undefined;
   /** `performance.now()` when it was last known to be alive, heard directly or through neighbours. */
   readonly lastHeard: number;
   readonly rttMs: number | null;

@@ -5,7 +5,15 @@ import { TextField, type TextFieldProps } from './text-field.tsx';
 export function NameField(
   props: Pick<
     TextFieldProps,
-    'value' | 'onChange' | 'onBlur' | 'onKeyDown' | 'inputRef' | 'error' | 'autoFocus' | 'className'
+    | 'value'
+    | 'onChange'
+    | 'onBlur'
+    | 'onKeyDown'
+    | 'inputRef'
+    | 'error'
+    | 'autoFocus'
+    | 'className'
+    | 'description'
   >,
 ) {
   return (

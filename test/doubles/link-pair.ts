@@ -151,7 +151,7 @@ class FakeLink implements Link {
 
 export class Wires {
   readonly ends = new Map<string, FakeLink>();
-  readonly sent: Record<MessageKind, number> = { frame: 0, beat: 0, file: 0 };
+  readonly sent: Record<MessageKind, number> = { frame: 0, beat: 0, file: 0, seal: 0 };
   /** What was sent into a cut: delivered when it is mended, as SCTP does, unless the link is gone by then. */
   lost: [FakeLink, MessageKind, Uint8Array][] = [];
   readonly now: () => number;

@@ -18,7 +18,7 @@ import { ConnectionDetails } from './connection-details.tsx';
 import styles from './connection-panel.module.css';
 import { PeopleRows } from './people-rows.tsx';
 import { SidePanel } from './side-panel.tsx';
-import { asksForAct, clockWords, hintWords, stateSentence } from './sync-words.ts';
+import { asksForAct, clockWords, hintWords, stateSentence, unsentWords } from './sync-words.ts';
 import { useSyncFacts } from './use-sync-facts.ts';
 
 export interface ConnectionPanelProps {
@@ -112,15 +112,12 @@ function EvictionFact() {
 function ConfirmedFact() {
   const { status, onTheWay } = useSyncFacts();
   const { ownZone } = useServices();
-  const { unsent, lastConfirmedAt } = status;
-  const isSynced = unsent === 0 && onTheWay === 0 && lastConfirmedAt !== null;
+  const { lastConfirmedAt } = status;
+  const pending = unsentWords(status);
+  const isSynced = !pending && onTheWay === 0 && lastConfirmedAt !== null;
   return (
     <Fact icon={isSynced ? <Check className={styles.good} /> : <Circle className={styles.quiet} />}>
-      {isSynced
-        ? t('share.panel.synced')
-        : unsent > 0
-          ? t('share.unsent', { count: unsent })
-          : t('share.panel.unconfirmed')}
+      {isSynced ? t('share.panel.synced') : pending || t('share.panel.unconfirmed')}
       {lastConfirmedAt !== null &&
         ` · ${t('share.panel.lastSynced', { time: clockAt(lastConfirmedAt, ownZone) })}`}
     </Fact>

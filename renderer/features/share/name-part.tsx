@@ -1,6 +1,7 @@
 // Who shares without a name is asked for it, and not held up: until then others see "Somebody".
 
 import { useEffect, useRef, useState } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { NameField } from '../../ui/name-field.tsx';
 
@@ -22,6 +23,9 @@ export function NamePart({ onName }: { readonly onName: (name: string) => void }
   return (
     <NameField
       value={name}
+      description={
+        name.trim() === '' ? t('share.nameHint', { name: t('common.somebody') }) : t('common.yourNameHint')
+      }
       onChange={setName}
       autoFocus
       onBlur={() => take.current()}

@@ -10,6 +10,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { failureWords } from './access-words.ts';
 import styles from './share-dialog.module.css';
+import { unsentWords } from './sync-words.ts';
 
 function Question(props: {
   readonly title: string;
@@ -107,7 +108,7 @@ export function StopQuestion({ onClose }: { readonly onClose: () => void }) {
 
 export function LeaveQuestion({ onClose }: { readonly onClose: () => void }) {
   const sync = useSync();
-  const { unsent } = useSyncStatus();
+  const pending = unsentWords(useSyncStatus());
   const { show } = useToasts();
   return (
     <Question
@@ -120,7 +121,7 @@ export function LeaveQuestion({ onClose }: { readonly onClose: () => void }) {
       }}
     >
       <p>{t('share.leave.effect')}</p>
-      {unsent > 0 && <p className={styles.wrong}>{t('share.state.unsent', { count: unsent })}</p>}
+      {pending && <p className={styles.wrong}>{pending}</p>}
       <p>{t('share.leave.rejoin')}</p>
     </Question>
   );

@@ -30,24 +30,18 @@ export function asksForAct(hint: SyncHint): boolean {
 
 export function chipWords(status: SyncStatus, { shared, onTheWay, ended }: ChipFacts): ChipWords {
   if (ended) return { shape: 'ring', main: t('share.status.ended'), rest: '' };
-  const { state, peers, unsent, hint } = status;
+  const { state, peers, hint } = status;
+  const pending = unsentWords(status);
   const nobodyElse: ChipWords = {
     shape: 'ring',
     main: t('share.status.alone'),
-    rest:
-      unsent > 0
-        ? t('share.unsent', { count: unsent })
-        : status.lastConfirmedAt === null
-          ? ''
-          : t('share.status.synced'),
+    rest: pending || (status.lastConfirmedAt === null ? '' : t('share.status.synced')),
   };
   switch (state) {
     case 'alone':
       return shared ? nobodyElse : { shape: 'ring', main: t('share.status.local'), rest: '' };
-    case 'offline': {
-      const rest = unsent > 0 ? t('share.unsent', { count: unsent }) : '';
-      return { shape: 'dashed', main: t('share.status.offline'), rest };
-    }
+    case 'offline':
+      return { shape: 'dashed', main: t('share.status.offline'), rest: pending };
     case 'looking': {
       if (status.nobodyElse) return nobodyElse;
       return { shape: 'half', main: t('share.status.looking'), rest: '' };
@@ -58,7 +52,7 @@ export function chipWords(status: SyncStatus, { shared, onTheWay, ended }: ChipF
       return {
         ...(hint && asksForAct(hint)
           ? { shape: 'alert', rest: t(`share.hint.${hint}.short`) }
-          : { shape: 'full', rest: onTheWay === null ? '' : deliveryWords(onTheWay) }),
+          : { shape: 'full', rest: onTheWay === null ? '' : deliveryWords(onTheWay, pending) }),
         main: t('share.status.online', { count: peers + 1 }),
       };
     case 'degraded':
@@ -70,8 +64,15 @@ export function chipWords(status: SyncStatus, { shared, onTheWay, ended }: ChipF
   }
 }
 
-function deliveryWords(count: number): string {
-  if (count === 0) return t('share.status.synced');
+/** What no other device has yet; '' for nothing. */
+export function unsentWords({ unsent, unsentFiles }: SyncStatus): string {
+  const counts = { changes: unsent, files: unsentFiles };
+  if (unsentFiles > 0) return t('share.unsentFiles', counts);
+  return unsent > 0 ? t('share.unsent', { count: unsent }) : '';
+}
+
+function deliveryWords(count: number, pending: string): string {
+  if (count === 0) return pending || t('share.status.synced');
   return t('share.status.syncing', { count });
 }
 

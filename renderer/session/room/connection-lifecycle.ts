@@ -211,5 +211,10 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
 }
 
 function sameConnection(a: Room, b: Room | null): boolean {
-  return b !== null && sameInvite(a.invite, b.invite) && sameRelays(a.invite, b.invite);
+  return (
+    b !== null &&
+    sameInvite(a.invite, b.invite) &&
+    sameRelays(a.invite, b.invite) &&
+    a.seals?.at(-1) === b.seals?.at(-1)
+  );
 }

@@ -11,6 +11,7 @@ import type { FollowedFiles } from '../files.ts';
 import type { ReplicaOptions } from '../sharing/replica.ts';
 import type { SyncHub } from '../sharing/sync-hub.ts';
 import type { Merge } from '../sync-types.ts';
+import { withRelayedCopies } from './file-copies.ts';
 import { type MergeOptions, watchMerges } from './merges.ts';
 import type { SessionHere } from './people.ts';
 import { createPresence, type Place, type Presence } from './presence.ts';
@@ -88,7 +89,12 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
   const size = watchSize(doc);
   const offClock = clock.connect(transport);
   const offFiles = options.files.connect((parts) =>
-    createExchange({ way: transport.files, device, now: () => performance.now(), ...parts }),
+    withRelayedCopies(
+      createExchange({ way: transport.files, device, now: () => performance.now(), ...parts }),
+      transport.state,
+      device,
+      parts.onChange,
+    ),
   );
   const offMerges = watchMerges({
     doc,

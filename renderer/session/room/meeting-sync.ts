@@ -15,6 +15,7 @@ import { readMemory } from '../sharing/shared-meetings.ts';
 import type { SyncHub } from '../sharing/sync-hub.ts';
 import type { MeetingSync, Merge, Room } from '../sync-types.ts';
 import { createConnectionLifecycle } from './connection-lifecycle.ts';
+import { countUnsentFiles } from './file-copies.ts';
 import { keepMemory } from './memory-keeper.ts';
 import { createRoomClock } from './room-clock.ts';
 import { type RoomMemory, sameInvite } from './room-memory.ts';
@@ -61,10 +62,24 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   const keeper = keepMemory(library.settings, id);
   const clock = createRoomClock({ user: me.user, device: me.device, session }, now);
   const log = createSyncLog(clock.shared.now);
-  const monitor = createStatusMonitor({ doc, me, session, memory, keeper, room, clock, log, waiting });
-  off.add(monitor.dispose);
+
   const files = followFiles({ shelf: library.shelf(id), meeting, memory, keeper });
   off.add(files.dispose);
+  const unsentFiles = (): number | null =>
+    countUnsentFiles(meeting.getState().attachments, files.files.states.getState());
+  const monitor = createStatusMonitor({
+    doc,
+    me,
+    session,
+    memory,
+    keeper,
+    room,
+    clock,
+    log,
+    waiting,
+    unsentFiles,
+  });
+  off.add(monitor.dispose);
 
   const lifecycle = createConnectionLifecycle({
     source: { stored, meeting },

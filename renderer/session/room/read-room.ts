@@ -8,8 +8,19 @@ import type { Member, Room } from '../sync-types.ts';
 const MAX_TEXT = 200;
 
 export function readRoom(kept: unknown, meeting: MeetingId): Room | null {
-  const { invite, joinedAt, offline, guest, self, members, ended, seals, seriesSeals, relaysRevision } =
-    fieldsOf(kept);
+  const {
+    invite,
+    joinedAt,
+    offline,
+    guest,
+    self,
+    members,
+    ended,
+    seals,
+    seriesSeals,
+    relaysRevision,
+    logRelay,
+  } = fieldsOf(kept);
   const { title, relays, series } = fieldsOf(invite);
   const access = readAccess(invite);
   if (!access || !Array.isArray(relays)) return null;
@@ -27,6 +38,7 @@ export function readRoom(kept: unknown, meeting: MeetingId): Room | null {
     ...(Array.isArray(seals) && { seals: textsOf(seals) }),
     ...(Array.isArray(seriesSeals) && { seriesSeals: textsOf(seriesSeals) }),
     ...(isInstant(relaysRevision) && { relaysRevision }),
+    ...(typeof logRelay === 'string' && { logRelay }),
   };
 }
 

@@ -110,6 +110,11 @@ export function isReadOnly(room: Room | null): boolean {
   return room?.invite.writeKey !== undefined || room?.ended !== undefined;
 }
 
+/** Whether direct links need a relay's confirmation (key-check.ts). Version 1 invites must also work without one. */
+export function requiresKeyCheck({ invite, logRelay }: Room): boolean {
+  return invite.owner !== undefined && invite.relays.some((relay) => relay === logRelay);
+}
+
 export function unsentIn(memory: RoomMemory): number {
   if (isReadOnly(memory.room)) return 0;
   return Object.values(memory.unsent).reduce((sum, count) => sum + count, 0);

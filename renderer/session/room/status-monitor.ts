@@ -50,6 +50,8 @@ export interface StatusMonitorOptions {
   readonly clock: RoomClock;
   readonly log: SyncLog;
   readonly waiting: () => boolean;
+  /** `null` while not known. */
+  readonly unsentFiles: () => number | null;
 }
 
 /** Milliseconds. */
@@ -61,6 +63,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   const { now } = clock.shared;
   let connection: Connection | null = null;
   let paused = false;
+  let unsentFiles = 0;
   let offMesh: Dispose | null = null;
   let seenMesh: TransportState | null = null;
   let state: StatusMemory = NOT_SHARED;
@@ -81,7 +84,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   }
 
   /** Written at once: Home and the warning on quitting go by what is stored. */
-  function keepUnsent(own: number): void {
+  function keepUnsent(edits: number): void {
+    const own = Math.max(edits, unsentFiles);
     const change = (kept: RoomMemory): RoomMemory => {
       const others = Object.entries(kept.unsent).filter(([key]) => key !== session && !taken.has(key));
       return { ...kept, unsent: Object.fromEntries(own > 0 ? [...others, [session, own]] : others) };
@@ -89,8 +93,19 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     keeper.change(change, 'now').catch(console.error);
   }
 
+  /** False while the count is not known. */
+  function countFiles(): boolean {
+    const next = unsent && !isReadOnly(room.getState().room) ? options.unsentFiles() : 0;
+    if (next !== null && next !== unsentFiles) {
+      unsentFiles = next;
+      keepUnsent(unsent?.count ?? 0);
+    }
+    return next !== null;
+  }
+
   function confirm({ forwarded }: TransportState): void {
     if (!unsent || (unsent.count === 0 && !forwarded)) return;
+    if (!countFiles()) return;
     unsent.confirm();
     noteConfirmed();
   }
@@ -103,6 +118,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   }
 
   function changed(): void {
+    countFiles();
     const mesh = connection?.transport.state.getState() ?? null;
     const at = performance.now();
     const { room: current } = room.getState();
@@ -118,6 +134,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       schema: SCHEMA_VERSION,
       docBytes: connection?.docBytes ?? 0,
       unsent: isReadOnly(current) ? 0 : (unsent?.count ?? 0),
+      unsentFiles,
       confirmedAt,
       waiting: options.waiting(),
       at,

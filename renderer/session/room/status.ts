@@ -4,6 +4,7 @@
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { RemotePeer, TransportState } from '../../sync/transport.ts';
 import type { Room, SyncHint, SyncState, SyncStatus } from '../sync-types.ts';
+import { requiresKeyCheck } from './room-memory.ts';
 
 export interface StatusFacts {
   readonly room: Room | null;
@@ -18,6 +19,7 @@ export interface StatusFacts {
   readonly schema: number;
   readonly docBytes: number;
   readonly unsent: number;
+  readonly unsentFiles: number;
   readonly confirmedAt: Instant | null;
   /** Nothing of a joined meeting has come yet. */
   readonly waiting: boolean;
@@ -54,6 +56,7 @@ export const NOT_SHARED: StatusMemory = {
     state: 'alone',
     peers: 0,
     unsent: 0,
+    unsentFiles: 0,
     lastConfirmedAt: null,
     since: null,
     hint: null,
@@ -90,6 +93,7 @@ export function nextStatus(before: StatusMemory, facts: StatusFacts): StatusMemo
     hint,
     peers: new Set(live.map(({ hello }) => hello.user).filter((user) => user !== facts.user)).size,
     unsent: facts.unsent,
+    unsentFiles: facts.unsentFiles,
     lastConfirmedAt: facts.confirmedAt,
     since: sinceWhen(before.status, state, facts.now),
     relayUp: relayUp(mesh),
@@ -133,7 +137,8 @@ function judge(
   }
   if (!facts.online) return { state: 'offline', hint: null };
   // i18n-ignore: a code
-  if (isUnreached && !mesh.forwarded) return { state: 'degraded', hint: 'needs-turn' };
+  if (isUnreached && !mesh.forwarded)
+    return { state: 'degraded', hint: room && requiresKeyCheck(room) ? 'server-unavailable' : 'needs-turn' };
   return { state: others.length > 0 || (around ?? 0) > 0 ? 'connecting' : 'looking', hint: null };
 }
 

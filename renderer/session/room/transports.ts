@@ -2,25 +2,29 @@
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { deriveRoomKeys } from '../../../shared/invite/room-keys.ts';
+import { encode } from '../../../shared/relay/codec.ts';
+import { POLICY } from '../../../shared/relay/messages.ts';
 import { joinMesh } from '../../sync/mesh/join-mesh.ts';
 import type { Mesh, MeshOptions } from '../../sync/mesh/mesh-types.ts';
+import { relayKeysOf } from '../../sync/relay/keys.ts';
 import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import { createRelayTransport } from '../../sync/relay/relay-transport.ts';
+import { readSeal } from '../../sync/relay/seal-policy.ts';
 import type { Transport } from '../../sync/transport.ts';
 import { createTransportGroup } from '../../sync/transport-group.ts';
+import { adoptSeal, pendingSeal } from '../sharing/membership.ts';
 import { openReplica, type ReplicaOptions } from '../sharing/replica.ts';
 import type { SyncHub } from '../sharing/sync-hub.ts';
+import { checkKeys } from './key-check.ts';
+import { requiresKeyCheck } from './room-memory.ts';
 
 export interface Transports {
   readonly transport: Transport;
-  /** `null` for a viewer, and in a browser without WebRTC. */
+  /** `null` for a viewer, in a sealed room, and in a browser without WebRTC. */
   readonly mesh: Pick<Mesh, 'counters' | 'allow'> | null;
   readonly kick: Mesh['kick'];
   leave(): Promise<void>;
 }
-
-/** How long a new direct link waits for a relay to confirm that the keys are still current. */
-const KEY_CHECK_MS = 3_000;
 
 export function openTransports(
   hub: SyncHub | null,
@@ -30,7 +34,7 @@ export function openTransports(
   const { stored, room } = source;
   const { secret, relays, writeKey } = room.invite;
   const group = createTransportGroup();
-  const canLink = !writeKey && (!hub || typeof RTCPeerConnection === 'function');
+  const canLink = !writeKey && !pendingSeal(room) && (!hub || typeof RTCPeerConnection === 'function');
   const mesh = canLink
     ? joinMesh({
         ...self,
@@ -38,41 +42,37 @@ export function openTransports(
         whenDurable: stored.whenDurable,
         keys: deriveRoomKeys(secret),
         relays,
-        beforeSignal,
+        beforeSignal: () => (hub && hasLog ? checkKeys(group.state, () => requiresKeyCheck(checked)) : null),
+        onSeal,
         now: () => performance.now(),
       })
     : null;
   const isUrgent = (): boolean => group.state.getState().peers.some(({ path }) => path === 'server');
   let hasLog = room.members !== undefined;
+  let checked = room;
   let closing: Promise<unknown> = Promise.resolve();
 
-  /** Someone may have been removed while this device was away, and still be waiting in the old room. */
-  function beforeSignal(): Promise<void> | null {
-    if (!hub || !hasLog || group.state.getState().forwarded) return null;
-    return new Promise((resolve) => {
-      const proceed = (): void => {
-        clearTimeout(timer);
-        off();
-        resolve();
-      };
-      const timer = setTimeout(proceed, KEY_CHECK_MS);
-      const off = group.state.subscribe(({ forwarded }) => forwarded && proceed());
-    });
+  function onSeal(bytes: Uint8Array): boolean {
+    const seal = readSeal(relayKeysOf(room.invite).room, bytes);
+    if (!hub || !seal) return false;
+    void mesh?.leave(bytes);
+    adoptSeal(hub, room, seal).catch(console.warn);
+    return true;
   }
 
   function attach(via: SyncHub, relay: OnlineRelay): Dispose {
     let detach: Dispose = () => {};
     let stopped = false;
     hasLog = true;
+    checked = { ...room, logRelay: relay.address };
     openReplica(via, relay, {
       ...source,
-
       session: { id: self.hello.session, isUrgent },
     }).then((replica) => {
       if (stopped) return void replica.close();
       const transport = createRelayTransport(replica, { ...self, isUrgent });
       const remove = group.add(transport);
-      replica.log.listen({ onSealed: () => void mesh?.leave() });
+      replica.log.listen({ onSealed: (seal) => void mesh?.leave(encode(POLICY, seal)) });
       detach = () => {
         remove();
         transport.dispose();

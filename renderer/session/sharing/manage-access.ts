@@ -3,7 +3,6 @@
 
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { randomBytes } from '@noble/hashes/utils.js';
-import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import {
   type Invite,
@@ -57,8 +56,7 @@ async function startSeries({ library, device }: SyncHub, invite: Invite): Promis
   for (const other of all) {
     const isLater = series && firstDay && other.series === series && (other.firstDay ?? '') > firstDay;
     if (!isLater || other.template || other.deletedAt !== null) continue;
-    if ((await readMemory(library, other.id)).room) continue;
-    if (await purgeStored(library, other.id)) await inheritSeries(library, invite.meeting, other.id);
+    await inheritSeries(library, invite.meeting, other.id);
   }
   return (await readMemory(library, invite.meeting)).room?.invite.series;
 }
@@ -134,15 +132,6 @@ export async function setRelays(
     return () => {};
   });
   setTimeout(stop, ANNOUNCE_MS);
-}
-
-/** Text deleted while a meeting was private must not travel with it. False when the meeting cannot be opened. */
-async function purgeStored(library: SyncHub['library'], id: MeetingId): Promise<boolean> {
-  const opened = await library.open(id);
-  if (!opened.ok) return false;
-  purgeDeletedText(opened.value.doc);
-  await opened.value.close();
-  return true;
 }
 
 function clientOf({ pool }: SyncHub, relays: readonly string[]): RelayClient {

@@ -8,6 +8,7 @@ import { unsentIn } from '../room/room-memory.ts';
 import type { Room } from '../sync-types.ts';
 import { type BackgroundContext, runPass } from './background-pass.ts';
 import { type Checkpoint, loadCheckpoint } from './checkpoints.ts';
+import { pendingSeal } from './membership.ts';
 import { readMemory } from './shared-meetings.ts';
 
 export interface MeetingWatcher {
@@ -72,7 +73,7 @@ export function watchClosedMeeting(
 
   async function round(): Promise<boolean> {
     const checkpoint = await loadCheckpoint(hub.library, room, relay);
-    if (checkpoint) await untilWork(checkpoint);
+    if (checkpoint && !pendingSeal(room)) await untilWork(checkpoint);
     recheck = () => {};
     const release = await acquire();
     try {

@@ -7,9 +7,12 @@ import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
 import { POLICY } from '../../../shared/relay/messages.ts';
 import type { Policy } from '../../../shared/relay/protocol.ts';
+import { roomIdOf } from '../../../shared/relay/signing.ts';
+import { relayKeysOf } from '../../sync/relay/keys.ts';
 import type { Payload } from '../../sync/relay/payloads.ts';
 import { type Member, mergeMembers, writeMemberRecord } from '../../sync/relay/records.ts';
 import type { RoomEnd, RoomLog } from '../../sync/relay/room-log.ts';
+import { endOf } from '../../sync/relay/room-log.ts';
 import { cleanName } from '../room/presence-state.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
@@ -99,6 +102,18 @@ export function applyRoomEnd({ library, device }: SyncHub, { invite }: Room, end
       seals: withSeal(room.seals, end.seal),
     };
   });
+}
+
+/** Stores a seal that came from a peer. A remaining member moves on only after reading the rest of the old log. */
+export function adoptSeal(hub: SyncHub, room: Room, seal: Policy): Promise<void> {
+  const end = endOf(seal, hub.device);
+  if (end.kind !== 'rotated') return applyRoomEnd(hub, room, end);
+  return updateRoom(hub.library, room.invite, ({ seals }) => ({ seals: withSeal(seals, seal) }));
+}
+
+/** The seal of the room that this device has yet to move on from. */
+export function pendingSeal({ invite, seals }: Room): Policy | undefined {
+  return sealsOf(seals?.slice(-1)).find((seal) => roomIdOf(seal) === relayKeysOf(invite).room);
 }
 
 export function withSeal(seals: Room['seals'], seal: Policy): readonly string[] {

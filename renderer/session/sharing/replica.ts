@@ -21,8 +21,8 @@ import { readRoomMemory, roomKey } from '../room/room-memory.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
 import { loadCheckpoint, saveCheckpoint } from './checkpoints.ts';
-import { applyRoomEnd, followMembership, sealsOf } from './membership.ts';
-import { updateMemory } from './shared-meetings.ts';
+import { applyRoomEnd, followMembership, pendingSeal, sealsOf } from './membership.ts';
+import { updateMemory, updateRoom } from './shared-meetings.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export interface OpenReplica extends Replica {
@@ -64,7 +64,7 @@ export async function openReplica(
   const checkpoint = coverage && kept;
   const cursor = checkpoint?.cursor ?? null;
 
-  const log = openRoomLog({ client: relay.client, keys, device }, cursor);
+  const log = openRoomLog({ client: relay.client, keys, device, seal: pendingSeal(room) }, cursor);
   const reader = readLog(doc, log, { cursor, coverage: coverage ?? createCoverage() });
   const membership = followMembership(hub, room, log, checkpoint?.registeredAs ?? null);
   const isUrgent = session?.isUrgent ?? (() => true);
@@ -134,6 +134,8 @@ export async function openReplica(
     onLive: () => {
       refusal = null;
       membership.register(me());
+      if (room.logRelay !== relay.address)
+        updateRoom(library, room.invite, () => ({ logRelay: relay.address })).catch(console.warn);
     },
     onInterrupted: (reason) => {
       refusal = reason;

@@ -1,5 +1,6 @@
 // Follows the log of a shared series on one relay: joins the meetings that it lists, and lists those planned here.
 
+import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { type RoomAccess, roleOf, withSeries } from '../../../shared/invite/invite.ts';
 import type { Policy } from '../../../shared/relay/protocol.ts';
@@ -65,6 +66,18 @@ export async function replaceSeries(
   }
 }
 
+/** Text deleted while a meeting was private must not travel with it. False when that could not be ensured. */
+async function purgeStored(library: SyncHub['library'], id: MeetingId): Promise<boolean> {
+  const opened = await library.open(id);
+  if (!opened.ok) return false;
+  try {
+    purgeDeletedText(opened.value.doc);
+    return (await opened.value.settled()).state !== 'failed';
+  } finally {
+    await opened.value.close();
+  }
+}
+
 export function watchSeries(
   { hub, me, now }: BackgroundContext,
   { series, relays, meetings }: SharedSeries,
@@ -107,6 +120,7 @@ export function watchSeries(
       const name = `${keys.room} ${roomOf(access)} ${role}`;
       if (joined.has(meeting) || taken.has(name) || !(await mayJoin(entry, all, taken.has(meeting))))
         continue;
+      if (all.get(meeting)?.follows && !(await purgeStored(library, meeting))) continue;
       const enter = (memory: RoomMemory, had: boolean): RoomMemory =>
         withInvite(
           memory,

@@ -48,9 +48,9 @@ export interface LinkSignal {
 
 /**
  * `frame`: a y-webrtc message. `beat`: the mesh's word with each heartbeat. `file`: of the exchange of files, on a channel of
- * its own that waits for the others.
+ * its own that waits for the others. `seal`: the owner's signed end of the room, sent last because 0.1.0 drops the link on it.
  */
-export type MessageKind = 'frame' | 'beat' | 'file';
+export type MessageKind = 'frame' | 'beat' | 'file' | 'seal';
 
 export interface LinkEvents {
   /** To be carried to the other end by the relay. */

@@ -33,7 +33,7 @@ const FIRST = 5;
 const NEXT = 6;
 const GOT = 7;
 
-const KINDS: readonly MessageKind[] = ['frame', 'beat', 'file'];
+const KINDS: readonly MessageKind[] = ['frame', 'beat', 'file', 'seal'];
 
 const WHOLE_HEADER = 2;
 export const FIRST_HEADER = 10;

@@ -28,9 +28,14 @@ export function joinMesh(options: MeshOptions): Mesh {
     if (reconnected) checkLinks();
     publish();
   });
-  const handler = createLinkHandler(protocol, publish, (session, bytes) => {
-    for (const listener of datagramListeners) listener(session, bytes);
-  });
+  const handler = createLinkHandler(
+    protocol,
+    publish,
+    (session, bytes) => {
+      for (const listener of datagramListeners) listener(session, bytes);
+    },
+    options.onSeal,
+  );
   const links = createLinkManager(
     {
       self: options.hello,
@@ -104,6 +109,9 @@ export function joinMesh(options: MeshOptions): Mesh {
       links.unmute();
       publish();
     },
-    leave,
+    leave: (seal) => {
+      if (seal) for (const { open, link } of wires) if (open) link?.send('seal', seal);
+      return leave();
+    },
   };
 }

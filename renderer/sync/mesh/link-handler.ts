@@ -4,7 +4,7 @@ import type { Hello, MessageKind } from '../link/link-types.ts';
 import { PeerChange } from '../validation/peer-change.ts';
 import type { Peer } from '../y-webrtc/peer.ts';
 import type { MeshProtocol } from './mesh-protocol.ts';
-import type { MeshCounters } from './mesh-types.ts';
+import type { MeshCounters, MeshOptions } from './mesh-types.ts';
 import { createWire, reopenWire, type Wire } from './wire.ts';
 
 export interface LinkHandler {
@@ -27,6 +27,7 @@ export function createLinkHandler(
   protocol: MeshProtocol,
   onChange: () => void,
   datagram: LinkHandler['datagram'],
+  onSeal: MeshOptions['onSeal'],
 ): LinkHandler {
   const { roster, outbox, validator, sync, frames, files, presence, beats, catchUps, now } = protocol;
   const traffic = { framesSent: 0, framesReceived: 0, bytesSent: 0, bytesReceived: 0 };
@@ -85,6 +86,10 @@ export function createLinkHandler(
     message: (wire, kind, bytes) => {
       if (kind === 'beat') return beats.take(wire, bytes);
       if (kind === 'file') return files.take(wire, bytes);
+      if (kind === 'seal') {
+        if (wire.open && !onSeal?.(bytes)) protocol.banList.strike(wire.open.hello, 'bad frame');
+        return;
+      }
       traffic.framesReceived += 1;
       traffic.bytesReceived += bytes.byteLength;
       frames.take(wire, bytes);

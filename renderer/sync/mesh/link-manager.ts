@@ -144,7 +144,7 @@ export function createLinkManager(options: LinkManagerOptions, handler: LinkHand
     return {
       signal: (message) => {
         const wait = options.beforeSignal?.();
-        if (wait) void wait.then(() => wire.link?.signal(message));
+        if (wait) void wait.then((passes) => passes && wire.link?.signal(message));
         else wire.link?.signal(message);
       },
       send: (message) => handler.outgoing(wire, message),

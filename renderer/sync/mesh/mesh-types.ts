@@ -32,8 +32,10 @@ export interface MeshOptions {
   readonly now: () => number;
   /** Resolves once the document as it is now is on disk; `null` if it already is. Peers are acknowledged only then. */
   readonly whenDurable?: (() => Promise<void> | null) | undefined;
-  /** Incoming signals, and with them new links, wait for this. */
-  readonly beforeSignal?: (() => Promise<void> | null) | undefined;
+  /** Incoming signals, and with them new links, wait for this, and are dropped if it says no. */
+  readonly beforeSignal?: (() => Promise<boolean> | null) | undefined;
+  /** A peer says that the owner has sealed the room. Returns whether that is true. */
+  readonly onSeal?: ((seal: Uint8Array) => boolean) | undefined;
   readonly createLink?: CreateLink;
 }
 
@@ -42,6 +44,6 @@ export interface Mesh extends Transport {
   /** Looks at every socket and link now. */
   kick(reason: 'online' | 'resume' | 'user'): void;
   allow(device: string): void;
-  /** Says goodbye; resolves when the room can be joined anew. */
-  leave(): Promise<void>;
+  /** Says goodbye, after passing on `seal`. Resolves when the room can be joined anew. */
+  leave(seal?: Uint8Array): Promise<void>;
 }

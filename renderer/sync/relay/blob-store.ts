@@ -47,6 +47,8 @@ export function openBlobStore(log: RoomLog, { server, shelf, listed }: BlobOptio
   const notHere = new Set<string>();
   let stored = new Set<string>();
   let stale = true;
+  /** Until then an offer would wrongly say that the relay has nothing. */
+  let hasListed = false;
   let working = false;
   let downloads = 0;
   let refusal: BlobStore['refusal'] = null;
@@ -123,6 +125,7 @@ export function openBlobStore(log: RoomLog, { server, shelf, listed }: BlobOptio
         else {
           stale = false;
           stored = new Set((await orThrow(log.requests.listBlobs(MANIFEST))).flatMap(hashOf));
+          hasListed = true;
           offer();
         }
       }
@@ -175,7 +178,7 @@ export function openBlobStore(log: RoomLog, { server, shelf, listed }: BlobOptio
         if (message?.kind === 'ask-manifest' || message?.kind === 'ask-piece') void download(message);
         if (message?.kind === 'have') {
           for (const file of message.files) notHere.delete(file);
-          if (message.asks) queueMicrotask(offer);
+          if (message.asks && hasListed) queueMicrotask(offer);
         }
         return message !== null;
       },

@@ -56,6 +56,9 @@ export const ROTATION = struct({
   envelopes: list(encryptedAccess, MAX_POLICY_KEYS),
 });
 
+/** As many as fit into one message. */
+export const MAX_ANNOUNCED_FILES = 1_000;
+
 /** Forwarded by the relay and never stored. */
 export const EPHEMERAL = union({
   heartbeat: {
@@ -68,5 +71,7 @@ export const EPHEMERAL = union({
   datagram: { bytes: bytes(0, 1_000) },
   /** The meeting was closed. The connection may stay subscribed for background sync. */
   goodbye: {},
+  /** Hashes of the attachments on the sender's disk. */
+  files: { hashes: list(bytes(32), MAX_ANNOUNCED_FILES) },
 });
 export type Ephemeral = Decoded<typeof EPHEMERAL>;

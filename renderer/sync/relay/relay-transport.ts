@@ -1,13 +1,16 @@
 // A relay as a transport of an open meeting: adds presence and clock datagrams to the replication of its log.
 
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import type { Awareness } from 'y-protocols/awareness';
 import { createStore } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { readFileMessage } from '../blobs/file-message.ts';
 import type { Hello } from '../link/link-types.ts';
 import { GONE_MS } from '../mesh/roster.ts';
 import type { DatagramListener, RemotePeer, StoreProblem, Transport, TransportState } from '../transport.ts';
 import { orNull } from './cipher.ts';
 import type { Ephemeral } from './payloads.ts';
+import { MAX_ANNOUNCED_FILES } from './payloads.ts';
 import type { RoomLog } from './room-log.ts';
 
 /** A document that is being kept equal to one relay's log. */
@@ -35,6 +38,7 @@ type Subscriber = Heartbeat & {
   readonly lastHeard: number;
   readonly activeAt: number;
   readonly state: unknown;
+  readonly files?: readonly string[];
 };
 
 const TICK_MS = 500;
@@ -54,6 +58,7 @@ export function createRelayTransport(
   const peers = new Map<string, Subscriber>();
   const datagramListeners = new Set<DatagramListener>();
   let sentAt = 0;
+  let ownFiles: readonly string[] = [];
   /** As of the last time that nothing was unsent, so that peers do not appear to fall behind with every key. */
   let sentSeq = Number.POSITIVE_INFINITY;
   let publishing: ReturnType<typeof setTimeout> | undefined;
@@ -63,7 +68,7 @@ export function createRelayTransport(
     return HEARTBEAT_MS[peers.size > LARGE ? 'large' : 'small'];
   }
 
-  function describe({ hello, lastHeard, savedSeq, state, activeAt }: Subscriber): RemotePeer {
+  function describe({ hello, lastHeard, savedSeq, state, activeAt, files }: Subscriber): RemotePeer {
     const equal = savedSeq >= sentSeq;
     return {
       hello,
@@ -71,6 +76,7 @@ export function createRelayTransport(
       equal,
       link: performance.now() - lastHeard > interval() + OVERDUE_MS ? 'suspect' : 'open',
       path: 'server',
+      files,
       presence: { state, activeAt },
       rttMs: null,
       differs: false,
@@ -109,6 +115,23 @@ export function createRelayTransport(
     log.send({ type: 'heartbeat', hello, presence, savedSeq: replica.savedSeq() }, to);
   }
 
+  function announceFiles(to?: string): void {
+    log.send(
+      { type: 'files', hashes: ownFiles.slice(-MAX_ANNOUNCED_FILES).map((file) => hexToBytes(file)) },
+      to,
+    );
+  }
+
+  function sendFileMessage(session: string, bytes: Uint8Array): boolean {
+    if (!replica.files.send(session, bytes)) return false;
+    const message = readFileMessage(bytes);
+    if (message?.kind === 'have') {
+      ownFiles = message.files;
+      announceFiles();
+    }
+    return true;
+  }
+
   function sendIfDue(): void {
     if (performance.now() - sentAt >= interval()) sendHeartbeat();
   }
@@ -123,12 +146,13 @@ export function createRelayTransport(
       // A session that reconnected replaces its old connection.
       for (const [id, other] of peers) if (other.hello.session === session) peers.delete(id);
       sendHeartbeat(from);
+      if (ownFiles.length > 0) announceFiles(from);
     }
     const { state, activeAt } =
       known && !changed
         ? known
         : { state: orNull((): unknown => JSON.parse(heartbeat.presence)), activeAt: lastHeard };
-    peers.set(from, { ...heartbeat, lastHeard, state, activeAt });
+    peers.set(from, { ...known, ...heartbeat, lastHeard, state, activeAt });
     if (changed) publishSoon();
     // Browsers throttle the timers of hidden tabs, but not their messages.
     sendIfDue();
@@ -156,15 +180,18 @@ export function createRelayTransport(
     onEphemeral: (message, from) => {
       if (message.type === 'heartbeat') return receive(message, from);
       if (message.type === 'goodbye') return remove(from);
-      const session = peers.get(from)?.hello.session;
-      if (session) for (const listener of datagramListeners) listener(session, message.bytes.slice());
+      const peer = peers.get(from);
+      if (!peer) return;
+      if (message.type === 'files')
+        peers.set(from, { ...peer, files: message.hashes.map((hash) => bytesToHex(hash)) });
+      else for (const listener of datagramListeners) listener(peer.hello.session, message.bytes.slice());
     },
     onPeerLeft: remove,
   });
 
   return {
     state,
-    files: replica.files,
+    files: { ...replica.files, send: sendFileMessage },
     onCatchUp: replica.onCatchUp,
     sendDatagram: (session, bytes) => {
       const [to] = [...peers].find(([, peer]) => peer.hello.session === session) ?? [];

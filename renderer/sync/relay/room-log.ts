@@ -14,6 +14,8 @@ export interface RoomTarget {
   readonly client: RelayClient;
   readonly keys: RelayKeys;
   readonly device: DeviceKey;
+  /** The room's verified seal, if a peer has already passed it on. */
+  readonly seal?: Policy | undefined;
 }
 
 export type RoomEnd =
@@ -29,7 +31,7 @@ export interface RoomListener {
   onLive?(cursor: Cursor, sinceSnapshot: number): void;
   onInterrupted?(reason: Refusal | 'offline'): void;
   /** The room's keys are no longer current. Comes at once, ahead of queued entries. */
-  onSealed?(): void;
+  onSealed?(seal: Policy): void;
   /** For `rotated`, after the room's last entry. */
   onEnd?(end: RoomEnd): void;
   onEphemeral?(message: Ephemeral, peer: string): void;
@@ -54,13 +56,20 @@ export interface RoomLog {
 /** Verifying a backlog in JavaScript yields to the page after this long. */
 const SLICE_MS = 30;
 
-export function openRoomLog({ client, keys, device }: RoomTarget, from: Cursor | null): RoomLog {
+export function endOf(seal: Policy, device: DeviceKey): RoomEnd {
+  if (seal.deleted) return { kind: 'deleted' };
+  const next = openSeal(seal, device);
+  return next ? { kind: 'rotated', next, seal } : { kind: 'excluded' };
+}
+
+export function openRoomLog({ client, keys, device, seal }: RoomTarget, from: Cursor | null): RoomLog {
   const listeners = new Set<RoomListener>();
   let queue: Promise<void> = Promise.resolve();
   let cursor = from;
   let live = false;
   let history = false;
-  let rotated: Extract<RoomEnd, { kind: 'rotated' }> | null = null;
+  const known = seal && endOf(seal, device);
+  let rotated = known?.kind === 'rotated' ? known : null;
   let subscription = subscribe();
 
   function enqueue(task: () => void | Promise<void>): void {
@@ -106,12 +115,12 @@ export function openRoomLog({ client, keys, device }: RoomTarget, from: Cursor |
   }
 
   function onPolicy(seal: Policy): void {
-    for (const listener of listeners) listener.onSealed?.();
-    const next = seal.deleted ? null : openSeal(seal, device);
-    rotated = next && { kind: 'rotated', next, seal };
+    for (const listener of listeners) listener.onSealed?.(seal);
+    const how = endOf(seal, device);
+    rotated = how.kind === 'rotated' ? how : null;
     // A sealed room admits remaining members by their device keys, to read what they have missed.
     if (rotated) resubscribe();
-    else end({ kind: seal.deleted ? 'deleted' : 'excluded' });
+    else end(how);
   }
 
   function subscribe(): Subscription {

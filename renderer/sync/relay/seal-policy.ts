@@ -7,8 +7,9 @@ import { decodeAccess, encodeAccess } from '../../../shared/invite/access-code.t
 import type { RoomAccess } from '../../../shared/invite/invite.ts';
 import { deriveKey } from '../../../shared/invite/room-keys.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
-import type { Policy } from '../../../shared/relay/protocol.ts';
-import { type Signer, signPolicy } from '../../../shared/relay/signing.ts';
+import { POLICY } from '../../../shared/relay/messages.ts';
+import type { Policy, RoomId } from '../../../shared/relay/protocol.ts';
+import { type Signer, signPolicy, verifyPolicy } from '../../../shared/relay/signing.ts';
 import { decrypt, encrypt, orNull } from './cipher.ts';
 import { type DeviceKey, relayKeysOf } from './keys.ts';
 import { ROTATION } from './payloads.ts';
@@ -47,6 +48,12 @@ export function openSeal({ data, readers }: Policy, { seed, publicKey }: DeviceK
   const shared = orNull(() => x25519.getSharedSecret(ed25519.utils.toMontgomerySecret(seed), ephemeralKey));
   const plain = shared && decrypt(envelopeKey(shared, ephemeralKey, publicKey), 'envelope', envelope);
   return plain && decodeAccess(plain);
+}
+
+/** `null` unless the bytes are a seal or deletion of this room, signed by its owner. */
+export function readSeal(room: RoomId, bytes: Uint8Array): Policy | null {
+  const policy = decode(POLICY, bytes);
+  return policy && policy.version > 0 && verifyPolicy(room, policy) ? policy : null;
 }
 
 export function writeDeletion(owner: Signer, { salt }: Policy): Policy {

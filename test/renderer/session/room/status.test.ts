@@ -33,6 +33,7 @@ function story() {
     schema: 1,
     docBytes: 1_000,
     unsent: 0,
+    unsentFiles: 0,
     confirmedAt: null,
     waiting: false,
   };

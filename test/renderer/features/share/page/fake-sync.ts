@@ -22,6 +22,7 @@ export const ALONE: SyncStatus = {
   hint: null,
   relayUp: false,
   nobodyElse: false,
+  unsentFiles: 0,
   waiting: false,
 };
 
