@@ -55,6 +55,9 @@ export interface FilesOptions {
 /** Prefix for a source of files that does not count as a copy: a relay on this computer, or one without a disk. */
 export const NO_COPY = 'no-copy:';
 
+/** Stands for the unknown device that put a file on such a relay. */
+const UPLOADER = 'uploader';
+
 const MB = 1024 * 1024;
 /**
  * Bytes up to which a file comes by itself: what a person would not notice on the way, a second on an office line, and still
@@ -107,7 +110,8 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
   };
 
   const stateOf = (sha256: string, isWanted: boolean): FileState => {
-    const others = [...copies.values()].filter((has) => has.has(sha256)).length;
+    const known = [...copies].filter(([device, has]) => device !== UPLOADER && has.has(sha256)).length;
+    const others = known || Number(copies.get(UPLOADER)?.has(sha256) ?? 0);
     if (kept.whole.has(sha256)) return { here: true, copies: others, fetched: null, problem: '' };
     const { fetched, trouble } = exchange?.progress(sha256) ?? { fetched: 0, trouble: { kind: 'nobody' } };
     const why = isWanted && trouble ? troubleWords(trouble) : '';
@@ -135,9 +139,17 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
     show();
   };
 
+  /** What a relay had before this device did. */
+  const fromOthers = (offered: ReadonlySet<string>): ReadonlySet<string> =>
+    new Set([
+      ...(copies.get(UPLOADER) ?? []),
+      ...[...offered].filter((sha256) => isKnown && !kept.whole.has(sha256) && !kept.damaged.has(sha256)),
+    ]);
+
   const onExchange = (): void => {
-    for (const [device, has] of exchange?.devices() ?? []) {
-      if (device.startsWith(NO_COPY)) continue;
+    for (const [source, offered] of exchange?.devices() ?? []) {
+      const device = source.startsWith(NO_COPY) ? UPLOADER : source;
+      const has = device === UPLOADER ? fromOthers(offered) : offered;
       const listedThere = [...has].filter((sha256) => listed.has(sha256)).sort();
       if (listedThere.join() === [...(copies.get(device) ?? [])].join()) continue;
       copies.set(device, new Set(listedThere));
@@ -155,6 +167,8 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
     offKept();
     isKnown = false;
     offKept = shelf.watch([...listed.keys()], (found) => {
+      // A small file may arrive before the exchange has reported who offered it.
+      if (isKnown) onExchange();
       kept = found;
       isKnown = true;
       for (const [sha256, size] of kept.whole) {

@@ -65,10 +65,10 @@ describe('people who are here', () => {
     await list('Here now').getByText('selecting here').waitFor();
     await list('Here now').getByText('reading Archive formats, by phone').waitFor();
     await list('Here now')
-      .getByText(/^last seen (8|9) s ago, trying again$/)
+      .getByText(/^last seen (8|9) s ago, reconnecting$/)
       .waitFor();
     await list('Here now')
-      .getByText(/^last seen 1\d s ago, trying again$/)
+      .getByText(/^last seen 1\d s ago, reconnecting$/)
       .waitFor();
     const expected = await list('Expected').textContent();
     expect(expected).toContain('Jonas Lindqvist');
@@ -79,12 +79,12 @@ describe('people who are here', () => {
     await put(TOMO, { user: 'u9', name: 'Petra Lund', item: 'search' });
     await page.keyboard.press(shortcut('attendance'));
     await list('Attendance').getByText('0 of 9').waitFor();
-    await list('Attendance').getByRole('button', { name: 'The 3 connected are here' }).click();
+    await list('Attendance').getByRole('button', { name: 'All 3 online are here' }).click();
     await list('Attendance').getByText('3 of 10').waitFor();
     await page.keyboard.press(shortcut('attendance'));
     await put(TOMO, LEILA);
-    await list('In the room').getByText('Leila Sato is connected.').waitFor();
-    await list('In the room').getByRole('button', { name: 'Is here' }).click();
+    await list('In the room').getByText('Leila Sato is online.').waitFor();
+    await list('In the room').getByRole('button', { name: 'Mark present' }).click();
     await list('In the room').getByText('4 of 10').waitFor();
   });
 
@@ -224,9 +224,9 @@ describe('an item that is removed', () => {
   test('takes who writes in it nowhere else, says by whom, and comes back with the caret', async () => {
     await minutes().getByText('Queries return').click();
     await page.evaluate(() => window.others.remove('Leila Sato', 'search'));
-    await page.getByText('Leila Sato took Search index trial off the agenda', { exact: true }).waitFor();
+    await page.getByText('Leila Sato removed Search index trial from the agenda', { exact: true }).waitFor();
     expect(await minutes().count()).toBe(0);
-    await page.getByRole('button', { name: 'Bring it back' }).click();
+    await page.getByRole('button', { name: 'Restore item' }).click();
     await title('Search index trial').waitFor();
     await expect.poll(hasFocus).toBe(true);
   });
@@ -234,7 +234,7 @@ describe('an item that is removed', () => {
   test('and stays because somebody wrote in it meanwhile, is told of to who removed it', async () => {
     await page.evaluate(() => window.others.removeWhileWritten('Leila Sato', 'archive'));
     await page
-      .getByText('Archive formats stays on the agenda: Leila Sato still works on it')
+      .getByText('Archive formats stays on the agenda: Leila Sato is still working on it')
       .first()
       .waitFor();
   });

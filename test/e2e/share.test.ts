@@ -78,7 +78,7 @@ describe('with others played by the test', () => {
   describe('Share', () => {
     test('makes an invite at once where the page came from a relay, and copies it', async () => {
       await openMeeting();
-      await page.getByRole('button', { name: 'Only on this computer' }).waitFor();
+      await page.getByRole('button', { name: 'Only on this device' }).waitFor();
       await button('Share').click();
       const link = dialog('Share this meeting').getByRole('textbox', { name: 'Invite link' });
       const written = await link.inputValue();
@@ -89,7 +89,7 @@ describe('with others played by the test', () => {
       expect(await clipboard()).toBe(written);
       await page.getByText('Everyone invited can read confidential items').waitFor();
       // Loopback: nobody else gets there, so no camera is asked to, and the dialog says so.
-      await page.getByText('This link only works on this computer.').waitFor();
+      await page.getByText('This link only works on this device.').waitFor();
       expect(await page.getByText('QR code').count()).toBe(0);
       expect(await asked()).toEqual([`share ${bundled.url.replace('http', 'ws')}signal`]);
     });
@@ -100,6 +100,8 @@ describe('with others played by the test', () => {
       const share = dialog('Share this meeting');
       await share.getByRole('textbox', { name: 'Invite link' }).waitFor();
       await share.getByText('You', { exact: true }).waitFor();
+      await share.getByText('Without a name, others see you as “Somebody”.').waitFor();
+      expect(await button('Copy link').isEnabled()).toBe(true);
       await page.keyboard.type(' Mara Okafor ');
       await page.keyboard.press('Enter');
       await share.getByText('Mara Okafor', { exact: true }).waitFor();
@@ -126,7 +128,7 @@ describe('with others played by the test', () => {
       });
       await button('Share').click();
       await button('Copy link').click();
-      await page.getByText('This browser does not let pages copy.').waitFor();
+      await page.getByText('Your browser blocked copying.').waitFor();
       const selected = () =>
         page.getByRole('textbox', { name: 'Invite link' }).evaluate((field: HTMLInputElement) => {
           return field.selectionEnd === field.value.length && field.selectionStart === 0;
@@ -186,12 +188,12 @@ describe('with others played by the test', () => {
       expect(await link.inputValue()).not.toBe(first);
       await button('Stop sharing...').click();
       await button('Stop sharing').click();
-      await page.getByText('The sync server cannot be reached').waitFor();
+      await page.getByText('The sync server can’t be reached').waitFor();
       await button('Cancel').click();
       await button('Leave...').click();
-      await page.getByText('The meeting stays on this computer').waitFor();
+      await page.getByText('You keep a full copy').waitFor();
       await button('Leave').click();
-      await page.getByRole('button', { name: 'Only on this computer' }).waitFor();
+      await page.getByRole('button', { name: 'Only on this device' }).waitFor();
       expect((await asked()).slice(-2)).toEqual(['reset links', 'leave']);
     });
   });
@@ -204,7 +206,7 @@ describe('with others played by the test', () => {
       await page.evaluate(() => window.fake.status({ state: 'live', peers: 2, unsent: 3 }));
       await button('3 online').waitFor();
       await page.clock.runFor(1_000);
-      await button('3 online · 3 changes on their way').waitFor();
+      await button('3 online · Syncing 3 changes').waitFor();
       await live();
       await page.clock.runFor(400);
       await button('3 online · Synced').waitFor();
@@ -260,17 +262,17 @@ describe('with others played by the test', () => {
           counters: { strikes: 3 },
         });
       }, RELAY);
-      await button('2 online · somebody was dropped').click();
+      await button('2 online · device blocked').click();
       const panel = dialog('Connection');
-      await panel.getByText('Somebody sends what cannot be read.').waitFor();
-      await panel.getByText('through the relay, no direct way, catching up').waitFor();
-      await panel.getByText(/^last seen \d+ s ago, trying again$/).waitFor();
-      await panel.getByText('2 changes only here').waitFor();
+      await panel.getByText('A device sent invalid data.').waitFor();
+      await panel.getByText('through a TURN server, catching up').waitFor();
+      await panel.getByText(/^last seen \d+ s ago, reconnecting$/).waitFor();
+      await panel.getByText('2 changes not synced').waitFor();
       await panel.getByText('This browser may clear its copy').waitFor();
       await panel.getByText('Details', { exact: true }).click();
       await panel.getByText('connected, 3 connections to this meeting').waitFor();
       expect(await panel.locator('[data-digest]').textContent()).toMatch(/^[0-9a-f]+$/);
-      await button('Listen again').click();
+      await button('Unblock').click();
       await button('Try now').click();
       await button('Copy report').click();
       await page.getByRole('region', { name: 'Messages' }).getByText('Report copied').waitFor();
@@ -304,8 +306,8 @@ describe('with others played by the test', () => {
     await notice.getByText('Repaired.').waitFor();
     await notice.getByRole('button', { name: 'History' }).click();
     const versions = page.getByRole('listbox', { name: 'Versions' }).getByRole('option');
-    await versions.filter({ hasText: 'Damaged, before its repair' }).waitFor();
-    await versions.filter({ hasText: 'Last good state before a repair' }).click();
+    await versions.filter({ hasText: 'Damaged version before repair' }).waitFor();
+    await versions.filter({ hasText: 'Last good version before repair' }).click();
     await button('Open as a copy').click();
     await page.getByRole('heading', { name: 'Elsewhere' }).waitFor();
     expect(page.url()).toMatch(/copied/);
@@ -323,7 +325,7 @@ describe('with others played by the test', () => {
       await page.getByRole('main', { name: 'Minutes' }).hover();
       await page.clock.runFor(13_000);
       await offline().waitFor({ state: 'detached' });
-      await button('Offline · 12 changes nobody else has yet').waitFor();
+      await button('Offline · 12 changes not synced').waitFor();
     });
 
     test('stays while it is looked at', async () => {
@@ -431,7 +433,7 @@ describe('with others played by the test', () => {
       await page.evaluate(() => {
         location.hash = '#/waiting';
       });
-      await page.getByRole('heading', { name: 'Waiting for the others' }).waitFor();
+      await page.getByRole('heading', { name: 'Waiting for the meeting' }).waitFor();
       await check('waiting');
       expect(found).toEqual([]);
     });
@@ -461,10 +463,10 @@ describe('joining', () => {
     expect(await page.getByRole('textbox', { name: 'Invite' }).inputValue()).toContain(code);
     expect(await page.title()).toBe('Join a meeting - Quorum');
     await button('Join').click();
-    await page.getByText('Say who you are').waitFor();
+    await page.getByText('Enter your name.').waitFor();
     await page.getByRole('textbox', { name: 'Your name' }).fill('Jonas Lindqvist');
     await page.keyboard.press('Enter');
-    await page.getByRole('heading', { level: 1, name: 'Waiting for the others' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'Waiting for the meeting' }).waitFor();
     await page.waitForURL(/#\/m\/meeting-/);
     await page.getByRole('link', { name: 'Back' }).click();
     await page.getByRole('link', { name: /^Jonas Lindqvist/ }).waitFor();
@@ -479,17 +481,17 @@ describe('joining', () => {
     const field = page.getByRole('textbox', { name: 'Invite' });
     const link = inviteLink(invite('Spring review'), app.url);
     await field.fill('see you at the meeting');
-    await page.getByText('There is no invite in this text.').waitFor();
+    await page.getByText('No invite found.').waitFor();
     await field.fill(link.slice(0, -20));
-    await page.getByText('The end of this invite is missing.').waitFor();
+    await page.getByText('This invite is incomplete.').waitFor();
     await field.fill(link.slice(0, -4) + (link.endsWith('AAAA') ? 'BBBB' : 'AAAA'));
-    await page.getByText('This invite is damaged').waitFor();
+    await page.getByText('missing or wrong characters').waitFor();
     await field.fill(
       `> Hello Jonas,\n> this is the link:\n> ${link.slice(0, 60)}\n> ${link.slice(60)}\n> Ines`,
     );
     await page.getByText('Spring review').waitFor();
     await field.press('Enter');
-    await page.getByText('Say who you are').waitFor();
+    await page.getByText('Enter your name.').waitFor();
   });
 
   test('by an invite pasted on Home, and again into a meeting that is here', async () => {
@@ -506,27 +508,27 @@ describe('joining', () => {
     await paste();
     await page.getByRole('textbox', { name: 'Your name' }).fill('Jonas Lindqvist');
     await button('Join').click();
-    await page.getByRole('heading', { name: 'Waiting for the others' }).waitFor();
+    await page.getByRole('heading', { name: 'Waiting for the meeting' }).waitFor();
     await page.getByRole('link', { name: 'Back' }).click();
     await page.getByRole('button', { name: /^Join with an invite/ }).waitFor();
     await paste();
-    await page.getByText('You are in this meeting already.').waitFor();
+    await page.getByText('You’ve already joined this meeting.').waitFor();
     const field = page.getByRole('textbox', { name: 'Invite' });
     await field.fill(encodeInvite({ ...given, secret: invite('').secret }));
-    await page.getByText('You still wait for it with another invite.').waitFor();
+    await page.getByText('You’re already waiting for this meeting with another invite.').waitFor();
     await field.fill(encodeInvite(given));
-    await button('Open the meeting').click();
-    await page.getByRole('heading', { name: 'Waiting for the others' }).waitFor();
+    await button('Open meeting').click();
+    await page.getByRole('heading', { name: 'Waiting for the meeting' }).waitFor();
   });
 
   test('is reached by the palette, and the panel by its key', async () => {
     app = await startApp();
     page = await app.open();
     await page.getByRole('button', { name: /^New meeting/ }).click();
-    await page.getByRole('textbox', { name: 'Title of the meeting' }).fill('Board meeting');
+    await page.getByRole('textbox', { name: 'Meeting title' }).fill('Board meeting');
     await page.keyboard.press('Enter');
     await page.keyboard.press(shortcut('connection'));
-    await dialog('Connection').getByText('This meeting is only on this computer.').waitFor();
+    await dialog('Connection').getByText('This meeting is only on this device.').waitFor();
     await page.keyboard.press(shortcut('connection'));
     await dialog('Connection').waitFor({ state: 'detached' });
     await page.keyboard.press('ControlOrMeta+k');
@@ -552,7 +554,7 @@ describe('joining', () => {
     expect(await button('Check').isDisabled()).toBe(true);
     await field.fill(app.url);
     await button('Check').click();
-    await page.getByText(/^127\.0\.0\.1:\d+ answers, in \d+ ms\.$/).waitFor();
+    await page.getByText(/^127\.0\.0\.1:\d+ responded in \d+ ms\.$/).waitFor();
     await page.reload();
     await page.getByRole('heading', { level: 1, name: 'Settings' }).waitFor();
     expect(await field.inputValue()).toBe(`${app.url.replace('http', 'ws')}signal`);

@@ -1,18 +1,13 @@
 // A team in different places and at different hours, each with a browser of their own, on networks that block WebRTC.
 
-import { resolve } from 'node:path';
-import type { Locator, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { ROOT } from '../../build/scripts/project.ts';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { attach, keptChecksum, makeFile } from '../net/app/files.ts';
-import { type App, startApp } from './support/app.ts';
+import type { App } from './support/app.ts';
 import { blockTransport } from './support/block-transport.ts';
-import { importPage } from './support/import-page.ts';
-
-const PAGE = resolve(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
-/** Mapped to loopback. A relay at a loopback address would be this computer's own disk, and never "Synced". */
-const HOST = 'relay.test';
+import { minutesOf, openView } from './support/meeting.ts';
+import { button, go, join, openMinutes, startMember, toggleOffline, write } from './support/team.ts';
 
 let served: ServedApp;
 const apps = new Map<string, App>();
@@ -27,11 +22,7 @@ afterAll(async () => {
 async function openAs(name: string, hash = '#/'): Promise<Page> {
   const known = apps.get(name);
   if (known) return known.open(hash);
-  const url = served.url.replace('127.0.0.1', HOST);
-  const app = await startApp({
-    served: { ...served, url },
-    flags: [`--host-resolver-rules=MAP ${HOST} 127.0.0.1`, '--no-proxy-server'],
-  });
+  const app = await startMember(served);
   apps.set(name, app);
   await app.context.addInitScript(blockTransport, 'webrtc' as const);
   return app.open(hash);
@@ -39,16 +30,6 @@ async function openAs(name: string, hash = '#/'): Promise<Page> {
 
 /** Leaves the app; the browser and its storage stay. */
 const closeLaptop = (page: Page) => page.goto('about:blank');
-const button = (page: Page, name: string | RegExp): Locator =>
-  page.getByRole('button', { name, exact: true });
-const minutes = (page: Page): Locator => page.getByRole('textbox', { name: /^Minutes/ });
-const go = (page: Page, hash: string) => page.goto(page.url().replace(/#.*/, hash));
-
-async function write(page: Page, words: string): Promise<void> {
-  await minutes(page).focus();
-  await page.keyboard.press('ControlOrMeta+End');
-  await page.keyboard.type(words);
-}
 
 async function linkFor(page: Page, choice: RegExp, option: RegExp): Promise<string> {
   await button(page, choice).click();
@@ -59,16 +40,24 @@ async function linkFor(page: Page, choice: RegExp, option: RegExp): Promise<stri
   return new URL(link).hash;
 }
 
-async function join(page: Page, name: string): Promise<void> {
-  await page.getByRole('textbox', { name: 'Your name' }).fill(name);
-  await button(page, 'Join').click();
-  await page.locator('[data-connection-chip]').waitFor();
+/** Leaves the words hidden in the document: only a correction of the last few keys is erased at once. */
+async function writeAndDelete(page: Page, words: string): Promise<void> {
+  await write(page, `\n${words}\nA line that stays, and is longer than a correction.`);
+  await minutesOf(page).getByText(words).selectText();
+  await page.keyboard.press('Delete');
+  await minutesOf(page).getByText(words).waitFor({ state: 'detached' });
 }
 
-async function toggleOffline(page: Page): Promise<void> {
-  await page.locator('[data-connection-chip]').click();
-  await page.locator('label', { hasText: 'Work offline' }).click();
-  await page.keyboard.press('Escape');
+/** Everything in the updates that this browser has stored, hidden text included. */
+function storedText(page: Page): Promise<string> {
+  return page.evaluate(async () => {
+    const result = <T>(request: IDBRequest<T>): Promise<T> =>
+      new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+    const db = await result(indexedDB.open('quorum'));
+    const rows = await result(db.transaction('updates').objectStore('updates').getAll());
+    db.close();
+    return rows.map(({ bytes }) => new TextDecoder().decode(bytes)).join();
+  });
 }
 
 // One story: each step builds on the one before.
@@ -81,10 +70,9 @@ describe('a distributed team', { timeout: 120_000 }, () => {
     const file = makeFile('Figures.pdf', 600_000);
     onTestFinished(file.remove);
     ana = await openAs('Ana');
-    await importPage(ana, PAGE);
-    await ana.goto(ana.url().replace(/plan$/, 'run'));
+    item = await openMinutes(ana);
+    await writeAndDelete(ana, 'A private remark.');
     await write(ana, '\nWritten before sharing.');
-    item = new URL(ana.url()).hash;
     await attach({ page: ana }, file);
     await button(ana, 'Share').click();
     await ana.getByRole('textbox', { name: 'Your name' }).fill('Ana');
@@ -101,8 +89,10 @@ describe('a distributed team', { timeout: 120_000 }, () => {
     expect(sockets).toEqual([]);
     await join(ben, 'Ben');
     await go(ben, item);
-    await minutes(ben).getByText('Written before sharing.').waitFor();
+    await minutesOf(ben).getByText('Written before sharing.').waitFor();
     await expect.poll(() => keptChecksum({ page: ben }, file), { timeout: 30_000 }).toBe(file.checksum);
+    await expect.poll(() => storedText(ben)).toContain('Written before sharing.');
+    expect(await storedText(ben)).not.toContain('private remark');
   });
 
   test('what one writes in the morning shows as new on the other’s Home in the evening', async () => {
@@ -112,14 +102,15 @@ describe('a distributed team', { timeout: 120_000 }, () => {
     ana = await openAs('Ana');
     await ana.getByText('New changes').waitFor();
     await go(ana, item);
-    await minutes(ana).getByText('Written in the morning.').waitFor();
+    await minutesOf(ana).getByText('Written in the morning.').waitFor();
   });
 
   test('both type live; whoever opens the task report stays in the running meeting, and their tick arrives', async () => {
     ben = await openAs('Ben', item);
     await button(ana, /^2 online/).waitFor();
+    await ben.getByRole('list', { name: 'People here' }).getByRole('button', { name: /^Ana/ }).waitFor();
     await write(ben, ' Typed live.');
-    await minutes(ana).getByText('Typed live.').waitFor();
+    await minutesOf(ana).getByText('Typed live.').waitFor();
     await button(ana, /^Start/)
       .first()
       .click();
@@ -129,7 +120,7 @@ describe('a distributed team', { timeout: 120_000 }, () => {
     await ben.getByRole('radio', { name: 'Everyone' }).click();
     await ben.getByPlaceholder('Find').fill('sandwiches');
     await ben.getByRole('checkbox', { name: /^Done: order the sandwiches/ }).press('Space');
-    await minutes(ana).getByRole('checkbox', { checked: true }).waitFor();
+    await minutesOf(ana).getByRole('checkbox', { checked: true }).waitFor();
     await button(ana, /^2 online/).waitFor();
     await go(ben, item);
   });
@@ -161,19 +152,36 @@ describe('a distributed team', { timeout: 120_000 }, () => {
     await write(ana, '\nAfter the removal.');
     await go(ben, item);
     await toggleOffline(ben);
-    await minutes(ben).getByText('After the removal.').waitFor();
-    await minutes(ana).getByText('Written on the train.').waitFor();
+    await minutesOf(ben).getByText('After the removal.').waitFor();
+    await minutesOf(ana).getByText('Written on the train.').waitFor();
     expect(await cy.getByText(/After the removal|on the train/).count()).toBe(0);
   });
 
-  test('next week’s meeting arrives without a new invite', async () => {
+  test('next week’s meeting arrives without a new invite, with its open tasks and no deleted text', async () => {
     await go(ana, '#/');
+    await write(ben, '\na: book the larger room\n');
+    await toggleOffline(ben);
     await go(ben, item.replace(/run.*/, 'plan'));
-    await button(ben, 'Plan the next one…').click();
+    await button(ben, 'Plan next meeting…').click();
     const dialog = ben.getByRole('dialog');
     await dialog.getByRole('textbox', { name: 'Title' }).fill('Summer review');
     await dialog.getByRole('button', { name: /^(Plan it|Create meeting)$/ }).click();
+    await ben.getByRole('heading', { level: 1, name: 'Summer review' }).waitFor();
+    await openView(ben, 'Run');
+    await writeAndDelete(ben, 'A second thought.');
+    await write(ben, '\nPlanned on the train.');
+    const next = new URL(ben.url()).hash;
+    // It is closed by the time that it is shared.
+    await go(ben, item);
+    await toggleOffline(ben);
+
     await ana.getByRole('link', { name: 'Summer review', exact: true }).click();
+    await openView(ana, 'Actions');
+    await ana.getByText('book the larger room').first().waitFor();
+    expect(await ana.getByText('order the sandwiches').count()).toBe(0);
+    await expect.poll(() => storedText(ana)).toContain('Planned on the train.');
+    expect(await storedText(ana)).not.toContain('second thought');
+    await go(ben, next);
     await button(ana, '2 online · Synced').waitFor();
   });
 });

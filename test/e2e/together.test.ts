@@ -41,7 +41,7 @@ async function share(page: Page): Promise<string> {
   await importPage(page, PAGE);
   await page.goto(page.url().replace(/plan$/, 'run'));
   await minutesOf(page).waitFor();
-  await chip(page, /^Only on this computer/).waitFor();
+  await chip(page, /^Only on this device/).waitFor();
   await page.getByRole('button', { name: 'Share' }).click();
   const invite = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await page.keyboard.press('Escape');
@@ -113,7 +113,7 @@ test('two people write one meeting, and know of each other what is true', async 
   await chip(host, /^Nobody else here/).waitFor();
   await write(host, 'While alone, host. ');
   await write(guest, 'While alone, guest. ');
-  await chip(guest, /^Offline.*1 change nobody else has yet/).waitFor();
+  await chip(guest, /^Offline.*1 change not synced/).waitFor();
   await chooseOffline(guest);
   await minutesOf(host).getByText('While alone, guest.').waitFor();
   await minutesOf(guest).getByText('While alone, host.').waitFor();
@@ -147,7 +147,7 @@ test('who writes on while another turns, indents or moves the line goes on in it
     await host.keyboard.press(act);
   }
   // Another session by then, which answers for the words of the one before.
-  await chip(guest, /^Offline.*nobody else has yet/).waitFor();
+  await chip(guest, /^Offline.*not synced/).waitFor();
   await guest.reload();
   await minutesOf(guest).waitFor();
   await chooseOffline(guest);

@@ -109,7 +109,7 @@ export function hintWords(hint: SyncHint): HintWords {
   return { title: t(`share.hint.${hint}.title`), text: t(`share.hint.${hint}.text`) };
 }
 
-/** "direct, up to date", "last seen 8 s ago, trying again", "away since 11:07"; cut off, "last seen 11:07". */
+/** "direct, up to date", "last seen 8 s ago, reconnecting", "away since 11:07"; cut off, "last seen 11:07". */
 export function personWords(person: PersonHere, now: Instant, zone: TimeZone, isCutOff: boolean): string {
   const doubt = isCutOff
     ? t('share.person.lastSeen', { time: clockAt(person.lastSeen, zone) })

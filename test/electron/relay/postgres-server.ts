@@ -8,6 +8,8 @@ import { optionalTool, which } from '../../../build/scripts/tools.ts';
 import { freePort } from '../../relay/support/free-port.ts';
 
 export interface Postgres {
+  /** Holds its data and its log. */
+  readonly folder: string;
   /** The address of a new, empty database. */
   createDatabase(): Promise<string>;
   /** One of PostgreSQL's programs. */
@@ -42,6 +44,7 @@ export async function startPostgres(programs: string): Promise<Postgres> {
   await start();
   let count = 0;
   return {
+    folder: cwd,
     run,
     start,
     crash,

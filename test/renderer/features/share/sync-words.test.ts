@@ -35,6 +35,15 @@ describe('the chip', () => {
     expect(chip({ state: 'live', peers: 3, unsent: 2 }, null)).toBe('4 online');
   });
 
+  test('never says synced while a file is only here', () => {
+    const file = { unsentFiles: 1, lastConfirmedAt: NOW };
+    expect(chip({ ...file, state: 'live', peers: 1 })).toBe('2 online · 1 file not synced');
+    expect(chip({ ...file, state: 'looking', nobodyElse: true })).toBe(
+      'Nobody else here · 1 file not synced',
+    );
+    expect(chip({ ...file, state: 'offline', unsent: 2 })).toBe('Offline · 2 changes and 1 file not synced');
+  });
+
   test('counts what nobody else has while offline', () => {
     expect(chip({ state: 'offline', unsent: 12 })).toBe('Offline · 12 changes not synced');
     expect(chip({ state: 'offline', unsent: 1 })).toBe('Offline · 1 change not synced');
@@ -97,7 +106,7 @@ describe('a person', () => {
   });
 
   test('is not called present on old news', () => {
-    expect(words({ liveness: 'doubtful' })).toBe('last seen 8 s ago, trying again');
+    expect(words({ liveness: 'doubtful' })).toBe('last seen 8 s ago, reconnecting');
     expect(words({ liveness: 'away' })).toBe('away since 11:07');
     expect(words({ liveness: 'doubtful' }, true)).toBe('last seen 11:07');
   });

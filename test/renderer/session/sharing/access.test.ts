@@ -1,5 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { NO_ROOM } from '../../../../renderer/session/room/room-memory.ts';
+import { adoptSeal, sealsOf } from '../../../../renderer/session/sharing/membership.ts';
 import { inheritSeries } from '../../../../renderer/session/sharing/series-link.ts';
 import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
 import { writeRecord } from '../../../../renderer/sync/relay/records.ts';
@@ -95,6 +96,31 @@ test('a removal outlasts restoring the relay to before it', async () => {
   await server.restore();
   ben.launch();
   await eventually(() => ben.room(id)).toMatchObject({ ended: 'removed' });
+});
+
+test('a seal that came from a peer is delivered to a relay that lacks it, and the old log is still read', async () => {
+  const { server, ana, ben, id, open, invite, member } = await startTeam();
+  await ben.join(invite);
+  await member('Ben');
+  await ben.quit();
+  await ana.write(id, 'before');
+  await ana.synced(id);
+  await server.backUp();
+  await targetOf(ana, invite, invite);
+  await open.sync.resetLinks(null);
+  const seal = await vi.waitUntil(async () => sealsOf((await ana.room(id))?.seals)[0], 30_000);
+  await ana.quit();
+  await server.restore();
+
+  await adoptSeal(ben.hub, await vi.waitUntil(() => ben.room(id)), seal);
+  ben.launch();
+  await eventually(async () => (await ben.room(id))?.invite.secret).toEqual(
+    (await ana.room(id))?.invite.secret,
+  );
+  expect(await ben.words(id)).toBe('before');
+  await expect(
+    post(await targetOf(ben, invite, invite), [writeRecord(relayKeysOf(invite), { type: 'files' })]),
+  ).rejects.toThrow('Relay request failed');
 });
 
 test('when the owner stops sharing, everyone keeps a copy', async () => {

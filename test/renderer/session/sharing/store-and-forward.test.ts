@@ -117,6 +117,29 @@ test('a relay without a disk forwards, but only another device makes a change sy
   await eventually(sync.clock.uncertaintyMs).not.toBeNull();
 });
 
+test('with a relay that is no other disk, a file is unsent until another device has downloaded it', async () => {
+  const relay = await startRelay({ host: '127.0.0.1', port: 0, app: null });
+  onTestFinished(relay.close);
+  const [ana, ben, cy] = [await startDevice('Ana'), await startDevice('Ben'), await startDevice('Cy')];
+  const open = await ana.open(await ana.create());
+  const invite = await open.sync.share([remoteAddress(relay.port)]);
+  await ben.join(invite);
+  const joined = await ben.open(open.id);
+  const sha256 = await ana.attach(open, new File([new Uint8Array(2_200_000)], 'Slides.pdf'));
+  await eventually(open.sync.status.getState).toMatchObject({ state: 'live', unsent: 0, unsentFiles: 1 });
+  expect(Object.values((await ana.memory(open.id)).unsent)).toEqual([1]);
+  joined.files.fetch(sha256);
+  await eventually(open.sync.status.getState).toMatchObject({ unsent: 0, unsentFiles: 0 });
+  await eventually(() => ana.seen.warnsOnQuit).toBe(false);
+
+  // Whoever downloads it alone knows that its uploader has it too.
+  await Promise.all([ana.quit(), ben.quit()]);
+  await cy.join(invite);
+  const { files } = await cy.open(open.id);
+  files.fetch(sha256);
+  await eventually(() => files.states.getState().get(sha256)).toMatchObject({ here: true, copies: 1 });
+});
+
 test('a long log is compacted, and an unusable snapshot or update hides nothing', async () => {
   const { ana, ben, id, invite } = await startTeam();
   await ana.synced(id);

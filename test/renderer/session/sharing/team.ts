@@ -1,11 +1,13 @@
 // Several devices, each with a real library, session and background sync, and a real relay on loopback. No WebRTC.
 
+import { createHash } from 'node:crypto';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { type RelayOptions, startRelay } from '../../../../electron/relay/server.ts';
 import { openSqliteStore } from '../../../../electron/relay/store/sqlite.ts';
+import { keepFiles } from '../../../../renderer/session/attach-files.ts';
 import { editStored } from '../../../../renderer/session/edit-stored.ts';
 import { joinByInvite } from '../../../../renderer/session/join-meeting.ts';
 import { type OpenMeeting, openMeeting } from '../../../../renderer/session/open-meeting.ts';
@@ -18,7 +20,7 @@ import { openLibrary } from '../../../../renderer/storage/library.ts';
 import { createMeeting } from '../../../../shared/doc/commands/meeting.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import type { Instant } from '../../../../shared/domain/time.ts';
+import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { decodeInvite } from '../../../../shared/invite/find-invite.ts';
 import type { Invite } from '../../../../shared/invite/invite.ts';
 import { encodeInvite } from '../../../../shared/invite/invite-code.ts';
@@ -59,9 +61,9 @@ export const remoteAddress = (port: number): string => `ws://${REMOTE}:${port}/s
 
 export type Device = Awaited<ReturnType<typeof startDevice>>;
 
-export async function startDevice(name: string) {
+export async function startDevice(name: string, clock?: () => Instant) {
   let time = Date.UTC(2030, 0, 1);
-  const now = (): Instant => ++time as Instant;
+  const now = clock ?? ((): Instant => ++time as Instant);
   const library = await openLibrary({ ...newPlace(), name: newId(), newId, now });
   const seen = { sockets: 0, warnsOnQuit: false };
   const host = { ...testHost(), setUnsent: (warnsOnQuit: boolean) => Object.assign(seen, { warnsOnQuit }) };
@@ -103,6 +105,13 @@ export async function startDevice(name: string) {
       return joinByInvite(services, decoded.value);
     },
     edit: editStored(services),
+    /** Returns the file's hash. */
+    attach: async (open: OpenMeeting, file: File): Promise<string> => {
+      await keepFiles(open, { ...services, ownZone: 'UTC' as TimeZone }, [file], null);
+      return createHash('sha256')
+        .update(await file.bytes())
+        .digest('hex');
+    },
     /** Adds a person by that name, as a change that is easy to recognise. */
     write: (id: MeetingId, word: string) =>
       editStored(services)(id, (doc) => Boolean(addPerson(doc, newId, { name: word }))),

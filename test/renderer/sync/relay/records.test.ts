@@ -9,9 +9,11 @@ import {
   writeMemberRecord,
   writeRecord,
 } from '../../../../renderer/sync/relay/records.ts';
-import { openSeal, writeSeal } from '../../../../renderer/sync/relay/seal-policy.ts';
+import { openSeal, readSeal, writeSeal } from '../../../../renderer/sync/relay/seal-policy.ts';
 import { SERVER } from '../../../../renderer/sync/transport.ts';
 import { type Codec, decode, encode } from '../../../../shared/relay/codec.ts';
+import { POLICY } from '../../../../shared/relay/messages.ts';
+import type { Policy } from '../../../../shared/relay/protocol.ts';
 import { signRecord } from '../../../../shared/relay/signing.ts';
 
 const bytes = (fill: number): Uint8Array => new Uint8Array(32).fill(fill);
@@ -81,6 +83,27 @@ test('a seal gives each remaining device the keys of its role, and others none',
   );
 });
 
+test('a seal from a peer counts only if the owner signed it for this room', () => {
+  const read = (policy: Policy) => readSeal(editor.room, encode(POLICY, policy));
+  const seal = writeSeal(owner, editor.policy, next, [member(owner, 'edit')]);
+  const bens = writeSeal(ben, editor.policy, next, [member(ben, 'edit')]);
+  expect(read(seal)).toEqual(seal);
+  for (const other of [
+    editor.policy,
+    bens,
+    { ...bens, owner: owner.publicKey },
+    writeSeal(owner, relayKeysOf(next).policy, next, []),
+  ])
+    expect(read(other)).toBeNull();
+  fc.assert(
+    fc.property(
+      mutated(encode(POLICY, seal)),
+      (input) => void expect([null, seal]).toContainEqual(readSeal(editor.room, input)),
+    ),
+    { seed: 1, numRuns: 200 },
+  );
+});
+
 test('a mutated message is refused, or read as one that can be written again', () => {
   const fuzz = <T>(codec: Codec<T>, valid: T): void =>
     fc.assert(
@@ -94,6 +117,7 @@ test('a mutated message is refused, or read as one that can be written again', (
   fuzz(PAYLOAD, { type: 'relays', relays: ['ws://127.0.0.1/signal'], revision: 1 });
   fuzz(PAYLOAD, { type: 'meeting', meeting: 'm', title: 'T', view: new Uint8Array(97), edit: bytes(1) });
   fuzz(EPHEMERAL, { type: 'heartbeat', hello: SERVER, presence: '{}', savedSeq: 3 });
+  fuzz(EPHEMERAL, { type: 'files', hashes: [bytes(1), bytes(2)] });
 });
 
 test('a member record with an arbitrary key and signature is invalid, and throws nothing', async () => {

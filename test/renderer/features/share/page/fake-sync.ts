@@ -31,13 +31,17 @@ export interface FakeSync extends MeetingSync {
   setDetails(details: Partial<SyncDetails>): void;
 }
 
-export function fakeSync(meeting: MeetingId, now: () => Instant): FakeSync {
+export function fakeSync(
+  meeting: MeetingId,
+  now: () => Instant,
+  title: string = 'Platform leads, spring review',
+): FakeSync {
   const asked: string[] = [];
   const room = createStore<{ readonly room: Room | null }>(() => ({ room: null }));
   let details: SyncDetails = { digest: '9f2c41d07be84a53a1', relays: [], counters: {}, dropped: [] };
   const enter = (relays: readonly string[], first: number): Invite => {
     const secret = new Uint8Array(32).map((_, i) => i + first);
-    const invite: Invite = { secret, meeting, title: 'Platform leads, spring review', relays };
+    const invite: Invite = { secret, meeting, title, relays };
     room.setState({ room: { invite, joinedAt: now(), offline: false } });
     return invite;
   };

@@ -1,7 +1,9 @@
 // A meeting's bar, strips and panels over its Run view, with the others played by a test: `window.fake` sets what is
 // known of them. `?shared` begins in a room, `?relay=` sets the relay of Settings, `?lan` has a desktop's own relay, `?unnamed` nobody
-// said who sits here.
+// said who sits here. `?bare=TEXT` leaves the view out and uses that text for the title and the name.
 import '@fontsource-variable/inter/wght.css';
+import { loadTranslator, matchLanguage } from '../../../../../shared/i18n/load-translator.ts';
+import { setTranslator } from '../../../../../shared/i18n/translate.ts';
 import '../../../../../renderer/ui/tokens.css';
 import '../../../../../renderer/ui/base.css';
 import { LucideProvider } from 'lucide-react';
@@ -46,6 +48,9 @@ import { springReview } from '../../run/page/spring-review.ts';
 import { ALONE, aMerge, fakeSync, person } from './fake-sync.ts';
 
 const asked = new URLSearchParams(location.search);
+const bare = asked.get('bare');
+setTranslator(await loadTranslator(matchLanguage([navigator.language])));
+if (bare) document.title = bare;
 const library = await openLibrary({ newId, now });
 const browser = createHost();
 const host: Host = asked.has('lan') ? { ...browser, lan: fakeLan() } : browser;
@@ -56,13 +61,15 @@ const services = {
   now,
   ownZone: 'Europe/Berlin' as TimeZone,
   suggests: true,
-  me: { user: 'me', device: 'here', name: asked.has('unnamed') ? '' : 'Ines Maur' },
+  me: { user: 'me', device: 'here', name: asked.has('unnamed') ? '' : (bare ?? 'Ines Maur') },
 };
 const record = springReview({ run: 'running' });
-const id = await library.create((doc) => writeRecord(doc, record));
+const id = await library.create((doc) =>
+  writeRecord(doc, bare ? { ...record, meta: { ...record.meta, title: bare, series: '' } } : record),
+);
 const opened = await openMeeting(services, id);
 if (!opened.ok) throw new Error(JSON.stringify(opened.error));
-const sync = fakeSync(id, now);
+const sync = fakeSync(id, now, bare ?? undefined);
 if (asked.has('shared')) await sync.share(['wss://relay.example.org/signal']);
 const open = { ...opened.value, sync };
 const item = record.days[0]?.blocks[0]?.items[0]?.id as ItemId;
@@ -138,6 +145,10 @@ function Page({ onName }: { readonly onName: (name: string) => void }) {
             itemPath={(to) => `#/m/${id}/run/${to}`}
             onCopied={(copy) => go(`/copied/${copy}`)}
           />
+        ) : bare ? (
+          <main>
+            <h1>{bare}</h1>
+          </main>
         ) : (
           <RunView {...(place.item && { item: place.item })} />
         )}
