@@ -10,6 +10,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../../ui/cx.ts';
 import { announce } from '../../ui/live-region.tsx';
 import styles from './edit-cell.module.css';
@@ -116,7 +117,7 @@ function Field(props: EditCellProps & { readonly onClose: (byKey: boolean) => vo
     } else if (byKey) {
       setProblem(wrong);
     } else {
-      announce(`${wrong} It was left as it was.`);
+      announce(t('plan.notSaved', { problem: wrong }));
       settle(false);
     }
   };

@@ -8,6 +8,7 @@ import { LOCAL } from '../../../shared/doc/origins.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { PersonKind } from '../../../shared/domain/meeting.ts';
 import { namesOf, searchPeople } from '../../../shared/domain/people/person-search.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { ComboBox } from '../../ui/combo-box.tsx';
@@ -48,7 +49,7 @@ export function PeoplePicker(props: PeoplePickerProps) {
     const found = searchPeople(list, name);
     const [only] = found;
     if (only && found.length === 1) add(only.id);
-    else if (found.length > 1 && name === name.toLowerCase()) announce('Several have that name. Choose one.');
+    else if (found.length > 1 && name === name.toLowerCase()) announce(t('plan.picker.ambiguous'));
     else doc.transact(() => add(addPerson(doc, newId, { name, kind: newKind })), LOCAL);
   };
   const others = list.filter((person) => !value.includes(person.id));
@@ -67,14 +68,14 @@ export function PeoplePicker(props: PeoplePickerProps) {
                 {first && (
                   <IconButton
                     size="sm"
-                    label={`Put ${person.name} first`}
+                    label={t('plan.picker.putFirst', { name: person.name })}
                     icon={<ChevronUp size={14} />}
                     onPress={() => onChange(first)}
                   />
                 )}
                 <IconButton
                   size="sm"
-                  label={`Remove ${person.name}`}
+                  label={t('common.removeNamed', { name: person.name })}
                   icon={<X size={14} />}
                   onPress={() => onChange(value.filter((other) => other !== id))}
                 />
@@ -85,15 +86,15 @@ export function PeoplePicker(props: PeoplePickerProps) {
       )}
       <ComboBox
         key={round}
-        label={`Add to ${props.label}`}
+        label={t('plan.picker.addTo', { list: props.label })}
         hideLabel
         items={others.map(({ id, name, organisation }) => ({ id, label: name, description: organisation }))}
         value={null}
         onChange={(id) => id && add(id)}
         onText={addNamed}
-        placeholder="Add a name"
+        placeholder={t('plan.picker.placeholder')}
       />
-      <p className={styles.hint}>Enter adds a name that is not in the list.</p>
+      <p className={styles.hint}>{t('plan.picker.hint')}</p>
     </div>
   );
 }
@@ -124,7 +125,7 @@ export function PeopleField(
           className={cx(styles.trigger, props.className)}
           {...(props.cell !== undefined && { 'data-cell': props.cell })}
           // With the words that are seen: who controls the page by speech says those.
-          aria-label={`${props.label}: ${text}`}
+          aria-label={t('plan.labelled', { label: props.label, value: text })}
         >
           {shown}
         </Button>

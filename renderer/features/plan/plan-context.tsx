@@ -6,6 +6,7 @@ import type { ItemId, NewId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { PeopleById } from '../../../shared/domain/people/person-search.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
@@ -90,8 +91,8 @@ function useUndoable({ undo }: OpenMeeting): Plan['undoable'] {
         ...(step &&
           step !== before && {
             undo: () => {
-              if (undo.undo(step)) announce('Undone.');
-              else toasts.show({ text: 'Nothing left to undo: it was changed or taken back since.' });
+              if (undo.undo(step)) announce(t('common.undone'));
+              else toasts.show({ text: t('common.cannotUndo') });
             },
           }),
       });

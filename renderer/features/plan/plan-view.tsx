@@ -6,6 +6,7 @@ import { type FocusEvent, useCallback, useEffect, useState } from 'react';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { canonicalId } from '../../../shared/doc/duplicates/copies.ts';
 import type { DayId, ItemId, ProposalId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
@@ -59,12 +60,10 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
     <ShowProposalContext value={showProposal}>
       <PasteHost day={day} onDay={setWanted}>
         <div className={styles.plan} data-side={drawer.isOpen ? 'open' : 'closed'}>
-          <main className={styles.main} aria-label="Plan" onFocus={tellRow}>
+          <main className={styles.main} aria-label={t('common.view.plan')} onFocus={tellRow}>
             <PlanHead onProposals={drawer.toggle} isOpen={drawer.isOpen} />
             {isTemplate && (
-              <p className={styles.quiet}>
-                A meeting made from this template gets its own dates; its days stay as far apart as these.
-              </p>
+              <p className={styles.quiet}>{t('plan.templateHint', { days: dayIds.length || 1 })}</p>
             )}
             <Facts />
             {day === null ? (
@@ -111,18 +110,15 @@ function PlanHead(props: { readonly onProposals: () => void; readonly isOpen: bo
     <div className={styles.planHead}>
       <InlineText
         as="h1"
-        label="Title of the meeting"
+        label={t('plan.meetingTitle')}
         value={title}
-        placeholder="Untitled meeting"
+        placeholder={t('common.untitledMeeting')}
         onCommit={(text) => editMeta(doc, { title: text })}
         readOnly={readOnly}
         startEditing={title === ''}
         className={styles.title}
       />
-      <Chip>
-        {isTemplate && 'Template · '}
-        {items} {items === 1 ? 'item' : 'items'}
-      </Chip>
+      <Chip>{t(isTemplate ? 'plan.templateItems' : 'common.itemCount', { count: items })}</Chip>
       <Button
         size="sm"
         icon={<Lightbulb size={14} />}
@@ -130,7 +126,7 @@ function PlanHead(props: { readonly onProposals: () => void; readonly isOpen: bo
         onPress={props.onProposals}
         aria-expanded={props.isOpen}
       >
-        Proposals {open > 0 && open}
+        {t('common.proposals')} {open > 0 && open}
       </Button>
     </div>
   );

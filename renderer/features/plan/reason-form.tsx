@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './plan-view.module.css';
@@ -19,7 +20,7 @@ export function ReasonForm(props: {
       }}
     >
       <TextField
-        label="Reason"
+        label={t('plan.reason')}
         value={reason}
         onChange={setReason}
         autoFocus

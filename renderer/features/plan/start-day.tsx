@@ -13,6 +13,7 @@ import { pressTime } from '../../../shared/domain/run/run-log.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../session/agenda/day-plan.ts';
 import { useMeeting, useSync } from '../../session/meeting-context.tsx';
 import { toWrite } from '../../session/run/to-write.ts';
@@ -57,8 +58,8 @@ function firstPress(
   if (meta.template || !first || state.item !== null) return null;
   const { id } = first.item;
   const isOther = isOtherDate(first.day, id, state, meta.timeZone ?? ownZone, now);
-  const elsewhen = isOther ? ` today, not on ${formatDate(first.day.date, 'short')}` : '';
-  return { item: id, label: `Start ${days.length > 1 ? `day ${index + 1}` : 'meeting'}${elsewhen}` };
+  const values = { days: days.length, number: index + 1, date: formatDate(first.day.date, 'short') };
+  return { item: id, label: t(isOther ? 'plan.start.today' : 'plan.start.asPlanned', values) };
 }
 
 /** In the top bar while a day is about to begin or should have begun. */

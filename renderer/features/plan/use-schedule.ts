@@ -10,6 +10,8 @@ import { formatClock, formatDate } from '../../../shared/domain/calendar/display
 import type { DayId, ItemId, ProposalId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../session/agenda/day-plan.ts';
 import { withInsert } from '../../session/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../session/agenda/pins-after-move.ts';
@@ -47,7 +49,7 @@ export function useAddToDay(): (proposal: ProposalId, day: DayId | null) => Item
     (proposal, dayId) => {
       const day = read().days.find(({ id }) => id === dayId);
       if (!day) {
-        announce('There is no day yet. Add one first.');
+        announce(t('proposals.needsDate'));
         return null;
       }
       let item: ItemId | null = null;
@@ -71,6 +73,10 @@ function scheduledWords(meeting: Meeting, id: ItemId | null): string {
   if (!found) return '';
   const { day, item } = found;
   const start = dayPlan(day, meeting.meta.timeZone).slots.get(item.id)?.start ?? null;
-  const at = start === null ? '' : ` at ${formatClock(start)}`;
-  return `${item.title || 'Untitled item'} added to ${formatDate(day.date, 'weekday')}${at}`;
+  const time = start === null ? 'none' : formatClock(start);
+  return t('proposals.scheduledFor', {
+    title: shownTitle(item),
+    date: formatDate(day.date, 'weekday'),
+    time,
+  });
 }

@@ -8,6 +8,7 @@ import { advance, parseRecurrence } from '../../../shared/domain/series/recurren
 import { nextFirstDay } from '../../../shared/domain/series/series.ts';
 import { undatedName } from '../../../shared/domain/series/undated-name.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { type SeriesMeeting, type Span, spanOf } from './neighbours.ts';
 
 export const MAX_DAYS = 10;
@@ -55,7 +56,7 @@ export function defaultChoices(
 
 /** Meetings with the same series name are listed together, so a new series needs a name of its own. */
 export function newSeriesName(title: string, meetings: readonly SeriesMeeting[]): string {
-  const base = undatedName(title) || 'Meeting';
+  const base = undatedName(title) || t('common.meeting');
   const used = new Set(meetings.map(({ series }) => series));
   let name = base;
   for (let count = 2; used.has(name); count += 1) name = `${base} (${count})`;

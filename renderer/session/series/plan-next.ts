@@ -158,6 +158,7 @@ function chooseId(
 }
 
 function carry(id: MeetingId, next: MeetingRecord, from: MeetingRecord, left: LeftOver): MeetingRecord {
+  // i18n-ignore: stored in the carried actions, which every device must write alike
   const name = [from.meta.title || 'Untitled meeting', formatDates(from.days.map(({ date }) => date))]
     .filter(Boolean)
     .join(', ');

@@ -1,6 +1,7 @@
 // Where agenda items come from and what became of proposals: from an item to all the proposals behind it, from a
 // proposal that was merged to the one that stands for it. Reads plain data; whatever was deleted leads nowhere.
 
+import { type Message, message } from '../../i18n/message.ts';
 import type { ItemId, PersonId, ProposalId } from '../ids.ts';
 import type { Proposal } from '../meeting.ts';
 
@@ -48,27 +49,25 @@ export function presentersOf(proposal: Proposal): readonly PersonId[] {
 }
 
 /**
- * "from Mara’s proposal", "from Mara’s and Tim’s proposal", "from 3 proposals". First names, unless two people of the
+ * "proposed by Mara", "proposed by Mara and Tim", "from 3 proposals". First names, unless two people of the
  * meeting share one; `null` where there are none.
  */
 export function originWords(
   proposals: readonly Proposal[],
   people: readonly { readonly id: PersonId; readonly name: string }[],
-): string | null {
+): Message | null {
   const [first, ...more] = proposals;
   if (!first) return null;
-  if (more.length > 0) return `from ${proposals.length} proposals`;
+  if (more.length > 0) return message('proposals.origin.count', { count: proposals.length });
   const firstNames = people.map(({ name }) => firstName(name));
   const names = first.requestedBy.flatMap((id) => {
     const name = people.find((person) => person.id === id)?.name ?? '';
     const short = firstName(name);
     return name === '' ? [] : [firstNames.filter((other) => other === short).length > 1 ? name : short];
   });
-  const [one, two, ...others] = names;
-  if (one === undefined) return 'from a proposal';
-  if (two === undefined) return `from ${one}’s proposal`;
-  if (others.length === 0) return `from ${one}’s and ${two}’s proposal`;
-  return `from the proposal of ${one} and ${names.length - 1} others`;
+  const [one, two = ''] = names;
+  if (one === undefined) return message('proposals.origin.count', { count: 1 });
+  return message('proposals.origin.people', { one, two, others: names.length - 1 });
 }
 
 /** "Mara"; the whole name where its first part is an initial. */

@@ -4,6 +4,7 @@
 import { needsFollowUp } from '../../text/line-kinds.ts';
 import { type ActionItemNode, EMPTY_RICH_DOC, type RichDoc } from '../../text/rich-text.ts';
 import type { ItemId, NewId, PersonId, ProposalId, RemarkId } from '../ids.ts';
+import type { Language } from '../language.ts';
 import type { Block, Day, MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
 import { BLANK_PERSON } from '../people/blank-person.ts';
 import { confidentialItems } from '../plan/confidential.ts';
@@ -19,6 +20,17 @@ import { deriveRun } from '../run/run-state.ts';
 import { type TimeOfDay, timeOfDay } from '../time.ts';
 
 export const REVIEW_TITLE = 'Review of action items';
+
+/** Stored in the next meeting. It follows the meeting's language, not the user's, so every device writes the same. */
+const WORDING: Readonly<Record<Language, { review: string; note: (from: string) => string }>> = {
+  en: { review: REVIEW_TITLE, note: (from) => `Carried from ${from}` },
+  de: { review: 'Stand der Aufgaben', note: (from) => `Übernommen aus ${from}` },
+  fr: { review: 'Revue des actions', note: (from) => `Repris de ${from}` },
+  es: { review: 'Revisión de tareas', note: (from) => `Procede de ${from}` },
+};
+
+/** A series can change its language and keep its review item. */
+const REVIEW_TITLES: ReadonlySet<string> = new Set(Object.values(WORDING).map(({ review }) => review));
 
 export interface LeftOver {
   /** Neither done nor cancelled. */
@@ -60,7 +72,7 @@ export function findLeftOver(record: MeetingRecord, taken: ReadonlySet<string> =
         !taken.has(item.id) &&
         item.kind === 'topic' &&
         item.cancelled === null &&
-        item.title !== REVIEW_TITLE &&
+        !REVIEW_TITLES.has(item.title) &&
         item.id !== run.item &&
         !run.done.has(item.id) &&
         !isSaid(item),
@@ -82,7 +94,8 @@ export function carryOver(
   as: string,
   newId: NewId,
 ): MeetingRecord {
-  const requestNote = `Carried from ${as}`;
+  const { review: title, note } = WORDING[next.meta.language ?? 'en'];
+  const requestNote = note(as);
   const taken = new Set<string>([
     ...actions.map(({ action }) => action.attrs.id),
     ...remarks.map(({ remark }) => remark.attrs.id),
@@ -112,7 +125,7 @@ export function carryOver(
     const carried = actions
       .filter(({ item }) => hidden.has(item) === confidential)
       .map(({ action }) => carriedFrom(action, as));
-    if (carried.length > 0) days = withReview(days, carried, startOf(from), { id, confidential });
+    if (carried.length > 0) days = withReview(days, carried, startOf(from), { id, title, confidential });
   }
   return withPeople(
     { ...next, days, proposals: [...next.proposals, ...proposals] },
@@ -171,7 +184,7 @@ function withReview(
   days: readonly Day<RecordItem>[],
   content: readonly ActionItemNode[],
   start: TimeOfDay | null,
-  { id, confidential }: Pick<RecordItem, 'id' | 'confidential'>,
+  { id, title, confidential }: Pick<RecordItem, 'id' | 'title' | 'confidential'>,
 ): readonly Day<RecordItem>[] {
   const minutes = { type: 'doc', content } as const;
   const planned = days
@@ -179,7 +192,7 @@ function withReview(
     .find(
       (item) =>
         item.confidential === confidential &&
-        (item.id === id || (item.kind === 'topic' && item.title === REVIEW_TITLE)),
+        (item.id === id || (item.kind === 'topic' && REVIEW_TITLES.has(item.title))),
     );
   const inBlocks = (change: (block: Block<RecordItem>) => Block<RecordItem>) =>
     days.map((day) => ({ ...day, blocks: day.blocks.map(change) }));
@@ -192,7 +205,7 @@ function withReview(
   const review: RecordItem = {
     id,
     kind: 'topic',
-    title: REVIEW_TITLE,
+    title,
     presenters: [],
     presenterNote: '',
     start: hasWelcome ? null : start,

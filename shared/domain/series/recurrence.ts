@@ -1,8 +1,9 @@
 // When a meeting repeats. Rules work on calendar dates and agendas on wall-clock times, so daylight saving moves nothing.
 
 import { Temporal } from 'temporal-polyfill';
+import { type Message, message } from '../../i18n/message.ts';
 import { isCalendarDate } from '../../text/rich-text-attrs.ts';
-import { addDays, daysBetween, formatDate } from '../calendar/zones.ts';
+import { addDays, daysBetween } from '../calendar/zones.ts';
 import type { CalendarDate } from '../time.ts';
 
 export interface Recurrence {
@@ -53,10 +54,7 @@ export function monthlyRules(anchor: CalendarDate): readonly Recurrence[] {
   return [...weeks].map((n) => ({ anchor, kind: 'monthly', n }));
 }
 
-const ORDINALS = ['first', 'second', 'third', 'fourth', 'last'];
-
-export function describeRecurrence({ anchor, kind, n }: Recurrence): string {
-  const [weekday] = formatDate(anchor, 'weekday').split(' ');
-  if (kind === 'monthly') return `Monthly on the ${ORDINALS[n - 1]} ${weekday}`;
-  return n === 1 ? `Weekly on ${weekday}` : `Every ${n} weeks on ${weekday}`;
+export function describeRecurrence({ anchor, kind, n }: Recurrence, locale: string): Message {
+  const weekday = new Date(anchor).toLocaleDateString(locale, { weekday: 'long', timeZone: 'UTC' });
+  return message(kind === 'weekly' ? 'plan.repeat.weekly' : 'plan.repeat.monthly', { n, weekday });
 }

@@ -7,6 +7,7 @@ import { formatClock } from '../../../../shared/domain/calendar/display.ts';
 import type { BlockId, DayId } from '../../../../shared/domain/ids.ts';
 import type { Block } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -50,15 +51,15 @@ export const BlockRow = memo(function BlockRow(props: {
           <EditCell
             key={String(naming)}
             cell="block"
-            label={`${noun} name`}
-            spoken={`${noun} ${title}`}
+            label={t('plan.block.name', { noun })}
+            spoken={t('plan.block.named', { noun, name: title })}
             value={title}
             onCommit={(title) => {
               editBlock(doc, block, { title });
               return null;
             }}
             onClosed={() => setNaming(false)}
-            placeholder={`${noun} name`}
+            placeholder={t('plan.block.name', { noun })}
             readOnly={readOnly}
             startEditing={naming}
             className={styles.blockTitle}
@@ -78,7 +79,7 @@ export const BlockRow = memo(function BlockRow(props: {
           <BlockMenu
             day={props.day}
             block={block}
-            name={title || `${noun} ${props.index + 1}`}
+            name={title || t('plan.block.named', { noun, name: props.index + 1 })}
             index={props.index}
             isLast={props.isLast}
             onNaming={setNaming}
@@ -97,7 +98,7 @@ const Moderators = memo(function Moderators(props: {
   const { doc } = usePlan();
   const { byId } = usePlanPeople();
   const names = namesOf(props.people, byId);
-  const label = names.length > 1 ? 'Moderators' : 'Moderator';
+  const label = names.length > 1 ? t('plan.block.moderators') : t('plan.block.moderator');
   return (
     <>
       {names[0] !== undefined && <Avatar name={names[0]} size="sm" />}
@@ -107,7 +108,7 @@ const Moderators = memo(function Moderators(props: {
         value={props.people}
         onChange={(people) => setModerators(doc, props.block, people)}
         newKind="attendee"
-        empty="Add a moderator"
+        empty={t('plan.block.addModerator')}
         className={styles.moderators}
         shown={
           names.length === 0 ? undefined : (
@@ -127,15 +128,15 @@ function Budget({ used, usedAtMost, available }: BlockBudget) {
   return (
     <>
       <Meter
-        label="Planned minutes"
+        label={t('plan.block.planned')}
         value={Math.min(used, available)}
         max={available}
-        valueText={`${usedText} of ${available} minutes`}
+        valueText={t('plan.block.budget', { used: usedText, available })}
         tone={tone}
         className={styles.meter}
       />
       <span className={cx(used > available && styles.tooMuch)}>
-        {usedText} of {available}
+        {t('common.partOf', { part: usedText, total: available })}
       </span>
     </>
   );
@@ -151,37 +152,41 @@ const BlockMenu = memo(function BlockMenu(props: {
 }) {
   const { day, block, name, index } = props;
   const { doc, newId, read } = usePlan();
-  const noun = useBlockNoun().toLowerCase();
+  const noun = useBlockNoun();
   const deleteLabel = () => {
     const blocks = read().days.flatMap((day) => day.blocks);
     const count = blocks.find(({ id }) => id === block)?.items.length ?? 0;
-    if (count === 0) return `Delete ${noun}`;
-    return count === 1 ? `Delete ${noun} and its item` : `Delete ${noun} and its ${count} items`;
+    return t('plan.block.delete', { noun, count });
   };
   const acts = useBlockActs();
   const { startTitle } = useContext(DayActsContext);
   return (
     <MenuButton
-      label={`Actions for ${name}`}
+      label={t('plan.actionsFor', { name })}
       icon={<Ellipsis />}
       size="sm"
       items={() => [
         {
           id: 'item',
-          label: 'Add item',
+          label: t('plan.block.addItem'),
           icon: <Plus />,
           onAction: () => startTitle(addItem(doc, newId, block, {})),
         },
         {
           id: 'break',
-          label: 'Add break',
+          label: t('plan.block.addBreak'),
           icon: <Coffee />,
           onAction: () => addItem(doc, newId, block, { kind: 'break', duration: BREAK_MINUTES }),
         },
-        { id: 'name', label: `Name the ${noun}`, icon: <Tag />, onAction: () => props.onNaming(true) },
+        {
+          id: 'name',
+          label: t('plan.block.rename', { noun }),
+          icon: <Tag />,
+          onAction: () => props.onNaming(true),
+        },
         {
           id: 'up',
-          label: `Move ${noun} up`,
+          label: t('plan.block.moveUp', { noun }),
           icon: <ArrowUp />,
           separated: true,
           disabled: index === 0,
@@ -189,7 +194,7 @@ const BlockMenu = memo(function BlockMenu(props: {
         },
         {
           id: 'down',
-          label: `Move ${noun} down`,
+          label: t('plan.block.moveDown', { noun }),
           icon: <ArrowDown />,
           disabled: props.isLast,
           onAction: () => acts.move(day, block, index + 1),
@@ -208,6 +213,6 @@ const BlockMenu = memo(function BlockMenu(props: {
 });
 
 /** Blocks are the parts of a day; a one-day meeting just has sections. */
-function useBlockNoun(): string {
-  return useMeeting(({ days }) => (days.length > 1 ? 'Block' : 'Section'));
+export function useBlockNoun(): 'block' | 'section' {
+  return useMeeting(({ days }) => (days.length > 1 ? 'block' : 'section'));
 }

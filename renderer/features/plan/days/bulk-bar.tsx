@@ -4,6 +4,7 @@
 import { Ban, Clock, Copy, MoveVertical, Trash2, X } from 'lucide-react';
 import { useContext } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { canShift } from '../logic/shift-starts.ts';
@@ -19,12 +20,12 @@ export function BulkBar({ items }: { readonly items: readonly ItemId[] }) {
     <div
       className={styles.bar}
       role="toolbar"
-      aria-label="Selected items"
+      aria-label={t('plan.selection.label')}
       onKeyDown={(event) => event.key === 'Escape' && select.clear()}
     >
-      <b className={styles.count}>{items.length} selected</b>
+      <b className={styles.count}>{t('plan.selection.count', { count: items.length })}</b>
       <Button size="sm" icon={<MoveVertical size={14} />} onPress={() => openDialog('move', items)}>
-        Move to…
+        {t('plan.item.moveTo', { count: 1 })}
       </Button>
       <Button
         size="sm"
@@ -32,20 +33,20 @@ export function BulkBar({ items }: { readonly items: readonly ItemId[] }) {
         isDisabled={!shiftable}
         onPress={() => openDialog('shift', items)}
       >
-        Earlier or later…
+        {t('plan.selection.shift')}
       </Button>
       <Button size="sm" icon={<Copy size={14} />} onPress={() => acts.duplicate(items)}>
-        Duplicate
+        {t('common.duplicate')}
       </Button>
       <Button size="sm" icon={<Ban size={14} />} onPress={() => openDialog('cancel', items)}>
-        Cancel…
+        {t('plan.item.cancel', { count: 1 })}
       </Button>
       <Button size="sm" variant="danger" icon={<Trash2 size={14} />} onPress={() => acts.remove(items)}>
-        Delete
+        {t('common.delete')}
       </Button>
       <IconButton
         size="sm"
-        label="Select nothing"
+        label={t('plan.selection.clear')}
         shortcut="Esc"
         icon={<X size={14} />}
         onPress={select.clear}

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
@@ -15,7 +16,12 @@ export function DateDialog(props: {
 }) {
   const { isOpen, onClose } = props;
   return (
-    <Dialog title="Change the date" size="sm" isOpen={isOpen} onOpenChange={(open) => !open && onClose()}>
+    <Dialog
+      title={t('plan.date.title')}
+      size="sm"
+      isOpen={isOpen}
+      onOpenChange={(open) => !open && onClose()}
+    >
       <DateForm {...props} />
     </Dialog>
   );
@@ -38,16 +44,16 @@ function DateForm(props: {
       }}
     >
       <TextField
-        label="Date"
+        label={t('common.date')}
         type="date"
         value={text}
         onChange={setText}
         autoFocus
-        description={date ? formatDate(date, 'weekday') : 'The items keep their times.'}
+        description={date ? formatDate(date, 'weekday') : t('plan.date.hint')}
       />
       <p>
         <Button type="submit" variant="primary" isDisabled={!date}>
-          Change
+          {t('common.save')}
         </Button>
       </p>
     </form>

@@ -2,6 +2,7 @@ import { Plus } from 'lucide-react';
 import type { DragEvent } from 'react';
 import { formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
@@ -10,11 +11,7 @@ import styles from '../plan-view.module.css';
 import type { TimesShown } from './day-table.tsx';
 import { useAddDays } from './use-add-days.ts';
 
-const TIMES: readonly { readonly id: TimesShown; readonly label: string }[] = [
-  { id: 'both', label: 'Both' },
-  { id: 'meeting', label: 'Meeting' },
-  { id: 'mine', label: 'Mine' },
-];
+const TIMES: readonly TimesShown[] = ['both', 'meeting', 'mine'];
 
 /** The days as segments, a new day, and whose clocks are shown. What is dragged over a day has that day shown, to be dropped there. */
 export function DayBar(props: {
@@ -32,7 +29,7 @@ export function DayBar(props: {
   const options = ids.map((id, index) => {
     const date = dates[index];
     const name = titles[index] || (date ? formatDayOfMonth(date) : '');
-    return { id, label: `Day ${index + 1} · ${name}` };
+    return { id, label: t('plan.day.numbered', { number: index + 1, name }) };
   });
   const { addFrom, next } = useAddDays();
   const dragOver = {
@@ -46,7 +43,13 @@ export function DayBar(props: {
     <div className={styles.dayBar}>
       {ids.length > 1 && (
         <span {...dragOver}>
-          <Segmented label="Day" size="sm" options={options} value={props.day} onChange={props.onDay} />
+          <Segmented
+            label={t('plan.day.label')}
+            size="sm"
+            options={options}
+            value={props.day}
+            onChange={props.onDay}
+          />
         </span>
       )}
       {!readOnly && ids.length === 1 && (
@@ -56,13 +59,13 @@ export function DayBar(props: {
           icon={<Plus size={14} />}
           onPress={() => props.onDay(addFrom(next, 1))}
         >
-          Add another date
+          {t('plan.day.addDate')}
         </Button>
       )}
       {!readOnly && ids.length > 1 && (
         <IconButton
           size="sm"
-          label="Add a day"
+          label={t('plan.day.add')}
           icon={<Plus size={14} />}
           onPress={() => props.onDay(addFrom(next, 1))}
         />
@@ -71,9 +74,15 @@ export function DayBar(props: {
       {zone !== null && zone !== ownZone && (
         <>
           <span className={styles.quiet} aria-hidden>
-            Times
+            {t('plan.times.label')}
           </span>
-          <Segmented label="Times" size="sm" options={TIMES} value={props.times} onChange={props.onTimes} />
+          <Segmented
+            label={t('plan.times.label')}
+            size="sm"
+            options={TIMES.map((id) => ({ id, label: t(`plan.times.${id}`) }))}
+            value={props.times}
+            onChange={props.onTimes}
+          />
         </>
       )}
     </div>

@@ -22,6 +22,7 @@ import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/agenda/before-close.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -70,15 +71,15 @@ export function DayHead(props: DayHeadProps) {
         <EditCell
           key={String(naming)}
           cell="day"
-          label="Name of the day"
-          spoken={`Name of the day: ${day.title}`}
+          label={t('plan.day.subtitle')}
+          spoken={t('plan.labelled', { label: t('plan.day.subtitle'), value: day.title })}
           value={day.title}
           onCommit={(title) => {
             editDay(doc, day.id, { title });
             return null;
           }}
           onClosed={() => setNaming(false)}
-          placeholder="Name of the day"
+          placeholder={t('plan.day.subtitle')}
           readOnly={readOnly}
           startEditing={naming}
           className={styles.dayTitle}
@@ -89,7 +90,7 @@ export function DayHead(props: DayHeadProps) {
       <span className={styles.dayTimes}>{dayTimes(plan, letters, toOwn)}</span>
       {tooLong > 0 && (
         <Chip tone="warn" icon={<TriangleAlert />}>
-          {tooLong} min too long
+          {t('plan.day.tooLong', { minutes: tooLong })}
         </Chip>
       )}
       {!readOnly && (
@@ -132,10 +133,10 @@ const AddButtons = memo(function AddButtons({ day }: { readonly day: DayId }) {
   return (
     <>
       <Button size="sm" icon={<Plus size={14} />} onPress={() => add('topic')}>
-        Item
+        {t('plan.item.label')}
       </Button>
       <Button size="sm" icon={<Coffee size={14} />} onPress={() => add('break')}>
-        Break
+        {t('common.kind.break')}
       </Button>
     </>
   );
@@ -162,31 +163,32 @@ const DayMenu = memo(function DayMenu(props: {
         : []),
       {
         id: 'paste',
-        label: 'Paste an agenda…',
+        label: t('plan.paste.open'),
         icon: <ClipboardPaste />,
         onAction: () => paste(day, ''),
       },
       {
         id: 'block',
-        label: isOneDay ? 'Add section' : 'Add block',
+        label: isOneDay ? t('plan.block.addSection') : t('plan.block.add'),
         icon: <Layers />,
         onAction: () => addBlock(doc, newId, day),
       },
       {
         id: 'date',
-        label: 'Change date…',
+        label: t('plan.date.open'),
         icon: <CalendarDays />,
         separated: true,
         onAction: () => setDating(true),
       },
-      { id: 'name', label: 'Name the day', icon: <Tag />, onAction: () => onNaming(true) },
+      { id: 'name', label: t('plan.day.rename'), icon: <Tag />, onAction: () => onNaming(true) },
       {
         id: 'remove',
-        label: count === 0 ? 'Remove day' : `Remove day and its ${count} items`,
+        label: t('plan.day.remove', { count }),
         icon: <Trash2 />,
         danger: true,
         separated: true,
-        onAction: () => undoable(`${formatDate(date, 'weekday')} removed`, () => removeDay(doc, day)),
+        onAction: () =>
+          undoable(t('plan.removed', { name: formatDate(date, 'weekday') }), () => removeDay(doc, day)),
       },
     ];
     return entries.filter(({ id }) => !isOneDay || (id !== 'name' && id !== 'remove'));
@@ -194,7 +196,7 @@ const DayMenu = memo(function DayMenu(props: {
   return (
     <>
       <MenuButton
-        label={`Actions for ${formatDate(date, 'weekday')}`}
+        label={t('plan.actionsFor', { name: formatDate(date, 'weekday') })}
         icon={<Ellipsis />}
         size="sm"
         items={items}
@@ -212,7 +214,7 @@ const DayMenu = memo(function DayMenu(props: {
 /** "09:00–14:30 MST · 17:00–22:30 your time". */
 function dayTimes(plan: DayPlan, letters: string | null, toOwn: DayHeadProps['toOwn']): string {
   const { from, to } = plan;
-  if (from === null || to === null) return 'No start time yet: type one before the first item';
+  if (from === null || to === null) return t('plan.day.noStart');
   const here = `${formatSlot(plan.start, plan.end)}${letters === null ? '' : ` ${letters}`}`;
-  return toOwn ? `${here} · ${formatSlot(toOwn(from), toOwn(to))} your time` : here;
+  return toOwn ? t('plan.day.times', { meeting: here, own: formatSlot(toOwn(from), toOwn(to)) }) : here;
 }

@@ -8,6 +8,7 @@ import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { DAY_MINUTES, type TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Empty } from '../../../ui/empty.tsx';
@@ -96,7 +97,7 @@ export function DayTable(props: {
         />
         <table
           ref={table}
-          aria-label={`Agenda of ${name}`}
+          aria-label={t('plan.table.label', { date: name })}
           className={styles.table}
           data-times={shown}
           onKeyDown={(event) => handleRowKey(event, readOnly ? null : { select, step: moves.step, remove })}
@@ -121,14 +122,7 @@ export function DayTable(props: {
           </PickedContext>
         </table>
         {isEmpty && drag.preview === null && (
-          <Empty
-            title="No agenda items yet"
-            text={
-              readOnly
-                ? undefined
-                : 'Type an item above, or add one. 10:30 45m Recovery rehearsals @ruya says it all at once.'
-            }
-          />
+          <Empty title={t('plan.table.empty')} text={readOnly ? undefined : t('plan.table.emptyHint')} />
         )}
         {/* It would lie over the rows that something is dragged to. */}
         {drag.preview === null && selected.length > 0 && <BulkBar items={selected} />}
@@ -144,20 +138,20 @@ const TableHead = memo(function TableHead(props: {
   readonly shown: TimesShown;
 }) {
   const { zone, own, shown } = props;
-  const meeting = zone === null ? 'No zone yet' : zoneCity(zone);
+  const meeting = zone === null ? t('plan.table.time') : zoneCity(zone);
   const first = shown === 'mine' ? zoneCity(own) : meeting;
   return (
     <tr className={styles.head}>
       <Head className={styles.grip} hidden>
-        Move
+        {t('plan.move.submit')}
       </Head>
       <Head className={styles.time}>{first}</Head>
       <Head className={styles.own}>{shown === 'both' ? zoneCity(own) : ''}</Head>
-      <Head className={styles.minutes}>Min</Head>
-      <Head className={styles.topic}>Topic</Head>
-      <Head className={styles.who}>Presenters</Head>
+      <Head className={styles.minutes}>{t('plan.table.minutes')}</Head>
+      <Head className={styles.topic}>{t('plan.topic')}</Head>
+      <Head className={styles.who}>{t('plan.table.presenters')}</Head>
       <Head className={styles.menu} hidden>
-        Actions
+        {t('plan.table.actions')}
       </Head>
     </tr>
   );

@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Empty } from '../../../ui/empty.tsx';
 import { Select } from '../../../ui/select.tsx';
@@ -16,18 +17,15 @@ import { usePlan } from '../plan-context.tsx';
 import styles from './first-day.module.css';
 import { useAddDays } from './use-add-days.ts';
 
-const LENGTHS = ['1', '2', '3', '4', '5', '6', '7'].map((id) => ({
-  id,
-  label: id === '1' ? 'One day' : `${id} days`,
-}));
+const LENGTHS = ['1', '2', '3', '4', '5', '6', '7'];
 
 export function FirstDay({ onDay }: { readonly onDay: (day: DayId) => void }) {
   const { readOnly } = usePlan();
   return (
     <Empty
       icon={<CalendarDays />}
-      title={readOnly ? 'No day yet' : 'When is it?'}
-      text={readOnly ? undefined : 'Each day gets its own agenda. All of this can be changed later.'}
+      title={readOnly ? t('plan.dates.none') : t('plan.dates.question')}
+      text={readOnly ? undefined : t('plan.dates.changeLater')}
       action={!readOnly && <FirstDayForm onDay={onDay} />}
     />
   );
@@ -51,21 +49,34 @@ function FirstDayForm({ onDay }: { readonly onDay: (day: DayId) => void }) {
       }}
     >
       <div className={styles.fields}>
-        <TextField label="First day" type="date" value={text} onChange={setText} />
-        <Select label="Length" items={LENGTHS} value={length} onChange={setLength} />
+        <TextField
+          label={t(count === 1 ? 'common.date' : 'plan.dates.firstDay')}
+          type="date"
+          value={text}
+          onChange={setText}
+        />
+        <Select
+          label={t('plan.dates.length')}
+          items={LENGTHS.map((id) => ({ id, label: t('plan.dates.dayCount', { count: Number(id) }) }))}
+          value={length}
+          onChange={setLength}
+        />
       </div>
       <p className={styles.said} aria-live="polite">
         {date &&
           (count === 1
             ? formatDate(date, 'weekday')
-            : `${formatDate(date, 'weekday')} to ${formatDate(addDays(date, count - 1), 'weekday')}`)}
+            : t('plan.range', {
+                from: formatDate(date, 'weekday'),
+                to: formatDate(addDays(date, count - 1), 'weekday'),
+              }))}
       </p>
       <div className={styles.acts}>
         <Button type="submit" variant="primary" isDisabled={!date}>
-          {count === 1 ? 'Add a day' : `Add ${count} days`}
+          {count === 1 ? t('plan.dates.set') : t('plan.dates.addDays', { count })}
         </Button>
         <Button variant="quiet" icon={<ClipboardPaste />} onPress={() => paste(null, '')}>
-          Paste an agenda…
+          {t('plan.paste.open')}
         </Button>
       </div>
     </form>

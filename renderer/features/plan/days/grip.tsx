@@ -5,6 +5,7 @@
 import { Check, Pin } from 'lucide-react';
 import { type KeyboardEvent, memo, useContext } from 'react';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import type { Step } from '../../../session/agenda/move-target.ts';
 import { useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -20,8 +21,6 @@ const STEPS: Readonly<Record<string, Step>> = {
   ArrowLeft: 'out-of-round',
   ArrowRight: 'into-round',
 };
-
-const HOW = 'Arrow keys move, Tab goes to the next section, Enter drops, Escape puts it back.';
 
 export const Grip = memo(function Grip(props: {
   readonly item: AgendaItem;
@@ -51,7 +50,7 @@ export const Grip = memo(function Grip(props: {
       );
     const target = blocks[(own ?? -1) + (back ? -1 : 1)];
     if (target) moves.moveTo([item.id], { block: target.id, index: back ? target.items.length : 0 });
-    else announce('There is no further section.');
+    else announce(t('plan.move.noSection'));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
@@ -61,7 +60,7 @@ export const Grip = memo(function Grip(props: {
       const here = key === 'Enter' ? moves.placeOf(item.id) : null;
       if (!here) return;
       pick({ item: item.id, origin: here, start: item.start, step: null });
-      announce(`${name}, picked up. ${moves.describe(item.id)} ${HOW}`);
+      announce(t('plan.move.pickedUp', { name, position: moves.describe(item.id) }));
     } else if (STEPS[key]) {
       const step = STEPS[key];
       carry(held, () => moves.step([item.id], step));
@@ -69,13 +68,13 @@ export const Grip = memo(function Grip(props: {
       carry(held, () => toNextBlock(event.shiftKey));
     } else if (key === 'Enter' || key === ' ') {
       pick(null);
-      announce(`${name} dropped. ${moves.describe(item.id)}`);
+      announce(t('plan.move.dropped', { name, position: moves.describe(item.id) }));
     } else if (key === 'Escape') {
       // Moved back, its day is shown again; taken back as well, there is nothing left to undo.
       const step = carry(held, () => moves.moveTo([item.id], held.origin, held.start));
       if (step) undo.undo(step);
       pick(null);
-      announce(`${name} put back.`);
+      announce(t('plan.move.putBack', { name }));
     } else return;
     event.preventDefault();
     event.stopPropagation();
@@ -85,9 +84,9 @@ export const Grip = memo(function Grip(props: {
       type="button"
       data-cell="grip"
       draggable
-      aria-label={`Move ${name}${pinned ? ', start is pinned' : ''}${isSelected ? ', selected' : ''}`}
+      aria-label={t('plan.move.handle', { name, pinned, isSelected })}
       aria-pressed={held !== null}
-      title="Drag to move, click to select. By keyboard: Enter, arrows, Enter; Space selects."
+      title={t('plan.move.hint')}
       className={cx(styles.handle, isSelected && styles.ticked, held && styles.picked)}
       onClick={(event) => !event.shiftKey && select.toggle(item.id)}
       onKeyDown={onKeyDown}

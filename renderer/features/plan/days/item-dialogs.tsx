@@ -6,6 +6,8 @@ import { editItem } from '../../../../shared/doc/commands/items.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, ItemKind } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -21,13 +23,6 @@ import { MoveForm } from './move-form.tsx';
 import { ShiftForm } from './shift-form.tsx';
 import { useItemActs } from './use-item-acts.ts';
 
-const TITLES: Readonly<Record<ItemDialogKind, (name: string) => string>> = {
-  move: (name) => `Move ${name} to`,
-  shift: (name) => `Start ${name} earlier or later`,
-  cancel: (name) => `Cancel ${name}`,
-  details: (name) => `Details of ${name}`,
-};
-
 /** Memoised: moves in the table draw none of it. */
 export const ItemDialogs = memo(function ItemDialogs(props: {
   readonly open: { readonly kind: ItemDialogKind; readonly items: readonly ItemId[] } | null;
@@ -41,10 +36,12 @@ export const ItemDialogs = memo(function ItemDialogs(props: {
   );
   const [item] = items;
   const ids = items.map(({ id }) => id);
-  const name = items.length > 1 ? `${items.length} items` : item?.title ? `“${item.title}”` : 'this item';
+
   return (
     <Dialog
-      title={open ? TITLES[open.kind](name) : ''}
+      title={
+        open && item ? t(`plan.dialog.${open.kind}`, { count: ids.length, title: shownTitle(item) }) : ''
+      }
       size="sm"
       isOpen={open !== null && item !== undefined}
       onOpenChange={(isOpen) => !isOpen && onClose()}
@@ -53,12 +50,8 @@ export const ItemDialogs = memo(function ItemDialogs(props: {
       {open?.kind === 'shift' && <ShiftForm items={ids} onDone={onClose} />}
       {open?.kind === 'cancel' && (
         <ReasonForm
-          description={
-            ids.length > 1
-              ? 'They stay on the agenda, struck through, and take no time.'
-              : 'It stays on the agenda, struck through, and takes no time.'
-          }
-          verb={ids.length > 1 ? `Cancel ${ids.length} items` : 'Cancel the item'}
+          description={t('plan.cancel.hint')}
+          verb={t('plan.cancel.submit', { count: ids.length })}
           onReason={(reason) => {
             acts.cancel(ids, reason);
             onClose();
@@ -75,7 +68,7 @@ interface FormProps {
   readonly onDone: () => void;
 }
 
-const KINDS = (Object.keys(KIND_NAMES) as ItemKind[]).map((id) => ({ id, label: KIND_NAMES[id] }));
+const KINDS = Object.keys(KIND_NAMES) as ItemKind[];
 
 function DetailsForm({ item, onDone }: FormProps) {
   const { doc } = usePlan();
@@ -101,23 +94,33 @@ function DetailsForm({ item, onDone }: FormProps) {
         onDone();
       }}
     >
-      <TextField label="Topic" value={fields.title} onChange={(title) => set({ title })} autoFocus />
-      <Select label="Kind" items={KINDS} value={fields.kind} onChange={(kind) => set({ kind })} />
       <TextField
-        label="Remark on the presenters"
-        value={fields.presenterNote}
-        onChange={(presenterNote) => set({ presenterNote })}
-        placeholder="if not travelling"
+        label={t('plan.topic')}
+        value={fields.title}
+        onChange={(title) => set({ title })}
+        autoFocus
+      />
+      <Select
+        label={t('plan.type')}
+        items={KINDS.map((id) => ({ id, label: t(KIND_NAMES[id]) }))}
+        value={fields.kind}
+        onChange={(kind) => set({ kind })}
       />
       <TextField
-        label="Tickets"
+        label={t('plan.item.presenterNote')}
+        value={fields.presenterNote}
+        onChange={(presenterNote) => set({ presenterNote })}
+        placeholder={t('plan.item.presenterNoteExample')}
+      />
+      <TextField
+        label={t('plan.item.tickets')}
         value={fields.tickets}
         onChange={(tickets) => set({ tickets })}
-        placeholder="DOC-118 DOC-120"
+        placeholder={t('plan.item.ticketsExample')}
       />
       <div className={styles.formFoot}>
         <Button type="submit" variant="primary">
-          Done
+          {t('common.done')}
         </Button>
       </div>
     </form>

@@ -25,6 +25,7 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { timeOfDay } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { plannedStart } from '../../../session/agenda/day-plan.ts';
 import { type Step, stepTarget } from '../../../session/agenda/move-target.ts';
 import { earlierPath, useEarlierTalk } from '../../../session/earlier-talk.tsx';
@@ -53,15 +54,17 @@ export const ItemMenu = memo(function ItemMenu(props: ItemMenuProps) {
   const items = () => {
     const open: MenuEntry = {
       id: 'open',
-      label: 'Open preparation and minutes',
+      label: t('plan.item.open'),
       icon: <NotebookPen />,
       onAction: () => navigate(itemPath(item.id)),
     };
     const before = earlier.slice(0, 2).map((talk, index): MenuEntry => {
-      const when = talk.date ? `on ${formatDate(talk.date, 'long')}` : `in ${talk.meetingTitle}`;
+      const label = talk.date
+        ? t('plan.item.discussedOn', { date: formatDate(talk.date, 'long') })
+        : t('plan.item.discussedIn', { meeting: talk.meetingTitle });
       return {
         id: `before-${index}`,
-        label: `Discussed before, ${when}`,
+        label,
         icon: <History />,
         onAction: () => navigate(earlierPath(talk)),
       };
@@ -70,12 +73,13 @@ export const ItemMenu = memo(function ItemMenu(props: ItemMenuProps) {
     const { own, shared } = entriesOf();
     return together > 1 ? shared : [open, ...before, ...own, ...shared];
   };
-  const label = together > 1 ? `Actions for ${together} selected items` : `Actions for ${name}`;
+  const label =
+    together > 1 ? t('plan.selection.actions', { count: together }) : t('plan.actionsFor', { name });
   return <MenuButton label={label} icon={<Ellipsis />} size="sm" items={items} />;
 });
 
 /** `own` is about this item alone, `shared` about all that is selected with it. */
-function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
+function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
   readonly own: readonly MenuEntry[];
   readonly shared: readonly MenuEntry[];
 } {
@@ -89,12 +93,11 @@ function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
   };
   return () => {
     const hasStart = plannedStart(read(), item.id) !== null;
-    const of = together > 1 ? ` ${together} items` : '';
     const pin: MenuEntry =
       item.start === null
         ? {
             id: 'pin',
-            label: 'Pin this start',
+            label: t('plan.item.pin'),
             icon: <Pin />,
             disabled: !hasStart,
             onAction: () => {
@@ -104,13 +107,13 @@ function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
           }
         : {
             id: 'unpin',
-            label: 'Unpin the start',
+            label: t('plan.item.unpin'),
             icon: <PinOff />,
             onAction: () => editItem(doc, item.id, { start: null }),
           };
     const slot: MenuEntry = {
       id: 'slot',
-      label: item.kind === 'round' ? 'Add a slot' : 'Make it a round',
+      label: item.kind === 'round' ? t('plan.entry.addSlot') : t('plan.item.toRound'),
       icon: <ListPlus />,
       onAction: () =>
         doc.transact(() => {
@@ -120,7 +123,7 @@ function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
     };
     const confidential: MenuEntry = {
       id: 'confidential',
-      label: item.confidential ? 'No longer confidential' : 'Mark as confidential',
+      label: item.confidential ? t('plan.item.unmarkConfidential') : t('plan.item.markConfidential'),
       icon: item.confidential ? <LockOpen /> : <Lock />,
       onAction: () => editItem(doc, item.id, { confidential: !item.confidential }),
     };
@@ -129,13 +132,13 @@ function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
       item.cancelled === null
         ? {
             id: 'cancel',
-            label: `Cancel${of}…`,
+            label: t('plan.item.cancel', { count }),
             icon: <Ban />,
             onAction: () => openDialog('cancel', group()),
           }
         : {
             id: 'restore',
-            label: `Restore${of}`,
+            label: t('plan.item.restore', { count }),
             icon: <RotateCcw />,
             onAction: () => acts.restore(group()),
           };
@@ -143,7 +146,7 @@ function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
       own: [
         {
           id: 'details',
-          label: 'Details…',
+          label: t('plan.item.details'),
           icon: <Pencil />,
           onAction: () => openDialog('details', [item.id]),
         },
@@ -153,21 +156,21 @@ function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
       shared: [
         {
           id: 'move',
-          label: `Move${of} to…`,
+          label: t('plan.item.moveTo', { count }),
           icon: <MoveVertical />,
-          separated: together === 1,
+          separated: count === 1,
           onAction: () => openDialog('move', group()),
         },
         {
           id: 'up',
-          label: `Move${of} up`,
+          label: t('plan.item.moveUp', { count }),
           icon: <ArrowUp />,
           shortcut: 'Alt Shift Up',
           onAction: () => step('up'),
         },
         {
           id: 'down',
-          label: `Move${of} down`,
+          label: t('plan.item.moveDown', { count }),
           icon: <ArrowDown />,
           shortcut: 'Alt Shift Down',
           onAction: () => step('down'),
@@ -175,14 +178,14 @@ function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
         isSlot
           ? {
               id: 'out',
-              label: 'Move out of the round',
+              label: t('plan.item.outOfRound'),
               icon: <IndentDecrease />,
               shortcut: 'Alt Shift Left',
               onAction: () => step('out-of-round'),
             }
           : {
               id: 'into',
-              label: 'Move into the round beside it',
+              label: t('plan.item.intoRound'),
               icon: <IndentIncrease />,
               shortcut: 'Alt Shift Right',
               disabled: stepTarget(read().days, group(), 'into-round') === null,
@@ -190,14 +193,14 @@ function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
             },
         {
           id: 'shift',
-          label: `Start${of} earlier or later…`,
+          label: t('plan.item.shift', { count }),
           icon: <Clock />,
           disabled: !hasStart || isSlot,
           onAction: () => openDialog('shift', group()),
         },
         {
           id: 'copy',
-          label: `Duplicate${of}`,
+          label: t('plan.item.duplicate', { count }),
           icon: <Copy />,
           separated: true,
           onAction: () => acts.duplicate(group()),
@@ -205,7 +208,7 @@ function useEntries({ item, isSlot, together }: ItemMenuProps): () => {
         cancel,
         {
           id: 'delete',
-          label: `Delete${of}`,
+          label: t('plan.item.delete', { count }),
           icon: <Trash2 />,
           danger: true,
           onAction: () => acts.remove(group()),

@@ -9,6 +9,7 @@ import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { usePeopleAt } from '../../../session/people/use-people.ts';
 import { Chip } from '../../../ui/chip.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -41,7 +42,12 @@ export interface ItemRowProps extends RowTimes {
   readonly wasStart: number | null;
 }
 
-export const KIND_NAMES = { topic: 'Topic', round: 'Round', break: 'Break', close: 'Close' } as const;
+export const KIND_NAMES = {
+  topic: 'plan.topic',
+  round: 'plan.round',
+  break: 'common.kind.break',
+  close: 'common.kind.close',
+} as const;
 
 export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
   const { item, mine, round, together, isNew } = props;
@@ -53,7 +59,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
     if (isNew) startTitle(null);
   }, [isNew, startTitle]);
   const isCut = item.cancelled !== null;
-  const name = item.title || (item.kind === 'topic' ? 'Untitled item' : KIND_NAMES[item.kind]);
+  const name = item.title || (item.kind === 'topic' ? t('common.untitledItem') : t(KIND_NAMES[item.kind]));
   return (
     <tr
       data-item={item.id}
@@ -96,8 +102,8 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
         <h3 className={styles.title}>
           <EditCell
             cell="title"
-            label="Topic"
-            spoken={isCut ? `${name}, cancelled` : name}
+            label={t('plan.topic')}
+            spoken={isCut ? t('plan.item.cancelledName', { name }) : name}
             value={item.title}
             startEditing={isNew}
             onCommit={(title) => {
@@ -105,18 +111,20 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
               return null;
             }}
             readOnly={readOnly}
-            placeholder={item.kind === 'break' ? 'Break' : 'Topic'}
+            placeholder={item.kind === 'break' ? t('common.kind.break') : t('plan.topic')}
           >
             {name}
           </EditCell>
         </h3>
         <RowPeople item={item.id} />
-        {item.kind === 'round' && <Chip>Round</Chip>}
-        {item.confidential && <Chip icon={<Lock aria-hidden />}>Confidential</Chip>}
+        {item.kind === 'round' && <Chip>{t('plan.round')}</Chip>}
+        {item.confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
         <FromProposals item={item.id} />
         {isCut && (
           <Chip className={styles.reason}>
-            {item.cancelled ? `Cancelled: ${item.cancelled}` : 'Cancelled'}
+            {item.cancelled
+              ? t('plan.item.cancelledBecause', { reason: item.cancelled })
+              : t('plan.item.cancelled')}
           </Chip>
         )}
         {item.tickets.map((ticket) => (
@@ -155,7 +163,7 @@ const MinutesCell = memo(function MinutesCell(props: { readonly item: AgendaItem
   return (
     <EditCell
       cell="minutes"
-      label={`Minutes of ${name}`}
+      label={t('plan.duration.of', { name })}
       spoken={speakMinutes(item, seen)}
       value={written}
       onCommit={(duration) => {
@@ -174,7 +182,10 @@ const MinutesCell = memo(function MinutesCell(props: { readonly item: AgendaItem
 /** "45–60 minutes", "60 minutes, uncertain" for 60?. */
 function speakMinutes(item: AgendaItem, seen: string): string {
   const estimate = itemEstimate(item);
-  if (!estimate) return item.duration.trim() === '' ? 'No length' : `Length not understood: ${item.duration}`;
+  if (!estimate)
+    return item.duration.trim() === ''
+      ? t('plan.duration.none')
+      : t('plan.duration.invalid', { text: item.duration });
   const sure = parseEstimate(item.duration)?.sure ?? estimate.sure;
-  return `${seen.replace(/[()?]/g, '')} minutes${sure ? '' : ', uncertain'}`;
+  return t('plan.duration.spoken', { minutes: seen.replace(/[()?]/g, ''), sure });
 }

@@ -1,6 +1,7 @@
 import { useContext } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { DayActsContext } from './day-acts.tsx';
 import { PlaceForm } from './place-form.tsx';
@@ -15,7 +16,7 @@ export function MoveForm(props: { readonly items: readonly ItemId[]; readonly on
     <PlaceForm
       moving={items}
       startDay={(first && findItem(days, first)?.day.id) ?? days[0]?.id ?? null}
-      verb="Move"
+      verb={t('plan.move.submit')}
       onPlace={(place) => {
         onDone();
         moves.moveTo(items, place);

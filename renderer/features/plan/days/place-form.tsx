@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { BlockPlace } from '../../../../shared/doc/commands/item-places.ts';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Select } from '../../../ui/select.tsx';
@@ -32,7 +33,7 @@ export function PlaceForm(props: {
     >
       {days.length > 1 && (
         <Select
-          label="Day"
+          label={t('plan.day.label')}
           items={days.map(({ id, date }) => ({ id, label: formatDate(date, 'weekday') }))}
           value={day}
           onChange={(id) => {

@@ -4,6 +4,8 @@ import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { type PlaceChoice, placesIn } from '../../../session/agenda/move-target.ts';
 import { newItem } from '../../../session/agenda/moved-days.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
@@ -11,6 +13,7 @@ import { Select } from '../../../ui/select.tsx';
 import { previewMove } from '../logic/drag-preview.ts';
 import { usualPlace } from '../logic/usual-place.ts';
 import { usePlanPeople } from '../plan-context.tsx';
+import { useBlockNoun } from './block-row.tsx';
 
 function useDay(id: DayId | null): Day | null {
   return useMeeting((meeting) => meeting.days.find((day) => day.id === id) ?? null);
@@ -34,6 +37,7 @@ export function PlaceSelect(props: {
   const day = useDay(props.day);
   const days = useMeeting((meeting) => meeting.days);
   const zone = useMeeting((meeting) => meeting.meta.timeZone);
+  const noun = useBlockNoun();
   if (!day) return null;
   const choices = placesIn(day, moving);
   const items = moving.flatMap((id) => findItem(days, id)?.item ?? []);
@@ -41,13 +45,13 @@ export function PlaceSelect(props: {
   const keyOf = (place: BlockPlace) => `${place.block} ${place.index}`;
   return (
     <Select
-      label="Place"
+      label={t('plan.position.label')}
       items={choices.map((choice) => {
         const start =
           previewMove(day, zone, [first, ...others], choice.place).plan.slots.get(first.id)?.start ?? null;
         return {
           id: keyOf(choice.place),
-          label: `${start === null ? '' : `${formatClock(start)}  `}${placeWords(day, choice, byId)}`,
+          label: `${start === null ? '' : `${formatClock(start)}  `}${placeWords(day, choice, byId, noun)}`,
         };
       })}
       value={value ? keyOf(value) : null}
@@ -55,21 +59,27 @@ export function PlaceSelect(props: {
         const chosen = choices.find(({ place }) => keyOf(place) === key);
         if (chosen) onChange(chosen.place);
       }}
-      placeholder="No agenda yet"
+      placeholder={t('plan.position.none')}
     />
   );
 }
 
-function placeWords(day: Day, { after, place }: PlaceChoice, people: PeopleById): string {
+function placeWords(
+  day: Day,
+  { after, place }: PlaceChoice,
+  people: PeopleById,
+  noun: 'block' | 'section',
+): string {
   const index = day.blocks.findIndex(({ id }) => id === place.block);
   const block = day.blocks[index];
   if (!block) return '';
   if (after !== null) {
     const item = block.items.find(({ id }) => id === after);
-    return `after ${item?.title || (item?.kind === 'break' ? 'the break' : 'an untitled item')}`;
+    return t('plan.position.after', { title: item ? shownTitle(item) : t('common.untitledItem') });
   }
-  if (day.blocks.length === 1 && block.title === '') return 'first on the agenda';
+  if (day.blocks.length === 1 && block.title === '') return t('plan.position.first');
   const moderators = namesOf(block.moderators, people).join(', ');
-  const name = block.title || (moderators === '' ? `block ${index + 1}` : `the block of ${moderators}`);
-  return `first in ${name}`;
+  const numbered = t('plan.block.named', { noun, name: index + 1 });
+  const name = block.title || (moderators === '' ? numbered : `${numbered} (${moderators})`);
+  return t('plan.position.firstIn', { name });
 }

@@ -2,6 +2,7 @@ import { memo } from 'react';
 import { setPresenters } from '../../../../shared/doc/commands/people.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shortName } from '../../../../shared/domain/people/person-search.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { PeopleField } from '../people-picker.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from './day-table.module.css';
@@ -17,7 +18,7 @@ export const PresentersCell = memo(function PresentersCell(props: {
   const people = item.presenters.flatMap((id) => byId.get(id) ?? []);
   const names = people.map((person) => {
     const short = people.length > 1 ? shortName(person.name) : person.name;
-    return person.kind === 'guest' ? `guest ${short}` : short;
+    return person.kind === 'guest' ? t('plan.item.guest', { name: short }) : short;
   });
   const note = item.presenterNote && <span className={styles.note}>{item.presenterNote}</span>;
   const listed = names.join(', ');
@@ -35,11 +36,11 @@ export const PresentersCell = memo(function PresentersCell(props: {
   return (
     <PeopleField
       cell="who"
-      label={`Presenters of ${name}`}
+      label={t('plan.item.presenters', { name })}
       value={item.presenters}
       onChange={(presenters) => setPresenters(doc, item.id, presenters)}
       newKind="attendee"
-      empty="Add"
+      empty={t('common.add')}
       className={listed === '' && !note ? styles.addWho : styles.names}
       shown={listed === '' && !note ? undefined : <span>{shown}</span>}
       shownText={[listed, item.presenterNote].filter(Boolean).join(', ')}

@@ -13,6 +13,7 @@ import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { pinnedFrom } from '../../../../shared/domain/plan/plan-times.ts';
 import { type CalendarDate, MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
+import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { parseQuickEntry, type QuickEntry } from '../../../session/agenda/quick-entry.ts';
 import { Chip } from '../../../ui/chip.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -46,8 +47,8 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const [focused, setFocused] = useState(false);
   const hintId = useId();
   const isSlot = round !== null;
-  const hint = isSlot ? '10m Group @speaker' : '10:30 45m Topic @presenter';
-  const placeholder = focused ? hint : isSlot ? 'Add a slot' : 'Add an item';
+  const hint = isSlot ? t('plan.entry.slotExample') : t('plan.entry.itemExample');
+  const placeholder = focused ? hint : isSlot ? t('plan.entry.addSlot') : t('plan.entry.addItem');
   const entry = text.trim() === '' ? null : parseQuickEntry(text, list);
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
@@ -60,14 +61,12 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
     event.preventDefault();
     const [doubt] = entry.unclear;
     if (doubt) {
-      announce(
-        `${doubt.typed} could be ${doubt.candidates.map(({ name }) => name).join(' or ')}. Type more of the name.`,
-      );
+      announce(t('plan.entry.ambiguous', { typed: doubt.typed, names: eitherName(doubt.candidates) }));
       return;
     }
     if (round === null) addEntry(entry);
     else addSlots(doc, newId, round, [text], list);
-    announce(`${entry.title || 'Item'} added.`);
+    announce(t('plan.entry.added', { title: entry.title || t('plan.item.label') }));
     setLines(waiting);
   };
   const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
@@ -79,8 +78,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
       const typed = pasted.split(/\r?\n/).filter((line) => line.trim() !== '');
       const left = addSlots(doc, newId, round, typed, list);
       setLines([...lines.filter((line) => line.trim() !== ''), ...left]);
-      const doubts = left.length === 0 ? '' : ` ${left.length} left: type more of the name.`;
-      announce(`${typed.length - left.length} slots added.${doubts}`);
+      announce(t('plan.entry.slotsAdded', { count: typed.length - left.length, left: left.length }));
     } else if (day) paste(day.id, pasted);
   };
   return (
@@ -95,7 +93,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
           type="text"
           data-cell="quick"
           className={styles.input}
-          aria-label={round === null ? 'Add an item' : 'Add a slot'}
+          aria-label={round === null ? t('plan.entry.addItem') : t('plan.entry.addSlot')}
           aria-describedby={hintId}
           placeholder={placeholder}
           value={text}
@@ -106,7 +104,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
           onPaste={onPaste}
         />
         <span id={hintId} className="visually-hidden">
-          A time, a length, the topic and @ names in one line; Enter adds it.
+          {t('plan.entry.hint')}
         </span>
       </td>
       {entry && (
@@ -137,17 +135,17 @@ function EntryChips(props: {
     <>
       {range !== null && <Chip tone={entry.start === null ? 'neutral' : 'accent'}>{range}</Chip>}
       {length !== null && (from === null || !estimate?.sure) && <Chip>{entry.duration}</Chip>}
-      {entry.kind !== 'topic' && <Chip>{KIND_NAMES[entry.kind]}</Chip>}
+      {entry.kind !== 'topic' && <Chip>{t(KIND_NAMES[entry.kind])}</Chip>}
       {entry.title !== '' && <Chip>{entry.title}</Chip>}
       {entry.presenters.length > 0 && <Chip>{namesOf(entry.presenters, byId).join(', ')}</Chip>}
       {entry.newPeople.map((name) => (
         <Chip key={name} tone="accent">
-          New: {name}
+          {t('plan.entry.newPerson', { name })}
         </Chip>
       ))}
       {entry.unclear.map(({ typed, candidates }) => (
         <Chip key={typed} tone="warn">
-          {candidates.map(({ name }) => name).join(' or ')}?
+          {t('plan.entry.which', { names: eitherName(candidates) })}
         </Chip>
       ))}
       {entry.tickets.map((ticket) => (
@@ -155,6 +153,11 @@ function EntryChips(props: {
       ))}
     </>
   );
+}
+
+function eitherName(people: readonly { readonly name: string }[]): string {
+  const names = people.map(({ name }) => name);
+  return formatList(names, 'disjunction');
 }
 
 function useAddEntry(block: BlockId): (entry: QuickEntry) => void {

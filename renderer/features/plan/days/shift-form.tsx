@@ -3,6 +3,7 @@ import { dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
 import { formatClock } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -36,19 +37,15 @@ export function ShiftForm(props: { readonly items: readonly ItemId[]; readonly o
       }}
     >
       <TextField
-        label="Minutes later"
+        label={t('plan.shift.minutes')}
         value={text}
         onChange={setText}
         autoFocus
-        description={
-          by === null
-            ? 'Type 15, or −15 for earlier.'
-            : `Starts at ${start}. What is pinned behind holds; −15 is earlier.`
-        }
+        description={by === null ? t('plan.shift.hint') : t('plan.shift.preview', { time: start })}
       />
       <div className={styles.formFoot}>
         <Button type="submit" variant="primary" isDisabled={by === null}>
-          {by !== null && by < 0 ? 'Start earlier' : 'Start later'}
+          {by !== null && by < 0 ? t('plan.shift.earlier') : t('plan.shift.later')}
         </Button>
       </div>
     </form>

@@ -4,6 +4,7 @@ import { formatClock, parseTypedClock } from '../../../../shared/domain/calendar
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { timeOfDay } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { announce } from '../../../ui/live-region.tsx';
 import { EditCell } from '../edit-cell.tsx';
 import { formatSlot, type RowTimes, speakSlot } from '../logic/slot-words.ts';
@@ -24,7 +25,7 @@ export function TimeCell(props: {
   const unpin = () => {
     if (item.start === null) return;
     editItem(doc, item.id, { start: null });
-    announce('Not pinned any more.');
+    announce(t('plan.time.unpinned'));
   };
   const commit = (text: string): string | null => {
     if (text === '') {
@@ -32,7 +33,7 @@ export function TimeCell(props: {
       return null;
     }
     const typed = parseTypedClock(text);
-    if (typed === null) return `“${text}” is not a time. Type it as 9:10.`;
+    if (typed === null) return t('plan.time.invalid', { text });
     const { days, meta } = read();
     const date = findItem(days, item.id)?.day.date;
     const pinned =
@@ -40,14 +41,14 @@ export function TimeCell(props: {
         ? typedElsewhere(typed, start ?? 0, date, ownZone, meta.timeZone)
         : typed;
     editItem(doc, item.id, { start: pinned });
-    announce('Pinned.');
+    announce(t('plan.time.pinned'));
     return null;
   };
   const value = start === null ? '' : formatClock(timeOfDay(start));
   return (
     <EditCell
       cell="time"
-      label={`Start of ${name}${own ? ', your time' : ''}`}
+      label={t('plan.time.startOf', { name, own })}
       spoken={speakSlot(times, own)}
       value={value}
       onCommit={commit}

@@ -5,6 +5,7 @@ import { moveBlock, removeBlock } from '../../../../shared/doc/commands/blocks.t
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { BlockId, DayId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { withBlockAt } from '../../../session/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../../session/agenda/pins-after-move.ts';
 import { usePlan } from '../plan-context.tsx';
@@ -36,7 +37,7 @@ export function useBlockActs(): BlockActs {
         put(block, index, () => moveBlock(doc, block, { day, index }));
       },
       remove: (block, name) =>
-        undoable(`${name} deleted`, () => put(block, null, () => removeBlock(doc, block))),
+        undoable(t('plan.deleted', { name }), () => put(block, null, () => removeBlock(doc, block))),
     };
   }, [doc, read, undoable]);
 }

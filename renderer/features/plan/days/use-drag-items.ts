@@ -7,6 +7,7 @@ import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { isSamePlace } from '../../../session/agenda/move-target.ts';
 import { announce } from '../../../ui/live-region.tsx';
 import { type Dragged, type DragPreview, previewMove, previewProposal } from '../logic/drag-preview.ts';
@@ -78,7 +79,7 @@ export function useDragItems(
         if (!dragged || !place) return;
         event.preventDefault();
         if (dragged.kind === 'items') moves.moveTo(dragged.items, place);
-        else if ('block' in place && schedule(dragged.proposal, place)) announce('Added to the agenda.');
+        else if ('block' in place && schedule(dragged.proposal, place)) announce(t('proposals.dropped'));
       },
     };
   }, [drag, groupOf, moves, read, schedule, stop]);

@@ -7,8 +7,10 @@ import { cancelItem, editItem, removeItem, restoreItem } from '../../../../share
 import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { findItem, itemTitle } from '../../../../shared/domain/plan/find-item.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../../session/agenda/day-plan.ts';
+import { itemTitle } from '../../../session/agenda/item-title.ts';
 import { findPlace } from '../../../session/agenda/move-target.ts';
 import { withCancelled, withoutItems } from '../../../session/agenda/moved-days.ts';
 import { type PinChange, pinsAfterMove } from '../../../session/agenda/pins-after-move.ts';
@@ -32,7 +34,7 @@ export function useItemActs(): ItemActs {
     const nameOf = (items: readonly ItemId[]) => {
       const [first] = items;
       const title = items.length === 1 && first ? itemTitle(read().days, first) : null;
-      return title ?? `${items.length} items`;
+      return title ?? t('common.itemCount', { count: items.length });
     };
     /** Pins and acts as one step: the day begins when it began, whatever is first in it now. */
     const each = (pins: readonly PinChange[], items: readonly ItemId[], act: (item: ItemId) => boolean) =>
@@ -50,27 +52,27 @@ export function useItemActs(): ItemActs {
             moveItems(doc, made, { block: at.block.id, index: at.index + 1 });
           return made;
         }, LOCAL);
-        announce(`${nameOf(copies)} added as a copy.`);
+        announce(t('plan.status.duplicated', { name: nameOf(copies) }));
       },
       cancel: (items, reason) => {
         const { days } = read();
         const pins = pinsAfterMove(days, withCancelled(days, items, reason), []);
         const name = nameOf(items);
         const done = each(pins, items, (item) => cancelItem(doc, item, reason));
-        if (done.length > 0) announce(`${name} cancelled.`);
+        if (done.length > 0) announce(t('plan.status.cancelled', { name }));
       },
       restore: (items) => {
         const { days } = read();
         const pins = pinsAfterMove(days, withCancelled(days, items, null), items);
         const done = each(pins, items, (item) => restoreItem(doc, item));
-        if (done.length > 0) announce(`${nameOf(done)} restored.`);
+        if (done.length > 0) announce(t('plan.status.restored', { name: nameOf(done) }));
       },
       remove: (items) => {
         const focusNext = focusBeside(items);
         const { days } = read();
         const pins = pinsAfterMove(days, withoutItems(days, items), []);
         undoable(
-          `${nameOf(items)} deleted`,
+          t('plan.deleted', { name: nameOf(items) }),
           () => each(pins, items, (item) => removeItem(doc, item)).length > 0,
         );
         focusNext();
@@ -82,7 +84,7 @@ export function useItemActs(): ItemActs {
         const day = first && findItem(days, first)?.day;
         if (!day) return;
         each(shiftStarts(day, dayPlan(day, meta.timeZone), meta.timeZone, lines, by), [], () => true);
-        announce(`${nameOf(lines)} ${Math.abs(by)} min ${by < 0 ? 'earlier' : 'later'}.`);
+        announce(t('plan.status.shifted', { name: nameOf(lines), minutes: Math.abs(by), earlier: by < 0 }));
       },
     };
   }, [doc, newId, read, undoable]);

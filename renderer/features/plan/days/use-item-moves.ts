@@ -9,6 +9,8 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { findPlace, itemsAt, type Step, stepTarget } from '../../../session/agenda/move-target.ts';
 import { withMove } from '../../../session/agenda/moved-days.ts';
@@ -26,13 +28,13 @@ export interface ItemMoves {
   readonly describe: (item: ItemId) => string;
 }
 
-const EDGE: Readonly<Record<Step, string>> = {
-  up: 'Already at the top.',
-  down: 'Already at the bottom.',
-  'into-round': 'There is no round beside it.',
-  'out-of-round': 'It is not in a round.',
-  'day-before': 'There is no block in a day before.',
-  'day-after': 'There is no block in a day after.',
+const EDGE: Readonly<Record<Step, MessageKey>> = {
+  up: 'plan.move.atTop',
+  down: 'plan.move.atBottom',
+  'into-round': 'plan.move.noRound',
+  'out-of-round': 'plan.move.notInRound',
+  'day-before': 'plan.move.noEarlierDate',
+  'day-after': 'plan.move.noLaterDate',
 };
 
 /** `onDay` is told when items went to another day, so that it can be shown. */
@@ -46,12 +48,17 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       const day = at && days[at.day];
       if (!day) return '';
       const start = dayPlan(day, meta.timeZone).slots.get(item)?.start ?? null;
-      const starts = start === null ? '' : `, starts ${formatClock(start)}`;
+      const starts = start === null ? 'none' : formatClock(start);
       if (at.round)
-        return `Slot ${at.index + 1} of ${at.round.slots.length} in ${at.round.title || 'the round'}${starts}.`;
+        return t('plan.move.slot', {
+          position: at.index + 1,
+          total: at.round.slots.length,
+          round: at.round.title || t('plan.round'),
+          time: starts,
+        });
       const before = day.blocks.slice(0, at.blockAt).reduce((sum, block) => sum + block.items.length, 0);
       const total = day.blocks.reduce((sum, block) => sum + block.items.length, 0);
-      return `Position ${before + at.index + 1} of ${total}${starts}.`;
+      return t('plan.move.position', { position: before + at.index + 1, total, time: starts });
     },
     [read],
   );
@@ -74,10 +81,11 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       const to = findPlace(days, first);
       const day = to && days[to.day];
       if (!day || moved.length === 0) return;
-      const where = to.day === from.day ? '' : `Moved to ${formatDate(day.date, 'weekday')}. `;
+      const where =
+        to.day === from.day ? '' : t('plan.move.toDate', { date: formatDate(day.date, 'weekday') });
       if (to.day !== from.day) onDay(to.day);
-      const count = moved.length > 1 ? `${moved.length} items. ` : '';
-      announce(count + where + describe(first));
+      const count = moved.length > 1 ? t('plan.move.count', { count: moved.length }) : '';
+      announce([count, where, describe(first)].filter(Boolean).join(' '));
     },
     [describe, doc, onDay, read],
   );
@@ -87,7 +95,7 @@ export function useItemMoves(onDay: (day: number) => void): ItemMoves {
       step: (items, step) => {
         const target = stepTarget(read().days, items, step);
         if (target) moveTo(items, target);
-        else announce(EDGE[step]);
+        else announce(t(EDGE[step]));
         return target !== null;
       },
       moveTo,

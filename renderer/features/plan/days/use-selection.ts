@@ -5,6 +5,7 @@ import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { announce } from '../../../ui/live-region.tsx';
 
 export interface Select {
@@ -33,7 +34,9 @@ export function useSelection(day: Day | null): {
 
   const choose = useCallback((items: readonly ItemId[]) => {
     setChosen(new Set(items));
-    announce(items.length === 0 ? 'Nothing selected.' : `${items.length} selected.`);
+    announce(
+      items.length === 0 ? t('plan.selection.none') : t('plan.selection.count', { count: items.length }),
+    );
   }, []);
   const select = useMemo<Select>(
     () => ({

@@ -7,6 +7,7 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { formatClock } from '../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { timeOfDay } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import type { DayWarning, OverlapWarning, PresenterWarning } from '../logic/warning.ts';
 import { usePlan } from '../plan-context.tsx';
@@ -26,11 +27,11 @@ export function WarningFixes({
     case 'overlap':
       return <OverlapFixes warning={warning} item={item} />;
     case 'round':
-      return <Fix onPress={() => editItem(doc, item.id, { duration: '' })}>As long as its slots</Fix>;
+      return <Fix onPress={() => editItem(doc, item.id, { duration: '' })}>{t('plan.fix.fitSlots')}</Fix>;
     case 'unread-length':
       return USUAL_LENGTHS.map((duration) => (
         <Fix key={duration} onPress={() => editItem(doc, item.id, { duration })}>
-          {duration} min
+          {t('plan.duration.minutes', { minutes: duration })}
         </Fix>
       ));
     case 'absent':
@@ -56,7 +57,9 @@ function OverlapFixes({ warning, item }: { readonly warning: OverlapWarning; rea
   return (
     <>
       {fits !== null && (
-        <Fix onPress={() => editItem(doc, item.id, { duration: String(fits) })}>Shorten to {fits}</Fix>
+        <Fix onPress={() => editItem(doc, item.id, { duration: String(fits) })}>
+          {t('plan.fix.shorten', { minutes: fits })}
+        </Fix>
       )}
       {lengths && (
         <Fix
@@ -66,11 +69,11 @@ function OverlapFixes({ warning, item }: { readonly warning: OverlapWarning; rea
             }, LOCAL)
           }
         >
-          Shorten all {lengths.size}
+          {t('plan.fix.shortenAll', { count: lengths.size })}
         </Fix>
       )}
       <Fix onPress={() => editItem(doc, next.id, { start: moved })}>
-        {next.kind === 'break' ? 'Move the break' : `Move to ${formatClock(moved)}`}
+        {next.kind === 'break' ? t('plan.fix.moveBreak') : t('plan.fix.moveTo', { time: formatClock(moved) })}
       </Fix>
     </>
   );
@@ -97,13 +100,15 @@ function PresenterFixes({
             if (place) moves.moveTo([item.id], place);
           }}
         >
-          Move to {formatClock(better.start)}
+          {t('plan.fix.moveTo', { time: formatClock(better.start) })}
         </Fix>
       )}
       {(others.length > 0 || warning.kind !== 'night') && (
-        <Fix onPress={() => setPresenters(doc, item.id, others)}>Take the name off</Fix>
+        <Fix onPress={() => setPresenters(doc, item.id, others)}>{t('plan.fix.removePresenter')}</Fix>
       )}
-      {isPlaced && !better && <Fix onPress={() => openDialog('move', [item.id])}>Move to…</Fix>}
+      {isPlaced && !better && (
+        <Fix onPress={() => openDialog('move', [item.id])}>{t('plan.item.moveTo', { count: 1 })}</Fix>
+      )}
     </>
   );
 }

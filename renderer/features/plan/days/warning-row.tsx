@@ -1,6 +1,7 @@
 import { TriangleAlert } from 'lucide-react';
 import type { BlockId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import type { DayWarning } from '../logic/warning.ts';
 import { warningWords } from '../logic/warning-words.ts';
@@ -20,13 +21,13 @@ export function WarningRow(props: {
   return (
     <tr className={styles.warning} data-block={props.block}>
       <td className={styles.warningCell} colSpan={7}>
-        <TriangleAlert aria-label="Warning" />
+        <TriangleAlert aria-label={t('plan.warning.label')} />
         <span className={styles.warningText}>{warningWords(warning)}</span>
         {!readOnly && (
           <>
             <WarningFixes warning={warning} item={props.item} />
             <Button size="sm" variant="quiet" onPress={() => props.onLeave(warning)}>
-              Leave it
+              {t('plan.fix.ignore')}
             </Button>
           </>
         )}

@@ -3,6 +3,7 @@ import { useRef, useState } from 'react';
 import { addJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
 import type { JoinWayId } from '../../../../shared/domain/ids.ts';
 import type { JoinWay } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { safeHref } from '../../../../shared/text/safe-href.ts';
 import { copyText } from '../../../platform/copy-text.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
@@ -15,7 +16,7 @@ import { useToasts } from '../../../ui/toast.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
 import styles from './facts.module.css';
-import { JOIN_KINDS, JoinWayForm } from './join-way-form.tsx';
+import { JoinWayForm } from './join-way-form.tsx';
 
 /** How to get in, in the order they are tried; the first link is the one *Join call* opens. */
 export function JoinPanel() {
@@ -37,7 +38,7 @@ export function JoinPanel() {
   return (
     <Panel
       level={2}
-      title="Ways to join"
+      title={t('plan.join.title')}
       icon={<Video />}
       count={ways.length}
       actions={
@@ -45,7 +46,7 @@ export function JoinPanel() {
           <IconButton
             ref={plus}
             size="sm"
-            label="Add a way to join"
+            label={t('plan.join.add')}
             icon={<Plus size={14} />}
             onPress={add}
           />
@@ -54,10 +55,10 @@ export function JoinPanel() {
     >
       {ways.length === 0 ? (
         <>
-          <p className={styles.hint}>A link, a room, a phone number or a place.</p>
+          <p className={styles.hint}>{t('plan.join.empty')}</p>
           {!readOnly && (
             <Button size="sm" className={styles.first} onPress={add}>
-              Add the first
+              {t('plan.join.addFirst')}
             </Button>
           )}
         </>
@@ -86,16 +87,16 @@ function WayLine(props: {
   const { readOnly } = usePlan();
   const { host } = useServices();
   const toasts = useToasts();
-  const name = way.label || JOIN_KINDS[way.kind];
+  const name = way.label || t(`plan.join.kind.${way.kind}`);
   const href = way.kind === 'link' ? safeHref(withScheme(way.value)) : null;
   const shown = [way.kind === 'link' ? way.value.replace(/^https?:\/\//, '') : way.value, way.details]
     .filter((part) => part !== '')
     .join(', ');
   const copy = async () => {
     if (await copyText([way.value, way.details].filter((part) => part !== '').join('\n'))) {
-      announce('Copied.');
+      announce(t('plan.join.copied'));
     } else {
-      toasts.show({ text: 'This browser does not let pages copy. Select the text instead.', tone: 'warn' });
+      toasts.show({ text: t('plan.join.copyFailed'), tone: 'warn' });
     }
   };
   return (
@@ -104,13 +105,17 @@ function WayLine(props: {
         <span className={styles.value}>{shown}</span>
       ) : (
         <Popover
-          label={`Edit ${name}`}
+          label={t('plan.join.edit', { name })}
           isOpen={props.isOpen}
           onOpenChange={props.onOpen}
           trigger={
-            <Button variant="quiet" className={styles.edit} aria-label={`${name}: ${shown || 'empty'}`}>
+            <Button
+              variant="quiet"
+              className={styles.edit}
+              aria-label={t('plan.labelled', { label: name, value: shown || t('common.add') })}
+            >
               <span className={href ? styles.link : shown === '' ? styles.missing : undefined}>
-                {shown || 'Add'}
+                {shown || t('common.add')}
               </span>
             </Button>
           }
@@ -123,7 +128,7 @@ function WayLine(props: {
           <IconButton
             size="sm"
             className={styles.tool}
-            label={`Open ${name}`}
+            label={t('plan.join.open', { name })}
             icon={<ExternalLink size={14} />}
             onPress={() => host.openExternal(href)}
           />
@@ -132,7 +137,7 @@ function WayLine(props: {
           <IconButton
             size="sm"
             className={styles.tool}
-            label={`Copy ${name}`}
+            label={t('plan.join.copy', { name })}
             icon={<Copy size={14} />}
             onPress={copy}
           />

@@ -2,6 +2,7 @@ import { ArrowDown, ArrowUp, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { editJoinWay, moveJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
 import type { JoinWay, JoinWayKind } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Select } from '../../../ui/select.tsx';
@@ -11,37 +12,7 @@ import { guessJoinKind } from '../logic/join-kind.ts';
 import { usePlan } from '../plan-context.tsx';
 import styles from './facts.module.css';
 
-export const JOIN_KINDS: Readonly<Record<JoinWayKind, string>> = {
-  link: 'Link',
-  room: 'Room system',
-  phone: 'Phone',
-  place: 'Place',
-  slides: 'Slides',
-  other: 'Other',
-};
-
-const VALUE_NAMES: Readonly<Record<JoinWayKind, string>> = {
-  link: 'Address',
-  room: 'How to dial in',
-  phone: 'Number',
-  place: 'Where',
-  slides: 'Policy',
-  other: 'Address, number or place',
-};
-
-const EXAMPLES: Readonly<Record<JoinWayKind, string>> = {
-  link: 'https://meet.example.org/48122',
-  room: 'Dial example.rm, ID 481 220 917',
-  phone: '+1 555 0142',
-  place: 'Room B2, from 08:30',
-  slides: 'Upload a day before your item.',
-  other: '',
-};
-
-const CHOICES = (['link', 'room', 'phone', 'place', 'other'] as const).map((id) => ({
-  id,
-  label: JOIN_KINDS[id],
-}));
+const KINDS: readonly JoinWayKind[] = ['link', 'room', 'phone', 'place', 'other'];
 
 /** One entry in full: kind, name, value, details, its place in the list. */
 export function JoinWayForm({ way, onDone }: { readonly way: JoinWay; readonly onDone: () => void }) {
@@ -67,8 +38,8 @@ export function JoinWayForm({ way, onDone }: { readonly way: JoinWay; readonly o
       }}
     >
       <Select
-        label="Kind"
-        items={CHOICES}
+        label={t('plan.type')}
+        items={KINDS.map((id) => ({ id, label: t(`plan.join.kind.${id}`) }))}
         value={fields.kind === 'slides' ? 'other' : fields.kind}
         onChange={(kind) => {
           setChosen(true);
@@ -76,50 +47,52 @@ export function JoinWayForm({ way, onDone }: { readonly way: JoinWay; readonly o
         }}
       />
       <TextField
-        label={VALUE_NAMES[fields.kind]}
+        label={t(`plan.join.value.${fields.kind}`)}
         value={fields.value}
         onChange={(value) => {
           const kind = (!chosen && guessJoinKind(value)) || fields.kind;
           setFields({ ...fields, kind, value });
         }}
-        placeholder={EXAMPLES[fields.kind]}
+        placeholder={fields.kind === 'other' ? '' : t(`plan.join.example.${fields.kind}`)}
         autoFocus
       />
       <TextField
-        label="Name"
+        label={t('common.name')}
         value={fields.label}
         onChange={(label) => setFields({ ...fields, label })}
-        placeholder={JOIN_KINDS[fields.kind]}
+        placeholder={t(`plan.join.kind.${fields.kind}`)}
       />
       <TextField
-        label="Details"
+        label={t('plan.join.details')}
         value={fields.details}
         onChange={(details) => setFields({ ...fields, details })}
-        placeholder="Passcode, extension, how to find it"
+        placeholder={t('plan.join.detailsExample')}
       />
       <div className={styles.formFoot}>
         <Button type="submit" variant="primary">
-          Done
+          {t('common.done')}
         </Button>
         <span className={styles.grow} />
         <IconButton
-          label="Move up"
+          label={t('common.moveUp')}
           icon={<ArrowUp />}
           isDisabled={at <= 0}
           onPress={() => moveJoinWay(doc, way.id, at - 1)}
         />
         <IconButton
-          label="Move down"
+          label={t('common.moveDown')}
           icon={<ArrowDown />}
           isDisabled={at === order.length - 1}
           onPress={() => moveJoinWay(doc, way.id, at + 1)}
         />
         <IconButton
-          label="Remove"
+          label={t('common.remove')}
           icon={<Trash2 />}
           onPress={() => {
             onDone();
-            undoable(`${way.label || JOIN_KINDS[way.kind]} removed`, () => removeJoinWay(doc, way.id));
+            undoable(t('plan.removed', { name: way.label || t(`plan.join.kind.${way.kind}`) }), () =>
+              removeJoinWay(doc, way.id),
+            );
           }}
         />
       </div>

@@ -2,6 +2,8 @@ import { useState } from 'react';
 import { addNextMeeting, editNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { spanOf } from '../../../session/series/neighbours.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -19,7 +21,7 @@ export function NextMeetingDialog(props: {
   const { entry, onClose } = props;
   return (
     <Dialog
-      title={entry ? 'Announced meeting' : 'Announce a meeting'}
+      title={entry ? t('plan.announce.edit') : t('plan.announce.title')}
       size="sm"
       isOpen
       onOpenChange={(isOpen) => !isOpen && onClose()}
@@ -29,7 +31,18 @@ export function NextMeetingDialog(props: {
   );
 }
 
-const MODES = ['virtual', 'in person', 'hybrid'];
+// i18n-ignore: the stored values are the same in every language
+const MODES = new Map<string, MessageKey>([
+  ['virtual', 'plan.announce.virtual'],
+  ['in person', 'plan.announce.inPerson'],
+  ['hybrid', 'plan.announce.hybrid'],
+]);
+
+/** An imported meeting can have any text as its mode. */
+export function modeLabel(mode: string): string {
+  const key = MODES.get(mode);
+  return key ? t(key) : mode;
+}
 
 function NextMeetingForm({
   entry,
@@ -47,7 +60,7 @@ function NextMeetingForm({
   });
   const [fields, setFields] = useState(opened);
   const set = (patch: Partial<typeof fields>) => setFields({ ...fields, ...patch });
-  const modes = [...MODES, ...(fields.mode === '' || MODES.includes(fields.mode) ? [] : [fields.mode])];
+  const modes = [...MODES.keys(), ...(fields.mode === '' || MODES.has(fields.mode) ? [] : [fields.mode])];
   const isEmpty = Object.values(fields).every((field) => field.trim() === '');
   return (
     <form
@@ -61,32 +74,29 @@ function NextMeetingForm({
       }}
     >
       <TextField
-        label="Dates"
+        label={t('plan.dates.label')}
         value={fields.dates}
         onChange={(dates) => set({ dates })}
         autoFocus
-        placeholder="12–14 May 2026"
+        placeholder={t('plan.announce.datesExample')}
         description={spanWords(fields.dates)}
       />
-      <TextField label="Title" value={fields.title} onChange={(title) => set({ title })} />
+      <TextField label={t('common.title')} value={fields.title} onChange={(title) => set({ title })} />
       <Select
-        label="How"
-        items={[
-          { id: '', label: 'Not said' },
-          ...modes.map((id) => ({ id, label: `${id.slice(0, 1).toUpperCase()}${id.slice(1)}` })),
-        ]}
+        label={t('plan.announce.format')}
+        items={[{ id: '', label: t('plan.notSet') }, ...modes.map((id) => ({ id, label: modeLabel(id) }))]}
         value={fields.mode}
         onChange={(mode) => set({ mode })}
       />
       <TextField
-        label="Note"
+        label={t('plan.note')}
         value={fields.note}
         onChange={(note) => set({ note })}
-        placeholder="Where, who hosts"
+        placeholder={t('plan.announce.noteExample')}
       />
       <div className={styles.foot}>
         <Button type="submit" variant="primary" isDisabled={isEmpty}>
-          {entry ? 'Change' : 'Announce'}
+          {entry ? t('common.save') : t('plan.announce.submit')}
         </Button>
       </div>
     </form>
@@ -95,8 +105,7 @@ function NextMeetingForm({
 
 function spanWords(dates: string): string {
   const span = spanOf(dates);
-  if (!span)
-    return dates.trim() === '' ? 'As you would write them' : 'Kept as written; no date with a year in it yet';
+  if (!span) return dates.trim() === '' ? t('plan.announce.datesHint') : t('plan.announce.datesAsText');
   if (span.first === span.last) return formatDate(span.first, 'weekday');
-  return `${formatDate(span.first, 'weekday')} to ${formatDate(span.last, 'weekday')}`;
+  return t('plan.range', { from: formatDate(span.first, 'weekday'), to: formatDate(span.last, 'weekday') });
 }

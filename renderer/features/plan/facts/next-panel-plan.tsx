@@ -9,6 +9,7 @@ import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { spreadDays } from '../../../../shared/domain/plan/shift-dates.ts';
 import { findLeftOver } from '../../../../shared/domain/series/carry-over.ts';
 import type { AgendaTaken } from '../../../../shared/domain/series/plan-again.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import type { SeriesMeeting } from '../../../session/series/neighbours.ts';
 import { defaultChoices, MAX_DAYS } from '../../../session/series/next-defaults.ts';
@@ -22,7 +23,7 @@ import { Switch } from '../../../ui/switch.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
 import { asCalendarDate } from '../logic/calendar-date.ts';
 import { usePlan } from '../plan-context.tsx';
-import { actionsWords, topicsWords } from './left-over-words.ts';
+import { topicsWords } from './left-over-words.ts';
 import styles from './next-panel.module.css';
 import { usePlanNext } from './use-plan-next.ts';
 import { useTakenLater } from './use-taken-later.ts';
@@ -37,7 +38,7 @@ export interface PlanNextProps {
 export function PlanNextDialog(props: PlanNextProps) {
   return (
     <Dialog
-      title="Plan the next meeting"
+      title={t('plan.next.dialog')}
       size="sm"
       isOpen
       onOpenChange={(isOpen) => !isOpen && props.onClose()}
@@ -47,22 +48,8 @@ export function PlanNextDialog(props: PlanNextProps) {
   );
 }
 
-const AGENDAS: readonly { readonly id: AgendaTaken; readonly label: string }[] = [
-  { id: 'all', label: 'Same items' },
-  { id: 'frame', label: 'Frame' },
-  { id: 'none', label: 'Empty' },
-];
-
-const AGENDA_WORDS: Readonly<Record<AgendaTaken, string>> = {
-  all: 'Every item that was not cancelled, with its length and presenters.',
-  frame: 'Only moderators, breaks, rounds and the close, at their times.',
-  none: 'No items.',
-};
-
-const LENGTHS = Array.from({ length: MAX_DAYS }, (_, i) => ({
-  id: String(i + 1),
-  label: i === 0 ? 'One day' : `${i + 1} days`,
-}));
+const AGENDAS: readonly AgendaTaken[] = ['all', 'frame', 'none'];
+const LENGTHS = Array.from({ length: MAX_DAYS }, (_, i) => i + 1);
 
 function PlanNextForm({ entry, meetings, onClose }: PlanNextProps) {
   const { ownZone, doc, read } = usePlan();
@@ -101,58 +88,72 @@ function PlanNextForm({ entry, meetings, onClose }: PlanNextProps) {
         void plan({ entry, title, series, dates: days, agenda, proposals, actions, topics }, taken);
       }}
     >
-      <TextField label="Title" value={title} onChange={setTitle} />
+      <TextField label={t('common.title')} value={title} onChange={setTitle} />
       <div className={styles.row}>
         <TextField
-          label={count === '1' ? 'Date' : 'First day'}
+          label={count === '1' ? t('common.date') : t('plan.dates.firstDay')}
           type="date"
           value={text}
           onChange={setText}
           autoFocus
         />
         {Math.max(dates.length, suggested.dates.length) > 1 && (
-          <Select label="Length" items={LENGTHS} value={count} onChange={setCount} />
+          <Select
+            label={t('plan.dates.length')}
+            items={LENGTHS.map((n) => ({ id: String(n), label: t('plan.dates.dayCount', { count: n }) }))}
+            value={count}
+            onChange={setCount}
+          />
         )}
       </div>
       <p className={styles.hint} aria-live="polite">
         {first && last
           ? first === last
             ? formatDate(first, 'weekday')
-            : `${formatDate(first, 'weekday')} to ${formatDate(last, 'weekday')}`
-          : 'Not a date yet'}
+            : t('plan.range', { from: formatDate(first, 'weekday'), to: formatDate(last, 'weekday') })
+          : t('plan.dates.invalid')}
       </p>
       <div className={styles.agenda}>
-        <span className={styles.label}>Agenda</span>
-        <Segmented label="Agenda" options={AGENDAS} value={agenda} onChange={setAgenda} />
-        <span className={styles.hint}>{AGENDA_WORDS[agenda]}</span>
+        <span className={styles.label}>{t('common.agenda')}</span>
+        <Segmented
+          label={t('common.agenda')}
+          options={AGENDAS.map((id) => ({ id, label: t(`plan.next.agenda.${id}`) }))}
+          value={agenda}
+          onChange={setAgenda}
+        />
+        <span className={styles.hint}>{t(`plan.next.agendaHint.${agenda}`)}</span>
       </div>
       {left && left.actions.length > 0 && (
-        <Switch label={actionsWords(left.actions.length)} checked={actions} onChange={setActions} />
+        <Switch
+          label={t('plan.carry.actions', { count: left.actions.length })}
+          checked={actions}
+          onChange={setActions}
+        />
       )}
       {topicsLeft !== '' && <Switch label={topicsLeft} checked={topics} onChange={setTopics} />}
       {open > 0 && (
         <Switch
-          label={open === 1 ? 'The open proposal too' : `The ${open} open proposals too`}
+          label={t('plan.carry.proposals', { count: open })}
           checked={proposals}
           onChange={setProposals}
         />
       )}
       {meta.series === '' && (
         <TextField
-          label="Series"
+          label={t('common.series')}
           value={series}
           onChange={setSeries}
-          description="Links this meeting and the next."
+          description={t('plan.next.seriesHint')}
         />
       )}
       {problem !== '' && (
         <Strip boxed tone="warn" role="status">
-          <strong>No meeting was made.</strong> {problem}
+          <strong>{t('plan.next.failed')}</strong> {problem}
         </Strip>
       )}
       <div className={styles.foot}>
         <Button type="submit" variant="primary" isDisabled={busy || days.length === 0 || !taken}>
-          Plan it
+          {t('plan.next.create')}
         </Button>
       </div>
     </form>

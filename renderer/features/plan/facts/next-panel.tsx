@@ -8,6 +8,7 @@ import { removeNextMeeting } from '../../../../shared/doc/commands/next-meetings
 import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { isDerivedId } from '../../../../shared/domain/series/next-id.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
 import {
   datesWords,
@@ -22,7 +23,7 @@ import { MenuButton } from '../../../ui/menu.tsx';
 import { Panel } from '../../../ui/panel.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from './next-panel.module.css';
-import { NextMeetingDialog } from './next-panel-form.tsx';
+import { modeLabel, NextMeetingDialog } from './next-panel-form.tsx';
 import { PlanNextDialog } from './next-panel-plan.tsx';
 
 type Asked =
@@ -46,7 +47,7 @@ export function NextPanel() {
   return (
     <Panel
       level={2}
-      title="Next meetings"
+      title={t('plan.next.title')}
       icon={<Repeat />}
       className={styles.panel}
       actions={
@@ -58,7 +59,7 @@ export function NextPanel() {
               icon={<Plus size={14} />}
               onPress={() => setAsked({ kind: 'edit', entry: null })}
             >
-              Announce…
+              {t('plan.announce.open')}
             </Button>
             {firstDay !== null && (
               <Button
@@ -67,7 +68,7 @@ export function NextPanel() {
                 icon={<CalendarPlus size={14} />}
                 onPress={() => setAsked({ kind: 'plan', entry: plannedElsewhere?.announced ?? null })}
               >
-                Plan the next one…
+                {t('plan.next.open')}
               </Button>
             )}
           </>
@@ -77,7 +78,7 @@ export function NextPanel() {
       <ul className={styles.list}>
         {before && (
           <li className={styles.entry}>
-            <span className={styles.quiet}>Before</span> <MeetingLink meeting={before} />
+            <span className={styles.quiet}>{t('plan.next.previous')}</span> <MeetingLink meeting={before} />
           </li>
         )}
         {next.map((entry) => (
@@ -88,7 +89,7 @@ export function NextPanel() {
             onPlan={() => setAsked({ kind: 'plan', entry: entry.announced })}
           />
         ))}
-        {!before && next.length === 0 && <li className={styles.quiet}>None announced</li>}
+        {!before && next.length === 0 && <li className={styles.quiet}>{t('plan.next.none')}</li>}
       </ul>
       {asked?.kind === 'edit' && <NextMeetingDialog entry={asked.entry} onClose={close} />}
       {asked?.kind === 'plan' && <PlanNextDialog entry={asked.entry} meetings={meetings} onClose={close} />}
@@ -111,44 +112,45 @@ function Entry(props: {
     planned?.firstDay && planned.lastDay
       ? formatDateRange(planned.firstDay, planned.lastDay)
       : datesWords(announced.dates);
-  const name = announced.title || dates || 'Next meeting';
+  const name = announced.title || dates || t('plan.next.untitled');
   const { title, mode, note } = announced;
   // Pages often call a meeting by how it is held.
   const isSaid = title.toLowerCase().includes(mode.toLowerCase());
-  const words = [title, isSaid ? '' : mode, note].filter((word) => word !== '').join(', ');
+  const words = [title, isSaid ? '' : modeLabel(mode), note].filter((word) => word !== '').join(', ');
   return (
     <li className={styles.entry}>
-      <b>{dates || 'No date yet'}</b>
+      <b>{dates || t('plan.dates.none')}</b>
       {words !== '' && <span className={styles.words}>{words}</span>}
       {planned ? (
         <Link
           href={pathOf(planned)}
           className={styles.link}
-          aria-label={`Planned: ${planned.title || 'Untitled meeting'}`}
+          aria-label={t('plan.next.plannedNamed', { title: planned.title || t('common.untitledMeeting') })}
         >
-          Planned
+          {t('plan.next.planned')}
         </Link>
       ) : (
         !readOnly && (
-          <Button size="sm" aria-label={`Plan it: ${name}`} onPress={props.onPlan}>
-            Plan it…
+          <Button size="sm" aria-label={t('plan.next.planNamed', { name })} onPress={props.onPlan}>
+            {t('plan.next.plan')}
           </Button>
         )
       )}
       {!readOnly && (
         <MenuButton
-          label={`Actions for ${name}`}
+          label={t('plan.actionsFor', { name })}
           icon={<Ellipsis />}
           size="sm"
           items={[
-            { id: 'edit', label: 'Edit…', icon: <Pencil />, onAction: props.onEdit },
+            { id: 'edit', label: t('plan.edit'), icon: <Pencil />, onAction: props.onEdit },
             {
               id: 'remove',
-              label: 'Remove',
+              label: t('common.remove'),
               icon: <Trash2 />,
               danger: true,
               separated: true,
-              onAction: () => undoable(`${name} removed`, () => removeNextMeeting(doc, announced.id)),
+              onAction: () =>
+                undoable(t('plan.removed', { name }), () => removeNextMeeting(doc, announced.id)),
             },
           ]}
         />
@@ -161,7 +163,7 @@ function MeetingLink({ meeting }: { readonly meeting: SeriesMeeting }) {
   const { firstDay, lastDay, title } = meeting;
   return (
     <Link href={pathOf(meeting)} className={styles.link}>
-      {firstDay && lastDay ? formatDateRange(firstDay, lastDay) : title || 'Untitled meeting'}
+      {firstDay && lastDay ? formatDateRange(firstDay, lastDay) : title || t('common.untitledMeeting')}
     </Link>
   );
 }

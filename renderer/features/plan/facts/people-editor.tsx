@@ -4,6 +4,7 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { attendedWords } from '../../../../shared/domain/attendance/attendance-days.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { clockAt } from '../../../session/people/people-words.ts';
 import { useAttendedDays } from '../../../session/people/use-attended-days.ts';
@@ -26,10 +27,15 @@ export function PeopleEditor(props: { readonly isOpen: boolean; readonly onClose
   const days = useAttendedDays(zone);
   const attended = (person: Person) => attendedWords(person, days, (at) => clockAt(at, zone));
   return (
-    <Dialog title="People" size="lg" isOpen={props.isOpen} onOpenChange={(open) => !open && props.onClose()}>
+    <Dialog
+      title={t('common.people')}
+      size="lg"
+      isOpen={props.isOpen}
+      onOpenChange={(open) => !open && props.onClose()}
+    >
       {!readOnly && <AddPeople />}
       {list.length === 0 ? (
-        <Empty title="Nobody yet" text="Attendees, guests of an item, and those who sent apologies." />
+        <Empty title={t('plan.people.empty')} text={t('plan.people.emptyHint')} />
       ) : (
         <ul className={styles.list}>
           {list.map((person) => (
@@ -52,7 +58,7 @@ function AddPeople() {
     doc.transact(() => {
       for (const person of fresh) addPerson(doc, newId, { ...person, kind: 'attendee' });
     }, LOCAL);
-    announce(`${fresh.length} added.`);
+    announce(t('plan.people.added', { count: fresh.length }));
     setText('');
   };
   return (
@@ -64,13 +70,13 @@ function AddPeople() {
       }}
     >
       <TextField
-        label="Add people"
+        label={t('plan.people.add')}
         autoFocus
         multiline
         rows={2}
         value={text}
         onChange={setText}
-        placeholder="Type names, or paste a column: Rüya Aydın, Archive <ruya@example.org>"
+        placeholder={t('plan.people.example')}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
           event.preventDefault();
@@ -84,9 +90,9 @@ function AddPeople() {
               {[person.name, person.organisation, person.email].filter((part) => part !== '').join(', ')}
             </Chip>
           ))}
-          {known > 0 && <Chip>{known} already there</Chip>}
+          {known > 0 && <Chip>{t('plan.people.known', { count: known })}</Chip>}
           <Button type="submit" size="sm" variant="primary" isDisabled={fresh.length === 0}>
-            Add {fresh.length}
+            {t('plan.people.addCount', { count: fresh.length })}
           </Button>
         </div>
       )}

@@ -4,6 +4,7 @@ import type { SatDay } from '../../../../shared/domain/attendance/attendance-day
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { shortName } from '../../../../shared/domain/people/person-search.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useAttendedDays } from '../../../session/people/use-attended-days.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
@@ -31,13 +32,13 @@ export function PeoplePanel() {
   return (
     <Panel
       level={2}
-      title="People"
+      title={t('common.people')}
       icon={<Users />}
       count={list.length}
       actions={
         <IconButton
           size="sm"
-          label={readOnly ? 'Show people' : 'Edit people'}
+          label={readOnly ? t('plan.people.show') : t('plan.people.edit')}
           icon={<Pencil size={14} />}
           onPress={() => setOpen(true)}
         />
@@ -45,10 +46,10 @@ export function PeoplePanel() {
     >
       {list.length === 0 ? (
         <>
-          <p className={styles.hint}>Nobody on the list yet. A pasted column of names will do.</p>
+          <p className={styles.hint}>{t('plan.people.panelHint')}</p>
           {!readOnly && (
             <Button size="sm" className={styles.first} onPress={() => setOpen(true)}>
-              Add people
+              {t('plan.people.add')}
             </Button>
           )}
         </>
@@ -58,12 +59,14 @@ export function PeoplePanel() {
             {coming.slice(0, MOST_AVATARS).map((person) => (
               <Avatar key={person.id} name={person.name} size="sm" labelled />
             ))}
-            <span className={styles.hint}>{presentWords(days) || `${coming.length} coming`}</span>
+            <span className={styles.hint}>
+              {presentWords(days) || t('plan.people.attending', { count: coming.length })}
+            </span>
           </div>
           <ul className={styles.small}>
             {apologies.slice(0, MOST_LINES).map((person) => (
               <li key={person.id} className={styles.fact}>
-                <Chip>Apologies</Chip>
+                <Chip>{t('plan.person.apologies')}</Chip>
                 <span className={styles.value}>
                   {[shortName(person.name), person.apology].filter(Boolean).join(', ')}
                 </span>
@@ -73,7 +76,7 @@ export function PeoplePanel() {
               <GuestLine key={person.id} person={person} />
             ))}
           </ul>
-          {more > 0 && <p className={styles.hint}>and {more} more</p>}
+          {more > 0 && <p className={styles.hint}>{t('plan.people.more', { count: more })}</p>}
         </>
       )}
       <PeopleEditor isOpen={isOpen} onClose={() => setOpen(false)} />
@@ -88,7 +91,9 @@ function presentWords(days: readonly SatDay[]): string {
     return days.length === 1 ? `${there}` : `${formatDate(date, 'day')} ${there}`;
   });
   if (counts.length === 0) return '';
-  return days.length === 1 ? `${counts[0]} present` : `Present: ${counts.join(', ')}`;
+  return days.length === 1
+    ? t('plan.people.present', { count: Number(counts[0]) })
+    : t('plan.people.presentByDay', { counts: counts.join(', ') });
 }
 
 function GuestLine({ person }: { readonly person: Person }) {
@@ -96,11 +101,11 @@ function GuestLine({ person }: { readonly person: Person }) {
     meeting.days
       .flatMap((day) => day.blocks.flatMap((block) => block.items))
       .filter(({ id }) => person.guestOf.includes(id))
-      .map(({ title }) => `“${title}”`),
+      .map(({ title }) => t('plan.quoted', { title })),
   );
   return (
     <li className={styles.fact}>
-      <Chip>Guest</Chip>
+      <Chip>{t('plan.person.kind.guest')}</Chip>
       <span className={styles.value}>{[shortName(person.name), ...titles].join(', ')}</span>
     </li>
   );

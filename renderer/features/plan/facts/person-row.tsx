@@ -3,6 +3,7 @@ import { memo, useId, useState } from 'react';
 import { editPerson, removePerson, setGuestOf } from '../../../../shared/doc/commands/people.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Person, PersonKind } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Avatar } from '../../../ui/avatar.tsx';
@@ -15,12 +16,7 @@ import { usePlan } from '../plan-context.tsx';
 import styles from './people.module.css';
 import { ZonePicker } from './zone-picker.tsx';
 
-const KINDS: readonly { readonly id: PersonKind; readonly label: string }[] = [
-  { id: 'attendee', label: 'Attendee' },
-  { id: 'guest', label: 'Guest' },
-  { id: 'absent', label: 'Absent' },
-  { id: 'named', label: 'Mentioned' },
-];
+const KINDS: readonly PersonKind[] = ['attendee', 'guest', 'absent', 'named'];
 
 /** One person: name and kind in sight, the rest unfolded. */
 export const PersonRow = memo(function PersonRow(props: {
@@ -41,7 +37,11 @@ export const PersonRow = memo(function PersonRow(props: {
       <div className={styles.line}>
         <IconButton
           size="sm"
-          label={isOpen ? `Less about ${person.name}` : `More about ${person.name}`}
+          label={
+            isOpen
+              ? t('plan.person.collapse', { name: person.name })
+              : t('plan.person.expand', { name: person.name })
+          }
           hideTooltip
           icon={isOpen ? <ChevronDown size={14} /> : <ChevronRight size={14} />}
           aria-expanded={isOpen}
@@ -51,7 +51,7 @@ export const PersonRow = memo(function PersonRow(props: {
         <Avatar name={person.name} size="sm" />
         <span className={styles.who}>
           <InlineText
-            label="Name"
+            label={t('common.name')}
             value={person.name}
             onCommit={(name) => name !== '' && editPerson(doc, person.id, { name })}
             readOnly={readOnly}
@@ -59,15 +59,15 @@ export const PersonRow = memo(function PersonRow(props: {
           {about !== '' && <span className={styles.about}>{about}</span>}
           {person.apology !== null && (
             <span className={styles.about}>
-              <Chip>Apologies</Chip> {person.apology}
+              <Chip>{t('plan.person.apologies')}</Chip> {person.apology}
             </span>
           )}
         </span>
         <Select
-          label={`Kind of ${person.name}`}
+          label={t('plan.person.attendance', { name: person.name })}
           hideLabel
           size="sm"
-          items={KINDS}
+          items={KINDS.map((id) => ({ id, label: t(`plan.person.kind.${id}`) }))}
           value={person.kind}
           isDisabled={readOnly}
           onChange={(kind) => {
@@ -80,43 +80,60 @@ export const PersonRow = memo(function PersonRow(props: {
         {!readOnly && (
           <IconButton
             size="sm"
-            label={`Remove ${person.name}`}
+            label={t('common.removeNamed', { name: person.name })}
             icon={<Trash2 size={14} />}
-            onPress={() => undoable(`${person.name} removed`, () => removePerson(doc, person.id))}
+            onPress={() =>
+              undoable(t('plan.removed', { name: person.name }), () => removePerson(doc, person.id))
+            }
           />
         )}
       </div>
       {isOpen && (
         <div id={detailsId} className={styles.details}>
-          <Detail person={person} field="role" label="Role" placeholder="Note-taker, lead" />
-          <Detail person={person} field="organisation" label="Organisation" placeholder="None" />
-          <Detail person={person} field="email" label="Email" placeholder="None" />
+          <Detail
+            person={person}
+            field="role"
+            label={t('plan.person.role')}
+            placeholder={t('plan.person.roleExample')}
+          />
+          <Detail
+            person={person}
+            field="organisation"
+            label={t('plan.person.organisation')}
+            placeholder={t('plan.person.none')}
+          />
+          <Detail
+            person={person}
+            field="email"
+            label={t('plan.person.email')}
+            placeholder={t('plan.person.none')}
+          />
           <Detail
             person={person}
             field="remark"
-            label="Remark"
-            placeholder="Part-time, by phone, from 12:00"
+            label={t('plan.note')}
+            placeholder={t('plan.person.noteExample')}
           />
           <div className={styles.detail}>
-            <span className={styles.label}>Apologies</span>
+            <span className={styles.label}>{t('plan.person.apologies')}</span>
             <InlineText
-              label="Reason of the apologies"
+              label={t('plan.person.absenceReason')}
               value={person.apology ?? ''}
               onCommit={(reason) =>
                 editPerson(doc, person.id, {
                   apology: reason === '' && person.kind !== 'absent' ? null : reason,
                 })
               }
-              placeholder={person.apology === '' ? 'No reason given' : 'None'}
+              placeholder={person.apology === '' ? t('plan.person.noReason') : t('plan.person.none')}
               readOnly={readOnly}
             />
           </div>
           <div className={styles.detail}>
-            <span className={styles.label}>Zone</span>
+            <span className={styles.label}>{t('plan.zone.label')}</span>
             <ZonePicker
-              label={`Time zone of ${person.name}`}
-              none="Not known"
-              description="The plan then warns of items in their night, and calls are in their own time."
+              label={t('plan.person.zone', { name: person.name })}
+              none={t('plan.zone.none')}
+              description={t('plan.person.zoneHint')}
               zone={person.timeZone}
               at={now()}
               onZone={(timeZone) => editPerson(doc, person.id, { timeZone })}
@@ -168,7 +185,7 @@ function GuestOf({ person }: { readonly person: Person }) {
   };
   return (
     <div className={styles.detail}>
-      <span className={styles.label}>Guest of</span>
+      <span className={styles.label}>{t('plan.person.guestFor')}</span>
       <span className={styles.guestOf}>
         {chosen.map(({ id, title }) => (
           <Chip key={id}>
@@ -177,7 +194,7 @@ function GuestOf({ person }: { readonly person: Person }) {
               <button
                 type="button"
                 className={styles.drop}
-                aria-label={`Not a guest of ${title}`}
+                aria-label={t('plan.person.removeGuest', { title })}
                 onClick={() =>
                   setGuestOf(
                     doc,
@@ -194,12 +211,12 @@ function GuestOf({ person }: { readonly person: Person }) {
         {!readOnly && (
           <ComboBox
             key={round}
-            label={`Item ${person.name} is a guest of`}
+            label={t('plan.person.addGuest', { name: person.name })}
             hideLabel
-            items={others.map(({ id, title }) => ({ id, label: title || 'Untitled item' }))}
+            items={others.map(({ id, title }) => ({ id, label: title || t('common.untitledItem') }))}
             value={null}
             onChange={add}
-            placeholder="Add an item"
+            placeholder={t('plan.entry.addItem')}
           />
         )}
       </span>

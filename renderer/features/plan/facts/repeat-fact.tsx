@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { skipOccurrence } from '../../../../shared/doc/commands/recurrence.ts';
-import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { dateLocale, formatDate } from '../../../../shared/domain/calendar/display.ts';
 import {
   advance,
   describeRecurrence,
@@ -12,6 +12,7 @@ import {
   type Recurrence,
 } from '../../../../shared/domain/series/recurrence.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { t, translate } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { newSeriesName } from '../../../session/series/next-defaults.ts';
 import { useMeetings } from '../../../session/use-meetings.ts';
@@ -23,23 +24,25 @@ import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
 import styles from './facts.module.css';
 
-const NEVER = 'Does not repeat';
-
 export function RepeatFact({ date }: { readonly date: CalendarDate }): ReactNode {
   const { readOnly } = usePlan();
   const meta = useMeeting((meeting) => meeting.meta);
   if (meta.template) return null;
   const rule = parseRecurrence(meta.repeat);
-  const text = rule ? describeRecurrence(rule) : NEVER;
+  const text = rule ? translate(describeRecurrence(rule, dateLocale())) : t('plan.repeat.never');
   return (
-    <Fact name="Repeat">
+    <Fact name={t('plan.repeat.label')}>
       {readOnly ? (
         <span className={styles.value}>{text}</span>
       ) : (
         <Popover
-          label="Repeat"
+          label={t('plan.repeat.label')}
           trigger={
-            <Button variant="quiet" className={styles.edit} aria-label={`Repeat: ${text}`}>
+            <Button
+              variant="quiet"
+              className={styles.edit}
+              aria-label={t('plan.labelled', { label: t('plan.repeat.label'), value: text })}
+            >
               {text}
             </Button>
           }
@@ -62,8 +65,10 @@ function RepeatForm(props: {
   const hasStarted = useMeeting(({ run }) => run.length > 0);
   const weekly: Recurrence = { anchor: date, kind: 'weekly', n: 1 };
   const rules = [weekly, { ...weekly, n: 2 }, ...monthlyRules(date), current ?? weekly];
-  const labels = new Map(rules.map((each) => [formatRecurrence(each), describeRecurrence(each)]));
-  labels.set('custom', 'Every few weeks…').set('never', NEVER);
+  const labels = new Map(
+    rules.map((each) => [formatRecurrence(each), translate(describeRecurrence(each, dateLocale()))]),
+  );
+  labels.set('custom', t('plan.repeat.custom')).set('never', t('plan.repeat.never'));
   const [choice, setChoice] = useState(formatRecurrence(current ?? weekly));
   const [weeks, setWeeks] = useState('3');
   const rule = parseRecurrence(
@@ -80,7 +85,7 @@ function RepeatForm(props: {
     onDone();
   };
   const skip = (): void => {
-    undoable(`Skipped ${formatDate(date, 'short')}`, () => skipOccurrence(doc));
+    undoable(t('plan.repeat.skipped', { date: formatDate(date, 'short') }), () => skipOccurrence(doc));
     onDone();
   };
   return (
@@ -92,28 +97,29 @@ function RepeatForm(props: {
       }}
     >
       <Select
-        label="How often"
+        label={t('plan.repeat.frequency')}
         items={[...labels].map(([id, label]) => ({ id, label }))}
         value={choice}
         onChange={setChoice}
       />
       {choice === 'custom' && (
         <TextField
-          label="Weeks between meetings"
+          label={t('plan.repeat.weeks')}
           inputMode="numeric"
           value={weeks}
           onChange={setWeeks}
-          error={isValid ? '' : `Enter a number from 1 to ${MAX_WEEKS}.`}
+          error={isValid ? '' : t('plan.repeat.weeksInvalid', { max: MAX_WEEKS })}
         />
       )}
       <p aria-live="polite">
-        {rule &&
-          `Next: ${formatDate(advance(rule, date).anchor, 'weekday')}. It is created when this meeting is over.`}
+        {rule && t('plan.repeat.next', { date: formatDate(advance(rule, date).anchor, 'weekday') })}
       </p>
       <Button type="submit" variant="primary" isDisabled={!isValid}>
-        Save
+        {t('common.save')}
       </Button>
-      {current && !hasStarted && <Button onPress={skip}>Skip {formatDate(date, 'short')}</Button>}
+      {current && !hasStarted && (
+        <Button onPress={skip}>{t('plan.repeat.skip', { date: formatDate(date, 'short') })}</Button>
+      )}
     </form>
   );
 }

@@ -1,6 +1,7 @@
 import { FileText, Paperclip } from 'lucide-react';
 import { addJoinWay, editJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
 import { isImportSource } from '../../../../shared/domain/files/import-source.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useFileDesk } from '../../../session/file-desk.tsx';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -29,23 +30,26 @@ export function SlidesPanel() {
     else editJoinWay(doc, policy.id, { value });
   };
   return (
-    <Panel level={2} title="Slides" icon={<FileText />} count={count === 0 ? undefined : count}>
+    <Panel
+      level={2}
+      title={t('plan.join.kind.slides')}
+      icon={<FileText />}
+      count={count === 0 ? undefined : count}
+    >
       <p>
         <InlineText
-          label="Policy on slides"
+          label={t('plan.slides.instructions')}
           value={[policy?.value, policy?.details].filter(Boolean).join(' ')}
           onCommit={setPolicy}
-          placeholder="When and where to hand in slides"
+          placeholder={t('plan.slides.hint')}
           multiline
           readOnly={readOnly}
         />
       </p>
       {present > 0 && (
         <div className={styles.meterLine}>
-          <Meter label="Items with files" value={present} max={due} className={styles.meter} />
-          <span>
-            {present} of {due} in
-          </span>
+          <Meter label={t('plan.slides.withFiles')} value={present} max={due} className={styles.meter} />
+          <span>{t('plan.slides.received', { count: present, total: due })}</span>
         </div>
       )}
       <Button
@@ -55,7 +59,7 @@ export function SlidesPanel() {
         icon={<Paperclip size={14} />}
         onPress={showAll}
       >
-        {count === 0 ? 'Files' : `${count} ${count === 1 ? 'file' : 'files'}`}
+        {count === 0 ? t('common.files') : t('plan.slides.files', { count })}
       </Button>
     </Panel>
   );

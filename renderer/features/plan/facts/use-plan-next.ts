@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useLocation } from 'wouter';
 import { readRecord } from '../../../../shared/doc/record.ts';
+import { errorText } from '../../../../shared/i18n/translate.ts';
 import { editOpen } from '../../../session/edit-stored.ts';
 import { useOpenMeeting } from '../../../session/meeting-context.tsx';
 import type { NextChoices } from '../../../session/series/next-defaults.ts';
@@ -28,7 +29,7 @@ export function usePlanNext(onDone: () => void) {
       navigate(`/m/${id}/plan`);
     } catch (error) {
       setBusy(false);
-      setProblem(error instanceof Error ? error.message : String(error));
+      setProblem(errorText(error));
     }
   };
   return { plan, busy, problem };

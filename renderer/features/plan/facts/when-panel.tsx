@@ -15,6 +15,7 @@ import {
   zoneLabel,
 } from '../../../../shared/domain/calendar/zones.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -29,10 +30,11 @@ import { differenceWords } from '../logic/slot-words.ts';
 import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
 import styles from './facts.module.css';
+import { LanguageFact } from './language-fact.tsx';
 import { RepeatFact } from './repeat-fact.tsx';
 import { ZonePicker } from './zone-picker.tsx';
 
-/** Dates, the zone the times are in, the difference to the reader's, and the series. */
+/** Dates, the zone the times are in, the difference to the reader's, the series and the language. */
 export function WhenPanel() {
   const { doc, readOnly, ownZone } = usePlan();
   const { now } = useServices();
@@ -41,19 +43,28 @@ export function WhenPanel() {
   const ahead = useMeeting(({ days }) => (zone === null ? '' : aheadWords(days, zone, ownZone)));
   const series = useMeeting((meeting) => meeting.meta.series);
   const at = first && zone ? instantOf(first, 12 * 60, zone) : now();
+  const label = t(first === last ? 'common.date' : 'plan.dates.label');
   const range =
-    first && last ? (first === last ? formatDate(first, 'weekday') : spell(first, last)) : 'No day yet';
+    first && last
+      ? first === last
+        ? formatDate(first, 'weekday')
+        : spell(first, last)
+      : t('plan.dates.none');
   return (
-    <Panel level={2} title="When and where" icon={<CalendarDays />}>
+    <Panel level={2} title={t('plan.details')} icon={<CalendarDays />}>
       <ul className={styles.list}>
-        <Fact name="Dates">
+        <Fact name={label}>
           {readOnly || !first ? (
             <span className={styles.value}>{range}</span>
           ) : (
             <Popover
-              label="Dates"
+              label={label}
               trigger={
-                <Button variant="quiet" className={styles.edit} aria-label={`Dates: ${range}`}>
+                <Button
+                  variant="quiet"
+                  className={styles.edit}
+                  aria-label={t('plan.labelled', { label, value: range })}
+                >
                   {range}
                 </Button>
               }
@@ -63,30 +74,33 @@ export function WhenPanel() {
           )}
         </Fact>
         {first && <RepeatFact date={first} />}
-        <Fact name="Zone">
+        <Fact name={t('plan.zone.label')}>
           <ZonePicker
-            label="Time zone of the meeting"
-            none="No zone yet"
-            description="The times on the agenda are times of day there. They stay as they are when the zone changes."
+            label={t('plan.zone.meeting')}
+            none={t('plan.zone.none')}
+            description={t('plan.zone.hint')}
             zone={zone}
             at={at}
             onZone={(timeZone) => editMeta(doc, { timeZone })}
             readOnly={readOnly}
           />
         </Fact>
-        <Fact name="Yours">
-          <span className={styles.value}>{ownWords(zone, ownZone)}</span>
-        </Fact>
-        <Fact name="Series">
+        {zone !== ownZone && (
+          <Fact name={t('plan.zone.yours')}>
+            <span className={styles.value}>{ownWords(zone, ownZone)}</span>
+          </Fact>
+        )}
+        <Fact name={t('common.series')}>
           <InlineText
-            label="Series"
+            label={t('common.series')}
             value={series}
             onCommit={(text) => editMeta(doc, { series: text })}
-            placeholder="A single meeting"
+            placeholder={t('plan.noSeries')}
             readOnly={readOnly}
             className={styles.value}
           />
         </Fact>
+        <LanguageFact />
       </ul>
     </Panel>
   );
@@ -118,27 +132,24 @@ function DatesForm({ onDone }: { readonly onDone: () => void }) {
       className={styles.form}
       onSubmit={(event) => {
         event.preventDefault();
+        if (!date) return;
         doc.transact(() => {
           for (const day of days) editDay(doc, day.id, { date: addDays(day.date, shift) });
         }, LOCAL);
-        announce(`Moved by ${shift} days.`);
+        announce(t('plan.move.toDate', { date: formatDate(date, 'weekday') }));
         onDone();
       }}
     >
       <TextField
-        label={days.length > 1 ? 'First day' : 'Date'}
+        label={days.length > 1 ? t('plan.dates.firstDay') : t('common.date')}
         type="date"
         value={text}
         onChange={setText}
         autoFocus
-        description={
-          days.length > 1
-            ? `All ${days.length} days move together; one alone is moved in its own menu.`
-            : undefined
-        }
+        description={days.length > 1 ? t('plan.dates.moveHint', { count: days.length }) : undefined}
       />
       <Button type="submit" variant="primary" isDisabled={shift === 0}>
-        {repeats ? 'Move only this meeting' : 'Move the meeting'}
+        {repeats ? t('plan.dates.moveOne') : t('plan.dates.move')}
       </Button>
     </form>
   );

@@ -1,5 +1,6 @@
 import { zoneCity, zoneLabel } from '../../../../shared/domain/calendar/zones.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { Popover } from '../../../ui/popover.tsx';
@@ -29,7 +30,11 @@ export function ZonePicker(props: ZonePickerProps) {
     <Popover
       label={label}
       trigger={
-        <Button variant="quiet" className={styles.edit} aria-label={`${label}: ${words}`}>
+        <Button
+          variant="quiet"
+          className={styles.edit}
+          aria-label={t('plan.labelled', { label, value: words })}
+        >
           <span className={zone === null ? styles.missing : undefined}>{words}</span>
         </Button>
       }
@@ -39,7 +44,7 @@ export function ZonePicker(props: ZonePickerProps) {
           {...props}
           onZone={(chosen) => {
             onZone(chosen);
-            announce(`${label}: ${chosen === null ? none : zoneLabel(chosen, at)}.`);
+            announce(t('plan.labelled', { label, value: chosen === null ? none : zoneLabel(chosen, at) }));
             close();
           }}
         />
@@ -64,7 +69,7 @@ function ZoneForm(props: ZonePickerProps) {
       <div className={styles.formFoot}>
         {zone !== ownZone && (
           <Button size="sm" onPress={() => onZone(ownZone)}>
-            Use mine, {zoneCity(ownZone)}
+            {t('plan.zone.useMine', { city: zoneCity(ownZone) })}
           </Button>
         )}
         {zone !== null && (

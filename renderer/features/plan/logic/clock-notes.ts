@@ -12,6 +12,8 @@ import { formatClock, formatDate } from '../../../../shared/domain/calendar/disp
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { formatDuration } from '../../../../shared/domain/plan/estimate.ts';
 import { type CalendarDate, DAY_MINUTES, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { differenceWords } from './slot-words.ts';
 
@@ -21,7 +23,7 @@ function aheadOn(day: Day, zone: TimeZone, own: TimeZone): number {
   return clockElsewhere(day.date, zone, own)(from) - dayClock(day.date, zone).shown(from);
 }
 
-/** "8 h later, from Sun 29 Mar 9 h later". */
+/** "8 h later, 9 h later from Sun 29 Mar". */
 export function aheadWords(days: readonly Day[], zone: TimeZone, own: TimeZone): string {
   let last: number | null = null;
   const changes: { ahead: number; date: CalendarDate }[] = [];
@@ -31,9 +33,13 @@ export function aheadWords(days: readonly Day[], zone: TimeZone, own: TimeZone):
     last = ahead;
   }
   return changes
-    .map(
-      ({ ahead, date }, i) =>
-        `${i === 0 ? '' : `from ${formatDate(date, 'short')} `}${differenceWords(ahead)}`,
+    .map(({ ahead, date }, i) =>
+      i === 0
+        ? differenceWords(ahead)
+        : t('plan.zone.differenceFrom', {
+            difference: differenceWords(ahead),
+            date: formatDate(date, 'short'),
+          }),
     )
     .join(', ');
 }
@@ -50,18 +56,19 @@ export function clockNotes(
   if (before) {
     const [was, is] = [aheadOn(before, zone, own), aheadOn(day, zone, own)];
     if (was !== is)
-      notes.push(`Your time from this day on: ${differenceWords(is)}. Before: ${differenceWords(was)}.`);
+      notes.push(
+        t('plan.zone.differenceChanges', { now: differenceWords(is), before: differenceWords(was) }),
+      );
   }
   if (from === null || to === null) return notes;
   const [start, end] = [momentOf(day.date, from, zone), momentOf(day.date, to, zone)];
   const here = clockChange(zone, start, end);
-  if (here) notes.push(`The clocks ${changeWords(here)}.`);
+  if (here) notes.push(changeWords('plan.zone.clocksChange', here));
   const there = zone === own ? null : clockChange(own, start, end);
-  if (there) notes.push(`Your clocks ${changeWords(there)} your time.`);
+  if (there) notes.push(changeWords('plan.zone.ownClocksChange', there));
   return notes;
 }
 
-/** "go forward 1 h at 02:00". */
-function changeWords({ at, by }: ClockChange): string {
-  return `go ${by > 0 ? 'forward' : 'back'} ${formatDuration(minutes(Math.abs(by)))} at ${formatClock(at)}`;
+function changeWords(key: MessageKey, { at, by }: ClockChange): string {
+  return t(key, { forward: by > 0, duration: formatDuration(minutes(Math.abs(by))), time: formatClock(at) });
 }

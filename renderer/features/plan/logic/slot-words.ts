@@ -4,6 +4,7 @@ import { formatClock, formatClockRange } from '../../../../shared/domain/calenda
 import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import { formatDuration, parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { MINUTE, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 
 /** "09:00–09:10"; one time alone for what has no length; '' for what has no start. */
 export function formatSlot(start: number | null, end: number | null): string {
@@ -34,17 +35,19 @@ export interface RowTimes {
 
 /** "09:30–10:30 Phoenix, 17:30 your time, pinned": first what is seen, which is the reader's time where `own`. */
 export function speakSlot({ start, end, ownStart, ownEnd, zone, pinned }: RowTimes, own: boolean): string {
-  if (start === null) return 'No start yet';
+  if (start === null) return t('plan.time.none');
   const place = zone === null ? '' : ` ${zoneCity(zone)}`;
-  const pin = pinned ? ', pinned' : '';
-  if (ownStart === null) return `${formatSlot(start, end)}${place}${pin}`;
-  return own
-    ? `${formatSlot(ownStart, ownEnd)} your time, ${formatClock(start)}${place}${pin}`
-    : `${formatSlot(start, end)}${place}, ${formatClock(ownStart)} your time${pin}`;
+  const yours =
+    ownStart === null ? null : t('plan.time.yours', { time: formatSlot(ownStart, own ? ownEnd : null) });
+  const parts = own && yours ? [yours, formatClock(start) + place] : [formatSlot(start, end) + place, yours];
+  const times = parts.filter(Boolean).join(', ');
+  return pinned ? t('plan.time.pinnedAt', { times }) : times;
 }
 
 /** "8 h later", "5 h 30 earlier", "same time" for minutes ahead of the meeting's clocks. */
 export function differenceWords(ahead: number): string {
-  if (ahead === 0) return 'same time';
-  return `${formatDuration(minutes(Math.abs(ahead)))} ${ahead > 0 ? 'later' : 'earlier'}`;
+  if (ahead === 0) return t('plan.zone.same');
+  return t(ahead > 0 ? 'plan.zone.later' : 'plan.zone.earlier', {
+    duration: formatDuration(minutes(Math.abs(ahead))),
+  });
 }

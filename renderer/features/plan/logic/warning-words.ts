@@ -1,7 +1,8 @@
 // What a warning says, in one or two short sentences.
 
 import { formatClock } from '../../../../shared/domain/calendar/display.ts';
-import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { formatSlot } from './slot-words.ts';
 import type { DayWarning } from './warning.ts';
 
@@ -9,32 +10,41 @@ export function warningWords(warning: DayWarning): string {
   switch (warning.kind) {
     case 'overlap': {
       const { sure, by, next, together } = warning;
-      const ends = `${sure ? 'Ends' : 'May end'} ${by} min after ${nextWords(next)} at ${formatClock(warning.nextStart)}.`;
+      const ends = t('plan.warning.overlap', {
+        sure,
+        minutes: by,
+        title: shownTitle(next),
+        time: formatClock(warning.nextStart),
+      });
       return together
-        ? `${ends} ${together.planned} min are planned where there is time for ${together.available}.`
+        ? t('plan.warning.overbooked', {
+            overlap: ends,
+            planned: together.planned,
+            available: together.available,
+          })
         : ends;
     }
     case 'round':
-      return `Its slots take ${warning.slots} min, the round has ${warning.available}.`;
+      return t('plan.warning.round', { total: warning.slots, available: warning.available });
     case 'unread-length':
-      return `“${warning.text}” is not understood as a length, so it takes no time.`;
+      return t('plan.warning.duration', { text: warning.text });
     case 'absent': {
       const { name, kind, apology } = warning.person;
-      if (kind === 'absent') return `${name} is not coming${apology ? ` (${apology})` : ''}.`;
-      return `${name} sent apologies${apology ? `: ${apology}` : ''}.`;
+      const reason = apology ?? '';
+      const hasReason = reason !== '';
+      if (kind === 'absent') return t('plan.warning.absent', { name, hasReason, reason });
+      return t('plan.warning.apologies', { name, hasReason, reason });
     }
     case 'twice':
-      return `${warning.person.name} also presents ${titleOf(warning.other)} until ${formatClock(warning.until)}.`;
+      return t('plan.warning.doubleBooked', {
+        name: warning.person.name,
+        title: shownTitle(warning.other),
+        time: formatClock(warning.until),
+      });
     case 'night':
-      return `For ${warning.person.name} it is ${formatSlot(warning.start, warning.end)} then.`;
+      return t('plan.warning.night', {
+        name: warning.person.name,
+        time: formatSlot(warning.start, warning.end),
+      });
   }
-}
-
-function nextWords(next: AgendaItem): string {
-  if (next.kind === 'break') return 'the break pinned';
-  return next.title ? `“${next.title}”, pinned` : 'the pinned start';
-}
-
-function titleOf(item: AgendaItem): string {
-  return item.title ? `“${item.title}”` : 'an untitled item';
 }

@@ -60,8 +60,9 @@ export type PresenterWarning =
       readonly better: { readonly item: ItemId; readonly start: number } | null;
     };
 
-/** Identifies a warning by what it says, so that *Leave it* holds until the facts change. */
+/** Identifies a warning by what it says, so that *Ignore* holds until the facts change. */
 export function warningKey(warning: DayWarning): string {
+  // i18n-ignore: keys that are never shown
   switch (warning.kind) {
     case 'overlap':
       return `overlap ${warning.item} ${warning.next.id} ${warning.by} ${warning.sure}`;

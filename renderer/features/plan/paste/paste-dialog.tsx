@@ -7,6 +7,8 @@ import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
@@ -28,19 +30,20 @@ export interface PasteDialogProps {
 
 export function PasteDialog(props: PasteDialogProps) {
   return (
-    <Dialog title="Paste an agenda" size="xl" isOpen onOpenChange={(isOpen) => !isOpen && props.onClose()}>
+    <Dialog
+      title={t('plan.paste.title')}
+      size="xl"
+      isOpen
+      onOpenChange={(isOpen) => !isOpen && props.onClose()}
+    >
       <AgendaForm {...props} />
     </Dialog>
   );
 }
 
-const HINT = 'Cells of a spreadsheet, a table, or lines: 10:30 45m Networks @name';
-const ABOUT =
-  'What you paste is shown here as it will be added. A row of column headings (Time, Minutes, Topic, Presenter, Moderator) says which cell is what; without one it is taken by what it holds.';
-
-const PROBLEMS: Readonly<Record<PasteProblem, string>> = {
-  empty: 'No item was found in this text.',
-  'too-long': 'This is more than an agenda. Paste the part that is one.',
+const PROBLEMS: Readonly<Record<PasteProblem, MessageKey>> = {
+  empty: 'plan.paste.empty',
+  'too-long': 'plan.paste.tooLong',
 };
 
 function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
@@ -74,7 +77,7 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
   );
   const add = () => {
     if (!agenda || count === 0) return;
-    undoable(count === 1 ? '1 item added' : `${count} items added`, () => {
+    undoable(t('plan.paste.added', { count }), () => {
       const added = addAgenda(doc, newId, { people: agenda.people, days: placed });
       const shown = readNow().days.find(({ blocks }) =>
         blocks.some(({ items }) => items.some(({ id }) => id === added[0])),
@@ -86,22 +89,22 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
   };
   return (
     <PasteForm
-      label="Agenda as text"
-      hint={HINT}
+      label={t('plan.paste.text')}
+      hint={t('plan.paste.example')}
       text={text}
       onText={setText}
-      about={ABOUT}
+      about={t('plan.paste.hint')}
       problems={PROBLEMS}
       problem={result.ok ? null : result.error}
       where={
         into !== null &&
         days.length > 1 && (
           <Select
-            label="Into"
+            label={t('plan.paste.target')}
             size="sm"
             items={days.map(({ id, date: each }, i) => ({
               id,
-              label: `Day ${i + 1} · ${formatDate(each, 'short')}`,
+              label: t('plan.day.numbered', { number: i + 1, name: formatDate(each, 'short') }),
             }))}
             value={into}
             onChange={setInto}
@@ -109,7 +112,7 @@ function AgendaForm({ text: given, day, onDay, onClose }: PasteDialogProps) {
           />
         )
       }
-      verb={count === 1 ? 'Add 1 item' : `Add ${count} items`}
+      verb={t('plan.paste.submit', { count })}
       onAdd={count === 0 ? null : add}
     >
       {agenda && (

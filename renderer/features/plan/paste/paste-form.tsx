@@ -1,4 +1,6 @@
 import type { ReactNode } from 'react';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Strip } from '../../../ui/strip.tsx';
@@ -12,7 +14,7 @@ export interface PasteFormProps {
   readonly onText: (text: string) => void;
   /** What can be pasted; shown while there is no text. */
   readonly about: string;
-  readonly problems: Readonly<Record<PasteProblem, string>>;
+  readonly problems: Readonly<Record<PasteProblem, MessageKey>>;
   readonly problem: PasteProblem | null;
   /** What was understood, where there is no problem. */
   readonly children: ReactNode;
@@ -52,14 +54,14 @@ export function PasteForm(props: PasteFormProps) {
           }}
         />
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls and may hold nothing else to focus */}
-        <section aria-label="What was understood" className={styles.understood} tabIndex={0}>
+        <section aria-label={t('plan.paste.preview')} className={styles.understood} tabIndex={0}>
           {problem === null ? (
             props.children
           ) : props.text.trim() === '' ? (
             <p className={styles.quiet}>{props.about}</p>
           ) : (
             <Strip boxed tone="warn" role="status">
-              {props.problems[problem]}
+              {t(props.problems[problem])}
             </Strip>
           )}
         </section>

@@ -5,9 +5,11 @@ import { namesOf, type PeopleById } from '../../../../shared/domain/people/perso
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';
+import { KIND_NAMES } from '../days/item-row.tsx';
 import styles from './paste.module.css';
 
 export interface PreviewDay {
@@ -27,10 +29,10 @@ export function PastePreview(props: {
     <table className={styles.table}>
       <thead>
         <tr>
-          <th>Start</th>
-          <th>Min</th>
-          <th>Topic</th>
-          <th>Presenter</th>
+          <th>{t('plan.paste.start')}</th>
+          <th>{t('plan.table.minutes')}</th>
+          <th>{t('plan.topic')}</th>
+          <th>{t('plan.table.presenters')}</th>
         </tr>
       </thead>
       {props.days.map(({ day, isNew, blocks }) => {
@@ -41,7 +43,7 @@ export function PastePreview(props: {
               <tr>
                 <th colSpan={4} scope="rowgroup" className={styles.day}>
                   {formatDate(day.date, 'weekday')}
-                  {isNew && <Chip>New day</Chip>}
+                  {isNew && <Chip>{t('plan.paste.newDate')}</Chip>}
                 </th>
               </tr>
             )}
@@ -63,7 +65,12 @@ function BlockLines(props: { readonly block: Block; readonly plan: DayPlan; read
       {(block.title !== '' || moderators !== '') && (
         <tr>
           <th colSpan={4} scope="rowgroup" className={styles.block}>
-            {[block.title, moderators && `Moderator ${moderators}`].filter(Boolean).join(' · ')}
+            {[
+              block.title,
+              moderators && t('plan.labelled', { label: t('plan.block.moderator'), value: moderators }),
+            ]
+              .filter(Boolean)
+              .join(' · ')}
           </th>
         </tr>
       )}
@@ -73,7 +80,7 @@ function BlockLines(props: { readonly block: Block; readonly plan: DayPlan; read
           <td className={styles.figures}>{item.duration}</td>
           <td dir="auto" className={styles.topic}>
             {item.title}
-            {item.kind !== 'topic' && <Chip>{item.kind}</Chip>}
+            {item.kind !== 'topic' && <Chip>{t(KIND_NAMES[item.kind])}</Chip>}
           </td>
           <td>{namesOf(item.presenters, people).join(', ')}</td>
         </tr>
@@ -98,7 +105,7 @@ export function PasteFindings(props: {
     <div className={styles.findings}>
       {people.length > 0 && (
         <p className={styles.people}>
-          <span>New in this meeting:</span>
+          <span>{t('plan.paste.newPeople')}</span>
           {people.map(({ id, name }) => (
             <Chip key={id} tone="accent">
               {name}
@@ -108,23 +115,25 @@ export function PasteFindings(props: {
       )}
       {findings.length === 0 ? (
         <p className={styles.fine}>
-          <CircleCheck size={14} /> All of it was understood.
+          <CircleCheck size={14} /> {t('plan.paste.noProblems')}
         </p>
       ) : (
         <>
-          <h3>Needs a look · {findings.length}</h3>
+          <h3>{t('plan.paste.review', { count: findings.length })}</h3>
           <ul>
             {findings.map((finding, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: findings are made anew as a whole and hold no state
               <li key={i}>
                 {finding.text !== '' && <q dir="auto">{shortened(finding.text)}</q>} {finding.message}
-                {finding.line !== null && <span className={styles.line}>line {finding.line}</span>}
+                {finding.line !== null && (
+                  <span className={styles.line}>{t('plan.paste.line', { line: finding.line })}</span>
+                )}
                 {finding.kind === 'look-alike' && finding.suggestion !== undefined && (
                   <Button
                     size="sm"
                     onPress={() => props.onMeant(finding.text, finding.suggestion ?? finding.text)}
                   >
-                    It is {finding.suggestion}
+                    {t('plan.paste.useName', { name: finding.suggestion })}
                   </Button>
                 )}
               </li>

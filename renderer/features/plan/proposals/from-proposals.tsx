@@ -2,13 +2,14 @@ import { CornerDownRight } from 'lucide-react';
 import { memo } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { originWords, proposalsOf } from '../../../../shared/domain/plan/proposal-lineage.ts';
+import { translate } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { usePlanPeople } from '../plan-context.tsx';
 import { useShowProposal } from '../show-proposal.ts';
 import styles from './proposals.module.css';
 
-/** "from Mara’s proposal" on an item that comes from one; opens it. Of several it opens the first, which names the others. */
+/** "proposed by Mara" on an item that comes from one; opens it. Of several it opens the first, which names the others. */
 export const FromProposals = memo(function FromProposals({ item }: { readonly item: ItemId }) {
   const proposals = useMeeting((meeting) => proposalsOf(meeting.proposals, item));
   const { list } = usePlanPeople();
@@ -23,7 +24,7 @@ export const FromProposals = memo(function FromProposals({ item }: { readonly it
       icon={<CornerDownRight size={13} />}
       onPress={() => show(first.id)}
     >
-      {words}
+      {translate(words)}
     </Button>
   );
 });

@@ -8,6 +8,7 @@ import type { ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { canMergeInto } from '../../../../shared/domain/plan/proposal-lineage.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { ComboBox } from '../../../ui/combo-box.tsx';
@@ -30,7 +31,7 @@ export function MergeForm({ proposal, onDone }: FormProps) {
   const [chosen, setChosen] = useState<string | null>(null);
   const choice = choices.find(({ id }) => id === chosen) ?? null;
   const merge = ({ target, label }: TargetChoice) => {
-    undoable(`${proposal.title} merged into ${label}`, () =>
+    undoable(t('proposals.merge.done', { title: proposal.title, target: label }), () =>
       target.kind === 'item'
         ? mergeProposal(doc, proposal.id, target.id)
         : mergeIntoProposal(doc, proposal.id, target.id),
@@ -46,17 +47,17 @@ export function MergeForm({ proposal, onDone }: FormProps) {
       }}
     >
       <ComboBox
-        label="Proposal or item that covers it"
+        label={t('proposals.merge.target')}
         items={choices}
         value={chosen}
         onChange={setChosen}
-        placeholder="Find one"
-        description="It stays listed under Scheduled, linked both ways."
+        placeholder={t('proposals.merge.search')}
+        description={t('proposals.merge.hint')}
         autoFocus
       />
       <div className={styles.formFoot}>
         <Button type="submit" variant="primary" isDisabled={!choice}>
-          Merge
+          {t('proposals.merge.submit')}
         </Button>
       </div>
     </form>
@@ -77,8 +78,8 @@ function useTargets(proposal: Proposal): readonly TargetChoice[] {
         const asked = namesOf(requestedBy, byId).join(', ');
         return {
           id: `proposal ${id}`,
-          label: title || 'Untitled proposal',
-          description: `Proposal${asked === '' ? '' : `, ${asked}`}`,
+          label: title || t('common.untitledProposal'),
+          description: [t('proposals.proposal'), asked].filter(Boolean).join(', '),
           target: { kind: 'proposal', id },
         };
       }),
@@ -89,8 +90,8 @@ function useTargets(proposal: Proposal): readonly TargetChoice[] {
           .map(
             ({ id, title }): TargetChoice => ({
               id: `item ${id}`,
-              label: title || 'Untitled item',
-              description: `Item, ${formatDate(day.date, 'short')}`,
+              label: title || t('common.untitledItem'),
+              description: t('proposals.merge.item', { date: formatDate(day.date, 'short') }),
               target: { kind: 'item', id },
             }),
           ),

@@ -5,6 +5,8 @@ import { addProposals } from '../../../../shared/doc/commands/add-proposals.ts';
 import type { RecordProposal } from '../../../../shared/domain/meeting.ts';
 import { namesOf, type PeopleById } from '../../../../shared/domain/people/person-search.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Chip } from '../../../ui/chip.tsx';
@@ -23,19 +25,20 @@ export interface PasteProposalsProps {
 
 export function PasteProposals(props: PasteProposalsProps) {
   return (
-    <Dialog title="Paste proposals" size="xl" isOpen onOpenChange={(isOpen) => !isOpen && props.onClose()}>
+    <Dialog
+      title={t('proposals.paste.title')}
+      size="xl"
+      isOpen
+      onOpenChange={(isOpen) => !isOpen && props.onClose()}
+    >
       <ProposalsForm {...props} />
     </Dialog>
   );
 }
 
-const HINT = 'Help texts - Name - 30 min?\nArchive formats 45m @name';
-const ABOUT =
-  'Paste cells of a spreadsheet, a table or lines: they are shown here as they will be added. A row of column headings (Topic, Requested by, Time needed, Notes) says which cell is what; without one it is taken by what it holds.';
-
-const PROBLEMS: Readonly<Record<PasteProblem, string>> = {
-  empty: 'No topic was found in this text.',
-  'too-long': 'These are more topics than a meeting is asked for. Paste a part of them.',
+const PROBLEMS: Readonly<Record<PasteProblem, MessageKey>> = {
+  empty: 'proposals.paste.empty',
+  'too-long': 'proposals.paste.tooLong',
 };
 
 function ProposalsForm({ text: given, onAdded }: PasteProposalsProps) {
@@ -55,22 +58,22 @@ function ProposalsForm({ text: given, onAdded }: PasteProposalsProps) {
     [list, found],
   );
   const count = found?.proposals.length ?? 0;
-  const words = count === 1 ? '1 proposal' : `${count} proposals`;
+
   const add = () => {
     if (!found) return;
-    undoable(`${words} added`, () => addProposals(doc, found).length > 0);
+    undoable(t('proposals.paste.added', { count }), () => addProposals(doc, found).length > 0);
     onAdded();
   };
   return (
     <PasteForm
-      label="Proposals as text"
-      hint={HINT}
+      label={t('proposals.paste.text')}
+      hint={t('proposals.paste.example')}
       text={text}
       onText={setText}
-      about={ABOUT}
+      about={t('proposals.paste.hint')}
       problems={PROBLEMS}
       problem={result.ok ? null : result.error}
-      verb={`Add ${words}`}
+      verb={t('proposals.paste.submit', { count })}
       onAdd={found ? add : null}
     >
       {found && (
@@ -92,9 +95,9 @@ function Preview(props: { readonly proposals: readonly RecordProposal[]; readonl
     <table className={styles.table}>
       <thead>
         <tr>
-          <th>Time</th>
-          <th>Topic</th>
-          <th>Asked by</th>
+          <th>{t('proposals.estimate.label')}</th>
+          <th>{t('plan.topic')}</th>
+          <th>{t('proposals.requestedBy')}</th>
         </tr>
       </thead>
       <tbody>
@@ -103,7 +106,7 @@ function Preview(props: { readonly proposals: readonly RecordProposal[]; readonl
             <td className={styles.figures}>{estimate}</td>
             <td dir="auto" className={styles.topic}>
               {title}
-              {state !== 'open' && <Chip>{state}</Chip>}
+              {state !== 'open' && <Chip>{t(`proposals.state.${state}`)}</Chip>}
               <p className={styles.notes}>{plainText(notes.content)}</p>
             </td>
             <td>{[...namesOf(requestedBy, props.people), requestNote].filter(Boolean).join(', ')}</td>

@@ -1,5 +1,6 @@
 import { setProposalPresenters } from '../../../../shared/doc/commands/people.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { PeoplePicker } from '../people-picker.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
@@ -14,19 +15,17 @@ export function PresenterForm({ proposal, onDone }: FormProps) {
   return (
     <div className={styles.form}>
       <p className={styles.quiet}>
-        {asked === ''
-          ? 'Nobody is named who asked for it. Whoever is named here presents it.'
-          : `Asked for by ${asked}, who presents it unless somebody is named here.`}
+        {asked === '' ? t('proposals.presenter.choose') : t('proposals.presenter.hint', { names: asked })}
       </p>
       <PeoplePicker
-        label={`Presenters of ${proposal.title}`}
+        label={t('plan.item.presenters', { name: proposal.title })}
         value={proposal.presenters}
         onChange={(people) => setProposalPresenters(doc, proposal.id, people)}
         newKind="attendee"
       />
       <div className={styles.formFoot}>
         <Button variant="primary" onPress={onDone}>
-          Done
+          {t('common.done')}
         </Button>
       </div>
     </div>

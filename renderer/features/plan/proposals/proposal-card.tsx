@@ -7,6 +7,7 @@ import { editProposal } from '../../../../shared/doc/commands/proposals.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -52,7 +53,7 @@ export const ProposalCard = memo(function ProposalCard(props: ProposalCardProps)
     card.current?.scrollIntoView({ block: 'nearest' });
     card.current?.querySelector<HTMLElement>('[data-cell="title"]')?.focus();
   }, [goal]);
-  const name = proposal.title || 'Untitled proposal';
+  const name = proposal.title || t('common.untitledProposal');
   const canMove = isOpen && !readOnly;
   const openDialog = (kind: ProposalDialogKind) => props.onDialog(kind, proposal);
   return (
@@ -74,7 +75,7 @@ export const ProposalCard = memo(function ProposalCard(props: ProposalCardProps)
         <h3 className={cx(styles.cardTitle, state === 'declined' && styles.declined)}>
           <EditCell
             cell="title"
-            label="Topic"
+            label={t('plan.topic')}
             spoken={name}
             value={proposal.title}
             onCommit={(title) => {
@@ -82,7 +83,7 @@ export const ProposalCard = memo(function ProposalCard(props: ProposalCardProps)
               return null;
             }}
             readOnly={readOnly}
-            placeholder="Topic"
+            placeholder={t('plan.topic')}
           >
             {name}
           </EditCell>
@@ -100,7 +101,7 @@ export const ProposalCard = memo(function ProposalCard(props: ProposalCardProps)
             className={styles.commentsButton}
             icon={<MessageSquare size={14} />}
             aria-expanded={isThreadOpen}
-            aria-label={`${commentWords(comments.length)} on ${name}`}
+            aria-label={t('proposals.comments.toggle', { count: comments.length, name })}
             onPress={() => setThreadOpen(!isThreadOpen)}
           >
             {comments.length > 0 && comments.length}
@@ -128,10 +129,6 @@ export const ProposalCard = memo(function ProposalCard(props: ProposalCardProps)
   );
 });
 
-function commentWords(count: number): string {
-  return count === 0 ? 'Comment' : count === 1 ? '1 comment' : `${count} comments`;
-}
-
 /** "1 hour?" as a chip that is a field when it is pressed. */
 function Time({ proposal, name }: { readonly proposal: Proposal; readonly name: string }) {
   const { doc, readOnly } = usePlan();
@@ -140,7 +137,7 @@ function Time({ proposal, name }: { readonly proposal: Proposal; readonly name: 
   return (
     <EditCell
       cell="estimate"
-      label={`Time of ${name}`}
+      label={t('plan.duration.of', { name })}
       spoken={speakEstimate(estimate)}
       value={estimate}
       onCommit={(text) => {
@@ -149,10 +146,10 @@ function Time({ proposal, name }: { readonly proposal: Proposal; readonly name: 
       }}
       onClear={estimate === '' ? undefined : () => editProposal(doc, id, { estimate: '' })}
       readOnly={readOnly}
-      placeholder="30 min?"
+      placeholder={t('proposals.estimate.example')}
       className={cx(styles.time, estimate === '' && styles.noTime)}
     >
-      {estimate || 'Time'}
+      {estimate || t('proposals.estimate.label')}
     </EditCell>
   );
 }
@@ -170,7 +167,7 @@ function Asked({ proposal }: { readonly proposal: Proposal }) {
         {presenters !== '' && (
           <>
             {asked.length > 0 && ' · '}
-            presented by {presenters}
+            {t('proposals.presenter.names', { names: presenters })}
           </>
         )}
       </p>
@@ -189,18 +186,20 @@ function Acts(props: {
   return (
     <div className={styles.acts}>
       <Button size="sm" data-cell="add" isDisabled={dayNumber === null} onPress={props.onAdd}>
-        Add to <Destination dayNumber={dayNumber} />
+        <AddLabel dayNumber={dayNumber} />
       </Button>
       <Button size="sm" variant="quiet" data-cell="merge" onPress={() => onDialog('merge')}>
-        Merge…
+        {t('proposals.merge.open')}
       </Button>
       <Button size="sm" variant="quiet" data-cell="decline" onPress={() => onDialog('decline')}>
-        Decline…
+        {t('proposals.decline.open')}
       </Button>
     </div>
   );
 }
 
-function Destination({ dayNumber }: { readonly dayNumber: number | null }): string {
-  return useMeeting(({ days }) => (days.length > 1 ? `day ${dayNumber}` : 'agenda'));
+function AddLabel({ dayNumber }: { readonly dayNumber: number | null }): string {
+  return useMeeting(({ days }) =>
+    days.length > 1 ? t('proposals.addToDay', { number: dayNumber ?? 1 }) : t('proposals.addToAgenda'),
+  );
 }

@@ -10,6 +10,7 @@ import type { ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Comment } from '../../../../shared/domain/meeting.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
@@ -29,10 +30,10 @@ export function ProposalComments(props: {
   const { me, now } = useServices();
   const add = (text: string) => {
     addComment(doc, newId, proposal, { by: me.name, at: now(), text });
-    announce('Comment added.');
+    announce(t('proposals.comments.added'));
   };
   return (
-    <section className={styles.thread} aria-label={`Comments on ${title}`}>
+    <section className={styles.thread} aria-label={t('proposals.comments.on', { title })}>
       {comments.length > 0 && (
         <ul className={styles.list}>
           {comments.map((comment) => (
@@ -41,7 +42,13 @@ export function ProposalComments(props: {
         </ul>
       )}
       {!readOnly && (
-        <CommentForm label="Comment" verb="Comment" start="" onText={add} onClose={props.onClose} />
+        <CommentForm
+          label={t('proposals.comments.field')}
+          verb={t('proposals.comments.submit')}
+          start=""
+          onText={add}
+          onClose={props.onClose}
+        />
       )}
     </section>
   );
@@ -63,7 +70,7 @@ function Said({ comment, isOwn }: { readonly comment: Comment; readonly isOwn: b
         {isOwn && !isEdited && (
           <IconButton
             size="sm"
-            label={`Change the comment of ${when}`}
+            label={t('proposals.comments.edit', { when })}
             hideTooltip
             icon={<Pencil size={13} />}
             onPress={() => setEdited(true)}
@@ -72,12 +79,13 @@ function Said({ comment, isOwn }: { readonly comment: Comment; readonly isOwn: b
         {!readOnly && !isEdited && (
           <IconButton
             size="sm"
-            label={`Take out the comment of ${by}, ${when}`}
+            label={t('proposals.comments.delete', { name: by, when })}
             hideTooltip
             icon={<X size={13} />}
             onPress={() =>
-              undoable(isOwn ? 'Comment taken out' : `Comment of ${by} taken out`, () =>
-                removeComment(doc, comment.id),
+              undoable(
+                isOwn ? t('proposals.comments.deleted') : t('proposals.comments.deletedOther', { name: by }),
+                () => removeComment(doc, comment.id),
               )
             }
           />
@@ -85,8 +93,8 @@ function Said({ comment, isOwn }: { readonly comment: Comment; readonly isOwn: b
       </div>
       {isEdited ? (
         <CommentForm
-          label="Your comment"
-          verb="Keep"
+          label={t('proposals.comments.yours')}
+          verb={t('common.save')}
           start={comment.text}
           onText={(text) => {
             if (text !== comment.text) editComment(doc, comment.id, text);
@@ -146,7 +154,7 @@ function CommentForm(props: {
         onChange={setText}
         onKeyDown={onKeyDown}
         autoFocus
-        placeholder="What you think of it"
+        placeholder={t('proposals.comments.placeholder')}
         maxLength={4000}
         className={styles.field}
       />
@@ -155,7 +163,7 @@ function CommentForm(props: {
           {props.verb}
         </Button>
         <Button size="sm" variant="quiet" onPress={props.onClose}>
-          {props.verb === 'Keep' ? 'Cancel' : 'Close'}
+          {props.start !== '' ? t('common.cancel') : t('common.close')}
         </Button>
       </div>
     </form>

@@ -2,6 +2,8 @@
 // proposal in full. One of each for the whole column.
 
 import type { DayId, ProposalId } from '../../../../shared/domain/ids.ts';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { announce } from '../../../ui/live-region.tsx';
@@ -22,13 +24,13 @@ export interface OpenDialog {
   readonly focusBeside: () => void;
 }
 
-const TITLES: Readonly<Record<ProposalDialogKind, string>> = {
-  schedule: 'Add to the agenda',
-  merge: 'Merge',
-  split: 'Split',
-  present: 'Hand over',
-  decline: 'Decline',
-  edit: 'Proposal',
+const TITLES: Readonly<Record<ProposalDialogKind, MessageKey>> = {
+  schedule: 'proposals.addToAgenda',
+  merge: 'proposals.merge.submit',
+  split: 'proposals.split.submit',
+  present: 'proposals.presenter.title',
+  decline: 'proposals.decline.submit',
+  edit: 'proposals.proposal',
 };
 
 export function ProposalDialogs(props: {
@@ -42,7 +44,14 @@ export function ProposalDialogs(props: {
   const form = proposal && { proposal, onDone: onClose };
   return (
     <Dialog
-      title={open && proposal ? `${TITLES[open.kind]}: ${proposal.title || 'Untitled proposal'}` : ''}
+      title={
+        open && proposal
+          ? t('plan.labelled', {
+              label: t(TITLES[open.kind]),
+              value: proposal.title || t('common.untitledProposal'),
+            })
+          : ''
+      }
       size={open?.kind === 'edit' ? 'md' : 'sm'}
       isOpen={open !== null && proposal !== null}
       onOpenChange={(isOpen) => !isOpen && onClose()}
@@ -66,10 +75,10 @@ function ScheduleForm(
     <PlaceForm
       moving={[]}
       startDay={props.day}
-      verb="Add"
+      verb={t('common.add')}
       onPlace={(place, day) => {
         if (!schedule(proposal.id, place)) return;
-        announce(`${proposal.title} added to the agenda.`);
+        announce(t('proposals.addedToAgenda', { title: proposal.title }));
         if (day) onDay(day);
         onDone();
       }}

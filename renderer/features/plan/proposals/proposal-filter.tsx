@@ -1,3 +1,4 @@
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Select } from '../../../ui/select.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
 import styles from './proposals.module.css';
@@ -6,13 +7,7 @@ import type { Sort, Wanted } from './shown-proposals.ts';
 /** Fewer than these are seen at a glance. */
 const MANY = 8;
 
-const SORTS: readonly { readonly id: Sort; readonly label: string }[] = [
-  { id: 'order', label: 'In order' },
-  { id: 'longest', label: 'Longest first' },
-  { id: 'shortest', label: 'Shortest first' },
-  { id: 'asker', label: 'By who asked' },
-  { id: 'topic', label: 'By topic' },
-];
+const SORTS: readonly Sort[] = ['order', 'longest', 'shortest', 'asker', 'topic'];
 
 /** Finds and sorts, where there are many; stays while something is looked for or sorted. */
 export function ProposalFilter(props: {
@@ -26,7 +21,7 @@ export function ProposalFilter(props: {
   return (
     <search className={styles.find}>
       <TextField
-        label="Find a proposal"
+        label={t('proposals.search.label')}
         hideLabel
         type="search"
         value={wanted.find}
@@ -37,13 +32,13 @@ export function ProposalFilter(props: {
           event.stopPropagation();
           onWanted({ ...wanted, find: '' });
         }}
-        placeholder="Find"
+        placeholder={t('proposals.search.placeholder')}
         className={styles.grow}
       />
       <Select
-        label="Sort proposals"
+        label={t('proposals.sort.label')}
         hideLabel
-        items={SORTS}
+        items={SORTS.map((id) => ({ id, label: t(`proposals.sort.${id}`) }))}
         value={wanted.sort}
         onChange={(sort) => onWanted({ ...wanted, sort })}
         className={styles.sort}

@@ -2,6 +2,7 @@ import { setProposalPresenters, setRequesters } from '../../../../shared/doc/com
 import { editProposal } from '../../../../shared/doc/commands/proposals.ts';
 import { proposalNotes } from '../../../../shared/doc/texts.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useTextServices } from '../../../session/use-text-services.ts';
 import { DraftField } from '../draft-field.tsx';
@@ -24,48 +25,48 @@ export function ProposalForm({ proposal }: FormProps) {
     editProposal(doc, proposal.id, { [field]: text });
   return (
     <div className={styles.form}>
-      <DraftField label="Topic" value={proposal.title} onCommit={set('title')} autoFocus />
+      <DraftField label={t('plan.topic')} value={proposal.title} onCommit={set('title')} autoFocus />
       <DraftField
-        label="Time"
+        label={t('proposals.estimate.label')}
         value={proposal.estimate}
         onCommit={set('estimate')}
-        placeholder="30 min?"
-        description="Kept as written: 1 hour?, 30 mins+, 45-60 min."
+        placeholder={t('proposals.estimate.example')}
+        description={t('proposals.estimate.hint')}
       />
       <div className={styles.labelled}>
-        <span className={styles.label}>Asked by</span>
+        <span className={styles.label}>{t('proposals.requestedBy')}</span>
         <PeopleField
-          label="Asked by"
+          label={t('proposals.requestedBy')}
           value={proposal.requestedBy}
           onChange={(people) => setRequesters(doc, proposal.id, people)}
           newKind="named"
-          empty="Add names"
+          empty={t('proposals.addNames')}
         />
       </div>
       <div className={styles.labelled}>
-        <span className={styles.label}>Presented by</span>
+        <span className={styles.label}>{t('proposals.presenter.label')}</span>
         <PeopleField
-          label="Presented by"
+          label={t('proposals.presenter.label')}
           value={proposal.presenters}
           onChange={(people) => setProposalPresenters(doc, proposal.id, people)}
           newKind="attendee"
-          empty="Those who asked"
+          empty={t('proposals.presenter.default')}
         />
       </div>
       <DraftField
-        label="Remark on who asked"
+        label={t('proposals.requestNote')}
         value={proposal.requestNote}
         onCommit={set('requestNote')}
-        placeholder="for the whole group"
+        placeholder={t('proposals.requestNoteExample')}
       />
       {notes && (
         <div className={styles.labelled}>
-          <span className={styles.label}>Notes</span>
+          <span className={styles.label}>{t('proposals.notes.title')}</span>
           <div className={styles.editor}>
             <TextEditor
               text={notes}
-              label="Notes of the proposal"
-              placeholder="Why, and what for"
+              label={t('proposals.notes.label')}
+              placeholder={t('proposals.notes.placeholder')}
               people={list}
               {...services}
             />

@@ -3,6 +3,7 @@
 
 import type { KeyboardEvent } from 'react';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting-context.tsx';
 import type { UndoStep } from '../../../session/undo.ts';
 import { cx } from '../../../ui/cx.ts';
@@ -18,8 +19,6 @@ export interface PickedCard {
   /** All moves since then, to be taken back as one. */
   readonly step: UndoStep | null;
 }
-
-const HOW = 'Up and Down move, Left puts it on the agenda, Enter drops, Escape puts it back.';
 
 export function ProposalGrip(props: {
   readonly id: ProposalId;
@@ -37,7 +36,7 @@ export function ProposalGrip(props: {
     if (!picked) {
       if (key !== 'Enter' && key !== ' ') return;
       onPick({ id, origin: moves.indexOf(id), step: null });
-      announce(`${name}, picked up. ${moves.describe(id)} ${HOW}`);
+      announce(t('proposals.move.pickedUp', { name, position: moves.describe(id) }));
     } else if (key === 'ArrowUp' || key === 'ArrowDown') {
       const step = undo.goOn(picked.step, () => moves.step(id, key === 'ArrowUp' ? -1 : 1));
       onPick({ ...picked, step });
@@ -46,12 +45,12 @@ export function ProposalGrip(props: {
       moves.toDay(id, true);
     } else if (key === 'Enter' || key === ' ') {
       onPick(null);
-      announce(`${name} dropped. ${moves.describe(id)}`);
+      announce(t('plan.move.dropped', { name, position: moves.describe(id) }));
     } else if (key === 'Escape') {
       onPick(null);
       const step = undo.goOn(picked.step, () => moves.moveTo(id, picked.origin));
       if (step) undo.undo(step);
-      announce(`${name} put back.`);
+      announce(t('plan.move.putBack', { name }));
     } else return;
     event.preventDefault();
     event.stopPropagation();
@@ -61,9 +60,9 @@ export function ProposalGrip(props: {
       type="button"
       data-cell="grip"
       draggable
-      aria-label={`Move ${name}`}
+      aria-label={t('proposals.move.handle', { name })}
       aria-pressed={picked !== null}
-      title="Drag to move. By keyboard: Enter, arrows, Enter."
+      title={t('proposals.move.hint')}
       className={cx(styles.handle, picked && styles.picked)}
       onKeyDown={onKeyDown}
     >

@@ -1,6 +1,7 @@
 import { useCallback, useRef, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Kbd } from '../../../ui/kbd.tsx';
 import { usePlan } from '../plan-context.tsx';
@@ -65,7 +66,8 @@ export function ProposalList(props: {
       </ul>
       {!readOnly && listed.some(({ state }) => state === 'open') && (
         <p className={styles.keys} aria-hidden>
-          <Kbd keys="Alt Shift Left" /> into the day <Kbd keys="Alt Shift Up, Down" /> move
+          <Kbd keys="Alt Shift Left" /> {t('proposals.addToAgenda')} <Kbd keys="Alt Shift Up, Down" />{' '}
+          {t('proposals.move.reorder')}
         </p>
       )}
     </>

@@ -11,6 +11,7 @@ import {
 } from 'lucide-react';
 import { removeProposal, reopenProposal } from '../../../../shared/doc/commands/proposals.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { copyText } from '../../../platform/copy-text.ts';
 import { useOpenMeeting } from '../../../session/meeting-context.tsx';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
@@ -34,7 +35,7 @@ export function ProposalMenu(props: {
   const { id, state } = proposal;
   const copyLink = async () => {
     const address = `${window.location.href.replace(/#.*$/, '')}#/m/${meeting}/plan/${id}`;
-    announce((await copyText(address)) ? 'Link copied.' : 'The browser did not let it be copied.');
+    announce((await copyText(address)) ? t('proposals.link.copied') : t('proposals.link.failed'));
   };
   const leaving = (said: string, act: () => boolean) => {
     const focusNext = moves.focusBeside(id);
@@ -44,20 +45,20 @@ export function ProposalMenu(props: {
   const whileOpen: readonly MenuEntry[] = [
     {
       id: 'place',
-      label: 'Add to a chosen place…',
+      label: t('proposals.schedule'),
       icon: <ArrowLeft />,
       onAction: () => onDialog('schedule'),
     },
     {
       id: 'present',
-      label: 'Hand to another presenter…',
+      label: t('proposals.presenter.open'),
       icon: <UserRoundPen />,
       onAction: () => onDialog('present'),
     },
-    { id: 'split', label: 'Split…', icon: <Split />, onAction: () => onDialog('split') },
+    { id: 'split', label: t('proposals.split.open'), icon: <Split />, onAction: () => onDialog('split') },
     {
       id: 'up',
-      label: 'Move up',
+      label: t('common.moveUp'),
       icon: <ArrowUp />,
       shortcut: 'Alt Shift Up',
       separated: true,
@@ -65,7 +66,7 @@ export function ProposalMenu(props: {
     },
     {
       id: 'down',
-      label: 'Move down',
+      label: t('common.moveDown'),
       icon: <ArrowDown />,
       shortcut: 'Alt Shift Down',
       onAction: () => moves.step(id, 1),
@@ -73,7 +74,7 @@ export function ProposalMenu(props: {
   ];
   const link: MenuEntry = {
     id: 'link',
-    label: 'Copy link',
+    label: t('proposals.link.copy'),
     icon: <Link />,
     separated: true,
     onAction: copyLink,
@@ -81,14 +82,14 @@ export function ProposalMenu(props: {
   const settled: readonly MenuEntry[] = [
     {
       id: 'reopen',
-      label: 'Reopen',
+      label: t('proposals.reopen'),
       icon: <RotateCcw />,
-      onAction: () => leaving(`${name} is open again`, () => reopenProposal(doc, id)),
+      onAction: () => leaving(t('proposals.reopened', { name }), () => reopenProposal(doc, id)),
     },
   ];
   return (
     <MenuButton
-      label={`Actions for ${name}`}
+      label={t('plan.actionsFor', { name })}
       icon={<Ellipsis />}
       size="sm"
       className={styles.cardMenu}
@@ -96,15 +97,15 @@ export function ProposalMenu(props: {
         readOnly
           ? [link]
           : [
-              { id: 'edit', label: 'Edit…', icon: <Pencil />, onAction: () => onDialog('edit') },
+              { id: 'edit', label: t('plan.edit'), icon: <Pencil />, onAction: () => onDialog('edit') },
               ...(state === 'open' ? whileOpen : settled),
               link,
               {
                 id: 'delete',
-                label: 'Delete',
+                label: t('common.delete'),
                 icon: <Trash2 />,
                 danger: true,
-                onAction: () => leaving(`${name} deleted`, () => removeProposal(doc, id)),
+                onAction: () => leaving(t('plan.deleted', { name }), () => removeProposal(doc, id)),
               },
             ]
       }

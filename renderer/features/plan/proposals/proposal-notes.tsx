@@ -4,6 +4,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { proposalNotes } from '../../../../shared/doc/texts.ts';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
 import type { RichDoc } from '../../../../shared/text/rich-text.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -56,7 +57,11 @@ export function ProposalNotes(props: {
           aria-expanded={!isFolded}
           onPress={() => setFolded(!isFolded)}
         >
-          {isFolded ? (isShort ? 'Show notes' : 'Show all') : 'Show less'}
+          {isFolded
+            ? isShort
+              ? t('proposals.notes.show')
+              : t('proposals.notes.showAll')
+            : t('proposals.notes.showLess')}
         </Button>
       )}
     </div>

@@ -8,6 +8,8 @@ import type { DayId, ItemId, ProposalId } from '../../../../shared/domain/ids.ts
 import type { Meeting, Proposal } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { mergedInto } from '../../../../shared/domain/plan/proposal-lineage.ts';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -24,17 +26,27 @@ export function ProposalOutcome(props: {
   return (
     <>
       {state === 'declined' && (
-        <p className={styles.asked}>{reason === '' ? 'Declined' : `Declined: ${reason}`}</p>
+        <p className={styles.asked}>
+          {reason === '' ? t('proposals.state.declined') : t('proposals.outcome.declined', { reason })}
+        </p>
       )}
       {item && <ItemLink item={item} isMerged={state === 'merged'} onDay={props.onDay} />}
       {proposal.mergedInto && (
-        <ProposalLink id={proposal.mergedInto} icon={<Merge size={14} />} words="Merged into" />
+        <ProposalLink
+          id={proposal.mergedInto}
+          icon={<Merge size={14} />}
+          words="proposals.outcome.mergedInto"
+        />
       )}
       {proposal.splitFrom && (
-        <ProposalLink id={proposal.splitFrom} icon={<Split size={14} />} words="Part of" />
+        <ProposalLink
+          id={proposal.splitFrom}
+          icon={<Split size={14} />}
+          words="proposals.outcome.splitFrom"
+        />
       )}
       {covered.map(({ id }) => (
-        <ProposalLink key={id} id={id} icon={<Merge size={14} />} words="Covers" />
+        <ProposalLink key={id} id={id} icon={<Merge size={14} />} words="proposals.outcome.includes" />
       ))}
     </>
   );
@@ -61,17 +73,28 @@ function ItemLink(props: {
     <>
       {place.cancelled !== null && (
         <p className={styles.asked}>
-          {place.cancelled === '' ? 'Cancelled' : `Cancelled: ${place.cancelled}`}
+          {place.cancelled === ''
+            ? t('plan.item.cancelled')
+            : t('plan.item.cancelledBecause', { reason: place.cancelled })}
         </p>
       )}
       <Link icon={<ArrowRight size={14} />} onPress={show}>
-        {props.isMerged ? `Merged into “${place.title || 'Untitled item'}”, ${place.when}` : place.when}
+        {props.isMerged
+          ? t('proposals.outcome.mergedIntoItem', {
+              title: place.title || t('common.untitledItem'),
+              when: place.when,
+            })
+          : place.when}
       </Link>
     </>
   );
 }
 
-function ProposalLink(props: { readonly id: ProposalId; readonly icon: ReactNode; readonly words: string }) {
+function ProposalLink(props: {
+  readonly id: ProposalId;
+  readonly icon: ReactNode;
+  readonly words: MessageKey;
+}) {
   const { id, icon, words } = props;
   const show = useShowProposal();
   const title = useMeeting(
@@ -80,7 +103,7 @@ function ProposalLink(props: { readonly id: ProposalId; readonly icon: ReactNode
   if (title === null) return null;
   return (
     <Link icon={icon} onPress={() => show(id)}>
-      {`${words} “${title || 'Untitled proposal'}”`}
+      {t(words, { title: title || t('common.untitledProposal') })}
     </Link>
   );
 }

@@ -7,12 +7,13 @@ import {
   sumEstimates,
 } from '../../../../shared/domain/plan/estimate.ts';
 import { minutes } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../../session/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import styles from './proposals.module.css';
 import type { Shown } from './shown-proposals.ts';
 
-/** "2 h 15 – 3 h open, 40 min free": doubtful times count with all they may come to. */
+/** "2 h 15 – 3 h in total, 40 min free": doubtful times count with all they may come to. */
 export function ProposalTotals(props: { readonly proposals: readonly Proposal[]; readonly shown: Shown }) {
   const { proposals, shown } = props;
   const free = useMeeting((meeting) =>
@@ -29,9 +30,10 @@ export function ProposalTotals(props: { readonly proposals: readonly Proposal[];
   });
   const unknown = estimates.filter((estimate) => estimate === null).length;
   const words = [
-    unknown < estimates.length && `${formatEstimate(sumEstimates(estimates))} ${shown}`,
-    unknown > 0 && `${unknown} without an estimate`,
-    shown === 'open' && free > 0 && `${formatDuration(minutes(free))} free`,
+    unknown < estimates.length &&
+      t('proposals.total.sum', { duration: formatEstimate(sumEstimates(estimates)) }),
+    unknown > 0 && t('proposals.total.unknown', { count: unknown }),
+    shown === 'open' && free > 0 && t('proposals.total.free', { duration: formatDuration(minutes(free)) }),
   ];
   return <p className={styles.totals}>{words.filter(Boolean).join(', ')}</p>;
 }

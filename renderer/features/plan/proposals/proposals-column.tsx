@@ -4,6 +4,7 @@
 import { Lightbulb, Plus, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Empty } from '../../../ui/empty.tsx';
@@ -47,9 +48,9 @@ export function ProposalsColumn(props: {
   const count = (state: Shown) => proposals.filter((proposal) => SHOWN_AS[proposal.state] === state).length;
   const listed = shownProposals(proposals, wanted, byId);
   return (
-    <aside className={styles.column} aria-label="Proposals">
+    <aside className={styles.column} aria-label={t('common.proposals')}>
       <div className={styles.head}>
-        <h2>Proposals</h2>
+        <h2>{t('common.proposals')}</h2>
         <span className={styles.count}>{proposals.length}</span>
         <span className={styles.grow} />
         {!readOnly && (
@@ -60,13 +61,13 @@ export function ProposalsColumn(props: {
             icon={<Plus size={14} />}
             onPress={() => setProposing(true)}
           >
-            Propose
+            {t('proposals.propose')}
           </Button>
         )}
         <IconButton
           size="sm"
           className={styles.close}
-          label="Close proposals"
+          label={t('proposals.close')}
           hideTooltip
           icon={<X size={14} />}
           onPress={props.onClose}
@@ -84,13 +85,13 @@ export function ProposalsColumn(props: {
       {proposals.length > 0 && (
         <>
           <Segmented
-            label="Proposals shown"
+            label={t('proposals.filter.label')}
             size="sm"
             className={styles.filter}
             options={[
-              { id: 'open', label: 'Open', count: count('open') },
-              { id: 'scheduled', label: 'Scheduled', count: count('scheduled') },
-              { id: 'declined', label: 'Declined', count: count('declined') },
+              { id: 'open', label: t('proposals.filter.open'), count: count('open') },
+              { id: 'scheduled', label: t('proposals.filter.scheduled'), count: count('scheduled') },
+              { id: 'declined', label: t('proposals.filter.declined'), count: count('declined') },
             ]}
             value={wanted.shown}
             onChange={(shown) => setWanted({ ...wanted, shown })}
@@ -123,13 +124,7 @@ export function ProposalsColumn(props: {
 function NothingHere(props: { readonly shown: Shown; readonly isFound: boolean; readonly hasAny: boolean }) {
   const { shown, isFound, hasAny } = props;
   if (!hasAny)
-    return (
-      <Empty
-        icon={<Lightbulb />}
-        title="No proposals yet"
-        text="Topics somebody asks for wait here until they have a place in the agenda."
-      />
-    );
-  const words = shown === 'open' ? 'All proposals are dealt with.' : `None ${shown}.`;
-  return <p className={styles.none}>{isFound ? words : 'No proposal has these words.'}</p>;
+    return <Empty icon={<Lightbulb />} title={t('proposals.empty')} text={t('proposals.emptyHint')} />;
+  const words = t(`proposals.none.${shown}`);
+  return <p className={styles.none}>{isFound ? words : t('proposals.search.none')}</p>;
 }

@@ -4,6 +4,7 @@ import { addProposal } from '../../../../shared/doc/commands/proposals.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
 import { announce } from '../../../ui/live-region.tsx';
@@ -29,7 +30,7 @@ export function ProposeForm({ onClose }: { readonly onClose: () => void }) {
       });
       addProposal(doc, newId, { title: title.trim(), estimate: estimate.trim(), requestedBy });
     }, LOCAL);
-    announce(`${title.trim()} proposed.`);
+    announce(t('proposals.proposed', { title: title.trim() }));
     onClose();
   };
   const onPaste = (event: ClipboardEvent) => {
@@ -53,33 +54,33 @@ export function ProposeForm({ onClose }: { readonly onClose: () => void }) {
           if (title.trim() !== '') add();
         }}
       >
-        <TextField label="Topic" value={title} onChange={setTitle} onPaste={onPaste} autoFocus />
+        <TextField label={t('plan.topic')} value={title} onChange={setTitle} onPaste={onPaste} autoFocus />
         <div className={styles.pair}>
           <TextField
-            label="Time"
+            label={t('proposals.estimate.label')}
             value={estimate}
             onChange={setEstimate}
-            placeholder="30 min?"
-            description={understood ? undefined : 'Kept as written; it counts as nothing.'}
+            placeholder={t('proposals.estimate.example')}
+            description={understood ? undefined : t('proposals.estimate.invalid')}
             className={styles.short}
           />
           <TextField
-            label="Asked by"
+            label={t('proposals.requestedBy')}
             value={who}
             onChange={setWho}
-            placeholder="Names, with commas"
+            placeholder={t('proposals.namesExample')}
             className={styles.grow}
           />
         </div>
         <div className={styles.acts}>
           <Button type="submit" size="sm" variant="primary" isDisabled={title.trim() === ''}>
-            Propose
+            {t('proposals.propose')}
           </Button>
           <Button size="sm" variant="quiet" onPress={() => setPasted('')}>
-            Paste several…
+            {t('proposals.paste.open')}
           </Button>
           <Button size="sm" variant="quiet" onPress={onClose}>
-            Cancel
+            {t('common.cancel')}
           </Button>
         </div>
       </form>

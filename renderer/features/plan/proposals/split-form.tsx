@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import { editProposal, splitProposal } from '../../../../shared/doc/commands/proposals.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/button.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
@@ -27,7 +28,7 @@ export function SplitForm({ proposal, onDone }: FormProps) {
         editProposal(doc, proposal.id, { title, estimate });
       splitProposal(doc, newId, proposal.id, tidy(part));
     }, LOCAL);
-    announce(`${part.title.trim()} is a proposal of its own, after ${stays.title.trim()}.`);
+    announce(t('proposals.split.done', { title: part.title.trim(), original: stays.title.trim() }));
     onDone();
   };
   return (
@@ -38,12 +39,12 @@ export function SplitForm({ proposal, onDone }: FormProps) {
         if (part.title.trim() !== '') split();
       }}
     >
-      <PartFields legend="Becomes a proposal of its own" part={part} onPart={setPart} autoFocus />
-      <PartFields legend="Stays, with the notes and comments" part={stays} onPart={setStays} />
-      <p className={styles.quiet}>Both are asked for by the same people and linked to each other.</p>
+      <PartFields legend={t('proposals.split.new')} part={part} onPart={setPart} autoFocus />
+      <PartFields legend={t('proposals.split.original')} part={stays} onPart={setStays} />
+      <p className={styles.quiet}>{t('proposals.split.hint')}</p>
       <div className={styles.formFoot}>
         <Button type="submit" variant="primary" isDisabled={part.title.trim() === ''}>
-          Split
+          {t('proposals.split.submit')}
         </Button>
       </div>
     </form>
@@ -62,17 +63,17 @@ function PartFields(props: {
       <legend>{props.legend}</legend>
       <div className={own.pair}>
         <TextField
-          label="Topic"
+          label={t('plan.topic')}
           value={part.title}
           onChange={(title) => onPart({ ...part, title })}
           autoFocus={props.autoFocus ?? false}
           className={own.grow}
         />
         <TextField
-          label="Time"
+          label={t('proposals.estimate.label')}
           value={part.estimate}
           onChange={(estimate) => onPart({ ...part, estimate })}
-          placeholder="30 min?"
+          placeholder={t('proposals.estimate.example')}
           className={own.short}
         />
       </div>

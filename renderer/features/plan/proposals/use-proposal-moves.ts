@@ -5,6 +5,7 @@ import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef } from 'r
 import { moveProposal } from '../../../../shared/doc/commands/proposals.ts';
 import type { DayId, ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { announce } from '../../../ui/live-region.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { useAddToDay } from '../use-schedule.ts';
@@ -45,12 +46,12 @@ export function useProposalMoves(
     (id: ProposalId, index: number) => {
       const { listed: among, isSorted } = latest.current;
       if (isSorted) {
-        announce('They are sorted. Choose “In order” to move one.');
+        announce(t('proposals.move.sorted'));
         return;
       }
       follow(id);
       moveProposal(doc, id, indexAmong(read().proposals, among, id, index));
-      announce(`Position ${index + 1} of ${among.length}.`);
+      announce(t('proposals.move.position', { position: index + 1, total: among.length }));
     },
     [doc, follow, read],
   );
@@ -77,13 +78,14 @@ export function useProposalMoves(
     () => ({
       step: (id, by) => {
         const to = indexOf(id) + by;
-        if (to < 0) announce('This is the first one.');
-        else if (to >= latest.current.listed.length) announce('This is the last one.');
+        if (to < 0) announce(t('plan.move.atTop'));
+        else if (to >= latest.current.listed.length) announce(t('plan.move.atBottom'));
         else moveTo(id, to);
       },
       moveTo,
       indexOf,
-      describe: (id) => `Position ${indexOf(id) + 1} of ${latest.current.listed.length}.`,
+      describe: (id) =>
+        t('proposals.move.position', { position: indexOf(id) + 1, total: latest.current.listed.length }),
       toDay: (id, along) => {
         const focusNext = focusBeside(id);
         const item = addToDay(id, latest.current.day);

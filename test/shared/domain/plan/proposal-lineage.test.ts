@@ -9,6 +9,7 @@ import {
   proposalsOf,
   standsFor,
 } from '../../../../shared/domain/plan/proposal-lineage.ts';
+import { inEnglish } from '../../../../shared/i18n/message.ts';
 import { proposal } from '../a-proposal.ts';
 
 const scheduled = (id: string, item: string) => proposal(id, { state: 'scheduled', item: item as ItemId });
@@ -66,15 +67,15 @@ describe('where an item comes from, in words', () => {
     originWords([proposal('p', { requestedBy: names as PersonId[] })], people);
 
   test.each([
-    [by('mo'), 'from Mara’s proposal'],
-    [by('wf'), 'from W. Ferro’s proposal'],
-    [by('mo', 'tk'), 'from Mara’s and Tim Kimura’s proposal'],
-    [by('mo', 'tk', 'wf'), 'from the proposal of Mara and 2 others'],
+    [by('mo'), 'proposed by Mara'],
+    [by('wf'), 'proposed by W. Ferro'],
+    [by('mo', 'tk'), 'proposed by Mara and Tim Kimura'],
+    [by('mo', 'tk', 'wf'), 'proposed by Mara and 2 others'],
     [by(), 'from a proposal'],
     [by('gone'), 'from a proposal'],
     [originWords([proposal('p'), proposal('q')], people), 'from 2 proposals'],
     [originWords([], people), null],
-  ])('%s', (words, expected) => {
-    expect(words).toBe(expected);
+  ])('%j', (words, expected) => {
+    expect(words && inEnglish(words)).toBe(expected);
   });
 });

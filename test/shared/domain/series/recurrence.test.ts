@@ -10,6 +10,7 @@ import {
   type Recurrence,
 } from '../../../../shared/domain/series/recurrence.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { inEnglish } from '../../../../shared/i18n/message.ts';
 
 test.each([
   ['2026-12-22/weekly/1', 'Weekly on Tuesday', '2026-12-29', '2027-01-05'],
@@ -18,7 +19,11 @@ test.each([
   ['2026-10-27/monthly/5', 'Monthly on the last Tuesday', '2026-11-24', '2026-12-29'],
 ])('%s is "%s"', (text, ...expected) => {
   const rule = parseRecurrence(text) as Recurrence;
-  expect([describeRecurrence(rule), advance(rule).anchor, advance(advance(rule)).anchor]).toEqual(expected);
+  expect([
+    inEnglish(describeRecurrence(rule, 'en')),
+    advance(rule).anchor,
+    advance(advance(rule)).anchor,
+  ]).toEqual(expected);
 });
 
 test.each([

@@ -19,13 +19,13 @@ const [saturday, sunday, monday] = [
 test('a difference that changes during the meeting is said with the day from which it holds', () => {
   expect(aheadWords([saturday], PHOENIX, BERLIN)).toBe('8 h later');
   expect(aheadWords([saturday, sunday, monday], PHOENIX, BERLIN)).toBe(
-    '8 h later, from Sun 29 Mar 9 h later',
+    '8 h later, 9 h later from Sun 29 Mar',
   );
 });
 
 test('the first day with another difference says so, the others say nothing', () => {
   expect(clockNotes(sunday, saturday, PHOENIX, BERLIN)).toEqual([
-    'Your time from this day on: 9 h later. Before: 8 h later.',
+    'The time difference changes on this day: 9 h later for you (previously 8 h later).',
   ]);
   expect(clockNotes(saturday, undefined, PHOENIX, BERLIN)).toEqual([]);
   expect(clockNotes(monday, sunday, PHOENIX, BERLIN)).toEqual([]);

@@ -78,7 +78,7 @@ describe('warnings of a day', () => {
     ]);
     expect(found).toMatchObject({ item: 'b', by: 15, fits: 30, together: { planned: 105, available: 90 } });
     expect(found && warningWords(found)).toBe(
-      'Ends 15 min after the break pinned at 12:30. 105 min are planned where there is time for 90.',
+      'Runs 15 min into “lunch”, pinned at 12:30. 105 min planned, 90 min available.',
     );
     const lengths = found?.kind === 'overlap' ? found.together?.lengths : null;
     expect([...(lengths ?? [])]).toEqual([
@@ -90,7 +90,7 @@ describe('warnings of a day', () => {
   test('slots that need more time than their round has', () => {
     const slots = [item('s', { duration: '20' }), item('t', { duration: '15' })];
     const found = warnings([item('a', { kind: 'round', duration: '30', slots })]);
-    expect(found.map(warningWords)).toEqual(['Its slots take 35 min, the round has 30.']);
+    expect(found.map(warningWords)).toEqual(['The slots add up to 35 min, but the round is only 30 min.']);
     expect(warnings([item('a', { kind: 'round', duration: '30+', slots })])).toEqual([]);
     expect(warnings([item('a', { kind: 'round', slots })])).toEqual([]);
   });
@@ -125,7 +125,7 @@ describe('warnings of a day', () => {
       [tomo],
     ).filter(({ kind }) => kind === 'twice');
     expect(found.map((warning) => [warning.item, warningWords(warning)])).toEqual([
-      ['late', 'Tomo also presents “round” until 10:00.'],
+      ['late', 'Tomo is also presenting “round” until 10:00.'],
     ]);
   });
 

@@ -36,7 +36,7 @@ test('a slot read aloud begins as it is seen and names the zone, the other time 
   expect(speakSlot(slot, true)).toBe('17:30–18:30 your time, 09:30 Phoenix, pinned');
   const floating = { ...slot, zone: null, ownStart: null, ownEnd: null, pinned: false };
   expect(speakSlot(floating, false)).toBe('09:30–10:30');
-  expect(speakSlot({ ...slot, start: null }, false)).toBe('No start yet');
+  expect(speakSlot({ ...slot, start: null }, false)).toBe('No start time');
 });
 
 test('the difference to my zone in words', () => {

@@ -6,8 +6,8 @@ test.each([
   ['30 mins+', '30–45 min', '30 mins+, 30 to 45 min'],
   ['2-3 hours', '2 h – 3 h', '2-3 hours, 2 h to 3 h'],
   ['45', null, '45'],
-  ['as long as it takes', null, 'as long as it takes, not understood as a time'],
-  ['', null, 'No time asked for'],
+  ['as long as it takes', null, 'Invalid duration: as long as it takes'],
+  ['', null, 'Duration not set'],
 ])('%s is shown with %s and read as %s', (written, range, spoken) => {
   expect(rangeWords(written)).toBe(range);
   expect(speakEstimate(written)).toBe(spoken);
