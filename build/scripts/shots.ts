@@ -54,7 +54,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
     await heading();
   };
   const view = (name: string) =>
-    page.getByRole('navigation', { name: 'Views of the meeting' }).getByRole('link', { name }).click();
+    page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();
   const minutes = () => page.getByRole('textbox', { name: /^Minutes/ }).waitFor();
 
   await heading();
@@ -175,7 +175,7 @@ async function together(app: App, page: Page, shoot: (name: string) => Promise<v
     await other.getByRole('textbox', { name: 'Your name' }).fill('Tomo Kimura');
     await other.getByRole('button', { name: 'Join' }).click();
     await other
-      .getByRole('navigation', { name: 'Views of the meeting' })
+      .getByRole('navigation', { name: 'Meeting views' })
       .getByRole('link', { name: 'Run' })
       .click();
     await other.getByRole('textbox', { name: /^Minutes/ }).click();

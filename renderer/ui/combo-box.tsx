@@ -72,7 +72,7 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
                 onText(value);
               }}
             />
-            <Button className={field.comboButton ?? ''}>
+            <Button aria-label={t('common.showSuggestions')} className={field.comboButton ?? ''}>
               <ChevronDown size={14} />
             </Button>
           </span>
@@ -83,6 +83,7 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
           )}
           <Popover className={styles.popover ?? ''} offset={4}>
             <ListBox<Choice<Id>>
+              aria-label={t('common.suggestions')}
               className={styles.list ?? ''}
               renderEmptyState={() => <div className={styles.empty}>{t('common.nothingFound')}</div>}
             >

@@ -1,14 +1,15 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button } from 'react-aria-components/Button';
-import { Menu, MenuItem, MenuTrigger } from 'react-aria-components/Menu';
+import { Keyboard, Menu, MenuItem, MenuTrigger } from 'react-aria-components/Menu';
 import { Popover } from 'react-aria-components/Popover';
 import { Separator } from 'react-aria-components/Separator';
 import { Text } from 'react-aria-components/Text';
 import button from './button.module.css';
 import type { ButtonSize, ButtonVariant } from './button.tsx';
 import { cx } from './cx.ts';
-import { Kbd } from './kbd.tsx';
+import kbd from './kbd.module.css';
+import { keyNames } from './kbd.tsx';
 import styles from './list-box.module.css';
 
 export interface MenuEntry {
@@ -100,7 +101,7 @@ export function MenuList(props: {
           <Text slot="label" className={styles.text ?? ''}>
             {entry.label}
           </Text>
-          {entry.shortcut && <Kbd keys={entry.shortcut} />}
+          {entry.shortcut && <Keyboard className={kbd.kbd ?? ''} data-keys={keyNames(entry.shortcut)} />}
         </MenuItem>,
       ])}
     </Menu>

@@ -32,10 +32,12 @@ export function errorText(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
+/** The English messages use no serial comma, and the pseudo-locale no plain letters. */
+const LIST_LOCALES: Readonly<Record<string, string>> = { en: 'en-GB', 'en-XA': 'el' };
+
 /** "Ada, Ben and Cy". */
 export function formatList(items: readonly string[], type: Intl.ListFormatType = 'conjunction'): string {
-  // The English messages use no serial comma.
-  return new Intl.ListFormat(current.locale === 'en' ? 'en-GB' : current.locale, { type }).format(items);
+  return new Intl.ListFormat(LIST_LOCALES[current.locale] ?? current.locale, { type }).format(items);
 }
 
 export function formatNumber(value: number, options?: Intl.NumberFormatOptions): string {

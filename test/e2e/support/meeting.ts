@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 export const minutesOf = (page: Page): Locator => page.getByRole('textbox', { name: /^Minutes/ });
 
 export async function openView(page: Page, name: string): Promise<void> {
-  await page.getByRole('navigation', { name: 'Views of the meeting' }).getByRole('link', { name }).click();
+  await page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();
 }
 
 export async function appendToMinutes(page: Page, text: string): Promise<void> {
