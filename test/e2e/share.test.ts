@@ -550,7 +550,7 @@ describe('joining', () => {
     page = await app.open('#/settings');
     const field = page.getByRole('textbox', { name: 'Sync server for new invites' });
     await field.fill('not an address');
-    await page.getByText('This is no address of a relay.').waitFor();
+    await page.getByText('Enter a sync server address').waitFor();
     expect(await button('Check').isDisabled()).toBe(true);
     await field.fill(app.url);
     await button('Check').click();
