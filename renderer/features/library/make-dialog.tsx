@@ -57,7 +57,7 @@ export function MakeDialog(props: MakeDialogProps) {
   );
 }
 
-const SCOPES = ['plan' · 'everything'] as const;
+const SCOPES = ['plan', 'everything'] as const;
 
 function MakeForm(
   props: MakeDialogProps & { readonly source: Source; readonly meetings: readonly MeetingSummary[] },
@@ -158,7 +158,7 @@ function Days({ dates }: { readonly dates: ReturnType<typeof shiftDays> }) {
     <p className={styles.days} aria-live="polite">
       {dates.length === 0
         ? t('library.create.invalidDate')
-        : [...shown, ...(more > 0 ? [t('library.create.moreDays', { count: more })] : [])].join(', ')}
+        : [...shown, ...(more > 0 ? [t('library.create.moreDays', { count: more })] : [])].join(' · ')}
     </p>
   );
 }
