@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { writeWhole } from '../../renderer/sync/link/wire.ts';
-import { attach, makeFile, pressFetch } from '../net/app/files.ts';
+import { attach, makeFile } from '../net/app/files.ts';
 import { inviteLink, minutesOf } from './support/meeting.ts';
 import {
   button,
@@ -83,7 +83,7 @@ test('a removed editor’s changes reach nobody, and everyone else keeps theirs'
   onTestFinished(file.remove);
   await attach({ page: ben }, file);
   await button(ben, '3 online · 1 file not synced').waitFor();
-  await pressFetch({ page: ana }, file);
+  await button(ana, `Download ${file.name}`).click();
   await button(ben, '3 online · Synced').waitFor();
 
   // Ben hears of the removal from Ana, over their link.

@@ -162,7 +162,7 @@ describe('a distributed team', { timeout: 120_000 }, () => {
     await write(ben, '\na: book the larger room\n');
     await toggleOffline(ben);
     await go(ben, item.replace(/run.*/, 'plan'));
-    await button(ben, 'Plan next meeting…').click();
+    await button(ben, 'Plan the next one…').click();
     const dialog = ben.getByRole('dialog');
     await dialog.getByRole('textbox', { name: 'Title' }).fill('Summer review');
     await dialog.getByRole('button', { name: /^(Plan it|Create meeting)$/ }).click();
