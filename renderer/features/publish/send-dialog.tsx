@@ -82,7 +82,14 @@ export function SendDialog(props: {
           description={unreachable === 0 ? undefined : t('publish.send.noAddress', { count: unreachable })}
         />
         <TextField label={t('publish.send.subject')} isReadOnly value={summary.subject} />
-        <TextField label={t('publish.send.summary')} isReadOnly multiline rows={11} value={summary.text} />
+        <TextField
+          label={t('publish.send.summary')}
+          isReadOnly
+          multiline
+          translate="no"
+          rows={11}
+          value={summary.text}
+        />
         <SaveStatus saving={saving} />
         <p role="status" className={styles.whole}>
           {t(status)}

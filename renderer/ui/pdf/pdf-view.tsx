@@ -114,6 +114,7 @@ function Page(props: { readonly pdf: OpenPdf; readonly number: number; readonly 
       <div
         ref={words}
         className={styles.words}
+        translate="no"
         style={{ '--total-scale-factor': zoom * (96 / 72) } as object}
       />
     </div>

@@ -38,17 +38,19 @@ export function ArchiveRow({ entry, asking, isChosen, isDuplicate, onChosen }: A
           {doubts.length > 0 && (
             <details>
               <summary>{t('import.toCheck', { count: doubts.length })}</summary>
-              {doubts
-                .map((finding) =>
-                  [
-                    finding.line !== null && t('import.line', { line: finding.line }),
-                    finding.text && t('import.quoted', { text: finding.text.slice(0, 80) }),
-                    findingText(finding),
-                  ]
-                    .filter(Boolean)
-                    .join(' · '),
-                )
-                .join('\n')}
+              <p>
+                {doubts
+                  .map((finding) =>
+                    [
+                      finding.line !== null && t('import.line', { line: finding.line }),
+                      finding.text && t('import.quoted', { text: finding.text.slice(0, 80) }),
+                      findingText(finding),
+                    ]
+                      .filter(Boolean)
+                      .join(' · '),
+                  )
+                  .join('\n')}
+              </p>
             </details>
           )}
         </div>
