@@ -47,6 +47,7 @@ labTest(
     await anna.openSample();
     const link = await anna.share('Share on this network');
     await ben.browse(link, '10.77.101.3');
+    expect(await anna.cancelQuit()).toEqual(['Some changes haven’t synced yet.']);
     await ben.join(link);
     await anna.restart('off');
     await ben.write('After the restart.');

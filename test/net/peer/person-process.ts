@@ -7,6 +7,7 @@ import { answerQuestions, questionsAsked } from '../../doubles/shell-answers.ts'
 import { startApp } from '../../e2e/support/app.ts';
 import { blockTransport } from '../../e2e/support/block-transport.ts';
 import { appendToMinutes, minutesOf, openView } from '../../e2e/support/meeting.ts';
+import { until } from '../app/until.ts';
 
 const PATIENCE_MS = 60_000;
 /** "Connect", and "Quit anyway". */
@@ -42,6 +43,15 @@ const steps = {
     await app.quit();
     await steps.launch(bootstrap, app.userData);
     await go(hash);
+  },
+  /** Quits, and cancels at the warning. Returns that warning. */
+  async cancelQuit(): Promise<string[]> {
+    await answerQuestions(app, 0);
+    await app.evaluate(({ app: running }) => running.quit(), null);
+    await until('the app warns', PATIENCE_MS, async () => (await questionsAsked(app)).length > 0);
+    const asked = await questionsAsked(app);
+    await answerQuestions(app, AGREE);
+    return asked;
   },
   async openSample(): Promise<void> {
     await page.getByText('sample meeting').last().click();
