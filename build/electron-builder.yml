@@ -20,8 +20,10 @@ files:
 extraResources:
   - from: dist/THIRD-PARTY-LICENSES.txt
     to: THIRD-PARTY-LICENSES.txt
+# Set from QUORUM_UPDATE_FEED. Left out, electron-builder would take the git remote for an update feed.
+publish: null
 asar: true
-asarUnpack: ["**/*.node"]
+asarUnpack: ["**/*.node", "dist/electron/icon.png"]
 npmRebuild: false
 icon: build/icons/icon.png
 extraMetadata:
@@ -62,6 +64,8 @@ mac:
   darkModeSupport: true
 
 nsis:
+  # No spaces: some hosts rename such files, and the update feed would then miss them.
+  artifactName: Quorum-Setup-${version}.${ext}
   oneClick: true
   perMachine: false
   deleteAppDataOnUninstall: false

@@ -23,7 +23,6 @@ import { type FileHost, fileHandlers } from './ipc/file-handlers.ts';
 import { handleRequests } from './ipc/handle.ts';
 import { networkHandlers } from './ipc/network-handlers.ts';
 import { windowHandlers } from './ipc/window-handlers.ts';
-import { appMenu } from './menu/app-menu.ts';
 import { offerTextMenu } from './menu/text-menu.ts';
 import { registerAppScheme, serveApp } from './security/app-protocol.ts';
 import { openLink } from './security/external-links.ts';
@@ -38,8 +37,7 @@ import { createKeepAwake } from './services/keep-awake.ts';
 import { createLargeSaves } from './services/large-saves.ts';
 import { openLog } from './services/local-log.ts';
 import { createMarkOrigin, SYSTEM } from './services/mark-origin.ts';
-import { openFile } from './services/open-file.ts';
-import { createReadTitle } from './services/page-title.ts';
+import { openFile as readFile } from './services/open-file.ts';
 import { saveFile as writeFile } from './services/save-file.ts';
 import { createSaveForeign } from './services/save-foreign.ts';
 import { openSettings } from './services/settings-file.ts';
@@ -47,10 +45,15 @@ import { createShowFile } from './services/show-file.ts';
 import { tellStartFailure } from './services/start-failure.ts';
 import { startHosting } from './services/start-hosting.ts';
 import { dictionarySource } from './spelling/dictionary-source.ts';
+import { type Integration, integrate } from './system/integration.ts';
+import { setShellLanguage } from './system/language.ts';
+import { listingAsRecent } from './system/recent-documents.ts';
 import { keepOneWindow, type OneWindow } from './windows/one-window.ts';
 import { createOpenTimer } from './windows/timer-window.ts';
 
 const HERE = import.meta.dirname;
+/** Outside the archive, because the system reads it itself. */
+const ICON = join(HERE.replace(/app\.asar(?=[\\/])/, 'app.asar.unpacked'), 'icon.png');
 
 if (app.requestSingleInstanceLock())
   boot().catch((error: unknown) => tellStartFailure(error, { dialog, app }));
@@ -73,6 +76,7 @@ async function boot(): Promise<void> {
 
   let main: OneWindow | null = null;
   const saveFile = finishWrites(app, writeFile, () => BrowserWindow.getAllWindows().length > 0);
+  const openFile = listingAsRecent(app, readFile);
   const userData = app.getPath('userData');
   const log = openLog(join(userData, 'logs', 'quorum.log'), () => new Date(), console.error);
   const handed = createHandedFiles(openFile, () => main?.tell('file:arrived', null));
@@ -124,6 +128,7 @@ async function boot(): Promise<void> {
   serveApp(protocol, join(HERE, '..', 'renderer'));
 
   const settings = await openSettings(join(userData, 'settings.json'), saveFile);
+  await setShellLanguage(settings.current.language ?? app.getLocale());
   const window = keepOneWindow({
     app,
     dialog,
@@ -131,16 +136,20 @@ async function boot(): Promise<void> {
     theme: nativeTheme,
     settings,
     log,
+    icon: ICON,
+    takeIntoTray: () => system.takeIntoTray(),
+    onPageGone: () => system.onPageGone(),
     preload: join(HERE, 'preload.cjs'),
   });
   main = window;
+  const system: Integration = integrate(window, settings, ICON, log.writeError);
   const markOrigin = createMarkOrigin({ ...SYSTEM, report: log.writeError });
   const files: FileHost = {
     dialog,
     windowOf: (sender) => BrowserWindow.fromWebContents(sender),
     documentsFolder: () => app.getPath('documents'),
     openFile,
-    saveFile,
+    saveFile: listingAsRecent(app, saveFile),
     saveForeign: createSaveForeign(saveFile, markOrigin, (path) => shell.showItemInFolder(path)),
     showFile: createShowFile(join(userData, 'opened'), markOrigin, (path) => shell.openPath(path)),
     large: createLargeSaves(),
@@ -154,15 +163,20 @@ async function boot(): Promise<void> {
     ipcMain,
     {
       ...fileHandlers(files),
+      ...system.handlers,
       ...backupHandlers(files, settings, defaultBackupFolder),
       ...windowHandlers({
         openLink: openOutside,
         // A session of its own: the app's page reaches nothing but its relays, and has no cookies to give away.
-        readTitle: createReadTitle((url, init) => session.fromPartition('titles').fetch(url, init)),
+        readTitle: async (address) => {
+          const { createReadTitle } = await import('./services/page-title.ts');
+          return createReadTitle((url, init) => session.fromPartition('titles').fetch(url, init))(address);
+        },
         guardOf: window.guardOf,
         keepAwake: createKeepAwake(powerSaveBlocker),
         windowOf: files.windowOf,
         openTimer: createOpenTimer({
+          icon: ICON,
           screen,
           settings,
           preload: join(HERE, 'preload.cjs'),
@@ -172,16 +186,6 @@ async function boot(): Promise<void> {
       ...networkHandlers(relays, lan),
     },
     log.writeError,
-  );
-  Menu.setApplicationMenu(
-    Menu.buildFromTemplate(
-      appMenu({
-        isMac: process.platform === 'darwin',
-        isPackaged: app.isPackaged,
-        choose: (command) => window.tell('menu:chosen', command),
-        pressUndo: window.pressUndo,
-      }),
-    ),
   );
   powerMonitor.on('resume', () => window.tell('system:resumed', null));
   app.on('activate', () => window.show());

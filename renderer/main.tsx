@@ -5,10 +5,11 @@ import '@fontsource-variable/inter/wght.css';
 import './ui/tokens.css';
 import './ui/base.css';
 import { StrictMode } from 'react';
-import { createRoot } from 'react-dom/client';
+import { createRoot, type Root } from 'react-dom/client';
 import { t } from '../shared/i18n/translate.ts';
 import { readTimerAddress } from '../shared/ipc/timer-window.ts';
 import { App } from './app/app.tsx';
+import { LockedKeys } from './app/desktop/locked-keys.tsx';
 import { Failure } from './app/failure.tsx';
 import { computerZone } from './features/settings/computer-zone.ts';
 import { applyLook, loadPreferences } from './features/settings/preferences.ts';
@@ -21,24 +22,28 @@ import { loadIdentity } from './session/identity.ts';
 import { followHosting } from './session/sharing/follow-hosting.ts';
 import { createRelayService } from './session/sharing/relay-service.ts';
 import { startBackgroundSync } from './session/sharing/start-background.ts';
+import { unlockKeys } from './storage/keys/unlock-keys.ts';
+import { createVault } from './storage/keys/vault.ts';
 import { leaveOldLog } from './storage/leave-old-log.ts';
 import { openLibrary } from './storage/library.ts';
 import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
 import { libraryName, setLibraryName } from './storage/library-name.ts';
 import { saveProblem } from './storage/save-problem.ts';
-import { switchLanguage } from './ui/language.ts';
+import { languageStore, switchLanguage } from './ui/language.ts';
 
 const host = createHost();
+const vault = host.shell && createVault(host.shell);
+languageStore.subscribe(({ language }) => host.shell?.setLanguage(language).catch(console.error));
 
-function backupsOf(name: string): Backups | undefined {
-  return host.backupFolder && createBackups(new LibraryDb({ name }), host.backupFolder, now, newId);
+function backupsOf(db: LibraryDb): Backups | undefined {
+  return host.backupFolder && createBackups(db, host.backupFolder, now, newId);
 }
 
-async function start(root: HTMLElement): Promise<void> {
+async function start(root: Root): Promise<void> {
   // browser-check.js has put its message on the page.
   if (document.documentElement.hasAttribute('data-unsupported')) return;
   const name = host.backupFolder ? libraryName() : DATABASE_NAME;
-  const library = await openLibrary({ name, newId, now });
+  const library = await openLibrary({ name, vault, newId, now });
   const [preferences, identity] = await Promise.all([
     loadPreferences(library.settings, console.error),
     loadIdentity(library.settings, newId),
@@ -49,15 +54,22 @@ async function start(root: HTMLElement): Promise<void> {
     if (next.language !== before.language) void switchLanguage(next.language);
   });
   await switchLanguage(preferences.getState().language);
+  const db = new LibraryDb({ name, vault });
+  if (vault)
+    await unlockKeys(
+      db,
+      vault,
+      () => new Promise((resolve) => root.render(<LockedKeys onContinue={resolve} />)),
+    );
   const me = { ...identity, name: '' };
   const relays = createRelayService(async () =>
     (await import('./session/sharing/sync-hub.ts')).createSyncHub(library, host),
   );
   const services = { library, relays, host, newId, now, ownZone: computerZone(), me, suggests: true };
   if (readTimerAddress(location.hash.slice(1)) === null) followHosting(services, relays);
-  createRoot(root).render(
+  root.render(
     <StrictMode>
-      <App services={{ ...services, backups: backupsOf(name) }} preferences={preferences} />
+      <App services={{ ...services, backups: backupsOf(db) }} preferences={preferences} />
     </StrictMode>,
   );
   // The first screen is read from the same storage, and goes first.
@@ -70,23 +82,24 @@ async function start(root: HTMLElement): Promise<void> {
   }, 1_000);
 }
 
-const root = document.getElementById('root');
-if (!root) throw new Error('The page has no #root');
+const container = document.getElementById('root');
+if (!container) throw new Error('The page has no #root');
+const root = createRoot(container);
 start(root).catch(async (error: unknown) => {
   console.error(error);
   await switchLanguage(null);
   const { code, detail } = saveProblem(error);
   const name = `${DATABASE_NAME}-${now()}`;
-  const backups = code === 'storage-broken' && backupsOf(name);
+  const backups = code === 'storage-broken' && backupsOf(new LibraryDb({ name, vault }));
   if (backups) {
     const { SafeMode } = await import('./app/safe-mode.tsx');
     const openRestored = (): void => {
       setLibraryName(name);
       location.reload();
     };
-    return createRoot(root).render(<SafeMode detail={detail} backups={backups} onRestored={openRestored} />);
+    return root.render(<SafeMode detail={detail} backups={backups} onRestored={openRestored} />);
   }
-  createRoot(root).render(
+  root.render(
     <Failure
       title={t('desktop.safeMode.title')}
       text={t(`app.storage.advice.${code}`)}

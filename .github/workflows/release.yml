@@ -27,6 +27,7 @@ jobs:
           [ -n "$WIN_CSC_LINK" ] || unset WIN_CSC_LINK
           npm run dist -- installers
         env:
+          QUORUM_UPDATE_FEED: ${{ vars.QUORUM_UPDATE_FEED }}
           QUORUM_HOMEPAGE: ${{ github.server_url }}/${{ github.repository }}
           QUORUM_MAINTAINER: ${{ vars.QUORUM_MAINTAINER }}
           CSC_LINK: ${{ runner.os == 'macOS' && secrets.CSC_LINK || '' }}
@@ -39,7 +40,9 @@ jobs:
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.os }}
-          path: dist/package/[qQ]uorum*
+          path: |
+            dist/package/[qQ]uorum*
+            dist/package/latest*.yml
           if-no-files-found: error
 
   publish:

@@ -6,6 +6,7 @@ import { fetchedElectron } from './electron-binary.ts';
 import { makeDeb, makeTarball } from './linux-packages.ts';
 import { buildInstaller, packApp } from './pack-app.ts';
 import { ROOT } from './project.ts';
+import { updateFeed, writeLinuxFeed } from './update-feed.ts';
 
 const TARGETS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   linux: ['deb', 'tar.gz', 'AppImage'],
@@ -20,6 +21,7 @@ if (named.some((target) => !known.includes(target))) {
   console.error(`The installers of this system are: ${known.join(', ')}.`);
   process.exit(2);
 }
+const feed = updateFeed();
 await ensureBuild();
 const binary = await fetchedElectron();
 if (installers && 'missing' in binary) {
@@ -35,14 +37,21 @@ console.error(
     : `Packed into ${folder}: it can be started.`,
 );
 
+const built: string[] = [];
 for (const target of installers && named.length === 0 ? known : named) {
   try {
-    for (const file of await make(target)) console.error(`Built ${relative(ROOT, file)}`);
+    for (const file of await make(target)) {
+      built.push(file);
+      console.error(`Built ${relative(ROOT, file)}`);
+    }
   } catch (error) {
     console.error(`Could not build ${target}: ${String(error).split('\n')[0]}`);
     process.exitCode = 1;
   }
 }
+
+if (feed && built.length > 0 && process.platform === 'linux')
+  console.error(`Built ${relative(ROOT, writeLinuxFeed(built, output))}`);
 
 async function make(target: string): Promise<readonly string[]> {
   if (target === 'deb') return [makeDeb(packed.folder, output)];

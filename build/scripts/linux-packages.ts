@@ -30,6 +30,10 @@ export function makeDeb(app: string, output: string): string {
   withStage(app, 'opt/Quorum', 'usr/share', (stage) => {
     // Chromium's sandbox needs this helper where unprivileged user namespaces are off, as on Ubuntu 24.04.
     chmodSync(join(stage, 'opt/Quorum/chrome-sandbox'), 0o4755);
+    // Tells electron-updater to update through dpkg.
+    const packageType = join(stage, 'opt/Quorum/resources/package-type');
+    writeFileSync(packageType, 'deb');
+    chmodSync(packageType, 0o644);
     const control = {
       Package: 'quorum',
       Version: version,

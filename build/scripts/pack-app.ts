@@ -9,6 +9,7 @@ import { Arch, build, Platform } from 'electron-builder';
 import { type ElectronBinary, installedElectron } from './electron-binary.ts';
 import { thirdPartyLicenses } from './licenses.ts';
 import { ROOT } from './project.ts';
+import { updateFeed } from './update-feed.ts';
 
 export interface Packed {
   /** The folder of the unpacked app. */
@@ -24,7 +25,7 @@ export function buildInstaller(target: string, packed: Packed, output: string): 
   return build({
     projectDir: ROOT,
     publish: 'never',
-    config: { extends: CONFIG, directories: { output } },
+    config: { extends: CONFIG, publish: updateFeed(), directories: { output } },
     ...(process.platform === 'linux'
       ? { prepackaged: packed.folder, targets: Platform.LINUX.createTarget(target) }
       : { targets: Platform.current().createTarget(target, Arch.x64, Arch.arm64) }),
@@ -44,7 +45,12 @@ export async function packApp(options: { output: string; binary?: ElectronBinary
       projectDir: ROOT,
       publish: 'never',
       targets: Platform.current().createTarget('dir'),
-      config: { extends: CONFIG, electronDist, directories: { output: options.output } },
+      config: {
+        extends: CONFIG,
+        publish: updateFeed(),
+        electronDist,
+        directories: { output: options.output },
+      },
     });
     return { folder: unpackedFolder(options.output), runs: madeUp === null };
   } finally {

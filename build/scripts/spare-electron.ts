@@ -12,7 +12,7 @@ import { canInstall, which } from './tools.ts';
 const PROGRAM = { name: 'pgadmin4-desktop', version: '9.11', folder: 'usr/pgadmin4/bin', file: 'pgadmin4' };
 const CACHE = join(ROOT, 'node_modules', '.cache', 'spare-electron');
 /** Root, as whom Electron does not run, looks like a user from inside; its files are this user's. */
-const AS_USER = ['unshare', '--user', '--map-user=1000', '--map-group=1000'];
+export const AS_USER = ['unshare', '--user', '--map-user=1000', '--map-group=1000'];
 
 /** Vitest on Electron in a window of a display without a screen; `reason` completes "because ...". */
 export type OnElectron =

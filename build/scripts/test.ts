@@ -71,7 +71,11 @@ async function runShellOnElectron(): Promise<readonly Report[]> {
     return [];
   }
   process.env.ELECTRON_OVERRIDE_DIST_PATH = electron.dist;
-  return [await runTests(electron.command, electron.files)];
+  return [
+    await runTests(electron.command, electron.files),
+    // The network laboratory needs root, and starts each Electron as a user itself.
+    await runTests(bin('vitest'), ['test/net/hosting.test.ts']),
+  ];
 }
 
 async function runTests(vitest: Command, files: readonly string[]): Promise<Report> {

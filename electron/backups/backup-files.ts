@@ -12,7 +12,7 @@ import {
   type MeetingBackups,
 } from '../../shared/ipc/backups.ts';
 import type { Answer, Payload } from '../../shared/ipc/contract.ts';
-import type { SaveFile } from '../services/save-file.ts';
+import { type SaveFile, TEMPORARY_NAME } from '../services/save-file.ts';
 import { expiredBackups } from './rotation.ts';
 
 const HASH_LENGTH = 64;
@@ -55,6 +55,9 @@ export async function writeBackup(
   await mkdir(folder, { mode: 0o700 }).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'EEXIST') throw error;
   });
+  for (const name of await readdir(folder)) {
+    if (TEMPORARY_NAME.test(name)) await rm(join(folder, name), { force: true });
+  }
   const body = Buffer.concat([Buffer.from(`${JSON.stringify(entry.label)}\n`), entry.bytes]);
   const path = join(folder, entry.name);
   const saved = await saveFile(path, Buffer.concat([Buffer.from(await sha256(body)), body]));

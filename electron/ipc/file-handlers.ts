@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { BrowserWindow, Dialog, WebContents } from 'electron';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
-import { t } from '../../shared/i18n/translate.ts';
+import { t, translate } from '../../shared/i18n/translate.ts';
 import type { Answer, OpenedFile, RequestChannel } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { selectionProblem } from '../../shared/ipc/limits.ts';
@@ -63,8 +63,8 @@ async function openAll(host: FileHost, paths: readonly string[]): Promise<Answer
     const file = await host.openFile(path);
     if (!file.ok) return file;
     files.push(file.value);
-    const message = selectionProblem(files.map(({ bytes }) => bytes.length));
-    if (message) return fail({ code: 'too-large', message });
+    const problem = selectionProblem(files.map(({ bytes }) => bytes.length));
+    if (problem) return fail({ code: 'too-large', message: translate(problem) });
   }
   const [first, ...others] = files;
   return ok(first ? { ...first, ...(others.length > 0 && { others }) } : null);

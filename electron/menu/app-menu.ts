@@ -2,24 +2,28 @@
 
 import { t } from '../../shared/i18n/translate.ts';
 import type { MenuCommand } from '../../shared/ipc/menu-command.ts';
-import { type Item, role, SEPARATOR } from './menu-items.ts';
+import { meetingMenu } from './meeting-menu.ts';
+import {
+  commandItem,
+  type Item,
+  type MenuContext,
+  recentMenu,
+  role,
+  SEPARATOR,
+  updateItems,
+} from './menu-items.ts';
 
-export interface MenuOptions {
+export interface MenuOptions extends MenuContext {
   readonly isMac: boolean;
   /** A developer's build also offers the developer tools. */
   readonly isPackaged: boolean;
-  choose(command: MenuCommand): void;
   /** Has the page get its key for it, as if that was pressed there. */
   pressUndo(way: 'undo' | 'redo'): void;
 }
 
 export function appMenu(options: MenuOptions): Item[] {
-  const command = (id: MenuCommand, label: string, accelerator?: string): Item => ({
-    id,
-    label,
-    ...(accelerator && { accelerator }),
-    click: () => options.choose(id),
-  });
+  const command = (id: MenuCommand, label: string, accelerator?: string): Item =>
+    commandItem(options, id, label, accelerator);
   const settings = command('settings', t('desktop.command.settings'), 'CmdOrCtrl+,');
 
   const appMenuOfMac: Item = {
@@ -42,6 +46,7 @@ export function appMenu(options: MenuOptions): Item[] {
     label: t('desktop.menu.file'),
     submenu: [
       command('new-meeting', t('desktop.command.new-meeting'), 'CmdOrCtrl+N'),
+      recentMenu(options),
       command('import', t('desktop.command.import'), 'CmdOrCtrl+O'),
       command('join', t('desktop.command.join')),
       SEPARATOR,
@@ -92,7 +97,7 @@ export function appMenu(options: MenuOptions): Item[] {
       command('connection', t('desktop.command.connection'), 'CmdOrCtrl+Shift+C'),
       SEPARATOR,
       command('timer', t('desktop.command.timer'), 'CmdOrCtrl+Shift+T'),
-      command('mini-timer', t('desktop.command.mini-timer')),
+      command('mini-timer', t('app.command.miniTimer')),
       SEPARATOR,
       role('resetZoom'),
       role('zoomIn'),
@@ -115,9 +120,18 @@ export function appMenu(options: MenuOptions): Item[] {
   const help: Item = {
     ...role('help'),
     submenu: [
+      ...updateItems(options),
       command('shortcuts', t('desktop.command.shortcuts'), 'CmdOrCtrl+/'),
       ...(options.isMac ? [] : [SEPARATOR, role('about')]),
     ],
   };
-  return [...(options.isMac ? [appMenuOfMac] : []), file, edit, view, window, help];
+  return [
+    ...(options.isMac ? [appMenuOfMac] : []),
+    file,
+    edit,
+    view,
+    meetingMenu(options, options.isMac),
+    window,
+    help,
+  ];
 }

@@ -20,6 +20,9 @@ export interface FileWriter {
   remove(path: string): Promise<void>;
 }
 
+/** What a save leaves behind when the process is killed. */
+export const TEMPORARY_NAME = /^\.quorum-[0-9a-f]{12}\.tmp$/;
+
 const NEW_FILE_MODE = 0o666;
 
 export const diskWriter: FileWriter = {

@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import type { Result } from '../../shared/base/result.ts';
 import { PEER_MODES, type PeerMode } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
+import { SHELL_PREFERENCES, type ShellPreferences } from '../../shared/ipc/shell.ts';
 import type { SaveFile } from './save-file.ts';
 
 const boundsCheck = v.object({
@@ -31,6 +32,10 @@ const settingsCheck = v.object({
   timers: v.optional(v.record(v.string(), timerCheck), {}),
   backupFolder: v.exactOptional(v.string()),
   backupsOff: v.exactOptional(v.boolean()),
+  /** The page's, so that the next start has it before the page loads. */
+  language: v.exactOptional(v.string()),
+  preferences: v.exactOptional(v.object(SHELL_PREFERENCES.entries)),
+  trayExplained: v.exactOptional(v.boolean()),
   /** The port of this computer's own relay: invites name it. */
   lanPort: v.optional(v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))), null),
   /** What to resume at launch. */
@@ -46,6 +51,9 @@ export interface Settings {
   readonly timers: Readonly<Record<string, TimerPlace>>;
   readonly backupFolder?: string;
   readonly backupsOff?: boolean;
+  readonly language?: string;
+  readonly preferences?: ShellPreferences;
+  readonly trayExplained?: boolean;
   readonly lanPort: number | null;
   readonly hostsLan: boolean;
   readonly peerMode: PeerMode;

@@ -9,10 +9,13 @@ import { SMALLEST } from './window-state.ts';
 export interface MainWindowOptions {
   readonly url: string;
   readonly preload: string;
+  readonly icon: string;
   readonly bounds: WindowBounds;
   readonly darkGround: boolean;
   /** The window closes now, and this is where it was. */
   onClosing(bounds: WindowBounds): void;
+  /** True hides the window instead of closing it. */
+  takeIntoTray(): boolean;
   /** False keeps the window open for now. */
   mayClose(window: BrowserWindow): boolean;
 }
@@ -27,6 +30,7 @@ export function openMainWindow(options: MainWindowOptions): BrowserWindow {
     minWidth: SMALLEST.width,
     minHeight: SMALLEST.height,
     title: 'Quorum',
+    icon: options.icon,
     show: false,
     backgroundColor: options.darkGround ? GROUND.dark : GROUND.light,
     webPreferences: { ...PAGE_PREFERENCES, preload: options.preload, spellcheck: true },
@@ -37,7 +41,13 @@ export function openMainWindow(options: MainWindowOptions): BrowserWindow {
     if (options.mayClose(window)) options.onClosing(boundsOf(window));
     else event.preventDefault();
   };
-  window.on('close', onClose);
+  window.on('close', (event) => {
+    if (!options.takeIntoTray()) return onClose(event);
+    event.preventDefault();
+    // Hidden in full screen, a window leaves an empty space behind on macOS.
+    if (window.isFullScreen()) window.once('leave-full-screen', () => window.hide()).setFullScreen(false);
+    else window.hide();
+  });
   // Windows shuts down and logs off without `close`. This event precedes `session-end` and can still delay it.
   window.on('query-session-end', onClose);
   void window.loadURL(options.url);

@@ -16,6 +16,9 @@ export interface OneWindow {
   /** Opens the window, or brings the open one before the user; at `route` if one is given. */
   show(route?: string): void;
   tell<C extends EventChannel>(channel: C, payload: Events[C]): void;
+  isOpen(): boolean;
+  /** For an update: the window may close, and unsent changes go out after the restart. */
+  prepareRestart(): void;
   guardOf(sender: WebContents): CloseGuard | null;
   /** Presses the key for it in the page, whose undo is its own. */
   pressUndo(way: 'undo' | 'redo'): void;
@@ -29,6 +32,9 @@ export interface OneWindowParts {
   readonly settings: SettingsFile;
   readonly log: LocalLog;
   readonly preload: string;
+  readonly icon: string;
+  takeIntoTray(): boolean;
+  onPageGone(): void;
 }
 
 /** How long a page may take to store what it has before the user is asked. */
@@ -46,6 +52,8 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
     const window = openMainWindow({
       url,
       preload: parts.preload,
+      icon: parts.icon,
+      takeIntoTray: () => !quitting && parts.takeIntoTray(),
       bounds: placeWindow(settings.current, screen.getAllDisplays(), screen.getPrimaryDisplay()),
       darkGround: parts.theme.shouldUseDarkColors,
       onClosing: (bounds) => {
@@ -54,8 +62,11 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
       },
       mayClose: () => guard.mayClose(),
     });
-    const ask = async (question: Question) =>
-      (await parts.dialog.showMessageBox(window, messageBox(question))).response;
+    const ask = async (question: Question) => {
+      // It may be in the tray, where its dialog would be hidden too.
+      showWindow(window);
+      return (await parts.dialog.showMessageBox(window, messageBox(question))).response;
+    };
     const guard = createCloseGuard({
       askPage: () => tell(window.webContents, 'window:closing', null),
       askUser: async (about) => (await ask(about)) === 1,
@@ -71,13 +82,17 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
     recoverWindow(window.webContents, {
       log: parts.log.write,
       now: Date.now,
-      onGone: guard.forget,
+      onGone: () => {
+        guard.forget();
+        parts.onPageGone();
+      },
       askAfterDeaths: async () => (await ask('crashed')) === 0,
       askUnresponsive: async () => (await ask('unresponsive')) === 1,
       giveUp: () => parts.app.quit(),
     });
     window.on('closed', () => {
       current = null;
+      parts.onPageGone();
     });
     current = { window, guard };
   };
@@ -86,8 +101,9 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
     show: (route) => {
       const url = route ? `${APP_URL}#${route}` : APP_URL;
       if (!current) return open(url);
-      // Only the fragment differs, so the page stays loaded.
-      if (route) current.window.loadURL(url).catch(() => parts.log.write('route-interrupted', {}));
+      // Only the fragment differs, so the page stays loaded. The same address would reload it.
+      if (route && url !== current.window.webContents.getURL())
+        current.window.loadURL(url).catch(() => parts.log.write('route-interrupted', {}));
       showWindow(current.window);
     },
     tell: (channel, payload) => {
@@ -97,6 +113,11 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
       const modifiers: InputEvent['modifiers'] = way === 'redo' ? ['control', 'shift'] : ['control'];
       for (const type of ['keyDown', 'keyUp'] as const)
         current?.window.webContents.sendInputEvent({ type, keyCode: 'Z', modifiers });
+    },
+    isOpen: () => current !== null,
+    prepareRestart: () => {
+      quitting = true;
+      current?.guard.setUnsent(false);
     },
     guardOf: (sender) => (current?.window.webContents === sender ? current.guard : null),
   };

@@ -15,6 +15,7 @@ export interface TimerWindowParts {
   readonly screen: Pick<Screen, 'getAllDisplays' | 'getDisplayMatching'>;
   readonly settings: SettingsFile;
   readonly preload: string;
+  readonly icon: string;
   readonly report: Report;
 }
 
@@ -36,7 +37,7 @@ const SMALL: BrowserWindowConstructorOptions = {
 
 export type OpenTimer = (timer: TimerWindow, asker: BrowserWindow) => void;
 
-export function createOpenTimer({ screen, settings, preload, report }: TimerWindowParts): OpenTimer {
+export function createOpenTimer({ screen, settings, preload, icon, report }: TimerWindowParts): OpenTimer {
   const open = new Map<TimerKind, BrowserWindow>();
 
   function make(kind: TimerKind, asker: BrowserWindow): BrowserWindow {
@@ -46,6 +47,7 @@ export function createOpenTimer({ screen, settings, preload, report }: TimerWind
       ...bounds,
       ...(kind === 'mini' ? SMALL : { fullscreen: fullScreen }),
       title: t('desktop.timer'),
+      icon,
       show: false,
       autoHideMenuBar: true,
       backgroundColor: WALL_GROUND,
@@ -57,14 +59,17 @@ export function createOpenTimer({ screen, settings, preload, report }: TimerWind
     }
     // The keyboard stays with whoever is typing the minutes.
     window.once('ready-to-show', () => window.showInactive());
-    window.on('close', () => {
-      const place = { ...window.getNormalBounds(), fullScreen: window.isFullScreen() };
-      void settings.change(rememberTimer(kind, settings.current, screen.getAllDisplays(), place));
-    });
+    // A page that closes its own window causes no `close`, and at `closed` the bounds are gone.
+    let place = { ...bounds, fullScreen };
+    const track = (): void => {
+      place = { ...window.getNormalBounds(), fullScreen: window.isFullScreen() };
+    };
+    window.on('move', track).on('resize', track).on('close', track);
     const closeToo = () => window.close();
     asker.once('closed', closeToo);
     window.once('closed', () => {
       open.delete(kind);
+      void settings.change(rememberTimer(kind, settings.current, screen.getAllDisplays(), place));
       asker.removeListener('closed', closeToo);
     });
     // It holds nothing that could be lost.

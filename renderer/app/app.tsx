@@ -21,6 +21,7 @@ import { ToastProvider } from '../ui/toast.tsx';
 import { ViewCommandsProvider } from '../ui/view-commands.tsx';
 import { useBeside } from './beside.ts';
 import { CurrentMeetingProvider } from './current-meeting.tsx';
+import { DesktopShell } from './desktop/desktop-shell.tsx';
 import { DropImport } from './drop-import.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { dayPath, HOME, IMPORT, JOIN, MEETINGS, meetingPath, readMeetingPath, TEMPLATES } from './paths.ts';
@@ -186,6 +187,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
           onPdfAnswered={pdfAnswered}
         />
       </ErrorBoundary>
+      {host.shell && <DesktopShell shell={host.shell} />}
       <DropImport
         onSource={toImport}
         onInvite={give}

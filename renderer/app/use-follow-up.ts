@@ -7,6 +7,7 @@ import type { FollowUp, FollowUpContext } from '../session/series/follow-up.ts';
 import { useServices } from '../session/services.tsx';
 import { whenIdle } from '../session/when-idle.ts';
 import { useToasts } from '../ui/toast.tsx';
+import { REPORT } from './paths.ts';
 
 /** Runs the work between meetings for as long as this window is open. */
 export function useFollowUp(openMeeting: MeetingId | null, preferences: PreferencesStore): void {
@@ -22,7 +23,7 @@ export function useFollowUp(openMeeting: MeetingId | null, preferences: Preferen
         const title = t('app.due.title', { count: length });
         const text = t('app.due.text');
         toasts.show({ text: `${title}. ${text}`, subject: 'due-tasks' });
-        if (preferences.getState().notices) showNotice({ title, text, name: 'quorum:due' });
+        if (preferences.getState().notices) showNotice({ title, text, name: 'quorum:due', route: REPORT });
       },
     }),
   );

@@ -1,6 +1,7 @@
-import { useEffect, useRef } from 'react';
+import { useEffect } from 'react';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import type { Host } from '../platform/host.ts';
+import { useMenuCommands } from '../session/desktop/menu-commands.ts';
 import { useToasts } from '../ui/toast.tsx';
 import type { Command } from './commands.ts';
 
@@ -11,11 +12,7 @@ export function useHostEvents(
   onFile: (file: OpenedFile) => void,
 ): void {
   const { show } = useToasts();
-  const latest = useRef(commands);
-  useEffect(() => {
-    latest.current = commands;
-  });
-  useEffect(() => host.onCommand((id) => latest.current.find((command) => command.id === id)?.run()), [host]);
+  useMenuCommands(host, Object.fromEntries(commands.map(({ id, run }) => [id, run])));
   useEffect(
     () => host.onFileArrived(onFile, (problem) => show({ text: problem.message, tone: 'warn' })),
     [host, onFile, show],

@@ -62,6 +62,17 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       write: async (payload) => unwrap(await desktop.writeBackup(payload)),
       remove: async (payload) => unwrap(await desktop.removeBackups(payload)),
     },
+    shell: {
+      setLanguage: async (payload) => unwrap(await desktop.setLanguage(payload)),
+      report: async (payload) => unwrap(await desktop.report(payload)),
+      status: async () => unwrap(await desktop.status()),
+      configure: async (payload) => unwrap(await desktop.configure(payload)),
+      checkForUpdate: async () => unwrap(await desktop.checkForUpdate()),
+      installUpdate: async () => unwrap(await desktop.installUpdate()),
+      createKey: async () => unwrap(await desktop.createKey()),
+      unwrapKey: async (payload) => unwrap(await desktop.unwrapKey(payload)),
+      onStatus: (listener) => desktop.onStatus(listener),
+    },
     lan: {
       start: async () => unwrap(await desktop.startLan()),
       stop: async () => unwrap(await desktop.stopLan()),

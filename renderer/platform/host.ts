@@ -13,6 +13,7 @@ import type {
 } from '../../shared/ipc/contract.ts';
 import type { ErrorCode, IpcError } from '../../shared/ipc/errors.ts';
 import type { MenuCommand } from '../../shared/ipc/menu-command.ts';
+import type { Keychain, PageState, ShellPreferences, ShellStatus } from '../../shared/ipc/shell.ts';
 import type { TimerWindow } from '../../shared/ipc/timer-window.ts';
 
 /** Bytes may be a Blob: of any size, and never in memory whole. */
@@ -54,6 +55,19 @@ export interface Host {
   readonly lan: LanHost | null;
   /** Only the desktop app has one. */
   readonly backupFolder?: BackupFolder;
+  /** Only the desktop app has one. */
+  readonly shell?: Shell;
+}
+
+/** The menu, the tray, updates and the keychain (shared/ipc/shell.ts). All reject with a HostError. */
+export interface Shell extends Keychain {
+  setLanguage(language: string): Promise<null>;
+  report(state: PageState): Promise<null>;
+  status(): Promise<ShellStatus>;
+  onStatus(listener: (status: ShellStatus) => void): Dispose;
+  configure(preferences: ShellPreferences): Promise<null>;
+  checkForUpdate(): Promise<null>;
+  installUpdate(): Promise<null>;
 }
 
 /** All reject with a HostError. */

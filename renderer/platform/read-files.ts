@@ -1,6 +1,6 @@
 // Files from a dialog, a drop or a paste, read for the import.
 
-import { t } from '../../shared/i18n/translate.ts';
+import { t, translate } from '../../shared/i18n/translate.ts';
 import { importFormatOf } from '../../shared/import/import-formats.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import type { FileSelection } from '../../shared/ipc/file-selection.ts';
@@ -14,8 +14,8 @@ export async function readForImport(files: readonly File[]): Promise<FileSelecti
     const message = t('app.file.tooLarge', { name: large.name, limit: mostToOpen(large.name) / 1024 / 1024 });
     throw new HostError({ code: 'too-large', message });
   }
-  const message = selectionProblem(files.map(({ size }) => size));
-  if (message) throw new HostError({ code: 'too-large', message });
+  const problem = selectionProblem(files.map(({ size }) => size));
+  if (problem) throw new HostError({ code: 'too-large', message: translate(problem) });
   const [first, ...others] = await Promise.all(files.map(readFile));
   return first ? { ...first, ...(others.length > 0 && { others }) } : null;
 }

@@ -1,10 +1,14 @@
 // Notices of the operating system, through the web's own way to them; the desktop app allows them for its page.
 
+import { findDesktop } from './desktop.ts';
+
 export interface SystemNotice {
   readonly title: string;
   readonly text: string;
   /** A notice takes the place of an older one of the same name, also when two windows show it. */
   readonly name: string;
+  /** Where a click on it leads. */
+  readonly route: string;
 }
 
 /** Asks the person, where that has not been settled. Only from a press: browsers refuse it otherwise. */
@@ -14,11 +18,14 @@ export async function allowNotices(): Promise<boolean> {
 }
 
 /** Shows it when it is allowed and nobody looks at this window. A press on it comes back here. */
-export function showNotice({ title, text, name }: SystemNotice): void {
+export function showNotice({ title, text, name, route }: SystemNotice): void {
   if (!('Notification' in globalThis) || Notification.permission !== 'granted' || document.hasFocus()) return;
   const notice = new Notification(title, { body: text, tag: name });
   notice.addEventListener('click', () => {
+    location.hash = route;
     window.focus();
+    // A page cannot bring its own window back from the tray.
+    void findDesktop()?.showWindow();
     notice.close();
   });
 }

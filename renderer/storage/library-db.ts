@@ -6,6 +6,7 @@ import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { RegisterLines } from '../../shared/domain/registers/register-lines.ts';
 import type { Passage } from '../../shared/domain/search/passages.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { NO_VAULT, type SettingsVault } from './keys/settings-vault.ts';
 import type { MeetingFacts } from './meeting-summary.ts';
 import { singleWriter } from './single-writer.ts';
 import type { SnapshotKind, VersionFacts } from './version-policy.ts';
@@ -149,6 +150,10 @@ export interface DatabasePlace {
   readonly IDBKeyRange?: typeof IDBKeyRange;
 }
 
+export interface DatabaseOptions extends DatabasePlace {
+  readonly vault?: SettingsVault | undefined;
+}
+
 export const DATABASE_NAME = 'quorum';
 /** Goes up with each change of the tables below. What a version made stays readable: older ones are never edited. */
 const SCHEMA = 6;
@@ -168,11 +173,14 @@ export class LibraryDb extends Dexie {
   declare readonly brought: Table<BroughtRow, [meeting: MeetingId, sha256: string]>;
   declare readonly pieces: Table<PieceRow, [file: string, index: number, sha256: string]>;
   declare readonly settings: Table<SettingRow, string>;
+  /** Rows of `settings` that hold keys are read and written through this. */
+  readonly vault: SettingsVault;
 
-  constructor({ name = DATABASE_NAME, ...place }: DatabasePlace = {}) {
+  constructor({ name = DATABASE_NAME, vault = NO_VAULT, ...place }: DatabaseOptions = {}) {
     // Strict: a transaction is complete when the system says that the bytes are on the disk, not when they are on
     // their way there. That costs a few milliseconds a write, which typing never waits for.
     super(name, { ...place, chromeTransactionDurability: 'strict', cache: 'disabled' });
+    this.vault = vault;
     this.version(1).stores({
       meetings: 'id',
       summaries: 'id',

@@ -16,7 +16,7 @@ import { type Compactor, createCompactor } from './compactor.ts';
 import { derive, derivedTables, putDerived } from './derived.ts';
 import { dropOldPieces } from './file-pieces.ts';
 import { updateIndex } from './indexer.ts';
-import { type DatabasePlace, LibraryDb } from './library-db.ts';
+import { type DatabaseOptions, LibraryDb } from './library-db.ts';
 import { loadMeeting, setAside } from './load-meeting.ts';
 import { readLogEnd, watchMeetings } from './meeting-index.ts';
 import { type Joining, joinMeeting, purgeMeeting } from './meeting-rows.ts';
@@ -87,7 +87,7 @@ export interface Creation {
  */
 export type OpenMode = 'normal' | 'recovered' | 'whole-copy' | 'follow';
 
-export interface LibraryOptions extends DatabasePlace {
+export interface LibraryOptions extends DatabaseOptions {
   readonly newId: NewId;
   readonly now: () => Instant;
   readonly storage?: StorageManager;

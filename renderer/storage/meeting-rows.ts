@@ -40,12 +40,12 @@ export function joinMeeting(db: LibraryDb, id: MeetingId, { title, room, now }: 
     ]);
     const had = written.some((row) => row !== undefined);
     // First, as it may throw: what is written beside it would be left without anybody waiting for it.
-    const value = room(kept?.value, had);
+    const value = room(db.vault.open(key, kept?.value), had);
     const fresh = { id, createdAt: now, invitedAs: title };
     await Promise.all([
       db.meetings.put({ ...fresh, ...known, deletedAt: null }),
       listed ? undefined : putDerived(db, id, 0, derived),
-      db.settings.put({ key, value }),
+      db.settings.put({ key, value: db.vault.seal(key, value) }),
     ]);
     return had;
   });

@@ -16,10 +16,11 @@ export interface Settings {
 }
 
 export function createSettings(db: LibraryDb): Settings {
-  const get = async (key: string): Promise<unknown> => (await db.settings.get(key))?.value;
+  const get = async (key: string): Promise<unknown> =>
+    db.vault.open(key, (await db.settings.get(key))?.value);
   const getAll = async (prefix: string): Promise<ReadonlyMap<string, unknown>> => {
     const rows = await db.settings.where('key').startsWith(prefix).toArray();
-    return new Map(rows.map(({ key, value }) => [key.slice(prefix.length), value]));
+    return new Map(rows.map(({ key, value }) => [key.slice(prefix.length), db.vault.open(key, value)]));
   };
   return {
     get,
@@ -32,12 +33,12 @@ export function createSettings(db: LibraryDb): Settings {
       return () => subscription.unsubscribe();
     },
     put: async (key, value) => {
-      await db.settings.put({ key, value });
+      await db.settings.put({ key, value: db.vault.seal(key, value) });
     },
     update: (key, change) =>
       db.transaction('rw', db.settings, async () => {
         const value = change(await get(key));
-        await db.settings.put({ key, value });
+        await db.settings.put({ key, value: db.vault.seal(key, value) });
         return value;
       }),
     watch: (key, onChange) => {

@@ -6,10 +6,11 @@ import type { Result } from '../base/result.ts';
 import type { BackupRequests } from './backups.ts';
 import type { IpcError } from './errors.ts';
 import type { MenuCommand } from './menu-command.ts';
+import type { ShellRequests, ShellStatus } from './shell.ts';
 import type { TimerWindow } from './timer-window.ts';
 
 /** A window asks, the main process answers. `null` stands for nothing. */
-export interface Requests extends BackupRequests {
+export interface Requests extends BackupRequests, ShellRequests {
   /** Shows the open dialog; `null` when the user cancels. */
   'file:open': { payload: null; answer: OpenedFile | null };
   /** Gives the next file that the system handed over (double click, second start); `null` when there is none. */
@@ -43,7 +44,7 @@ export interface Requests extends BackupRequests {
   'lan:start': { payload: null; answer: LanState };
   'lan:stop': { payload: null; answer: LanState };
   'lan:state': { payload: null; answer: LanState };
-  /** Joins or leaves the peer-to-peer network. The page has shown PEER_NOTICE. */
+  /** Joins or leaves the peer-to-peer network. The page has shown `desktop.peerNotice`. */
   'lan:peers': { payload: PeerMode; answer: LanState };
 }
 
@@ -57,6 +58,7 @@ export interface Events {
   /** The computer woke up: connections and clocks need a look. */
   'system:resumed': null;
   'lan:changed': LanState;
+  'shell:changed': ShellStatus;
 }
 
 export interface Progress {

@@ -33,6 +33,16 @@ export interface DesktopApi {
   writeBackup(payload: Payload<'backup:write'>): Promise<Answer<'backup:write'>>;
   removeBackups(payload: Payload<'backup:remove'>): Promise<Answer<'backup:remove'>>;
   setPeerMode(mode: PeerMode): Promise<Answer<'lan:peers'>>;
+  setLanguage(payload: Payload<'shell:language'>): Promise<Answer<'shell:language'>>;
+  report(payload: Payload<'shell:report'>): Promise<Answer<'shell:report'>>;
+  status(): Promise<Answer<'shell:status'>>;
+  configure(payload: Payload<'shell:configure'>): Promise<Answer<'shell:configure'>>;
+  showWindow(): Promise<Answer<'shell:show'>>;
+  checkForUpdate(): Promise<Answer<'update:check'>>;
+  installUpdate(): Promise<Answer<'update:install'>>;
+  createKey(): Promise<Answer<'key:create'>>;
+  unwrapKey(payload: Payload<'key:unwrap'>): Promise<Answer<'key:unwrap'>>;
+  onStatus(listener: (status: Events['shell:changed']) => void): Dispose;
   onLanChanged(listener: (state: Events['lan:changed']) => void): Dispose;
   onMenuChosen(listener: (command: Events['menu:chosen']) => void): Dispose;
   onFileArrived(listener: () => void): Dispose;

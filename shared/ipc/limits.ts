@@ -1,3 +1,5 @@
+import { type Message, message } from '../i18n/message.ts';
+
 /** The largest file that is read or written whole, in bytes. A page of meeting notes is well under one megabyte. */
 export const MAX_FILE_BYTES = 64 * 1024 * 1024;
 /** A Quorum file brings the files of its meeting along. */
@@ -12,11 +14,11 @@ export const MAX_SELECTED_FILES = 2000;
 const MAX_SELECTED_MB = 256;
 
 /** Why files of these sizes are too much to import at once; `null` when they are not. */
-export function selectionProblem(sizes: readonly number[]): string | null {
+export function selectionProblem(sizes: readonly number[]): Message | null {
   const isLarge =
     sizes.length > 1 && sizes.reduce((sum, size) => sum + size, 0) > MAX_SELECTED_MB * 1024 * 1024;
   return isLarge || sizes.length > MAX_SELECTED_FILES
-    ? `Import at most ${MAX_SELECTED_FILES} files and ${MAX_SELECTED_MB} MB at a time.`
+    ? message('desktop.file.tooMany', { files: MAX_SELECTED_FILES, size: MAX_SELECTED_MB })
     : null;
 }
 

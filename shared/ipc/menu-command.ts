@@ -16,6 +16,15 @@ export const MENU_COMMANDS = [
   'timer',
   'mini-timer',
   'shortcuts',
+  'quick-action',
+  'run-start',
+  'run-next',
+  'run-back',
+  'run-pause',
+  'run-resume',
+  'run-extend',
+  'run-end',
+  'run-end-day',
 ] as const;
 
 export type MenuCommand = (typeof MENU_COMMANDS)[number];

@@ -26,6 +26,8 @@ export interface LaunchOptions {
   readonly args?: readonly string[];
   /** Kept by the caller when given, for a second start with the same data. */
   readonly userData?: string;
+  /** Gets the folder of the app before it starts. */
+  readonly prepare?: (folder: string) => void;
 }
 
 // No app that a test starts may join the public peer-to-peer network. The laboratory sets its own after this.
@@ -37,6 +39,7 @@ export const SHELL_RUNS_ON = 'path' in electron ? 'electron' : 'stand-in';
 
 export async function launchApp(options: LaunchOptions): Promise<LaunchedApp> {
   const app = await stageApp(options.renderer);
+  options.prepare?.(app.folder);
   const userData = options.userData ?? mkdtempSync(join(tmpdir(), 'quorum-user-'));
   const data = `--user-data-dir=${userData}`;
   const command = (args: readonly string[] = []) => ({ app, args: [data, ...args] });

@@ -70,6 +70,14 @@ describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
     expect(text).toContain('SIL OPEN FONT LICENSE');
   });
 
+  test('names no update feed unless the build was given one', () => {
+    expect(existsSync(join(packed.folder, RESOURCES, 'app-update.yml'))).toBe(false);
+  });
+
+  test('has its icon where the system can read it', () => {
+    expect(existsSync(`${archive}.unpacked/dist/electron/icon.png`)).toBe(true);
+  });
+
   test('starts at the main process', () => {
     const { main, type, name, version, devDependencies, scripts } = JSON.parse(
       extractFile(archive, 'package.json').toString(),
@@ -81,10 +89,15 @@ describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
   });
 
   test('needs no module but Electron and Node', () => {
-    const main = extractFile(archive, join('dist', 'electron', 'main.js')).toString();
+    const chunks = files
+      .filter((name) => name.startsWith('/dist/electron/main'))
+      .map((name) => `./${name.split('/').at(-1)}`);
+    const main = chunks.map((name) => extractFile(archive, join('dist', 'electron', name))).join('\n');
     const imported = [...main.matchAll(/^import\b[^'"]*['"]([^'"]+)['"]/gm)].map((match) => match[1]);
     expect(imported.length).toBeGreaterThan(3);
-    expect(imported.filter((name = '') => name !== 'electron' && !isBuiltin(name))).toEqual([]);
+    expect(
+      imported.filter((name = '') => name !== 'electron' && !isBuiltin(name) && !chunks.includes(name)),
+    ).toEqual([]);
     const preload = extractFile(archive, join('dist', 'electron', 'preload.cjs')).toString();
     expect([...preload.matchAll(/require\("([^"]+)"\)/g)].map((match) => match[1])).toEqual(['electron']);
   });

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type LaunchedApp, launchApp } from '../doubles/launch-app.ts';
+import { type LaunchedApp, launchApp, SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 
 let app: LaunchedApp;
 
@@ -20,6 +20,28 @@ const shown = () =>
         .sort(),
     null,
   );
+
+test.runIf(SHELL_RUNS_ON === 'electron')(
+  'the small timer comes back where its own button closed it',
+  async () => {
+    const page = await app.page();
+    const openMoveAndClose = async (): Promise<number[] | undefined> => {
+      await page.evaluate(() => window.desktop?.openTimer({ kind: 'mini', meeting: 'spring' }));
+      await expect.poll(shown).toHaveLength(2);
+      const openedAt = await app.evaluate(({ BrowserWindow }) => {
+        const timer = BrowserWindow.getAllWindows().find((window) => window.isAlwaysOnTop());
+        const position = timer?.getPosition();
+        timer?.once('move', () => void timer.webContents.executeJavaScript('window.close()'));
+        timer?.setPosition((position?.[0] ?? 0) - 30, 90);
+        return position;
+      }, null);
+      await expect.poll(shown).toHaveLength(1);
+      return openedAt;
+    };
+    const [x = 0] = (await openMoveAndClose()) ?? [];
+    expect(await openMoveAndClose()).toEqual([x - 30, 90]);
+  },
+);
 
 test('a timer is one window beside the app, shows the meeting last asked for, and goes with it', async () => {
   const page = await app.page();

@@ -14,6 +14,7 @@ import { Strip } from '../../ui/strip.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { InvitedMeeting } from './invited-meeting.tsx';
 import styles from './join-view.module.css';
+import { OpenInApp } from './open-in-app.tsx';
 import { useCopyHere } from './use-copy-here.ts';
 
 export interface JoinViewProps {
@@ -114,6 +115,7 @@ export function JoinView(props: JoinViewProps) {
             </Button>
           )}
         </div>
+        {invite && host.kind === 'browser' && <OpenInApp invite={invite} />}
       </form>
     </main>
   );

@@ -28,6 +28,7 @@ import { type Columns, useColumns } from './use-columns.ts';
 import { useLeadsMeeting } from './use-leads-meeting.ts';
 import { useRunActs } from './use-run-acts.ts';
 import { useRunKeys } from './use-run-keys.ts';
+import { useRunMenu } from './use-run-menu.ts';
 
 // The first item shows its texts at once: their code comes beside this view's, not after it.
 preloadEditor();
@@ -52,6 +53,7 @@ function RunLayout() {
     if (width === 'small' && shownId) closeDrawers();
   }, [width, shownId, closeDrawers]);
   useRunKeys(columns);
+  useRunMenu();
   useOffered(useRunActs());
   if (!shown && !gone) return <NoAgenda />;
   return (

@@ -1,6 +1,7 @@
 // What the person chooses for this computer. Every change applies at once and is kept; there is no Save button.
 
 import {
+  AppWindow,
   Archive,
   Bell,
   ChevronLeft,
@@ -21,6 +22,7 @@ import { ZoneBox } from '../../ui/zone-box.tsx';
 import { BackupsGroup } from './backups/backups-group.tsx';
 import { computerZone } from './computer-zone.ts';
 import { ConnectionGroup } from './connection-group.tsx';
+import { DesktopGroup } from './desktop-group.tsx';
 import { NoticesGroup } from './notices-group.tsx';
 import type { Density, PreferencesStore, Theme } from './preferences.ts';
 import { RegionGroup } from './region-group.tsx';
@@ -52,6 +54,7 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
         <GroupLink to="writing" icon={<PenLine />} name={t('settings.writing')} />
         <GroupLink to="notices" icon={<Bell />} name={t('settings.timer')} />
         <GroupLink to="connection" icon={<Radio />} name={t('settings.connection')} />
+        {host.shell && <GroupLink to="desktop" icon={<AppWindow />} name={t('desktop.settings.title')} />}
         {backups && <GroupLink to="backups" icon={<Archive />} name={t('settings.backups')} />}
         <GroupLink to="about" icon={<FileText />} name={t('settings.about')} />
       </nav>
@@ -117,6 +120,7 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
           </Group>
           <NoticesGroup preferences={preferences} />
           <ConnectionGroup preferences={preferences} />
+          {backups && host.shell && <DesktopGroup shell={host.shell} backups={backups} />}
           {backups && <BackupsGroup backups={backups} />}
           <Group id="about" name={t('settings.about')}>
             <Row label={t('settings.about.version', { version })} hint={t('settings.about.hint')}>

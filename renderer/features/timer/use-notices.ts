@@ -38,7 +38,8 @@ export function useNotices(wishes: NoticeWishes): void {
       if (text === null) return;
       if (latest.current.sound) playTone().catch(console.warn);
       const title = itemTitle(meeting.getState().days, item.id) ?? '';
-      if (latest.current.system) showNotice({ title, text, name: `quorum:phase:${open.id}` });
+      if (latest.current.system)
+        showNotice({ title, text, name: `quorum:phase:${open.id}`, route: `/m/${open.id}/run/${item.id}` });
     });
   }, [open]);
 
@@ -57,7 +58,8 @@ export function useNotices(wishes: NoticeWishes): void {
         const title = itemTitle(state.days, item) ?? '';
         const text = callWords(title, told, now, ownZone);
         toasts.show({ text, subject: `call:${item}` });
-        if (latest.current.system) showNotice({ title, text, name: `quorum:call:${item}` });
+        if (latest.current.system)
+          showNotice({ title, text, name: `quorum:call:${item}`, route: `/m/${open.id}/run/${item}` });
       }
     };
     look();

@@ -9,10 +9,11 @@ import {
   type MeetingBackups,
 } from '../../../shared/ipc/backups.ts';
 import { crc32 } from '../checksum.ts';
+import { SIGNING_KEY } from '../keys/vault.ts';
 import { type LibraryDb, type MeetingRow, rowsAfter, snapshotsFrom } from '../library-db.ts';
 import { isVerified } from '../load-meeting.ts';
 import { roomKey } from '../meeting-rows.ts';
-import { encodeArchive, IDENTITY, PART_BYTES, partNames, SIGNING_KEY } from './archive.ts';
+import { encodeArchive, IDENTITY, PART_BYTES, partNames } from './archive.ts';
 import { BackupError } from './backup-error.ts';
 
 /** A meeting that fails does not hold up the others; the first failure is thrown at the end. */
@@ -49,9 +50,14 @@ export async function backUpLibrary(
       }
     }
     const settings = await db.settings.bulkGet([roomKey(meeting), IDENTITY, SIGNING_KEY]);
-    const [room, identity, signingKey] = settings.map((setting) => setting?.value);
+    // An export is for another device, whose keychain could not open the keys.
+    const [room, identity, signingKey] = settings.map((setting) =>
+      setting && target === 'export' ? db.vault.open(setting.key, setting.value) : setting?.value,
+    );
     // Only the invite counts: who was last seen changes at every sync.
-    const facts = [await rowKeys(db, meeting), title, deleted, attachments.length, Object(room).room];
+    const invite = Object(db.vault.open(roomKey(meeting), room)).room;
+    const sealedWith = Object(signingKey).wrappedKey ?? Object(room).room?.wrappedKey;
+    const facts = [await rowKeys(db, meeting), title, deleted, attachments.length, invite, sealedWith];
     const state = String(crc32(encodeAny(facts)));
     if (state === before?.label?.state) return;
     const bytes = encodeArchive({

@@ -3,14 +3,17 @@ import type { MeetingId, NewId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { BackupFolder } from '../../../shared/ipc/backups.ts';
 import { putBlob } from '../blobs.ts';
+import { SIGNING_KEY } from '../keys/vault.ts';
 import type { KeptRow, LibraryDb, MeetingRow, SnapshotRow } from '../library-db.ts';
 import { ROOMS, roomKey } from '../meeting-rows.ts';
-import { type Archive, decodeArchive, IDENTITY, partNames, SIGNING_KEY } from './archive.ts';
+import { type Archive, decodeArchive, IDENTITY, partNames } from './archive.ts';
 
 export interface Restored {
   readonly id: MeetingId;
   /** Attachments that could not be restored. They do not keep the minutes from coming back. */
   readonly lostFiles: number;
+  /** It was shared, but this device's keychain cannot open its keys. */
+  readonly lostKeys?: true;
 }
 
 export async function restoreMeeting(
@@ -37,6 +40,9 @@ export async function restoreMeeting(
       lostFiles += 1;
     }
   }
+  const hasKeys =
+    (await db.vault.unlock(roomKey(id), archive.room)) &&
+    (await db.vault.unlock(SIGNING_KEY, archive.signingKey));
   const tables = [
     db.meetings,
     db.updates,
@@ -49,9 +55,13 @@ export async function restoreMeeting(
   await db.transaction('rw', tables, async () => {
     await db.meetings.add({ ...archive.meeting, id, deletedAt: null } as MeetingRow);
     await addHistory(db, id, archive);
-    if (id === original && archive.room) await restoreSharing(db, id, archive);
+    if (id === original && archive.room && hasKeys) await restoreSharing(db, id, archive);
   });
-  return { id, lostFiles };
+  return {
+    id,
+    lostFiles,
+    ...(id === original && !hasKeys && Object(archive.room).room && { lostKeys: true }),
+  };
 }
 
 /** Log positions are counted across the library, so the backup's are mapped, in order, onto fresh ones. */
@@ -88,12 +98,14 @@ async function addHistory(db: LibraryDb, meeting: MeetingId, archive: Archive): 
 
 /** The backup's identity is adopted only while no shared meeting here depends on the present one. */
 async function restoreSharing(db: LibraryDb, id: MeetingId, archive: Archive): Promise<void> {
+  const put = (key: string, stored: unknown): Promise<string> =>
+    db.settings.put({ key, value: db.vault.seal(key, db.vault.open(key, stored)) });
   const rooms = await db.settings.where('key').startsWith(ROOMS).toArray();
   if (!rooms.some(({ value }) => Object(value).room)) {
     const present = Object((await db.settings.get(IDENTITY))?.value);
     // The device id stays: the computer that made the backup may still be in use.
     await db.settings.put({ key: IDENTITY, value: { ...present, user: Object(archive.identity).user } });
-    if (archive.signingKey) await db.settings.put({ key: SIGNING_KEY, value: archive.signingKey });
+    if (archive.signingKey) await put(SIGNING_KEY, archive.signingKey);
   }
-  await db.settings.put({ key: roomKey(id), value: archive.room });
+  await put(roomKey(id), archive.room);
 }

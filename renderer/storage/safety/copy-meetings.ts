@@ -13,7 +13,7 @@ import { encodeCopy } from './copy-format.ts';
 /** Settings of these copies themselves: part of none. */
 export const OWN = 'safety.';
 /** Says what of each meeting is copied. It is lost with the database, and then all are copied anew. */
-const COPIED = `${OWN}copied`;
+export const COPIED = `${OWN}copied`;
 
 /** Copies what changed since the last time, one meeting after the other. Rejects with the storage's error. */
 export async function copyMeetings(db: LibraryDb, folder: CopyFolder): Promise<void> {

@@ -110,6 +110,18 @@ class FakeApp extends EventEmitter implements Implemented {
 
   setAppUserModelId(): void {}
 
+  setAboutPanelOptions(): void {}
+
+  addRecentDocument(): void {}
+
+  getLocale(): string {
+    return 'en-US';
+  }
+
+  getVersion(): string {
+    return '0.0.0';
+  }
+
   enableSandbox(): void {
     if (state.isReady) throw new Error('app.enableSandbox() can only be called before app is ready');
     this.sandboxEnabled = true;

@@ -7,7 +7,21 @@ import { ipcMain } from './ipc-main.ts';
 import { Menu } from './menu.ts';
 import { answerRemoteCalls } from './remote.ts';
 import { defaultSession, session } from './session.ts';
-import { clipboard, dialog, nativeTheme, powerMonitor, powerSaveBlocker, screen, shell } from './system.ts';
+import {
+  autoUpdater,
+  clipboard,
+  dialog,
+  globalShortcut,
+  Notification,
+  nativeImage,
+  nativeTheme,
+  powerMonitor,
+  powerSaveBlocker,
+  safeStorage,
+  screen,
+  shell,
+  Tray,
+} from './system.ts';
 import { utilityProcess } from './utility-process.ts';
 
 const { protocol } = defaultSession;
@@ -15,7 +29,13 @@ const { protocol } = defaultSession;
 const electron = {
   app,
   BrowserWindow,
+  autoUpdater,
   clipboard,
+  globalShortcut,
+  Notification,
+  nativeImage,
+  safeStorage,
+  Tray,
   dialog,
   ipcMain,
   Menu,
@@ -33,17 +53,23 @@ answerRemoteCalls(electron);
 
 export {
   app,
+  autoUpdater,
   BrowserWindow,
   clipboard,
   dialog,
+  globalShortcut,
   ipcMain,
   Menu,
+  Notification,
+  nativeImage,
   nativeTheme,
   powerMonitor,
   powerSaveBlocker,
   protocol,
+  safeStorage,
   screen,
   session,
   shell,
+  Tray,
   utilityProcess,
 };

@@ -5,6 +5,7 @@ type Template = Electron.MenuItemConstructorOptions;
 export class FakeMenuItem implements Pick<Electron.MenuItem, 'id' | 'label' | 'click'> {
   readonly id: string;
   readonly label: string;
+  readonly enabled: boolean;
   readonly accelerator: string | undefined;
   readonly role: Template['role'];
   readonly submenu: FakeMenu | undefined;
@@ -14,6 +15,7 @@ export class FakeMenuItem implements Pick<Electron.MenuItem, 'id' | 'label' | 'c
     this.id = template.id ?? '';
     this.label = template.label ?? template.role ?? '';
     this.accelerator = template.accelerator;
+    this.enabled = template.enabled ?? true;
     this.role = template.role;
     this.submenu = Array.isArray(template.submenu) ? new FakeMenu(template.submenu) : undefined;
     this.#click = template.click;

@@ -50,3 +50,37 @@ export const powerSaveBlocker = {
 } satisfies Pick<Electron.PowerSaveBlocker, 'start' | 'stop' | 'isStarted'>;
 
 export const powerMonitor = new EventEmitter();
+
+export const autoUpdater = new EventEmitter();
+
+function noKeychain(): never {
+  throw new Error('Encryption is not available.');
+}
+
+export const safeStorage = {
+  isEncryptionAvailable: () => false,
+  getSelectedStorageBackend: () => 'basic_text',
+  encryptString: noKeychain,
+  decryptString: noKeychain,
+} satisfies Partial<Electron.SafeStorage>;
+
+export const globalShortcut = {
+  register: () => true,
+  unregisterAll: () => {},
+} satisfies Partial<Electron.GlobalShortcut>;
+
+const image = { resize: () => image, toPNG: () => Buffer.alloc(0) };
+export const nativeImage = { createFromPath: () => image, createFromBuffer: () => image };
+
+export class Tray
+  extends EventEmitter
+  implements Pick<Electron.Tray, 'setToolTip' | 'setContextMenu' | 'destroy'>
+{
+  setToolTip(): void {}
+  setContextMenu(): void {}
+  destroy(): void {}
+}
+
+export class Notification implements Pick<Electron.Notification, 'show'> {
+  show(): void {}
+}

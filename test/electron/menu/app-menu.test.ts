@@ -14,6 +14,9 @@ function items(isMac: boolean, isPackaged = true): { list: Item[]; chosen: strin
       appMenu({
         isMac,
         isPackaged,
+        page: null,
+        hasUpdate: false,
+        show: () => {},
         choose: (command) => chosen.push(command),
         pressUndo: (way) => chosen.push(way),
       }),

@@ -12,12 +12,15 @@ import { type Backups, createBackups, scheduleBackups } from '../../../renderer/
 import { PART_BYTES } from '../../../renderer/storage/backups/archive.ts';
 import { getBlob, putBlob } from '../../../renderer/storage/blobs.ts';
 import { compact } from '../../../renderer/storage/compaction.ts';
+import { unlockKeys } from '../../../renderer/storage/keys/unlock-keys.ts';
 import type { LibraryDb } from '../../../renderer/storage/library-db.ts';
 import { loadMeeting } from '../../../renderer/storage/load-meeting.ts';
+import { createSettings } from '../../../renderer/storage/settings.ts';
 import { listVersions, readVersion } from '../../../renderer/storage/versions.ts';
 import type { BackupChannel, BackupFolder } from '../../../shared/ipc/backups.ts';
 import { checkPayload } from '../../../shared/ipc/payload-checks.ts';
-import { flipBit, MEETING, openTestDb, storedText, testClock, writeRows } from './test-db.ts';
+import { testVault } from '../../doubles/keychain.ts';
+import { flipBit, MEETING, newPlace, openTestDb, storedText, testClock, writeRows } from './test-db.ts';
 
 const { now } = testClock();
 
@@ -28,7 +31,11 @@ async function setUp() {
   await settings.change({ backupFolder: root });
   const writer = { ...diskWriter };
   const handlers = backupHandlers(
-    { dialog: {} as never, windowOf: () => null, saveFile: (path, bytes) => saveFile(path, bytes, writer) },
+    {
+      dialog: { showOpenDialog: async () => ({ filePaths: [root] }) } as never,
+      windowOf: () => ({}) as never,
+      saveFile: (path, bytes) => saveFile(path, bytes, writer),
+    },
     settings,
     () => root,
   );
@@ -51,7 +58,17 @@ async function setUp() {
   const doc = await writeRows(db, ['a', 'b'], now);
   const files = (ending: string): string[] =>
     globSync(`*/*.${ending}`, { cwd: root }).map((name) => join(root, name));
-  return { root, writer, db, fresh, doc, files, backups: backupsOf(db), restorer: backupsOf(fresh) };
+  return {
+    backupsOf,
+    root,
+    writer,
+    db,
+    fresh,
+    doc,
+    files,
+    backups: backupsOf(db),
+    restorer: backupsOf(fresh),
+  };
 }
 
 test('an empty library gets back text, versions, attachments and keys, and can be written on', async () => {
@@ -162,3 +179,44 @@ test('automatic backups are on by default and can be switched off', async () => 
   stop();
   expect(run).toHaveBeenCalledTimes(2);
 });
+
+test.each([
+  ['backups', 'the same', 1, true],
+  ['backups', 'another', 2, false],
+  ['backups', 'no', null, false],
+  ['export', 'another', 2, true],
+] as const)(
+  'from %s, a new profile with %s keychain gets the meeting',
+  async (target, _, password, getsKeys) => {
+    const { backupsOf, files } = await setUp();
+    const profile = async (keychain: number | null): Promise<LibraryDb> => {
+      const vault = testVault(keychain);
+      const db = await openTestDb({ ...newPlace(), vault });
+      await unlockKeys(db, vault, expect.unreachable);
+      return db;
+    };
+    const [db, fresh] = [await profile(1), await profile(password)];
+    await db.meetings.add({ id: MEETING, createdAt: now(), deletedAt: null });
+    await writeRows(db, ['minutes'], now);
+    const keys = Object.entries({
+      [`room:${MEETING}`]: { room: { invite: 'secret invite' } },
+      'identity.key': 'secret seed',
+    });
+    const backups = backupsOf(db);
+    await backups.folder.choose(target);
+    // Each write encrypts anew, which is no change to back up.
+    for (let round = 0; round < 2; round += 1) {
+      for (const [key, value] of keys) await createSettings(db).put(key, value);
+      await backups.run(target);
+    }
+    expect(files('backup').map((path) => readFileSync(path).includes('secret'))).toEqual([
+      target === 'export',
+    ]);
+
+    expect((await backupsOf(fresh).restore(MEETING, now())).lostKeys ?? false).toBe(!getsKeys);
+    expect(await storedText(fresh)).toBe('minutes');
+    for (const [key, value] of keys)
+      expect(await createSettings(fresh).get(key)).toEqual(getsKeys ? value : undefined);
+    expect(JSON.stringify(await fresh.settings.toArray())).not.toContain('secret');
+  },
+);

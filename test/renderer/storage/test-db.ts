@@ -6,7 +6,7 @@ import { onTestFinished, vi } from 'vitest';
 import * as Y from 'yjs';
 import { crc32 } from '../../../renderer/storage/checksum.ts';
 import { compact } from '../../../renderer/storage/compaction.ts';
-import { type DatabasePlace, LibraryDb } from '../../../renderer/storage/library-db.ts';
+import { type DatabaseOptions, type DatabasePlace, LibraryDb } from '../../../renderer/storage/library-db.ts';
 import { type LoadedMeeting, loadMeeting } from '../../../renderer/storage/load-meeting.ts';
 import { openStoredMeeting, type StoredMeeting } from '../../../renderer/storage/stored-meeting.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -23,7 +23,7 @@ export function newPlace(): Required<DatabasePlace> {
   return { name: `test-${databases}`, indexedDB: new IDBFactory(), IDBKeyRange };
 }
 
-export async function openTestDb(place: DatabasePlace = newPlace()): Promise<LibraryDb> {
+export async function openTestDb(place: DatabaseOptions = newPlace()): Promise<LibraryDb> {
   const db = new LibraryDb(place);
   await db.open();
   onTestFinished(() => db.close());

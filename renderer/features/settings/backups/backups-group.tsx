@@ -60,7 +60,7 @@ export function BackupsGroup({ backups }: { readonly backups: Backups }) {
           {t('desktop.backup.now')}
         </Button>
       </Row>
-      <Row label={t('desktop.backup.restoreOrMove')}>
+      <Row label={t('desktop.backup.restoreOrMove')} hint={t('desktop.backup.exportHint')}>
         <div className={styles.buttons}>
           <Button isPending={task.busy} onPress={() => void task.run(exportAll)}>
             {t('desktop.backup.exportAll')}

@@ -27,9 +27,10 @@ export function RestoreDialog(props: {
     let count = 0;
     for (const entry of wanted) {
       try {
-        const { lostFiles } = await backups.restore(entry.meeting, time ?? entry.times[0] ?? 0);
+        const { lostFiles, lostKeys } = await backups.restore(entry.meeting, time ?? entry.times[0] ?? 0);
         count += 1;
         hasRestored.current = true;
+        if (lostKeys) problems.push(t('desktop.restore.lostKeys', { title: backupTitle(entry) }));
         if (lostFiles > 0)
           problems.push(t('desktop.restore.lostFiles', { title: backupTitle(entry), count: lostFiles }));
       } catch (error) {

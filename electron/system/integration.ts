@@ -1,0 +1,141 @@
+// Keeps the menu, the tray, the global shortcut and updates in step with the page and the user's preferences.
+import { app, globalShortcut, Menu, Notification, safeStorage } from 'electron';
+import { ok } from '../../shared/base/result.ts';
+import { t } from '../../shared/i18n/translate.ts';
+import type { MenuCommand } from '../../shared/ipc/menu-command.ts';
+import type { PageState, ShellChannel, ShellPreferences, ShellStatus } from '../../shared/ipc/shell.ts';
+import type { Handlers, Report } from '../ipc/handle.ts';
+import { appMenu } from '../menu/app-menu.ts';
+import { createKey, hasKeychain, unwrapKey } from '../security/keychain.ts';
+import type { SettingsFile } from '../services/settings-file.ts';
+import { canUpdate, loadUpdater } from '../updates/load-updater.ts';
+import { createUpdates } from '../updates/updates.ts';
+import type { OneWindow } from '../windows/one-window.ts';
+import { setShellLanguage } from './language.ts';
+import { createTray } from './tray.ts';
+
+const DEFAULTS: ShellPreferences = { tray: true, autoUpdate: true, shortcut: 'off' };
+
+export interface Integration {
+  readonly handlers: Pick<Handlers, ShellChannel>;
+  /** Whether a window that the user closes goes to the tray. Explains that the first time. */
+  takeIntoTray(): boolean;
+  onPageGone(): void;
+}
+
+export function integrate(
+  window: OneWindow,
+  settings: SettingsFile,
+  icon: string,
+  report: Report,
+): Integration {
+  let page: PageState | null = null;
+  /** Chosen while there was no window to run it, as on macOS. */
+  let pending: MenuCommand | null = null;
+  let shortcutTaken = false;
+  const preferences = (): ShellPreferences => settings.current.preferences ?? DEFAULTS;
+  const showTray = createTray(icon);
+  const updates = createUpdates({
+    load: canUpdate() ? (onError) => loadUpdater(onError, window.prepareRestart) : null,
+    isAutomatic: () => page !== null && preferences().autoUpdate,
+    isMeetingRunning: () => Boolean(page?.running),
+    onChange: announce,
+    report,
+  });
+
+  function status(): ShellStatus {
+    return {
+      preferences: preferences(),
+      shortcutTaken,
+      hasKeychain: hasKeychain(safeStorage),
+      update: updates.status(),
+    };
+  }
+
+  function announce(): void {
+    window.tell('shell:changed', status());
+    render();
+  }
+
+  function choose(command: MenuCommand): void {
+    if (window.isOpen()) window.tell('menu:chosen', command);
+    else pending = command;
+    window.show();
+  }
+
+  function render(): void {
+    const context = { page, hasUpdate: updates.status().phase === 'ready', choose, show: window.show };
+    const build = { isMac: process.platform === 'darwin', isPackaged: app.isPackaged };
+    Menu.setApplicationMenu(
+      Menu.buildFromTemplate(appMenu({ ...context, ...build, pressUndo: window.pressUndo })),
+    );
+    if (page) showTray(preferences().tray ? context : null);
+  }
+
+  function registerShortcut(): void {
+    const { shortcut } = preferences();
+    globalShortcut.unregisterAll();
+    const accelerator = shortcut.replace('Ctrl', 'CmdOrCtrl').replaceAll(' ', '+');
+    shortcutTaken = shortcut !== 'off' && !globalShortcut.register(accelerator, () => choose('quick-action'));
+  }
+
+  app.setAboutPanelOptions({
+    applicationName: 'Quorum',
+    applicationVersion: app.getVersion(),
+    iconPath: icon,
+  });
+  registerShortcut();
+  render();
+
+  return {
+    takeIntoTray() {
+      const { tray, shortcut } = preferences();
+      if (!tray || !page || !(page.hasShared || page.running || shortcut !== 'off')) return false;
+      if (!settings.current.trayExplained) {
+        new Notification({
+          title: t('desktop.tray.notice'),
+          body: t('desktop.tray.noticeText'),
+          icon,
+        }).show();
+        void settings.change({ trayExplained: true });
+      }
+      return true;
+    },
+    onPageGone() {
+      page = null;
+    },
+    handlers: {
+      'shell:language': async (language) => {
+        if (language === settings.current.language) return ok(null);
+        void settings.change({ language });
+        await setShellLanguage(language);
+        render();
+        return ok(null);
+      },
+      'shell:report': (state) => {
+        page = state;
+        render();
+        updates.reconcile();
+        if (pending) window.tell('menu:chosen', pending);
+        pending = null;
+        return ok(null);
+      },
+      'shell:status': () => ok(status()),
+      'shell:configure': (chosen) => {
+        const saved = settings.change({ preferences: chosen });
+        registerShortcut();
+        updates.reconcile();
+        announce();
+        return saved;
+      },
+      'shell:show': () => {
+        window.show();
+        return ok(null);
+      },
+      'update:check': updates.check,
+      'update:install': updates.install,
+      'key:create': () => ok(createKey(safeStorage)),
+      'key:unwrap': (wrapped) => ok(unwrapKey(safeStorage, wrapped)),
+    },
+  };
+}

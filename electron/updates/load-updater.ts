@@ -1,0 +1,34 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { app, autoUpdater as nativeUpdater } from 'electron';
+import type { Updater } from './updates.ts';
+
+/** Whether this build names a feed, and was installed in a way that can be replaced (a tar.gz cannot). */
+export function canUpdate(): boolean {
+  if (!app.isPackaged) return existsSync(join(app.getAppPath(), 'dev-app-update.yml'));
+  const has = (name: string): boolean => existsSync(join(process.resourcesPath, name));
+  // APPIMAGE alone may be inherited from another program, whose file an update would overwrite.
+  const { APPIMAGE, APPDIR } = process.env;
+  const isAppImage = Boolean(APPIMAGE && APPDIR && process.execPath.startsWith(APPDIR));
+  return has('app-update.yml') && (process.platform !== 'linux' || has('package-type') || isAppImage);
+}
+
+export async function loadUpdater(
+  onError: (error: unknown) => void,
+  beforeRestart: () => void,
+): Promise<Updater> {
+  const { autoUpdater } = (await import('electron-updater')).default;
+  autoUpdater.autoDownload = false;
+  // That would skip the backup.
+  autoUpdater.autoInstallOnAppQuit = false;
+  autoUpdater.disableWebInstaller = true;
+  // The Linux feed has no block maps.
+  autoUpdater.disableDifferentialDownload = process.platform === 'linux';
+  autoUpdater.forceDevUpdateConfig = !app.isPackaged;
+  // By default this header identifies the installation to the feed.
+  autoUpdater.requestHeaders = { 'x-user-staging-id': 'none' };
+  autoUpdater.logger = null;
+  autoUpdater.on('error', onError);
+  nativeUpdater.on('before-quit-for-update', beforeRestart);
+  return autoUpdater;
+}

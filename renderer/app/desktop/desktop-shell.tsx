@@ -1,0 +1,34 @@
+import { useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
+import type { Shell } from '../../platform/host.ts';
+import { useMenuCommands } from '../../session/desktop/menu-commands.ts';
+import { reportPage } from '../../session/desktop/report-page.ts';
+import { useShellStatus } from '../../session/desktop/use-shell-status.ts';
+import { useServices } from '../../session/services.tsx';
+import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import { useToasts } from '../../ui/toast.tsx';
+import { useCurrentMeeting } from '../current-meeting.tsx';
+
+const QUICK_ACTION = lazyCode(
+  async () => (await import('../../features/quick-action/quick-action-dialog.tsx')).QuickActionDialog,
+);
+
+/** The main window's side of the menu, the tray, the global shortcut and updates. */
+export function DesktopShell({ shell }: { readonly shell: Shell }) {
+  const { host, library, now } = useServices();
+  const { show } = useToasts();
+  const open = useCurrentMeeting();
+  const [isAdding, setAdding] = useState(false);
+  useMenuCommands(host, { 'quick-action': () => setAdding(true) });
+  useEffect(() => reportPage(shell, library, now), [shell, library, now]);
+
+  const update = useShellStatus(shell)?.update;
+  const version = update?.phase === 'ready' && update.version;
+  useEffect(() => {
+    if (version) show({ text: t('desktop.update.toast', { version }), subject: 'update' });
+  }, [version, show]);
+
+  return isAdding ? (
+    <LazyView code={QUICK_ACTION} props={{ open, onClose: () => setAdding(false) }} waiting={null} />
+  ) : null;
+}

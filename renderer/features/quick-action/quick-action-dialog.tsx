@@ -1,0 +1,136 @@
+// Adds an action item to a meeting's minutes from anywhere: the menu, the tray or the global shortcut.
+import { type FormEvent, useId, useState } from 'react';
+import { appendAction } from '../../../shared/doc/commands/append-action.ts';
+import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { isRunning, meetingLabel } from '../../session/desktop/report-page.ts';
+import { editOpen, editStored } from '../../session/edit-stored.ts';
+import type { OpenMeeting } from '../../session/open-meeting.ts';
+import { useServices } from '../../session/services.tsx';
+import { useMeetings } from '../../session/use-meetings.ts';
+import { Button } from '../../ui/button.tsx';
+import { DateField } from '../../ui/date-field.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { type Choice, Select } from '../../ui/select.tsx';
+import { TextField } from '../../ui/text-field.tsx';
+import { useToasts } from '../../ui/toast.tsx';
+import styles from './quick-action.module.css';
+import { useDestination } from './use-destination.ts';
+
+const MAX_MEETINGS = 30;
+const MAX_TEXT = 2_000;
+/** Not a valid id of a person. */
+const NOBODY = '*';
+
+interface Props {
+  readonly open: OpenMeeting | null;
+  readonly onClose: () => void;
+}
+
+export function QuickActionDialog(props: Props) {
+  const { now } = useServices();
+  const all = useMeetings()?.filter(({ template, itemCount }) => !template && itemCount > 0);
+  if (!all) return null;
+  const first =
+    all.find(({ id }) => id === props.open?.id) ?? all.find((meeting) => isRunning(meeting, now())) ?? all[0];
+  if (!first)
+    return (
+      <Dialog title={t('desktop.quick.title')} isOpen onOpenChange={props.onClose}>
+        <p>{t('desktop.quick.empty')}</p>
+      </Dialog>
+    );
+  const meetings = [...new Set([first, ...all])]
+    .slice(0, MAX_MEETINGS)
+    .map((meeting) => ({ id: meeting.id, label: meetingLabel(meeting) }));
+  return <ActionForm {...props} meetings={meetings} first={first.id} />;
+}
+
+function ActionForm({
+  open,
+  onClose,
+  meetings,
+  first,
+}: Props & { readonly meetings: readonly Choice<MeetingId>[]; readonly first: MeetingId }) {
+  const services = useServices();
+  const toasts = useToasts();
+  const form = useId();
+  const [text, setText] = useState('');
+  const [meeting, setMeeting] = useState(first);
+  const [chosenItem, setItem] = useState<ItemId | null>(null);
+  const [chosenPerson, setPerson] = useState<string>(NOBODY);
+  const [due, setDue] = useState<CalendarDate | null>(null);
+  const [busy, setBusy] = useState(false);
+  const [refusal, setRefusal] = useState('');
+  const { items, suggested, people, problem } = useDestination(meeting);
+  const item = items.find(({ id }) => id === chosenItem) ?? items.find(({ id }) => id === suggested);
+  const assignees = people.map(({ id }) => id).filter((id) => id === chosenPerson);
+  const isComplete = item !== undefined && text.trim() !== '';
+
+  const add = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    if (!isComplete || busy) return;
+    setBusy(true);
+    // Where the open meeting cannot be edited, editStored says why.
+    const edit =
+      open?.id === meeting && open.access.getState().kind === 'edit'
+        ? editOpen(open.doc)
+        : editStored(services);
+    const added = await edit(meeting, (doc) =>
+      appendAction(doc, services.newId, item.id, { text: text.trim(), assignees, due }),
+    );
+    setBusy(false);
+    if (!added.ok) return setRefusal(added.error);
+    toasts.show({ text: t('desktop.quick.added', { title: item.label }), tone: 'ok' });
+    onClose();
+  };
+
+  return (
+    <Dialog
+      title={t('desktop.quick.title')}
+      isOpen
+      onOpenChange={onClose}
+      footer={
+        <>
+          <Button onPress={onClose}>{t('common.cancel')}</Button>
+          <Button type="submit" form={form} variant="primary" isDisabled={!isComplete} isPending={busy}>
+            {t('common.add')}
+          </Button>
+        </>
+      }
+    >
+      <form id={form} className={styles.form} onSubmit={(event) => void add(event)} noValidate>
+        <TextField
+          label={t('desktop.quick.text')}
+          className={styles.wide}
+          value={text}
+          onChange={setText}
+          maxLength={MAX_TEXT}
+          error={problem ?? refusal}
+          autoFocus
+        />
+        <Select
+          label={t('desktop.quick.assignee')}
+          items={[{ id: NOBODY, label: t('desktop.quick.unassigned') }, ...people]}
+          value={assignees[0] ?? NOBODY}
+          onChange={setPerson}
+        />
+        <DateField label={t('desktop.quick.due')} value={due} onChange={setDue} />
+        <Select
+          label={t('common.meeting')}
+          className={styles.wide}
+          items={meetings}
+          value={meeting}
+          onChange={setMeeting}
+        />
+        <Select
+          label={t('desktop.quick.item')}
+          className={styles.wide}
+          items={items}
+          value={item?.id ?? null}
+          onChange={setItem}
+        />
+      </form>
+    </Dialog>
+  );
+}

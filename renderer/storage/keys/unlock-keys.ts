@@ -1,0 +1,88 @@
+// Runs at start, before any invite is read: unlocks the stored keys and encrypts those that are still in the clear.
+// Keys that the keychain cannot open are set aside, and come back at the first start at which it can.
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { LibraryDb, SettingRow } from '../library-db.ts';
+import { ROOMS } from '../meeting-rows.ts';
+import { COPIED } from '../safety/copy-meetings.ts';
+import { isSealed, SIGNING_KEY, secretOf, type Vault } from './vault.ts';
+
+/** So that every window seals with the same data key. */
+const CURRENT = 'keys.current';
+/** Prefix of settings that each hold the rows set aside at one start. */
+const LOCKED = 'keys.locked:';
+
+const isRoom = ({ key }: SettingRow): boolean => key.startsWith(ROOMS);
+
+/** `confirmLocked` resolves when the user chooses to go on without the keys of shared meetings. */
+export async function unlockKeys(
+  db: LibraryDb,
+  vault: Vault,
+  confirmLocked: () => Promise<void>,
+): Promise<void> {
+  const [preferred, rows, batches] = await Promise.all([
+    db.settings.get(CURRENT),
+    secretRows(db),
+    db.settings.where('key').startsWith(LOCKED).toArray(),
+  ]);
+  const current = await vault.chooseKey(preferred?.value);
+  const locked = await lockedAmong(rows, vault);
+  if (locked.some(isRoom)) await confirmLocked();
+  if (locked.length > 0) await setAside(db, locked);
+  for (const { key, value } of batches) {
+    const batch = value as SettingRow[];
+    if ((await lockedAmong(batch, vault)).length === 0) await takeBack(db, key, batch);
+  }
+  if (current && (current !== preferred?.value || rows.some(isClear))) await sealAll(db, vault, current);
+}
+
+function isClear({ key, value }: SettingRow): boolean {
+  return !isSealed(secretOf(key, value));
+}
+
+async function secretRows(db: LibraryDb): Promise<SettingRow[]> {
+  const [rooms, signing] = await Promise.all([
+    db.settings.where('key').startsWith(ROOMS).toArray(),
+    db.settings.get(SIGNING_KEY),
+  ]);
+  return rooms.concat(signing ?? []).filter(({ key, value }) => secretOf(key, value));
+}
+
+async function lockedAmong(rows: readonly SettingRow[], vault: Vault): Promise<SettingRow[]> {
+  const locked: SettingRow[] = [];
+  for (const row of rows) if (!(await vault.unlock(row.key, row.value))) locked.push(row);
+  return locked;
+}
+
+function sealAll(db: LibraryDb, vault: Vault, current: string): Promise<void> {
+  return db.transaction('rw', db.settings, async () => {
+    const sealed = (await secretRows(db))
+      .filter(isClear)
+      .map(({ key, value }) => ({ key, value: vault.seal(key, value) }));
+    await db.settings.bulkPut([...sealed, { key: CURRENT, value: current }]);
+    // The safety copies still hold them in the clear; this has them written again.
+    if (sealed.length > 0) await db.settings.delete(COPIED);
+  });
+}
+
+function setAside(db: LibraryDb, rows: readonly SettingRow[]): Promise<void> {
+  return db.transaction('rw', db.settings, async () => {
+    await db.settings.add({ key: LOCKED + crypto.randomUUID(), value: rows });
+    await db.settings.bulkDelete(rows.map(({ key }) => key));
+  });
+}
+
+/** A meeting that was joined or shared again in the meantime keeps its newer invite. */
+function takeBack(db: LibraryDb, name: string, batch: readonly SettingRow[]): Promise<void> {
+  return db.transaction('rw', db.settings, db.meetings, async () => {
+    const shared = new Set((await secretRows(db)).filter(isRoom).map(({ key }) => key));
+    const meetings = new Set(await db.meetings.toCollection().primaryKeys());
+    const rooms = batch
+      .filter(isRoom)
+      .filter(({ key }) => meetings.has(key.slice(ROOMS.length) as MeetingId));
+    await db.settings.bulkPut(rooms.filter(({ key }) => !shared.has(key)));
+    // A device has one signing key. It keeps the one that more of its meetings were shared with.
+    const signing = batch.find(({ key }) => key === SIGNING_KEY);
+    if (signing && rooms.length >= shared.size) await db.settings.put(signing);
+    await db.settings.delete(name);
+  });
+}

@@ -1,0 +1,35 @@
+import type * as Y from 'yjs';
+import type { ActionId, ItemId, NewId } from '../../domain/ids.ts';
+import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
+import type { ActionItemNode } from '../../text/rich-text.ts';
+import { findItem } from '../locate.ts';
+import { readMeeting } from '../read-meeting.ts';
+import { itemText, writeRichText } from '../texts.ts';
+
+export interface NewAction extends Pick<ActionItemNode['attrs'], 'assignees' | 'due'> {
+  readonly text: string;
+}
+
+/** Adds an action item at the end of an item's minutes; false when the item is gone. */
+export function appendAction(doc: Y.Doc, newId: NewId, item: ItemId, { text, ...attrs }: NewAction): boolean {
+  const minutes = itemText(doc, item, 'minutes');
+  if (!minutes || !findItem(readMeeting(doc), item)) return false;
+  const action: ActionItemNode = {
+    type: 'actionItem',
+    attrs: {
+      ...attrs,
+      id: newId() as ActionId,
+      helpers: [],
+      status: 'open',
+      deferredTo: null,
+      carriedFrom: null,
+    },
+    content: [{ type: 'paragraph', content: [{ type: 'text', text }] }],
+  };
+  const { content } = readRichText(minutes).doc;
+  // Above a final empty line, where somebody may be about to type.
+  const last = content.at(-1);
+  const at = last?.type === 'paragraph' && !last.content?.length ? -1 : content.length;
+  writeRichText(minutes, { type: 'doc', content: content.toSpliced(at, 0, action) });
+  return true;
+}

@@ -1,0 +1,80 @@
+// The channels behind the menu, the tray, updates and the keychain.
+import * as v from 'valibot';
+import { MENU_COMMANDS } from './menu-command.ts';
+
+export const MAX_RECENT = 8;
+export const MAX_LABEL_LENGTH = 120;
+/** Without letters: Ctrl+Alt is AltGr on many layouts. "Ctrl" is Command on a Mac. */
+export const GLOBAL_SHORTCUTS = ['Ctrl Alt Enter', 'Ctrl Alt Shift Enter', 'Ctrl Shift F9'] as const;
+
+const destination = {
+  title: v.pipe(v.string(), v.maxLength(MAX_LABEL_LENGTH)),
+  route: v.pipe(v.string(), v.regex(/^\/m(?:\/[\w-]{1,64}){1,3}$/)),
+};
+
+const PAGE_STATE = v.strictObject({
+  /** Those that apply now. */
+  commands: v.pipe(v.array(v.picklist(MENU_COMMANDS)), v.maxLength(MENU_COMMANDS.length)),
+  running: v.nullable(v.strictObject({ ...destination, paused: v.boolean() })),
+  recent: v.pipe(v.array(v.strictObject(destination)), v.maxLength(MAX_RECENT)),
+  hasShared: v.boolean(),
+});
+
+export const SHELL_PREFERENCES = v.strictObject({
+  tray: v.boolean(),
+  autoUpdate: v.boolean(),
+  shortcut: v.picklist(['off', ...GLOBAL_SHORTCUTS]),
+});
+
+export const SHELL_CHECKS = {
+  'shell:language': v.pipe(v.string(), v.regex(/^[a-z]{2}(?:-[A-Z]{2})?$/)),
+  'shell:report': PAGE_STATE,
+  'shell:status': v.null(),
+  'shell:configure': SHELL_PREFERENCES,
+  'shell:show': v.null(),
+  'update:check': v.null(),
+  'update:install': v.null(),
+  'key:create': v.null(),
+  'key:unwrap': v.pipe(v.string(), v.minLength(1), v.maxLength(2048), v.base64()),
+};
+
+export type PageState = v.InferOutput<typeof PAGE_STATE>;
+export type ShellPreferences = v.InferOutput<typeof SHELL_PREFERENCES>;
+
+export interface UpdateStatus {
+  readonly phase: 'unavailable' | 'idle' | 'checking' | 'current' | 'downloading' | 'ready' | 'failed';
+  /** Of the update, once one is known. */
+  readonly version: string;
+}
+
+export interface ShellStatus {
+  readonly preferences: ShellPreferences;
+  readonly shortcutTaken: boolean;
+  readonly hasKeychain: boolean;
+  readonly update: UpdateStatus;
+}
+
+interface Answers {
+  'shell:language': null;
+  'shell:report': null;
+  'shell:status': ShellStatus;
+  'shell:configure': null;
+  /** Brings the main window to the front, also from the tray. */
+  'shell:show': null;
+  'update:check': null;
+  'update:install': null;
+  /** A new data key, encrypted by the system's keychain; `null` without one. */
+  'key:create': string | null;
+  /** The data key in base64; `null` when the keychain is locked, missing or a different one. */
+  'key:unwrap': string | null;
+}
+
+export type ShellChannel = keyof Answers;
+export type ShellRequests = {
+  [C in ShellChannel]: { payload: v.InferOutput<(typeof SHELL_CHECKS)[C]>; answer: Answers[C] };
+};
+
+export interface Keychain {
+  createKey(): Promise<Answers['key:create']>;
+  unwrapKey(wrapped: string): Promise<Answers['key:unwrap']>;
+}
