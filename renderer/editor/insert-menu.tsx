@@ -3,7 +3,7 @@
 import type { Editor } from '@tiptap/core';
 import { Image as ImageIcon, Table } from 'lucide-react';
 import type { ReactNode, RefObject } from 'react';
-import { Menu, MenuItem } from 'react-aria-components/Menu';
+import { Keyboard, Menu, MenuItem } from 'react-aria-components/Menu';
 import { Popover } from 'react-aria-components/Popover';
 import { Separator } from 'react-aria-components/Separator';
 import { Text } from 'react-aria-components/Text';
@@ -77,11 +77,12 @@ export function InsertMenu(props: {
       <Text slot="label" className={list.text ?? ''}>
         {t(entry.label)}
       </Text>
-      <span className={styles.typed}>{entry.typed}</span>
+      {entry.typed && <Keyboard className={styles.typed ?? ''} data-keys={entry.typed} />}
     </MenuItem>
   );
   return (
     <Popover
+      aria-label={t('editor.insert.title')}
       triggerRef={props.anchor}
       isOpen
       onOpenChange={(open) => !open && close()}

@@ -12,8 +12,6 @@ interface KindSpec {
   readonly followUp: {
     /** Its state once ticked. Also part of the Markdown format. */
     readonly settled: string;
-    /** What one, and several, are called until then. */
-    readonly open: readonly [one: string, many: string];
   } | null;
 }
 
@@ -24,20 +22,20 @@ export const LINE_KINDS = {
     node: 'actionItem',
     name: 'Action item',
     letter: 'A',
-    followUp: { settled: 'done', open: ['open action item', 'open action items'] },
+    followUp: { settled: 'done' },
   },
   information: { node: 'remark', name: 'Information', letter: 'I', followUp: null },
   question: {
     node: 'remark',
     name: 'Question',
     letter: 'Q',
-    followUp: { settled: 'answered', open: ['open question', 'open questions'] },
+    followUp: { settled: 'answered' },
   },
   topic: {
     node: 'remark',
     name: 'Parked topic',
     letter: 'T',
-    followUp: { settled: 'taken up', open: ['parked topic', 'parked topics'] },
+    followUp: { settled: 'taken up' },
   },
 } as const satisfies Readonly<Record<string, KindSpec>>;
 

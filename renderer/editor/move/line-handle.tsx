@@ -95,6 +95,7 @@ export function LineHandle(props: {
       </button>
       <div ref={mark} className={styles.mark} aria-hidden />
       <Popover
+        aria-label={t('editor.line.options')}
         triggerRef={handle}
         isOpen={isOpen}
         onOpenChange={setOpen}

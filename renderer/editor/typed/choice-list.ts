@@ -54,6 +54,8 @@ export function createChoiceList(
   };
   const point = (next: number) => {
     at = next;
+    // A list that scrolls must be focusable. Tab never lands on it, because it takes the current choice.
+    dom.tabIndex = at >= 0 ? 0 : -1;
     for (const [index, option] of [...dom.children].entries()) {
       option.setAttribute('aria-selected', String(index === at));
       option.toggleAttribute('data-focused', index === at);

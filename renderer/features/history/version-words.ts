@@ -21,6 +21,7 @@ export function versionTitle({ why, name }: Pick<Version, 'why' | 'name'>): stri
   if (why === 'published' && number) return t('history.publishedAs', { number });
   if (why !== 'saved' || name === '') return t(`history.reason.${why}`);
   const format = FORMAT_IDS.find((id) => EXPORT_FORMATS[id].name === name);
+  if (format === 'quorum') return t('history.savedAsBundle');
   return t('history.savedAs', { format: format ? t(`publish.format.${format}`) : name });
 }
 
