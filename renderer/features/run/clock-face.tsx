@@ -23,6 +23,9 @@ import styles from './clock.module.css';
 import { useRun } from './run-context.tsx';
 import { useCounting } from './use-counting.ts';
 
+/** "1:00:00" still fits the column at full size. */
+const MAX_LARGE_DIGITS = 7;
+
 export function ClockFace() {
   const clock = useClock(useRun());
   const [counting, setCounting] = useCounting();
@@ -39,7 +42,7 @@ export function ClockFace() {
       <div role="timer" aria-label={timerName(clock)}>
         <button
           type="button"
-          className={styles.big}
+          className={cx(styles.big, numerals(clock, counting).length > MAX_LARGE_DIGITS && styles.long)}
           title={t('timer.toggle', { mode: other })}
           onClick={() => setCounting(other)}
         >

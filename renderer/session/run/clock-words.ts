@@ -1,5 +1,6 @@
 // The clock in words: what stands over the numerals, in the chip, and what is said aloud. Pure.
 
+import { formatDuration } from '../../../shared/domain/plan/estimate.ts';
 import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../shared/domain/time.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
@@ -50,7 +51,9 @@ export function phaseWord(clock: Clock, paused: Duration, until: string | null):
       return t('timer.lastMinute');
     case 'over': {
       const over = Math.floor(Math.abs(remaining ?? 0) / MINUTE);
-      return over === 0 ? t('timer.timeUp') : t('timer.overBy', { count: over });
+      return over === 0
+        ? t('timer.timeUp')
+        : t('timer.overBy', { duration: formatDuration((over * MINUTE) as Duration) });
     }
     case 'paused':
       return t('timer.paused', { time: formatTimer(paused) });
