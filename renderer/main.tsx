@@ -11,6 +11,8 @@ import { readTimerAddress } from '../shared/ipc/timer-window.ts';
 import { App } from './app/app.tsx';
 import { LockedKeys } from './app/desktop/locked-keys.tsx';
 import { Failure } from './app/failure.tsx';
+import { readMeetingPath } from './app/paths.ts';
+import { preloadMeeting } from './app/places.tsx';
 import { computerZone } from './features/settings/computer-zone.ts';
 import { applyLook, loadPreferences } from './features/settings/preferences.ts';
 import { now } from './platform/clock.ts';
@@ -42,8 +44,11 @@ function backupsOf(db: LibraryDb): Backups | undefined {
 async function start(root: Root): Promise<void> {
   // browser-check.js has put its message on the page.
   if (document.documentElement.hasAttribute('data-unsupported')) return;
+  // Started on a meeting: its code compiles in the background while its document is decoded.
+  const place = readMeetingPath(location.hash.slice(1));
+  if (place) preloadMeeting(place);
   const name = host.backupFolder ? libraryName() : DATABASE_NAME;
-  const library = await openLibrary({ name, vault, newId, now });
+  const library = await openLibrary({ name, preload: place?.id, vault, newId, now });
   const [preferences, identity] = await Promise.all([
     loadPreferences(library.settings, console.error),
     loadIdentity(library.settings, newId),

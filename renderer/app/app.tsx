@@ -45,7 +45,7 @@ const SHORTCUTS = lazyCode(async () => (await import('./shortcuts-dialog.tsx')).
 function preload(): void {
   PALETTE.preload();
   MAKE.preload();
-  preloadMeeting();
+  preloadMeeting(readMeetingPath(location.hash.slice(1)));
 }
 
 export interface AppProps {

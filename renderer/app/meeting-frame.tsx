@@ -26,6 +26,7 @@ import {
 } from '../session/meeting-context.tsx';
 import { useKeptAwake } from '../session/run/use-kept-awake.ts';
 import { useServices } from '../session/services.tsx';
+import { whenIdle } from '../session/when-idle.ts';
 import { BarSlotProvider } from '../ui/bar-slot.tsx';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import styles from './app.module.css';
@@ -34,8 +35,9 @@ import { BesideView, preloadBeside } from './beside-view.tsx';
 import { Busy } from './busy.tsx';
 import { useAsCurrent } from './current-meeting.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
+import { preloadView, VIEWS } from './meeting-code.ts';
 import { MeetingStrips } from './meeting-strips.tsx';
-import { MeetingViewOf, type MeetingViewProps, preloadView } from './meeting-views.tsx';
+import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
 import { NotOpened } from './not-opened.tsx';
 import { HOME, historyPath, type MeetingPlace, meetingPath } from './paths.ts';
 import { TopBar } from './top-bar.tsx';
@@ -47,9 +49,8 @@ import { viewOfDay } from './view-of-day.ts';
 
 const WAITING = lazyCode(async () => (await import('../features/share/waiting-screen.tsx')).WaitingScreen);
 
-// A meeting is opened to be planned or run: these two, and the editor with them, are fetched first while nothing is asked.
-// Then the rest: a guest's page comes from a relay, which may be gone when it is wanted.
-requestIdleCallback(() => {
+/** The likeliest views first, then the rest: a guest's page comes from a relay, which may be gone when one is wanted. */
+export function preloadAll(): void {
   preloadView('plan');
   preloadView('run');
   preloadBeside();
@@ -58,7 +59,7 @@ requestIdleCallback(() => {
   preloadView('actions');
   preloadView('publish');
   preloadView('history');
-});
+}
 
 export interface MeetingFrameProps extends MeetingViewProps {
   readonly acts: LibraryActs;
@@ -90,6 +91,12 @@ function Entrance(props: MeetingFrameProps) {
   const [, go] = useLocation();
   const isWaiting = useAccess().kind === 'waiting';
   const [hasWaited, setHasWaited] = useState(isWaiting);
+  const [firstView] = useState(props.place.view);
+  // Any earlier, compiling the other views would slow this one down.
+  useEffect(() => {
+    const later = (): void => whenIdle(preloadAll);
+    VIEWS[firstView].fetch().then(later, later);
+  }, [firstView]);
   // Before anything is painted: the view that the address had would only be made to be thrown away (100 ms at 40 items).
   useLayoutEffect(() => {
     if (isWaiting) setHasWaited(true);

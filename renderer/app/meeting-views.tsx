@@ -1,24 +1,13 @@
-// The five views of a meeting: where their code is, and what each is given. Those that show the texts of all items get the
+// The five views of a meeting: what each is given. Those that show the texts of all items get the
 // whole record.
 
 import { useLocation } from 'wouter';
 import type { ItemId, MeetingId } from '../../shared/domain/ids.ts';
-import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
+import { LazyView } from '../ui/lazy-view.tsx';
 import { Busy } from './busy.tsx';
-import { historyPath, lineHref, type MeetingPlace, type MeetingView, meetingPath, REPORT } from './paths.ts';
+import { VIEWS } from './meeting-code.ts';
+import { historyPath, lineHref, type MeetingPlace, meetingPath, REPORT } from './paths.ts';
 import { useRecord } from './use-record.ts';
-
-const VIEWS = {
-  plan: lazyCode(async () => (await import('../features/plan/plan-view.tsx')).PlanView),
-  run: lazyCode(async () => (await import('../features/run/run-view.tsx')).RunView),
-  actions: lazyCode(async () => (await import('../features/actions/actions-view.tsx')).ActionsView),
-  publish: lazyCode(async () => (await import('../features/publish/publish-view.tsx')).PublishView),
-  history: lazyCode(async () => (await import('../features/history/history-view.tsx')).HistoryView),
-};
-
-export function preloadView(view: MeetingView): void {
-  VIEWS[view].preload();
-}
 
 export interface MeetingViewProps {
   readonly place: MeetingPlace;

@@ -14,6 +14,7 @@ import styles from './app.module.css';
 import type { BesideMeeting } from './beside.ts';
 import { Busy } from './busy.tsx';
 import { Failure } from './failure.tsx';
+import { preloadView } from './meeting-code.ts';
 import {
   DELETED,
   HOME,
@@ -42,8 +43,12 @@ const REPORTING = lazyCode(async () => (await import('../features/actions/report
 const SEARCHING = lazyCode(async () => (await import('./search-place.tsx')).SearchPlace);
 const SETTING = lazyCode(async () => (await import('../features/settings/settings-view.tsx')).SettingsView);
 
-/** Fetches what a meeting needs before one is opened. */
-export const preloadMeeting = MEETING.preload;
+/** Fetches the code of the meeting place that is being opened, or with `null`, of any that may be opened next. */
+export function preloadMeeting(place: MeetingPlace | null): void {
+  MEETING.preload();
+  if (place) preloadView(place.view);
+  else import('./meeting-frame.tsx').then(({ preloadAll }) => requestIdleCallback(preloadAll), console.warn);
+}
 
 export interface PlacesProps {
   readonly path: string;

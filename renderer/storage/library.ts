@@ -92,16 +92,20 @@ export interface LibraryOptions extends DatabaseOptions {
   readonly now: () => Instant;
   readonly storage?: StorageManager;
   readonly compactor?: Compactor;
+  /** A meeting that is about to be opened. It is read at once, before any housekeeping. */
+  readonly preload?: MeetingId | undefined;
 }
 
 /** How long a deleted meeting can be restored. */
 export const DELETED_KEPT = 30 * 24 * 60 * 60_000;
 
 export async function openLibrary(options: LibraryOptions): Promise<Library> {
-  const { newId, now, storage = globalThis.navigator?.storage, ...place } = options;
+  const { newId, now, preload, storage = globalThis.navigator?.storage, ...place } = options;
   const db = new LibraryDb(place);
   await db.open();
   const copies = await openSafetyCopies(db, storage);
+  // If this fails, `open` reads again and reports why.
+  let preloaded = preload && loadMeeting(db, preload).catch(() => null);
   const compactor = options.compactor ?? createCompactor(db);
   const settings = createSettings(db);
   const search = createSearch(db);
@@ -170,8 +174,10 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     const kept = unsaved.get(id);
     unsaved.delete(id);
     if (kept) return ok(kept);
+    const early = id === preload && how === 'normal' ? preloaded : undefined;
+    preloaded = undefined;
     try {
-      const loaded = await loadMeeting(db, id, { wholeOnly: how === 'whole-copy' });
+      const loaded = (await early) ?? (await loadMeeting(db, id, { wholeOnly: how === 'whole-copy' }));
       if (!loaded) return fail(notFoundError());
       const { damage } = loaded;
       if (damage?.lost && how === 'normal') return fail(damagedError(damage));
@@ -186,6 +192,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   const purge = (id: MeetingId) => copies.forget(id, () => purgeMeeting(db, id));
 
   async function tidy(): Promise<void> {
+    await preloaded;
     const before = now() - DELETED_KEPT;
     const expired = await db.meetings
       .filter(({ deletedAt }) => deletedAt !== null && deletedAt < before)

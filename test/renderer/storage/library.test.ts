@@ -536,3 +536,22 @@ describe('settings', () => {
     expect(await library.settings.get('look')).toEqual({ theme: 'dark' });
   });
 });
+
+test('a preloaded meeting opens with what another window wrote since, and is handed out once', async () => {
+  const { library: other, place } = await openTestLibrary();
+  const id = await other.create(initMeeting('Before'));
+  const library = await openLibrary({ ...place, newId, now: testClock().now, preload: id });
+  onTestFinished(library.close);
+  const open = async (from: Library) => {
+    const opened = await from.open(id);
+    if (!opened.ok) throw new Error(opened.error.code);
+    onTestFinished(async () => void (await opened.value.close()));
+    return opened.value;
+  };
+  const writer = await open(other);
+  editMeta(writer.doc, { title: 'After' });
+  await writer.settled();
+  const { doc } = await open(library);
+  await expect.poll(() => readRecord(doc).meta.title).toBe('After');
+  expect((await open(library)).doc).not.toBe(doc);
+});
