@@ -38,13 +38,13 @@ export async function attach(peer: Pick<Peer, 'page'>, { path, name }: TestFile)
 
 export async function pressFetch(peer: Pick<Peer, 'page'>, { name }: TestFile): Promise<void> {
   await files(peer)
-    .getByRole('button', { name: `Fetch ${name}` })
+    .getByRole('button', { name: `Download ${name}` })
     .click();
 }
 
 /** Bytes that have come, as the screen says; `null` while it is not being fetched. */
 export async function cameOf(peer: Pick<Peer, 'page'>, { name }: TestFile): Promise<number | null> {
-  const meter = files(peer).getByRole('meter', { name: `${name} has come` });
+  const meter = files(peer).getByRole('meter', { name: `Downloading ${name}` });
   const value = (await meter.count()) === 0 ? null : await meter.getAttribute('aria-valuenow');
   return value === null ? null : Number(value);
 }
