@@ -3,6 +3,7 @@
 
 import { type KeyboardEvent, useRef, useState } from 'react';
 import { Button } from 'react-aria-components/Button';
+import { t } from '../../shared/i18n/translate.ts';
 import { cx } from './cx.ts';
 import styles from './inline-text.module.css';
 
@@ -46,7 +47,9 @@ export function InlineText(props: InlineTextProps) {
     <Tag className={className}>
       <Button
         aria-label={
-          Tag === 'span' ? `${label}: ${value || placeholder || 'empty'}` : value || placeholder || label
+          Tag === 'span'
+            ? `${label}: ${value || placeholder || t('common.empty')}`
+            : value || placeholder || label
         }
         onPress={() => setEditing(true)}
         // The field that had the focus is gone; without this the focus would fall to the page.
