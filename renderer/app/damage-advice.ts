@@ -1,7 +1,7 @@
-import { formatClock, formatDate } from '../../shared/domain/calendar/display.ts';
+import { dateLocale, formatClock, formatDate } from '../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../shared/domain/calendar/zones.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../shared/domain/time.ts';
-import { formatNumber, t } from '../../shared/i18n/translate.ts';
+import { t } from '../../shared/i18n/translate.ts';
 
 /** Says how old the last intact copy of a damaged meeting is, and how much it may lack. */
 export function damageAdvice(
@@ -19,7 +19,7 @@ export function damageAdvice(
 
 function roundedUp(minutes: number): string {
   const format = (value: number, unit: string): string =>
-    formatNumber(Math.ceil(value), { style: 'unit', unit, unitDisplay: 'long' });
+    Math.ceil(value).toLocaleString(dateLocale(), { style: 'unit', unit, unitDisplay: 'long' });
   if (minutes < 120) return format(minutes, 'minute');
   const hours = minutes / 60;
   return hours < 48 ? format(hours, 'hour') : format(hours / 24, 'day');

@@ -75,11 +75,12 @@ test('settings, shortcuts and templates', async () => {
 test('meetings and search', async () => {
   const { app, page } = await startTour();
   await tourSample(page);
-  await byRole(page, 'button', 'app.menu.label').click();
-  await checkPopup(page, 'menu', 'meeting-menu', ['Alt']);
+
   await byRole(page, 'link', 'common.home').click();
   await byRole(page, 'button', 'library.startNow').click();
   await page.locator('.ProseMirror:focus').waitFor();
+  await byRole(page, 'button', 'app.menu.label').click();
+  await checkPopup(page, 'menu', 'meeting-menu', ['Alt']);
   await byRole(page, 'link', 'common.home').click();
   await byRole(page, 'region', 'library.live.now').waitFor();
   await checkBothWidths(page, 'home');

@@ -5,7 +5,7 @@ import * as Y from 'yjs';
 import { crc32 } from '../../../renderer/storage/checksum.ts';
 import { BROUGHT_BACK } from '../../../renderer/storage/safety/bring-back.ts';
 import { rootOf } from '../../../shared/doc/schema.ts';
-import { byRole, checkScreen, own, startTour, t } from '../support/tour.ts';
+import { byRole, checkScreen, own, startTour, t, tourView } from '../support/tour.ts';
 
 async function addRow(page: Page, table: string, row: object): Promise<void> {
   await page.evaluate(
@@ -39,7 +39,15 @@ test('missing and damaged meetings, and storage failures', async () => {
   await checkScreen(page, 'meeting-not-found');
   await byRole(page, 'button', 'app.failure.home').click();
   await byRole(page, 'button', 'library.startNow').click();
-  await page.locator('.ProseMirror:focus').waitFor();
+  await tourView(page, 'plan');
+  await byRole(page, 'main', 'common.view.plan')
+    .getByRole('heading', { level: 1 })
+    .getByRole('button')
+    .click();
+  await byRole(page, 'textbox', 'plan.meetingTitle').fill(own('Board'));
+  await page.keyboard.press('Enter');
+  await tourView(page, 'run');
+  await page.locator('.ProseMirror').click();
 
   const add = await page.evaluateHandle(() => {
     const original = IDBObjectStore.prototype.add;
