@@ -2,15 +2,14 @@
 
 import type * as Y from 'yjs';
 import type { ItemId } from '../domain/ids.ts';
-import { titleOf } from '../domain/plan/find-item.ts';
+import type { AgendaItem } from '../domain/meeting.ts';
 import { decidedBy } from './removal.ts';
 import { readRow } from './rows.ts';
 import { entityOf } from './schema.ts';
 import { readWriters } from './writers.ts';
 
-export interface ItemFate {
+export interface ItemFate extends Pick<AgendaItem, 'title' | 'kind'> {
   readonly item: ItemId;
-  readonly title: string;
   readonly removed: boolean;
   /** It was decided in this window. */
   readonly own: boolean;
@@ -28,5 +27,6 @@ export function readItemFate(doc: Y.Doc, item: ItemId): ItemFate | null {
   const clients = decidedBy(entity);
   const writers = readWriters(doc);
   const by = clients.map((client) => writers.get(client)?.name ?? '').find((name) => name !== '') ?? '';
-  return { item, title: titleOf(row.value), removed: row.removed, own: clients.includes(doc.clientID), by };
+  const { title, kind } = row.value;
+  return { item, title, kind, removed: row.removed, own: clients.includes(doc.clientID), by };
 }

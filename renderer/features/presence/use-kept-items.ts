@@ -6,7 +6,7 @@ import { readItemFate } from '../../../shared/doc/item-fate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { agendaLines } from '../../../shared/domain/plan/find-item.ts';
-import { shownName } from '../../../shared/i18n/display-names.ts';
+import { shownName, shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { useToasts } from '../../ui/toast.tsx';
@@ -26,7 +26,7 @@ export function useKeptItems(): void {
         const fate = readItemFate(doc, item);
         if (!fate || fate.removed || fate.own) continue;
         // In place of the message that it was removed.
-        const text = t('share.presence.itemKept', { title: fate.title, name: shownName(fate.by) });
+        const text = t('share.presence.itemKept', { title: shownTitle(fate), name: shownName(fate.by) });
         show({ text, subject: 'meeting' });
       }
       returned.clear();

@@ -6,7 +6,7 @@ import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { bringBackItem } from '../../../shared/doc/commands/items.ts';
 import { type ItemFate, readItemFate } from '../../../shared/doc/item-fate.ts';
-import { shownName } from '../../../shared/i18n/display-names.ts';
+import { shownName, shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { toWrite } from '../../session/run/to-write.ts';
@@ -16,7 +16,7 @@ import { announce } from '../../ui/live-region.tsx';
 import { useRun } from './run-context.tsx';
 
 export function GoneItem({ fate }: { readonly fate: ItemFate }) {
-  const { item, title, own } = fate;
+  const { item, own } = fate;
   const { id, doc } = useOpenMeeting();
   const { readOnly } = useRun();
   const [, navigate] = useLocation();
@@ -26,7 +26,7 @@ export function GoneItem({ fate }: { readonly fate: ItemFate }) {
     doc.on('update', look);
     return () => doc.off('update', look);
   }, [doc, item]);
-  const words = t('run.removed.title', { own, name: shownName(by), title });
+  const words = t('run.removed.title', { own, name: shownName(by), title: shownTitle(fate) });
   useEffect(() => announce(`${words}.`), [words]);
   const bringBack = () => {
     navigate(`/m/${id}/run/${item}`, { replace: true, state: toWrite(item) });

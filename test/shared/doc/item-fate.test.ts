@@ -19,7 +19,14 @@ test('a removed item tells who removed it, and anybody brings it back', () => {
   removeItem(anna, id);
   expect(readItemFate(anna, id)?.own).toBe(true);
   meet(anna, ben);
-  expect(readItemFate(ben, id)).toEqual({ item: id, title: 'News', removed: true, own: false, by: 'Anna' });
+  expect(readItemFate(ben, id)).toEqual({
+    item: id,
+    title: 'News',
+    kind: 'topic',
+    removed: true,
+    own: false,
+    by: 'Anna',
+  });
   sign(ben, BEN);
   expect(bringBackItem(ben, id)).toBe(true);
   meet(anna, ben);
