@@ -116,7 +116,7 @@ describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', { timeout: 120_
       ({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('recent')?.submenu?.items[0]?.click(),
       null,
     );
-    await page.getByRole('heading', { level: 1, name: /spring review/ }).waitFor();
+    await expect.poll(() => page.title()).toContain('spring review');
     await chooseInMenu(app, 'actions');
     expect(await page.getByRole('row').filter({ hasText: 'Order <b>crates</b>' }).textContent()).toMatch(
       /Jonas.*17/,

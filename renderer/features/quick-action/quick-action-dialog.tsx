@@ -93,7 +93,7 @@ function ActionForm({
       footer={
         <>
           <Button onPress={onClose}>{t('common.cancel')}</Button>
-          <Button type="submit" form={form} variant="primary" isDisabled={!isComplete} isPending={busy}>
+          <Button type="submit" form={form} variant="primary" isDisabled={!isComplete || busy}>
             {t('common.add')}
           </Button>
         </>

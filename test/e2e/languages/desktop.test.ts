@@ -28,7 +28,7 @@ test('the screens that only the desktop app has', { timeout: 180_000 }, async ()
   await byRole(page, 'button', 'library.startNow').waitFor();
   await chooseInMenu(app, 'quick-action');
   await check('no-meeting', 'desktop.quick.empty');
-  await press('common.close');
+  await byRole(page.getByRole('dialog'), 'button', 'common.close').click();
   await press('library.startNow');
   await page.getByRole('article').waitFor();
   await chooseInMenu(app, 'quick-action');
