@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { exportAs } from './support/meeting.ts';
 
 let app: App;
 let page: Page;
@@ -67,7 +68,7 @@ async function newMeeting(): Promise<void> {
     .first()
     .click();
   await plan().waitFor();
-  await page.getByRole('textbox', { name: 'Title of the meeting' }).fill('House meeting');
+  await page.getByRole('textbox', { name: 'Meeting title' }).fill('House meeting');
   await page.keyboard.press('Enter');
   await add('9:00 10m Welcome');
   await add('News 20 min');
@@ -101,7 +102,7 @@ describe('an agenda', () => {
     await cell('minutes', 1).click();
     await page.keyboard.type('45 mins');
     await page.keyboard.press('Enter');
-    await page.getByText('Ends 25 min after the break pinned at 10:30.').waitFor();
+    await page.getByText('Runs 25 min into “Lunch”, pinned at 10:30.').waitFor();
     expect(await plan().getByText('25 min too long').isVisible()).toBe(true);
     await page.getByRole('button', { name: 'Shorten to 35' }).click();
     await shows(
@@ -124,7 +125,7 @@ describe('an agenda', () => {
     await says(/Pinned/);
     expect((await rows())[1]).toBe('09:15–09:35 20 News');
     await page.keyboard.press('Backspace');
-    await says(/Not pinned/);
+    await says(/Unpinned/);
     expect((await rows())[1]).toBe('09:10–09:30 20 News');
     // Typed as it stands it is meant, too.
     await cell('time', 1).click();
@@ -225,7 +226,7 @@ describe('an agenda', () => {
     // The list of places knows that the item leaves the one it has.
     await page.getByRole('button', { name: 'Actions for News' }).click();
     await page.getByRole('menuitem', { name: 'Move to…' }).click();
-    await page.getByRole('button', { name: /Place$/ }).click();
+    await page.getByRole('button', { name: /Position$/ }).click();
     await page.getByRole('option', { name: /^10:10 +after Kiosk displays/ }).click();
     await page.getByRole('button', { name: 'Move', exact: true }).click();
     await shows(
@@ -488,7 +489,7 @@ describe('an agenda', () => {
     await page.getByText(/^Starts at 09:15/).waitFor();
     await page.keyboard.press('Enter');
     await expect.poll(async () => (await rows())[1]).toBe('09:15–09:35 20 News');
-    await bar.getByRole('button', { name: 'Select nothing' }).click();
+    await bar.getByRole('button', { name: 'Clear selection' }).click();
     await bar.waitFor({ state: 'detached' });
     await cell('grip', 0).click();
     await cell('title', 2).click({ modifiers: ['Shift'] });
@@ -502,7 +503,7 @@ describe('an agenda', () => {
 
   test('a round gets slots by typing; items go into it and out of it by key', async () => {
     await page.getByRole('button', { name: 'Actions for Kiosk displays' }).click();
-    await page.getByRole('menuitem', { name: 'Make it a round' }).click();
+    await page.getByRole('menuitem', { name: 'Convert to round' }).click();
     await page.keyboard.type('Archive');
     await page.keyboard.press('Enter');
     await page.getByRole('textbox', { name: 'Add a slot' }).fill('10m Loans @tomo');
@@ -525,9 +526,9 @@ describe('an agenda', () => {
 
   test('shows both zones once the meeting has one, and says so to screen readers', async () => {
     await plan()
-      .getByRole('button', { name: /^Time zone of the meeting/ })
+      .getByRole('button', { name: /^Meeting time zone/ })
       .click();
-    const field = page.getByRole('combobox', { name: 'Time zone of the meeting' });
+    const field = page.getByRole('combobox', { name: 'Meeting time zone' });
     await expect.poll(() => field.evaluate((element) => element === document.activeElement)).toBe(true);
     await page.keyboard.type('phoenix');
     await page.getByRole('option', { name: /^Phoenix/ }).click();
@@ -541,11 +542,20 @@ describe('an agenda', () => {
     expect((await rows())[0]).toMatch(/^1[78]:00–1[78]:10 10 Welcome$/);
   });
 
+  test('has a language, which its exports use', async () => {
+    await plan().getByRole('button', { name: 'Meeting language: Automatic' }).click();
+    await page.getByRole('button', { name: 'English Meeting language' }).click();
+    await page.getByRole('option', { name: 'Deutsch' }).click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
+    await plan().getByRole('button', { name: 'Meeting language: Deutsch' }).waitFor();
+    expect(String(await exportAs(page, 'Web page'))).toContain('<html lang="de"');
+  });
+
   test('a zone is found by the letters that a page has for it', async () => {
     await plan()
-      .getByRole('button', { name: /^Time zone of the meeting/ })
+      .getByRole('button', { name: /^Meeting time zone/ })
       .click();
-    await page.getByRole('combobox', { name: 'Time zone of the meeting' }).waitFor();
+    await page.getByRole('combobox', { name: 'Meeting time zone' }).waitFor();
     await page.keyboard.type('MST');
     await page.getByRole('option', { name: /^Phoenix/ }).waitFor();
     expect(await page.getByRole('option', { name: /Amsterdam/ }).count()).toBe(0);
@@ -553,7 +563,7 @@ describe('an agenda', () => {
     const first = await page.getByRole('option').first().textContent();
     await page.keyboard.press('Enter');
     await plan()
-      .getByRole('button', { name: `Time zone of the meeting: ${first?.split(',')[0]}` })
+      .getByRole('button', { name: `Meeting time zone: ${first?.split(',')[0]}` })
       .waitFor();
   });
 
@@ -568,7 +578,7 @@ describe('an agenda', () => {
     });
     const dialog = page.getByRole('dialog', { name: 'Paste an agenda' });
     await dialog.getByRole('row', { name: /11:00 30m Scan room/ }).waitFor();
-    await dialog.getByText(/^New in this meeting/).waitFor();
+    await dialog.getByText(/^New people/).waitFor();
     await dialog.getByRole('button', { name: 'Add 2 items' }).click();
     await expect
       .poll(async () => (await rows()).slice(4))
@@ -577,7 +587,7 @@ describe('an agenda', () => {
     await page
       .getByRole('textbox', { name: 'Add people' })
       .fill('Rüya Aydın <ruya@example.org>\nben osei\nYael, Archive');
-    await page.getByRole('dialog').getByText('1 already there').waitFor();
+    await page.getByRole('dialog').getByText('1 already added').waitFor();
     await page.getByRole('button', { name: 'Add 2' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Name: Rüya Aydın' }).waitFor();
   });
@@ -586,7 +596,7 @@ describe('an agenda', () => {
     await plan().getByRole('button', { name: 'Edit people' }).click();
     await page.getByRole('textbox', { name: 'Add people' }).fill('Mara Okafor\nJonas Lindqvist');
     await page.getByRole('button', { name: 'Add 2' }).click();
-    const kind = page.getByRole('dialog').getByRole('button', { name: /Kind of Mara Okafor/ });
+    const kind = page.getByRole('dialog').getByRole('button', { name: /Attendance for Mara Okafor/ });
     await kind.focus();
     await page.keyboard.press('Enter');
     await page.getByRole('option', { name: 'Absent' }).waitFor();
@@ -601,11 +611,11 @@ describe('an agenda', () => {
     for (const title of ['Recovery rehearsals', 'Lending robots']) {
       await column.getByRole('button', { name: 'Propose', exact: true }).first().click();
       await page.getByRole('textbox', { name: 'Topic' }).fill(title);
-      await page.getByRole('textbox', { name: 'Time' }).fill('30 mins+');
+      await page.getByRole('textbox', { name: 'Duration' }).fill('30 mins+');
       await page.keyboard.press('Enter');
       await column.getByRole('heading', { name: title }).waitFor();
     }
-    await column.getByText('1 h – 1 h 30 open').waitFor();
+    await column.getByText('1 h – 1 h 30 in total').waitFor();
     await column.getByRole('button', { name: 'Add to agenda' }).first().click();
     await expect.poll(async () => (await rows())[4]).toBe('11:00–11:30 30+ Recovery rehearsals');
     await plan().getByText('from a proposal').waitFor();

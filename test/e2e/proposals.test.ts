@@ -167,10 +167,10 @@ test('comments are added, one’s own are changed, all are taken out and come ba
   await page.keyboard.press('Enter');
   await button(`3 comments on ${ROTA}`).waitFor();
   expect(await thread.getByRole('listitem').count()).toBe(3);
-  expect(await thread.getByRole('button', { name: /^Change the comment/ }).count()).toBe(2);
+  expect(await thread.getByRole('button', { name: /^Edit comment/ }).count()).toBe(2);
 
   const own = thread.getByRole('listitem').filter({ hasText: 'Half an hour it is.' });
-  await own.getByRole('button', { name: /^Change/ }).click();
+  await own.getByRole('button', { name: /^Edit/ }).click();
   await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.type('An hour');
   await page.keyboard.press('Shift+Enter');
@@ -179,7 +179,7 @@ test('comments are added, one’s own are changed, all are taken out and come ba
   const kept = () => page.evaluate(() => window.meeting().comments.map(({ by, text }) => `${by}: ${text}`));
   await expect.poll(async () => (await kept()).at(-1)).toBe('Mara Okafor: An hour\nit is.');
 
-  await thread.getByRole('button', { name: /^Take out the comment of Ben Osei/ }).click();
+  await thread.getByRole('button', { name: /^Delete comment by Ben Osei/ }).click();
   await button(`2 comments on ${ROTA}`).waitFor();
   await button('Undo').click();
   await button(`3 comments on ${ROTA}`).waitFor();
@@ -199,7 +199,7 @@ describe('what becomes of a proposal', () => {
     await confirm('Merge');
     await listed(ROTA, 'Recovery rehearsals', 'Help texts in four languages');
     await card('Recovery rehearsals')
-      .getByRole('button', { name: 'Covers “Archive days for schools”' })
+      .getByRole('button', { name: 'Includes “Archive days for schools”' })
       .click();
     await card('Archive days for schools')
       .getByRole('button', { name: 'Merged into “Recovery rehearsals”' })
@@ -225,22 +225,22 @@ describe('what becomes of a proposal', () => {
     await page.keyboard.type('15');
     await page.keyboard.press('Enter');
     await listed(ROTA, 'Rota: who pays', ...OPEN.slice(1));
-    await card('Rota: who pays').getByText(`Part of “${ROTA}”`).waitFor();
+    await card('Rota: who pays').getByText(`Split from “${ROTA}”`).waitFor();
     expect((await proposal('Rota: who pays'))?.requestedBy).toEqual((await proposal(ROTA))?.requestedBy);
     expect(await page.evaluate(() => window.undo())).toBe(true);
     await listed(...OPEN);
   });
 
   test('handed to another presenter, who then has the item', async () => {
-    await menu(ARCHIVE, 'Hand to another presenter…');
+    await menu(ARCHIVE, 'Change presenter…');
     await page.getByRole('combobox').fill('Ben');
     await page.getByRole('option', { name: 'Ben Osei' }).click();
     await confirm('Done');
     await card(ARCHIVE).getByText('Yael Adler · presented by Ben Osei').waitFor();
-    await menu(ARCHIVE, 'Add to a chosen place…');
+    await menu(ARCHIVE, 'Schedule…');
     await confirm('Add');
     await page.getByRole('row').filter({ hasText: ARCHIVE }).getByText('Ben Osei').first().waitFor();
-    await button('from Yael’s proposal').click();
+    await button('proposed by Yael').click();
     await card(ARCHIVE)
       .getByRole('button', { name: /^Tue 10 Mar/ })
       .waitFor();
@@ -283,7 +283,7 @@ test('a pasted list is shown as several proposals first, and taken back in one s
   const dialog = page.getByRole('dialog', { name: 'Paste proposals' });
   await dialog.getByRole('row', { name: '30 mins+ Opening hours Ben Osei' }).waitFor();
   await dialog.getByRole('row', { name: '15m Lost keys Nova Lind' }).waitFor();
-  await dialog.getByText(/^New in this meeting/).waitFor();
+  await dialog.getByText(/^New people/).waitFor();
   await expectNothing('pasted');
   await page.keyboard.press('ControlOrMeta+Enter');
   await listed(...OPEN, 'Opening hours', 'Lost keys');
@@ -320,7 +320,7 @@ test('of many, some are found, or sorted; sorted ones stay where they are', asyn
   const before = await titles();
   await part('Topic 1', 'title').focus();
   await page.keyboard.press('Alt+Shift+ArrowUp');
-  await says(/They are sorted/);
+  await says(/Switch to “Manual order”/);
   expect(await titles()).toEqual(before);
 });
 
@@ -346,7 +346,7 @@ describe('accessibility: axe finds nothing', () => {
     await show('Scheduled');
     await expectNothing('scheduled');
     await show('Open');
-    for (const entry of ['Edit…', 'Split…', 'Hand to another presenter…']) {
+    for (const entry of ['Edit…', 'Split…', 'Change presenter…']) {
       await menu(ROTA, entry);
       await page.getByRole('dialog').waitFor();
       await expectNothing(entry);

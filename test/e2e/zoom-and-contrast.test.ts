@@ -34,7 +34,7 @@ const button = (name: string) => page.getByRole('button', { name });
 test('at 200 % the bar shows all that can be done with the meeting', async () => {
   await button('Start day 1').waitFor();
   const bar = page.getByRole('banner');
-  for (const name of ['Start day 1', 'Share', 'More for this meeting'])
+  for (const name of ['Start day 1', 'Share', 'Meeting options'])
     expect(await inSight(bar.getByRole('button', { name }))).toBe(1);
 });
 
@@ -65,6 +65,6 @@ test('in forced colours a switch that is on is filled, and the chosen item of th
       .locator('span:empty')
       .evaluate((track) => getComputedStyle(track).backgroundColor);
   const empty = await page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-  expect(await ground('Soft tone')).toBe(empty);
+  expect(await ground('Timer sound')).toBe(empty);
   expect(await ground('Suggestions')).not.toBe(empty);
 });

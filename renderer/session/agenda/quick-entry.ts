@@ -29,8 +29,10 @@ const START = new RegExp(String.raw`^(?:at\s+)?(${TIME})(?=[\s,]|$),?`, 'i');
 const TICKET = /(^|\s)#([\p{L}\p{N}][\p{L}\p{N}_-]*)/gu;
 const BREAK =
   /^(?:(?:coffee|tea|lunch|dinner|comfort|short|long)\s+)?(?:break|lunch|coffee|tea|dinner|pause)$/i;
-const CLOSE = /^(?:close|closing|adjourn|end of (?:the )?(?:day|meeting))$/i;
-const ROUND = /^round\s*:\s*(?=\S)/i;
+const TRANSLATED_BREAK =
+  /^(?:(?:kaffee|mittags)pause|mittagessen|pause[- ](?:café|déjeuner)|déjeuner|pausa|descanso|almuerzo)$/i;
+const CLOSE = /^(?:close|closing|adjourn|end of (?:the )?(?:day|meeting)|abschluss|clôture|cierre)$/i;
+const ROUND = /^(?:round|runde|tour de table|ronda)\s*:\s*(?=\S)/i;
 const HALF_DAY = 12 * 60;
 const MOST_LENGTH_WORDS = 4;
 /** A longer line is prose, and a title as it stands. */
@@ -74,7 +76,8 @@ const NOTHING: QuickEntry = {
 };
 
 function kindOf(title: string): ItemKind {
-  return BREAK.test(title) ? 'break' : CLOSE.test(title) ? 'close' : 'topic';
+  if (BREAK.test(title) || TRANSLATED_BREAK.test(title)) return 'break';
+  return CLOSE.test(title) ? 'close' : 'topic';
 }
 
 function capitalised(title: string): string {

@@ -2,6 +2,7 @@
 // Pure; a meeting that is planned stands with its announcement, by series and date.
 
 import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import { formatDateRange as formatStoredRange } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { NextMeeting } from '../../../shared/domain/meeting.ts';
 import { nextMeetingId } from '../../../shared/domain/series/next-id.ts';
@@ -40,10 +41,11 @@ export function spanOf(dates: string): Span | null {
   return first && last ? { first, last } : null;
 }
 
-/** Dates in numbers alone are spelled as everywhere else; what somebody put in words stays as it is. */
+/** Numeric dates, and those that Quorum wrote itself, follow the user's locale. Other text stays as it was typed. */
 export function datesWords(dates: string): string {
-  const span = /\p{L}/u.test(dates) ? null : spanOf(dates);
-  return span ? formatDateRange(span.first, span.last) : dates;
+  const span = spanOf(dates);
+  const isPlainDate = span && (!/\p{L}/u.test(dates) || dates === formatStoredRange(span.first, span.last));
+  return isPlainDate ? formatDateRange(span.first, span.last) : dates;
 }
 
 export function neighboursOf(

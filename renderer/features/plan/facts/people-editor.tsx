@@ -6,6 +6,7 @@ import type { Person } from '../../../../shared/domain/meeting.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
+import { shownPhrases } from '../../../session/people/attendance-phrases.ts';
 import { clockAt } from '../../../session/people/people-words.ts';
 import { useAttendedDays } from '../../../session/people/use-attended-days.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -25,7 +26,7 @@ export function PeopleEditor(props: { readonly isOpen: boolean; readonly onClose
   const { list } = usePlanPeople();
   const zone = useMeeting((meeting) => meeting.meta.timeZone) ?? ownZone;
   const days = useAttendedDays(zone);
-  const attended = (person: Person) => attendedWords(person, days, (at) => clockAt(at, zone));
+  const attended = (person: Person) => attendedWords(person, days, (at) => clockAt(at, zone), shownPhrases());
   return (
     <Dialog
       title={t('common.people')}

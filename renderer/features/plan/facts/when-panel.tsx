@@ -51,7 +51,7 @@ export function WhenPanel() {
         : spell(first, last)
       : t('plan.dates.none');
   return (
-    <Panel level={2} title={t('plan.details')} icon={<CalendarDays />}>
+    <Panel level={2} title={t('plan.details')} icon={<CalendarDays />} className={styles.details}>
       <ul className={styles.list}>
         <Fact name={label}>
           {readOnly || !first ? (

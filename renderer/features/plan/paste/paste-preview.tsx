@@ -5,7 +5,7 @@ import { namesOf, type PeopleById } from '../../../../shared/domain/people/perso
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
-import { t } from '../../../../shared/i18n/translate.ts';
+import { t, translate } from '../../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';
@@ -124,7 +124,8 @@ export function PasteFindings(props: {
             {findings.map((finding, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: findings are made anew as a whole and hold no state
               <li key={i}>
-                {finding.text !== '' && <q dir="auto">{shortened(finding.text)}</q>} {finding.message}
+                {finding.text !== '' && <q dir="auto">{shortened(finding.text)}</q>}{' '}
+                {translate(finding.reason)}
                 {finding.line !== null && (
                   <span className={styles.line}>{t('plan.paste.line', { line: finding.line })}</span>
                 )}

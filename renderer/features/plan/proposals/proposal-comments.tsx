@@ -63,10 +63,12 @@ function Said({ comment, isOwn }: { readonly comment: Comment; readonly isOwn: b
     <li className={styles.comment}>
       <div className={styles.head}>
         <Avatar name={comment.by} size="sm" />
-        <span className={styles.by}>{by}</span>
-        <time className={styles.when} dateTime={new Date(comment.at).toISOString()}>
-          {when}
-        </time>
+        <span className={styles.byline}>
+          <span className={styles.by}>{by}</span>
+          <time className={styles.when} dateTime={new Date(comment.at).toISOString()}>
+            {when}
+          </time>
+        </span>
         {isOwn && !isEdited && (
           <IconButton
             size="sm"

@@ -66,8 +66,12 @@ export function ProposalList(props: {
       </ul>
       {!readOnly && listed.some(({ state }) => state === 'open') && (
         <p className={styles.keys} aria-hidden>
-          <Kbd keys="Alt Shift Left" /> {t('proposals.addToAgenda')} <Kbd keys="Alt Shift Up, Down" />{' '}
-          {t('proposals.move.reorder')}
+          <span>
+            <Kbd keys="Alt Shift Left" /> {t('proposals.addToAgenda')}
+          </span>
+          <span>
+            <Kbd keys="Alt Shift Up, Down" /> {t('proposals.move.reorder')}
+          </span>
         </p>
       )}
     </>

@@ -152,6 +152,19 @@ describe('the next meeting', () => {
     expect(proposals[0]?.notes).toEqual(doc(para('Read this')));
   });
 
+  test('names its review in the meeting’s language, and keeps that review when the language changes', () => {
+    const summer = nextOf({ ...spring, meta: { ...spring.meta, language: 'de' } }, 'all');
+    expect(summer.proposals[0]?.requestNote).toBe(`Übernommen aus ${NAME}`);
+    const autumn = nextOf({ ...summer, meta: { ...summer.meta, language: 'fr' } }, 'all');
+    expect(agendaItems(autumn.days).map(({ title }) => title)).toEqual([
+      'welcome',
+      'Stand der Aufgaben',
+      'news',
+      'later',
+      'pause',
+    ]);
+  });
+
   test('is a meeting that can be written and read again', () => {
     const written = new Y.Doc();
     const summer = nextOf(spring);
