@@ -35,13 +35,7 @@ export function agendaItems<T extends AgendaItem>(days: readonly Day<T>[]): read
   return days.flatMap(({ blocks }) => blocks.flatMap((block) => agendaLines(block)));
 }
 
-/** What an item is called where its title may be missing; `null` when the item is gone. */
-export function itemTitle(days: readonly Day[], id: ItemId): string | null {
-  const item = findItem(days, id)?.item;
-  return item ? titleOf(item) : null;
-}
-
-/** What an item is called where its title may be missing. */
+/** The item's title, or an English stand-in. The interface uses `shownTitle`. */
 export function titleOf({ title, kind }: Pick<AgendaItem, 'title' | 'kind'>): string {
   return title || { break: 'Break', close: 'Close', topic: 'Untitled item', round: 'Untitled item' }[kind];
 }

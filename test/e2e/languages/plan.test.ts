@@ -45,6 +45,13 @@ async function start(): Promise<void> {
   await page.reload();
 }
 
+/** Otherwise it covers different controls, depending on how fast the tour goes. */
+async function expireToast(): Promise<void> {
+  await byRole(page, 'button', 'common.undo').waitFor();
+  await page.clock.fastForward(11_000);
+  await byRole(page, 'button', 'common.undo').waitFor({ state: 'detached' });
+}
+
 async function newMeeting(): Promise<void> {
   await start();
   await click('library.newMeeting');
@@ -95,6 +102,7 @@ test('writing an agenda', async () => {
   await dialog().getByRole('table').waitFor();
   await check('paste');
   await click('plan.paste.submit', { count: 3 });
+  await expireToast();
   await row(2).locator('[data-cell=minutes]').click();
   await page.keyboard.type(own('a while\n'));
   await fill('plan.entry.addItem', own('10m Roadmap @Robert'));
@@ -131,6 +139,7 @@ test('proposals', async () => {
   await check('proposals-paste');
   await click('proposals.paste.submit', { count: 8 });
   await page.locator('[data-propose]:focus').waitFor();
+  await expireToast();
   await column().locator('[data-cell=comments]').first().click();
   await enter('proposals.comments.field', own('Good idea'));
   await check('comments');

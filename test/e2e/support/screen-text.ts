@@ -34,6 +34,8 @@ export function clippedText(): string[] {
     range.selectNodeContents(node);
     const rect = range.getBoundingClientRect();
     let isCut = false;
+    // A callout may hang out of its table cell, as long as nothing clips it.
+    const floats = getComputedStyle(node.parentElement).position === 'absolute';
     for (let box: HTMLElement | null = node.parentElement; box; box = box.parentElement) {
       const { overflowX, overflowY, position, display, textOverflow } = getComputedStyle(box);
       if (display === 'contents' || display === 'inline') continue;
@@ -48,7 +50,7 @@ export function clippedText(): string[] {
       const isTaller = rect.top < top - 4 || rect.bottom > bottom + 4;
       if (scrolls) isCut ||= isWider && !node.parentElement.closest('table');
       else if (box === document.body) isCut ||= isWider;
-      else if (overflowX !== 'visible' || box.matches('button, a, th, td, [role=columnheader]'))
+      else if (overflowX !== 'visible' || (!floats && box.matches('button, a, th, td, [role=columnheader]')))
         isCut ||= isWider || isTaller;
       if (scrolls || position === 'fixed') break;
     }

@@ -6,6 +6,7 @@ import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
 import { asCalendarDate } from '../logic/calendar-date.ts';
+import styles from '../plan-view.module.css';
 
 /** Asks for the date of a day. */
 export function DateDialog(props: {
@@ -36,6 +37,7 @@ function DateForm(props: {
   const date = asCalendarDate(text);
   return (
     <form
+      className={styles.form}
       onSubmit={(event) => {
         event.preventDefault();
         if (!date) return;

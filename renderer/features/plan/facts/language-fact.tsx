@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
-import { LANGUAGE_NAMES, LANGUAGES } from '../../../../shared/domain/language.ts';
-import { t } from '../../../../shared/i18n/translate.ts';
+import { isLanguage, LANGUAGE_NAMES, LANGUAGES } from '../../../../shared/domain/language.ts';
+import { currentTranslator, t } from '../../../../shared/i18n/translate.ts';
 import { meetingLanguage } from '../../../../shared/publish/labels/meeting-language.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
@@ -40,7 +40,10 @@ export function LanguageFact(): ReactNode {
 
 function LanguageForm({ onDone }: { readonly onDone: () => void }): ReactNode {
   const { doc } = usePlan();
-  const [language, setLanguage] = useState(() => meetingLanguage(readRecord(doc)));
+  const { locale } = currentTranslator();
+  const [language, setLanguage] = useState(() =>
+    meetingLanguage(readRecord(doc), isLanguage(locale) ? locale : 'en'),
+  );
   return (
     <form
       className={styles.form}

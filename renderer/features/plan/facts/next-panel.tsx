@@ -116,7 +116,7 @@ function Entry(props: {
   const { title, mode, note } = announced;
   // Pages often call a meeting by how it is held.
   const isSaid = title.toLowerCase().includes(mode.toLowerCase());
-  const words = [title, isSaid ? '' : modeLabel(mode), note].filter((word) => word !== '').join(', ');
+  const words = [title, isSaid ? '' : modeLabel(mode), note].filter((word) => word !== '').join(' · ');
   return (
     <li className={styles.entry}>
       <b>{dates || t('plan.dates.none')}</b>

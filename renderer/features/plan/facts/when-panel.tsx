@@ -3,8 +3,7 @@ import { useState } from 'react';
 import { editDay } from '../../../../shared/doc/commands/days.ts';
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
-import { formatDate, formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
-import { currentRegion } from '../../../../shared/domain/calendar/region.ts';
+import { dateLocale, formatDate, formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
 import {
   addDays,
   daysBetween,
@@ -113,7 +112,7 @@ export function WhenPanel() {
 
 /** "Tue 10 – Thu 12 March". */
 function spell(first: Parameters<typeof formatDateRange>[0], last: typeof first): string {
-  const omitsMonth = currentRegion().dateOrder === 'day-first' && first.slice(0, 7) === last.slice(0, 7);
+  const omitsMonth = dateLocale() === 'en-GB' && first.slice(0, 7) === last.slice(0, 7);
   const start = omitsMonth ? formatDayOfMonth(first) : formatDate(first, 'short');
   return `${start} – ${formatDate(last, 'short')}`;
 }
