@@ -57,7 +57,7 @@ test('imports files of every format as a series, and undoes that in one step', a
     'undated.doc': 'MIME-Version: 1.0\nContent-Type: text/html\n\n<h1>Docks</h1><h2>Cranes</h2>',
     'broken.docx': 'x',
   });
-  await page.getByText(/^broken.docx: This file is damaged/).waitFor();
+  await page.getByText(/^broken.docx: This Word document is damaged/).waitFor();
   expect(await button('Import 7 meetings').isDisabled()).toBe(true);
   expect(await axeViolations(page)).toEqual([]);
   await page.getByLabel('Date of undated.doc').fill('2025-01-02');

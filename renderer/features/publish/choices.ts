@@ -5,7 +5,7 @@ import { REGION_OPTIONS } from '../../../shared/domain/calendar/region.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { FORMAT_IDS, type FormatId, whatFor } from '../../../shared/publish/export-formats.ts';
+import { FORMAT_IDS, type FormatId, isRedacted, whatFor } from '../../../shared/publish/export-formats.ts';
 import {
   defaultPublishOptions,
   hasMinutes,
@@ -86,7 +86,9 @@ export function optionsOf(
   usual: { readonly now: Instant; readonly paper: Paper },
 ): PublishOptions {
   const begun = hasBegun(record);
-  const what = whatFor(format, (meeting.begun === begun && meeting.what) || (begun ? 'minutes' : 'agenda'));
+  // A file with the whole meeting must not be named after an extract chosen for another format.
+  const chosen = isRedacted(format) && meeting.begun === begun && meeting.what;
+  const what = whatFor(format, chosen || (begun ? 'minutes' : 'agenda'));
   const day = record.days.find(({ id }) => id === meeting.day);
   return {
     ...defaultPublishOptions(what, usual.now),
