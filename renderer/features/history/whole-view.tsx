@@ -55,7 +55,10 @@ export function WholeView({ record }: { readonly record: MeetingRecord }) {
 function ItemText({ item, record }: { readonly item: RecordItem; readonly record: MeetingRecord }) {
   const { people } = record;
   const presenters = item.presenters.flatMap((id) => people.find((person) => person.id === id)?.name ?? []);
-  const facts = [presenters.join(', '), item.duration].filter((fact) => fact !== '').join(' · ');
+  const duration = /^\d+$/.test(item.duration)
+    ? t('history.minutes', { count: item.duration })
+    : item.duration;
+  const facts = [presenters.join(', '), duration].filter((fact) => fact !== '').join(' · ');
   return (
     <div className={styles.item}>
       <h4>

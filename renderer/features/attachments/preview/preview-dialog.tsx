@@ -75,6 +75,7 @@ export function PreviewDialog({ id, onShow, onClose }: PreviewDialogProps) {
           <Button
             variant="quiet"
             aria-label={t('attachments.preview.fitToWindow', { isFit: zoom === 1, percent })}
+            className={styles.fit}
             onPress={() => setZoom(1)}
           >
             {zoom === 1 ? t('attachments.preview.fit') : percent}
