@@ -43,7 +43,7 @@ test('everybody in the room sees the clock that the chair has', async () => {
   await clock.install({ time: EARLY });
   const chair = await app.open('#/settings');
   await chair.getByRole('textbox', { name: 'Name' }).fill('hugo brandt');
-  await chair.getByRole('switch', { name: 'Soft tone' }).press('Space');
+  await chair.getByRole('switch', { name: 'Timer sound' }).press('Space');
   await chair.getByRole('link', { name: 'Home' }).click();
   await chair.getByRole('link', { name: /^hugo brandt/ }).waitFor();
   await openSample(chair);

@@ -73,6 +73,7 @@ function RunLayout() {
               <MinutesPage found={shown} scroller={page} />
             </FindInRun>
           )}
+          {gone && <h1 className="visually-hidden">{t('common.minutes')}</h1>}
           {gone && <GoneItem key={gone.item} fate={gone} />}
         </main>
         {columns.side && <ClockColumn withClock={width === 'wide'} />}
