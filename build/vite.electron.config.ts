@@ -14,7 +14,7 @@ export default defineConfig({
     {
       name: 'window-icon',
       generateBundle() {
-        const source = readFileSync(`${root}build/icons/icon.png`);
+        const source = readFileSync(`${root}build/icons/window.png`);
         this.emitFile({ type: 'asset', fileName: 'icon.png', source });
       },
     },

@@ -1,3 +1,4 @@
+import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { app, autoUpdater as nativeUpdater } from 'electron';
@@ -17,7 +18,7 @@ export async function loadUpdater(
   onError: (error: unknown) => void,
   beforeRestart: () => void,
 ): Promise<Updater> {
-  const { autoUpdater } = (await import('electron-updater')).default;
+  const { autoUpdater, DebUpdater } = (await import('electron-updater')).default;
   autoUpdater.autoDownload = false;
   // That would skip the backup.
   autoUpdater.autoInstallOnAppQuit = false;
@@ -30,5 +31,19 @@ export async function loadUpdater(
   autoUpdater.logger = null;
   autoUpdater.on('error', onError);
   nativeUpdater.on('before-quit-for-update', beforeRestart);
+  if (autoUpdater instanceof DebUpdater) {
+    autoUpdater.autoRunAppAfterInstall = false;
+    nativeUpdater.once('before-quit-for-update', startAfterExit);
+  }
   return autoUpdater;
+}
+
+/** On Linux, `app.relaunch()` sets no_new_privs, which disables the setuid sandbox and the next update's password prompt. */
+function startAfterExit(): void {
+  const switches = process.argv.filter((argument) => argument.startsWith('--'));
+  // `read` returns when this process ends and the pipe closes.
+  spawn('/bin/sh', ['-c', 'read _; exec "$0" "$@"', process.execPath, ...switches], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  }).unref();
 }

@@ -92,7 +92,7 @@ export function createUpdates(effects: UpdateEffects): Updates {
     check: () => outsideMeetings(() => void fetchUpdate(true)),
     install: () =>
       outsideMeetings(() => {
-        if (status.phase === 'ready') updater?.quitAndInstall(true, true);
+        if (status.phase === 'ready') updater?.quitAndInstall();
       }),
   };
 }
