@@ -39,7 +39,8 @@ async function importPage(page: Page, review?: () => Promise<void>): Promise<voi
   const chooser = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: /^Import/ }).click();
   await (await chooser).setFiles(PAGE);
-  await page.getByRole('button', { name: 'Import this meeting' }).waitFor();
+  // The button is enabled, and changes colour, once the search for duplicates has ended.
+  await page.getByRole('button', { name: 'Import this meeting', disabled: false }).waitFor();
   await review?.();
   await page.getByRole('button', { name: 'Decide later' }).click();
   await page.getByRole('button', { name: 'Import this meeting' }).click();
@@ -105,7 +106,7 @@ describe('the library', () => {
     const chooser = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: /^Import/ }).click();
     await (await chooser).setFiles({ name: 'a.md', mimeType: 'text/markdown', buffer: Buffer.from('\0\0') });
-    await page.getByText('Nothing was imported from a.md.').waitFor();
+    await page.getByText('Couldn’t import a.md.').waitFor();
   });
 });
 
