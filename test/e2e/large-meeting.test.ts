@@ -1,6 +1,7 @@
 // More people than direct links can join up. Three are in browsers (QUORUM_BROWSERS=15 for all), one of them without
 // WebRTC; the others are real sessions in this process.
 
+import { setMaxListeners } from 'node:events';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
@@ -32,6 +33,7 @@ async function secondsLeft(page: Page): Promise<number> {
 
 test(`${PEOPLE} people share typing, presence and the clock`, { timeout: BROWSERS * 60_000 }, async () => {
   testPage();
+  setMaxListeners(0, window, document);
   const served = await serveApp(0);
   onTestFinished(served.close);
   const pages: Page[] = [];
@@ -55,7 +57,9 @@ test(`${PEOPLE} people share typing, presence and the clock`, { timeout: BROWSER
   for (let n = BROWSERS; n < PEOPLE; n += 1) {
     const device = await startDevice(`Member${n}`, () => (Date.now() + n * SKEW_MS) as Instant);
     await device.join(invite.value);
-    headless.push(await device.open(invite.value.meeting));
+    const session = await device.open(invite.value.meeting);
+    await expect.poll(session.sync.clock.uncertaintyMs).not.toBeNull();
+    headless.push(session);
   }
   let last = host;
   while (pages.length < BROWSERS) {

@@ -58,6 +58,7 @@ export function createRelayTransport(
   const peers = new Map<string, Subscriber>();
   const datagramListeners = new Set<DatagramListener>();
   let sentAt = 0;
+  let liveAt = Number.POSITIVE_INFINITY;
   let ownFiles: readonly string[] = [];
   /** As of the last time that nothing was unsent, so that peers do not appear to fall behind with every key. */
   let sentSeq = Number.POSITIVE_INFINITY;
@@ -91,8 +92,10 @@ export function createRelayTransport(
     const others = [...peers.values()].map(describe);
     const isElsewhere =
       replica.isOtherDisk || others.some((peer) => peer.equal && peer.hello.device !== hello.device);
+    // Others need time to answer the first heartbeat. A newcomer who seemed alone would impose its own clock on them.
+    const members = peers.size > 0 || performance.now() - liveAt > OVERDUE_MS ? peers.size + 1 : null;
     return {
-      relays: log.live ? [{ url: replica.address, state: 'up', members: peers.size + 1 }] : [],
+      relays: log.live ? [{ url: replica.address, state: 'up', members }] : [],
       peers: others,
       dropped: [],
       unsent: sent !== null && isElsewhere ? 0 : 1,
@@ -174,6 +177,7 @@ export function createRelayTransport(
   awareness.on('change', onAwareness);
   log.listen({
     onLive: () => {
+      liveAt = performance.now();
       sendHeartbeat();
       state.setState(read());
     },
