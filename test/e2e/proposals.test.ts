@@ -274,7 +274,7 @@ describe('what becomes of a proposal', () => {
 
 test('a pasted list is shown as several proposals first, and taken back in one step', async () => {
   await open();
-  await button('Propose').first().click();
+  await button(/^Propose$/).click();
   await page.getByRole('textbox', { name: 'Topic' }).evaluate((field) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', 'Opening hours - Ben Osei - 30 mins+\nLost keys 15m @"Nova Lind"\n');
