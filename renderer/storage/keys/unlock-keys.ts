@@ -10,6 +10,8 @@ import { isSealed, SIGNING_KEY, secretOf, type Vault } from './vault.ts';
 const CURRENT = 'keys.current';
 /** Prefix of settings that each hold the rows set aside at one start. */
 const LOCKED = 'keys.locked:';
+/** Prefix of signing keys that are no longer in use. Each may be the only proof of owning a meeting. */
+const RETIRED = 'keys.retired:';
 
 const isRoom = ({ key }: SettingRow): boolean => key.startsWith(ROOMS);
 
@@ -80,9 +82,15 @@ function takeBack(db: LibraryDb, name: string, batch: readonly SettingRow[]): Pr
       .filter(isRoom)
       .filter(({ key }) => meetings.has(key.slice(ROOMS.length) as MeetingId));
     await db.settings.bulkPut(rooms.filter(({ key }) => !shared.has(key)));
-    // A device has one signing key. It keeps the one that more of its meetings were shared with.
-    const signing = batch.find(({ key }) => key === SIGNING_KEY);
-    if (signing && rooms.length >= shared.size) await db.settings.put(signing);
+    // A device has one signing key. It uses the one that more of its meetings were shared with.
+    const candidates = [batch.find(({ key }) => key === SIGNING_KEY), await db.settings.get(SIGNING_KEY)];
+    if (rooms.length < shared.size) candidates.reverse();
+    const [active, retired] = candidates.filter((row) => row !== undefined);
+    if (active) await db.settings.put(active);
+    if (retired) {
+      const value = isClear(retired) ? db.vault.seal(SIGNING_KEY, retired.value) : retired.value;
+      await db.settings.add({ key: RETIRED + crypto.randomUUID(), value });
+    }
     await db.settings.delete(name);
   });
 }

@@ -18,8 +18,8 @@ test('the screens that only the desktop app has', { timeout: 180_000 }, async ()
   }, LOCALE);
   await switchKeychain(app, 1);
   const press = (key: MessageKey): Promise<void> => byRole(page, 'button', key).click();
-  const zone = await page.evaluate(() => new Intl.DateTimeFormat().resolvedOptions().timeZone);
-  const names = `${app.userData} ${zone} Backups`.split(/[^a-z]+/i).filter(Boolean);
+  // Of the default backup folder.
+  const names = ['Backups'];
   const check = async (screen: string, shows: MessageKey): Promise<void> => {
     await page.getByText(t(shows)).last().scrollIntoViewIfNeeded();
     await checkScreen(page, `desktop-${screen}`, names);

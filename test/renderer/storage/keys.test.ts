@@ -106,6 +106,21 @@ test('a meeting that was joined again keeps its newer invite', async () => {
   expect(await stored()).not.toContain('"secret"');
 });
 
+test.each([
+  [1, [SEED, 'newer']],
+  [2, ['newer', SEED]],
+])('with %i shared in the meantime, both signing keys are kept', async (count, expected) => {
+  const start = await releasedProfile();
+  await start(1);
+  const meantime = (await start(null)).settings;
+  await meantime.put('identity.key', 'newer');
+  for (let index = 0; index < count; index += 1) await meantime.put(`room:${index}`, released());
+  const { db, settings, stored } = await start(1);
+  const [retired] = (await settings.getAll('keys.retired:')).values();
+  expect([await settings.get('identity.key'), db.vault.open('identity.key', retired)]).toEqual(expected);
+  expect(await stored()).not.toContain('"newer"');
+});
+
 test('a damaged key is never overwritten, and does not take the others along', async () => {
   const start = await releasedProfile();
   const { db, settings } = await start(1);
