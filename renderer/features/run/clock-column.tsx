@@ -15,6 +15,7 @@ import { TimerButton } from './timer-button.tsx';
 export function ClockColumn(props: { readonly withClock: boolean }) {
   return (
     <aside aria-label={t('run.sidebar')} className={styles.side} data-clock-region>
+      <h2 className="visually-hidden">{t('run.sidebar')}</h2>
       <div className={styles.sideBody}>
         {props.withClock && (
           <div className={styles.clock}>
