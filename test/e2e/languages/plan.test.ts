@@ -175,10 +175,11 @@ test('a meeting of three days', async () => {
   await check('sample-day-2');
   await byRole(page, 'radio', 'proposals.filter.declined').click();
   await page.setViewportSize({ width: 390, height: 800 });
-  await click('plan.people.edit');
-  await checkAndClose('people-phone');
-  await page.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded();
+
   await check('sample-phone');
   await click('common.proposals');
   await check('proposals-phone');
+  await click('proposals.close');
+  await click('plan.people.edit');
+  await checkAndClose('people-phone');
 });
