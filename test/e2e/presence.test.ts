@@ -61,7 +61,7 @@ const hasFocus = () => minutes().evaluate((element) => element === document.acti
 describe('people who are here', () => {
   test('are listed with what they do and their part, the others as expected', async () => {
     await put(TOMO, RUYA, LEILA, BEN);
-    await list('Here now').getByText('writing here, note taker').waitFor();
+    await list('Here now').getByText('writing here, note-taker').waitFor();
     await list('Here now').getByText('selecting here').waitFor();
     await list('Here now').getByText('reading Archive formats, by phone').waitFor();
     await list('Here now')
@@ -115,7 +115,7 @@ describe('people who are here', () => {
     await page.locator('[data-user="u1"]').first().waitFor();
     await page.evaluate(() => window.others.status({ state: 'offline', since: Date.now() as never }));
     await put({ ...TOMO, liveness: 'doubtful' }, { ...LEILA, liveness: 'doubtful' });
-    await list('Last seen').getByText('note taker, was writing here').waitFor();
+    await list('Last seen').getByText('note-taker, was writing here').waitFor();
     await list('Last seen').getByText('by phone, was reading Archive formats').waitFor();
     await list('Last seen').getByText('19:29').waitFor();
     expect(await page.locator('[data-user="u1"]').count()).toBe(0);

@@ -54,7 +54,7 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
           label={t('share.link.scope')}
           items={[
             { id: 'meeting', label: t('share.link.meeting') },
-            { id: 'series', label: t('share.link.series'), description: t('share.link.seriesHint') },
+            { id: 'series', label: t('share.link.series') },
           ]}
           value={choice.scope}
           isDisabled={!room.invite.series && !isOwner(room)}

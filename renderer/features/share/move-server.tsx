@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { checkRelay, type RelayCheck } from '../../platform/check-relay.ts';
@@ -23,6 +23,11 @@ export function MoveServer(): ReactNode {
   const sync = useSync();
   const [text, setText] = useState('');
   const [outcome, setOutcome] = useState<{ busy?: true; problem?: string; movedTo?: string }>({});
+
+  const result = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (outcome.problem || outcome.movedTo) result.current?.scrollIntoView({ block: 'nearest' });
+  }, [outcome]);
 
   const move = async (): Promise<typeof outcome> => {
     const address = readRelaySetting(text);
@@ -57,7 +62,7 @@ export function MoveServer(): ReactNode {
       <Button type="submit" isDisabled={text.trim() === ''}>
         {outcome.busy ? t('share.move.checking') : t('share.move.submit')}
       </Button>
-      <p aria-live="polite" className={outcome.problem && styles.problem}>
+      <p ref={result} aria-live="polite" className={outcome.problem && styles.problem}>
         {outcome.problem}
         {outcome.movedTo && t('share.move.done', { server: outcome.movedTo })}
       </p>

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { onTestFinished, test } from 'vitest';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { bundlePage } from '../support/bundled-page.ts';
-import { byRole, checkScreen, LOCALE, own, startTour, t, tourSample } from '../support/tour.ts';
+import { byRole, checkScreen, LOCALE, own, startTour, t, tourSample, tourView } from '../support/tour.ts';
 
 const PHONE = { width: 390, height: 844 };
 const DESKTOP = { width: 1280, height: 800 };
@@ -29,6 +29,7 @@ async function checkBothSizes(page: Page, screen: string, key: MessageKey): Prom
 test('sharing, joining and removing', { timeout: 120_000 }, async () => {
   const { app, page } = await startTour();
   await tourSample(page);
+  await tourView(page, 'actions');
   await page.locator('[data-connection-chip]').click();
   await check(page, 'private', 'share.state.local');
   await press(page, 'share.title');
@@ -37,7 +38,8 @@ test('sharing, joining and removing', { timeout: 120_000 }, async () => {
   await check(page, 'unnamed', 'share.members.empty');
   await byRole(page, 'textbox', 'common.yourName').fill(own('Ana Lima'));
   await byRole(page, 'button', 'share.link.scope').click();
-  await check(page, 'scope', 'share.link.seriesHint');
+  await byRole(page, 'option', 'share.link.series').waitFor();
+  await checkScreen(page, 'share-scope');
   await byRole(page, 'option', 'share.link.series').click();
 
   const { page: guest } = await startTour({ served: { url: app.url, close: async () => {} } });
@@ -50,7 +52,10 @@ test('sharing, joining and removing', { timeout: 120_000 }, async () => {
   const name = own('Ben Osei');
   await byRole(guest, 'textbox', 'common.yourName').fill(name);
   await press(guest, 'share.join.submit');
-  await guest.getByRole('button', { name: own('Ana Lima') }).waitFor();
+  await tourView(guest, 'actions');
+  await byRole(guest, 'list', 'share.presence.here')
+    .getByRole('button', { name: own('Ana Lima') })
+    .waitFor();
 
   await checkBothSizes(page, 'members', 'share.members.here');
   for (const question of ['reset', 'stop', 'leave'] as const) {

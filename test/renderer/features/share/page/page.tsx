@@ -49,7 +49,7 @@ import { ALONE, aMerge, fakeSync, person } from './fake-sync.ts';
 
 const asked = new URLSearchParams(location.search);
 const bare = asked.get('bare');
-setTranslator(await loadTranslator(matchLanguage([navigator.language])));
+
 if (bare) document.title = bare;
 const library = await openLibrary({ newId, now });
 const browser = createHost();
@@ -65,7 +65,10 @@ const services = {
 };
 const record = springReview({ run: 'running' });
 const id = await library.create((doc) =>
-  writeRecord(doc, bare ? { ...record, meta: { ...record.meta, title: bare, series: '' } } : record),
+  writeRecord(
+    doc,
+    bare ? { ...record, days: [], run: [], meta: { ...record.meta, title: bare, series: '' } } : record,
+  ),
 );
 const opened = await openMeeting(services, id);
 if (!opened.ok) throw new Error(JSON.stringify(opened.error));
@@ -186,4 +189,8 @@ function Whole() {
 }
 
 const root = document.getElementById('root');
-if (root) createRoot(root).render(<Whole />);
+// Not awaited: the catalog's chunk imports this one.
+void loadTranslator(matchLanguage([navigator.language])).then((translator) => {
+  setTranslator(translator);
+  if (root) createRoot(root).render(<Whole />);
+});
