@@ -55,6 +55,7 @@ function createKeeper(view: EditorView): Keeper {
   let frame = 0;
   /** As last seen while the text had the focus. */
   let frameTop = 0;
+  let frameWidth = 0;
   let textTop = 0;
   /** Where the content was scrolled to, by hand or by this. */
   let scrolled = 0;
@@ -64,6 +65,7 @@ function createKeeper(view: EditorView): Keeper {
   const look = () => {
     if (!scroller) return;
     frameTop = scroller.getBoundingClientRect().top;
+    frameWidth = scroller.offsetWidth;
     textTop = contentTop(scroller, view.dom.getBoundingClientRect().top);
   };
   const settle = () => {
@@ -89,9 +91,11 @@ function createKeeper(view: EditorView): Keeper {
   // A strip moves the frame, and what grows above the text moves the text within it.
   const resized = new ResizeObserver(() => {
     if (!scroller || view.isDestroyed) return;
-    const [oldFrame, oldText] = [frameTop, textTop];
+    const [oldFrame, oldText, oldWidth] = [frameTop, textTop, frameWidth];
     look();
-    move(scroller, frameTop - oldFrame + textTop - oldText);
+    // A new width rewraps everything; making up for that could scroll the text out of view.
+    if (frameWidth !== oldWidth) see();
+    else move(scroller, frameTop - oldFrame + textTop - oldText);
   });
   const follow = () => {
     scroller = scrollerOf(view.dom);
