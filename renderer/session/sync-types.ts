@@ -30,7 +30,7 @@ export interface Room {
   readonly logRelay?: string;
 }
 
-export type { Member };
+export type { BanReason, Member };
 
 export interface LinkChoice {
   readonly role: MemberRole;

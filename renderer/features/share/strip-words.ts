@@ -2,8 +2,7 @@ import type { Instant } from '../../../shared/domain/time.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { nameList } from '../../session/people/people-words.ts';
-import type { Merge } from '../../session/sync-types.ts';
-import type { BanReason } from '../../sync/transport.ts';
+import type { BanReason, Merge } from '../../session/sync-types.ts';
 
 export type SyncStrip =
   | { readonly kind: 'offline'; readonly since: Instant | null }

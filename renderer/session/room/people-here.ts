@@ -59,3 +59,14 @@ export function followPeople(known: readonly SeenPerson[], now: Instant): People
     seen: () => book.people.map(({ user, name, lastSeen }) => ({ user, name, lastSeen })),
   };
 }
+
+/** Whether the lists differ in nothing that is remembered: carets and round trips are not. */
+export function samePeople(before: readonly PersonHere[], after: readonly PersonHere[]): boolean {
+  return (
+    before.length === after.length &&
+    after.every(({ user, name, lastSeen }, at) => {
+      const other = before[at];
+      return other?.user === user && other.name === name && other.lastSeen === lastSeen;
+    })
+  );
+}

@@ -10,7 +10,7 @@ import type { Me } from '../services.tsx';
 import type { PersonHere, Room, SyncDetails, SyncStatus } from '../sync-types.ts';
 import type { Connection } from './connection.ts';
 import type { MemoryKeeper } from './memory-keeper.ts';
-import { type Apart, followPeople } from './people-here.ts';
+import { type Apart, followPeople, samePeople } from './people-here.ts';
 import type { RoomClock } from './room-clock.ts';
 import { isReadOnly, type RoomMemory, rememberPeople, unsentIn } from './room-memory.ts';
 import { isHeard, NOT_SHARED, nextStatus, type StatusMemory } from './status.ts';
@@ -245,15 +245,4 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       unsent?.dispose();
     },
   };
-}
-
-/** Whether the lists differ in nothing that is remembered: carets and round trips are not. */
-function samePeople(before: readonly PersonHere[], after: readonly PersonHere[]): boolean {
-  return (
-    before.length === after.length &&
-    after.every(({ user, name, lastSeen }, at) => {
-      const other = before[at];
-      return other?.user === user && other.name === name && other.lastSeen === lastSeen;
-    })
-  );
 }
