@@ -1,19 +1,28 @@
-// A team in different places and at different hours, each with a browser of their own, on networks that block WebRTC.
+// A team in different places and at different hours, each with a browser of their own, on networks that pass only HTTPS.
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
+import type { ServedApp } from '../../build/scripts/serve.ts';
 import { attach, keptChecksum, makeFile } from '../net/app/files.ts';
 import type { App } from './support/app.ts';
 import { blockTransport } from './support/block-transport.ts';
 import { minutesOf, openView } from './support/meeting.ts';
-import { button, go, join, openMinutes, startMember, toggleOffline, write } from './support/team.ts';
+import {
+  button,
+  go,
+  join,
+  openMinutes,
+  serveOverHttps,
+  startMember,
+  toggleOffline,
+  write,
+} from './support/team.ts';
 
 let served: ServedApp;
 const apps = new Map<string, App>();
 
 beforeAll(async () => {
-  served = await serveApp(0);
+  served = await serveOverHttps();
 });
 afterAll(async () => {
   await Promise.all([...apps.values()].map((app) => app.close())).finally(served.close);

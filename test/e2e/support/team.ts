@@ -1,9 +1,16 @@
 // Several people, each with a browser of their own, around one relay.
 
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { ROOT } from '../../../build/scripts/project.ts';
 import type { ServedApp } from '../../../build/scripts/serve.ts';
+import { serveApp } from '../../../build/scripts/serve.ts';
+import { which } from '../../../build/scripts/tools.ts';
+import { startRelay } from '../../../electron/relay/server.ts';
+import { openSqliteStore } from '../../../electron/relay/store/sqlite.ts';
+import { removeTemporaryDatabases, temporaryDatabase } from '../../relay/support/temporary.ts';
 import { type App, startApp } from './app.ts';
 import { PEER_FLAGS } from './bundled-page.ts';
 import { importPage } from './import-page.ts';
@@ -12,10 +19,41 @@ import { minutesOf } from './meeting.ts';
 /** Mapped to loopback. A relay at a loopback address would be this computer's own disk, and never "Synced". */
 const HOST = 'relay.test';
 
+/** The app and its relay on one HTTPS port, with a self-signed certificate. */
+export async function serveOverHttps(): Promise<ServedApp> {
+  if (!which(['openssl'])) {
+    console.warn('openssl is missing: the relay is tested over plain HTTP.');
+    return serveApp(0);
+  }
+  const database = temporaryDatabase();
+  const [key, cert] = [`${database}.key`, `${database}.crt`];
+  execFileSync(
+    'openssl',
+    ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', `/CN=${HOST}`, '-keyout', key, '-out', cert],
+    { stdio: 'ignore' },
+  );
+  const relay = await startRelay({
+    host: '127.0.0.1',
+    port: 0,
+    app: resolve(ROOT, 'dist/renderer'),
+    store: openSqliteStore(database),
+    tls: { key: readFileSync(key), cert: readFileSync(cert) },
+  });
+  return {
+    url: `https://127.0.0.1:${relay.port}/`,
+    close: () => relay.close().then(removeTemporaryDatabases),
+  };
+}
+
 export function startMember(served: ServedApp): Promise<App> {
   return startApp({
     served: { ...served, url: served.url.replace('127.0.0.1', HOST) },
-    flags: [`--host-resolver-rules=MAP ${HOST} 127.0.0.1`, '--no-proxy-server', ...PEER_FLAGS],
+    flags: [
+      `--host-resolver-rules=MAP ${HOST} 127.0.0.1`,
+      '--no-proxy-server',
+      '--ignore-certificate-errors',
+      ...PEER_FLAGS,
+    ],
   });
 }
 
