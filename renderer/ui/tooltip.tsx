@@ -3,6 +3,11 @@ import { Tooltip as RacTooltip, TooltipTrigger } from 'react-aria-components/Too
 import { Kbd } from './kbd.tsx';
 import styles from './tooltip.module.css';
 
+/** Screen readers get it as the control's description; at the end of the page it would be stray text. */
+function hideFromReadingOrder(tooltip: HTMLElement | null): void {
+  tooltip?.setAttribute('aria-hidden', 'true');
+}
+
 /** A name shown on hover and focus. It only repeats what the control's own name says: never the one place of a fact. */
 export function Tooltip(props: {
   readonly text: string;
@@ -13,7 +18,7 @@ export function Tooltip(props: {
   return (
     <TooltipTrigger delay={700} closeDelay={80}>
       {props.children}
-      <RacTooltip offset={6} className={styles.tooltip ?? ''}>
+      <RacTooltip ref={hideFromReadingOrder} offset={6} className={styles.tooltip ?? ''}>
         {props.text}
         {props.shortcut && <Kbd keys={props.shortcut} />}
       </RacTooltip>

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { axeViolations } from '../support/axe.ts';
 import { clippedText, plainWords } from '../support/screen-text.ts';
-import { startTour } from '../support/tour.ts';
+import { byRole, startTour, t, tourSample } from '../support/tour.ts';
 
 test('the tours would notice untranslated and clipped text', async () => {
   const { page } = await startTour();
@@ -11,4 +12,15 @@ test('the tours would notice untranslated and clipped text', async () => {
     <p class="narrow">Çûûţ ööƒƒ</p><button class="narrow">Šþîîļļš</button><p class="narrow">ƀý åå ùsèr</p>`);
   expect(await page.evaluate(plainWords, ['Quorum'])).toEqual(['Šååṽéé now', 'Name']);
   expect(await page.evaluate(clippedText)).toEqual(['Çûûţ ööƒƒ', 'Šþîîļļš']);
+});
+
+test('an open tooltip describes its button, and passes the checks', async () => {
+  const { page } = await startTour();
+  await tourSample(page);
+  const button = byRole(page, 'button', 'plan.day.add');
+  await page.keyboard.press('Tab');
+  await button.focus();
+  const tooltip = page.locator('[role=tooltip]', { hasText: t('plan.day.add') });
+  expect(await tooltip.getAttribute('id')).toBe(await button.getAttribute('aria-describedby'));
+  expect(await axeViolations(page)).toEqual([]);
 });
