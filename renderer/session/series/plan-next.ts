@@ -23,6 +23,7 @@ import {
 import { planAgain } from '../../../shared/domain/series/plan-again.ts';
 import { advance, formatRecurrence, parseRecurrence } from '../../../shared/domain/series/recurrence.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import type { Library } from '../../storage/library.ts';
 import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { type EditMeeting, type EditServices, editStored } from '../edit-stored.ts';
@@ -162,7 +163,14 @@ function carry(id: MeetingId, next: MeetingRecord, from: MeetingRecord, left: Le
   const name = [from.meta.title || 'Untitled meeting', formatDates(from.days.map(({ date }) => date))]
     .filter(Boolean)
     .join(', ');
-  return carryOver(next, from, left, name, derivedIds(`review/${id}`));
+  return carryOver(
+    next,
+    from,
+    left,
+    name,
+    derivedIds(`review/${id}`),
+    next.meta.language ?? meetingLanguage(from),
+  );
 }
 
 /** The announcement gets the new meeting's id, which tells the others that it is planned. */

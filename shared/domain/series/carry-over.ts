@@ -93,8 +93,9 @@ export function carryOver(
   { actions, unreached, remarks }: LeftOver,
   as: string,
   newId: NewId,
+  language: Language = next.meta.language ?? 'en',
 ): MeetingRecord {
-  const { review: title, note } = WORDING[next.meta.language ?? 'en'];
+  const { review: title, note } = WORDING[language];
   const requestNote = note(as);
   const taken = new Set<string>([
     ...actions.map(({ action }) => action.attrs.id),

@@ -240,3 +240,11 @@ test('a carried task is reminded of once a day, and closed or reopened everywher
     await followUp.check();
   }
 });
+
+test('the review of action items is named in the language that the minutes are written in', async () => {
+  const { library, plan } = await computer(
+    weekly([action('plan', 'Wir prüfen den Plan mit der Bank und dem Team')]),
+  );
+  const { days } = await library.read(await plan({}));
+  expect(days[0]?.blocks[0]?.items.map(({ title }) => title)).toContain('Stand der Aufgaben');
+});
