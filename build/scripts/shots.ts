@@ -1,7 +1,7 @@
 // `npm run shots`: a picture of every screen, light and dark, in two window sizes, into dist/shots, so that somebody can
-// look at all of them. The meeting shown is imported as a user would: the real page where ../shared is, else our own.
+// look at all of them.
 
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import type { MeetingId } from '../../shared/domain/ids.ts';
@@ -14,8 +14,7 @@ import { ensureBuild } from './build-app.ts';
 import { ROOT } from './project.ts';
 import { ensureTestTools } from './tools.ts';
 
-const REAL = join(ROOT, '..', 'shared', 'samples', 'virtual-f2f-page.md');
-const OWN = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
+const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
 const OUT = join(ROOT, 'dist', 'shots');
 /** One minute into the sample meeting's first day, which is the day it is made on; the same in every run. */
 const START = '2026-03-10T16:01:00Z';
@@ -59,7 +58,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
 
   await heading();
   await shoot('library-empty');
-  await importPage(page, existsSync(REAL) ? REAL : OWN, { review: () => shoot('import-review') });
+  await importPage(page, PAGE, { review: () => shoot('import-review') });
   await shoot('plan');
   await view('Run');
   await minutes();
@@ -73,7 +72,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
 
   await place('#/');
   await page.getByRole('button', { name: 'New meeting' }).click();
-  await heading();
+  await page.getByText('No agenda items yet').waitFor();
   await shoot('plan-empty');
   await place('#/settings');
   await shoot('settings');
@@ -136,10 +135,10 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   await shoot('search');
   await place('#/join');
   await page.getByRole('textbox', { name: 'Invite' }).fill(inviteTo(app));
-  await page.getByText('Meets at').waitFor();
+  await page.getByText('Syncs through').waitFor();
   await shoot('join');
   await page.getByRole('button', { name: 'Join' }).click();
-  await page.getByText('Nobody who has this meeting is online.').waitFor();
+  await page.getByRole('heading', { name: 'Waiting for the meeting' }).waitFor();
   await shoot('join-waiting');
 }
 
@@ -174,10 +173,7 @@ async function together(app: App, page: Page, shoot: (name: string) => Promise<v
     const other = await guest.open(new URL(link).hash);
     await other.getByRole('textbox', { name: 'Your name' }).fill('Tomo Kimura');
     await other.getByRole('button', { name: 'Join' }).click();
-    await other
-      .getByRole('navigation', { name: 'Meeting views' })
-      .getByRole('link', { name: 'Run' })
-      .click();
+    await other.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name: 'Run' }).click();
     await other.getByRole('textbox', { name: /^Minutes/ }).click();
     await other.keyboard.press('ControlOrMeta+End');
     await other.keyboard.type(' Tomo adds a line.');
