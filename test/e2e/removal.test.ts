@@ -17,8 +17,11 @@ import {
   write,
 } from './support/team.ts';
 
-/** An init script: a `cut-log` event takes the `/sync` route away, or gives it back. Signaling goes on. */
-function makeLogCuttable(): void {
+/**
+ * An init script: a `cut-log` event takes the `/sync` route away, or gives it back. Signaling goes on. With `unnoticed`
+ * the page still sends and gets heartbeats (one byte), so it goes on trusting its keys.
+ */
+function makeLogCuttable(unnoticed: boolean): void {
   let isCut = false;
   addEventListener('cut-log', () => {
     isCut = !isCut;
@@ -28,7 +31,13 @@ function makeLogCuttable(): void {
       const isLog = String(url).endsWith('/sync');
       if (isLog && isCut) throw new DOMException('Cut by the test', 'SecurityError');
       super(url);
-      if (isLog) addEventListener('cut-log', () => this.close());
+      if (!isLog) return;
+      addEventListener('cut-log', () => {
+        if (!(isCut && unnoticed)) this.close();
+      });
+      this.addEventListener('message', (event) => {
+        if (isCut && event.data.byteLength > 1) event.stopImmediatePropagation();
+      });
     }
   };
 }
@@ -57,7 +66,7 @@ test('a removed editor’s changes reach nobody, and everyone else keeps theirs'
   const open = async (name: string, hash?: string): Promise<Page> => {
     const app = await startMember(served);
     onTestFinished(app.close);
-    await app.context.addInitScript(makeLogCuttable);
+    await app.context.addInitScript(makeLogCuttable, name === 'Cy');
     if (name === 'Cy')
       await app.context.addInitScript(ignoreMessages, [...writeWhole('seal', new Uint8Array())]);
     return app.open(hash);
