@@ -60,7 +60,7 @@ test('a version is kept by name, compared, restored and the restore undone', asy
   await version().getByText('Agreed: the old index stays.').waitFor();
   expect(await version().getByText('Nobody knows why.').count()).toBe(0);
 
-  await page.getByRole('button', { name: 'Restore...' }).click();
+  await page.getByRole('button', { name: 'Restore…' }).click();
   await page.getByRole('alertdialog').getByRole('button', { name: 'Restore' }).click();
   await versions().filter({ hasText: 'Before a restore' }).waitFor();
   expect(await change.locator('del').textContent()).toBe(' Nobody knows why.');

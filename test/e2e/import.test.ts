@@ -83,7 +83,7 @@ test('splits a transcript among the items, moves it by an offset, and finds its 
   );
   await page.getByText('Transcript', { exact: true }).click();
   await page.getByText('Diesel is dear.').waitFor();
-  await button('Adjust timing...').click();
+  await button('Adjust timing…').click();
   await page.getByRole('textbox', { name: 'First item starts at' }).fill('-2:00');
   await page.getByRole('dialog').getByRole('heading', { name: 'Fuel' }).waitFor();
   await page.keyboard.press('Escape');

@@ -147,7 +147,7 @@ describe('with others played by the test', () => {
     test('offers the ways to a sync server where none is known', async () => {
       await openMeeting({ ownRelay: false });
       await button('Share').click();
-      await page.getByRole('link', { name: 'Set a sync server...' }).waitFor();
+      await page.getByRole('link', { name: 'Set a sync server…' }).waitFor();
       await page.getByText('The desktop app can share without a server').waitFor();
       expect(await asked()).toEqual([]);
     });
@@ -178,19 +178,19 @@ describe('with others played by the test', () => {
       await button('Share').click();
       const link = page.getByRole('textbox', { name: 'Invite link' });
       const first = await link.inputValue();
-      await button('Reset links...').click();
+      await button('Reset links…').click();
       await page.getByText('keeps their access').waitFor();
       await button('Cancel').click();
       expect(await link.inputValue()).toBe(first);
-      await button('Reset links...').click();
+      await button('Reset links…').click();
       await button('Reset links').click();
       await page.getByText('Links reset.').first().waitFor();
       expect(await link.inputValue()).not.toBe(first);
-      await button('Stop sharing...').click();
+      await button('Stop sharing…').click();
       await button('Stop sharing').click();
       await page.getByText('The sync server can’t be reached').waitFor();
       await button('Cancel').click();
-      await button('Leave...').click();
+      await button('Leave…').click();
       await page.getByText('You keep a full copy').waitFor();
       await button('Leave').click();
       await page.getByRole('button', { name: 'Only on this device' }).waitFor();
@@ -422,7 +422,7 @@ describe('with others played by the test', () => {
       await page.getByText('QR code').click();
       await page.getByRole('img', { name: /invite link/ }).waitFor();
       await check('share');
-      await button('Reset links...').click();
+      await button('Reset links…').click();
       await page.getByText('Reset invite links?').waitFor();
       await check('question');
       await button('Cancel').click();

@@ -22,7 +22,7 @@ describe('the chip', () => {
   test('tells a meeting that was never shared from one where nobody else is', () => {
     expect(chip({}, 0, false)).toBe('Only on this device');
     expect(chip({})).toBe('Nobody else here');
-    expect(chip({ state: 'looking' })).toBe('Looking for others...');
+    expect(chip({ state: 'looking' })).toBe('Looking for others…');
     expect(chip({ state: 'looking', nobodyElse: true })).toBe('Nobody else here');
     const alone = { state: 'looking', nobodyElse: true, unsent: 2 } as const;
     expect(chip(alone)).toBe('Nobody else here · 2 changes not synced');
