@@ -51,6 +51,8 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
+            // It reads a stack trace as it loads, which makes V8 parse its whole chunk again.
+            { name: 'prosemirror-model', test: /node_modules[\\/]prosemirror-model[\\/]/ },
             { name: 'start', tags: ['$initial'] },
             { name: 'shared', minShareCount: 2 },
           ],

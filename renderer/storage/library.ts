@@ -192,7 +192,8 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   const purge = (id: MeetingId) => copies.forget(id, () => purgeMeeting(db, id));
 
   async function tidy(): Promise<void> {
-    await preloaded;
+    // The index worker would compete with the meeting's first render.
+    if (preloaded) await preloaded.then(() => new Promise((resolve) => setTimeout(resolve, 1_000)));
     const before = now() - DELETED_KEPT;
     const expired = await db.meetings
       .filter(({ deletedAt }) => deletedAt !== null && deletedAt < before)
