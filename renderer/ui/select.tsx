@@ -4,7 +4,6 @@ import { Label } from 'react-aria-components/Label';
 import { ListBox, ListBoxItem } from 'react-aria-components/ListBox';
 import { Popover } from 'react-aria-components/Popover';
 import { Select as RacSelect, SelectValue } from 'react-aria-components/Select';
-import { Text } from 'react-aria-components/Text';
 import { t } from '../../shared/i18n/translate.ts';
 import { cx } from './cx.ts';
 import field from './field.module.css';
@@ -70,12 +69,9 @@ export function ChoiceItem(props: { readonly item: Choice }) {
       {({ isSelected }) => (
         <>
           <span className={styles.text}>
-            <Text slot="label">{item.label}</Text>
-            {item.description && (
-              <Text slot="description" className={styles.description ?? ''}>
-                {item.description}
-              </Text>
-            )}
+            {/* Both are part of the name: the description often tells two namesakes apart. */}
+            <span>{item.label}</span>
+            {item.description && <span className={styles.description}>{item.description}</span>}
           </span>
           {isSelected && <Check size={14} className={styles.check ?? ''} />}
         </>

@@ -24,3 +24,12 @@ test('an open tooltip describes its button, and passes the checks', async () => 
   expect(await tooltip.getAttribute('id')).toBe(await button.getAttribute('aria-describedby'));
   expect(await axeViolations(page)).toEqual([]);
 });
+
+test('the name of a list option includes its description', async () => {
+  const { app } = await startTour();
+  const page = await app.open('#/settings');
+  await byRole(page, 'combobox', 'settings.zone').fill('Phoenix');
+  await page.getByRole('option', { name: /^Phoenix.* MST/ }).waitFor();
+  // React Aria hides the rest of the page while the list is open, which axe's page-wide rules report.
+  expect((await axeViolations(page)).join()).not.toContain('label-content-name-mismatch');
+});
