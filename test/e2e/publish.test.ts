@@ -42,7 +42,7 @@ test('minutes are published as a version, and say so when they are changed', asy
   await write('Agreed by all.');
   await view('Publish');
   await called('Draft minutes');
-  await options().getByRole('button', { name: 'Publish version 1...' }).click();
+  await options().getByRole('button', { name: 'Publish version 1…' }).click();
   await page.getByRole('alertdialog').getByRole('button', { name: 'Publish', exact: true }).click();
   await options().getByText('Version 1', { exact: true }).waitFor();
   await options()
@@ -58,7 +58,7 @@ test('minutes are published as a version, and say so when they are changed', asy
   expect(await change.textContent()).toBe(' But for one.');
 
   await view('Publish');
-  await options().getByRole('button', { name: 'Publish version 2...' }).click();
+  await options().getByRole('button', { name: 'Publish version 2…' }).click();
   await page.keyboard.press('Enter');
   await options().getByText('Version 2', { exact: true }).waitFor();
   await page.getByRole('region', { name: 'Messages' }).getByRole('button', { name: 'Undo' }).click();
