@@ -9,13 +9,14 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { addDays } from '../../shared/domain/calendar/zones.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { pagesOf } from '../cli/pdf-reading.ts';
-import { RELEASE, releaseCheckout } from './release.ts';
+import { releaseCheckout } from './release.ts';
 
+const RELEASE = '4f8ff74';
 const REPORT_MEMORY =
   'data:text/javascript,process.on("exit",()=>console.log(process.resourceUsage().maxRSS))';
 
 export const bench: Bench = async () => {
-  const release = releaseCheckout();
+  const release = releaseCheckout(RELEASE);
   const folder = mkdtempSync(join(tmpdir(), 'quorum-bench-'));
   try {
     const [sample, tenfold] = [join(folder, 'sample.json'), join(folder, 'tenfold.json')];

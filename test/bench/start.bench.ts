@@ -9,8 +9,9 @@ import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import type { BigMeeting } from './big-meeting.ts';
 import { putMeeting } from './put-meeting.ts';
-import { RELEASE, releaseCheckout } from './release.ts';
+import { releaseCheckout } from './release.ts';
 
+const RELEASE = '4f8ff74';
 const MEETING = 'bench-meeting-000000000';
 /** The first starts upgrade and index the meeting, and fill the browser's code cache. */
 const WARM_UPS = 3;
@@ -19,7 +20,7 @@ const ROUNDS = 9;
 const SETTLE_MS = 2_500;
 
 export async function bench(): Promise<readonly BenchResult[]> {
-  const released = releaseCheckout();
+  const released = releaseCheckout(RELEASE);
   const generator = await import(pathToFileURL(join(released, 'test', 'bench', 'big-meeting.ts')).href);
   const big: BigMeeting = generator.buildBigMeeting(36, 5_000);
   const subjects: { app: App; times: number[] }[] = [];
