@@ -22,6 +22,8 @@ const LAST_VERSION = 9_999;
 export const UPGRADES: readonly UpgradeStep[] = [
   // Texts are written as strands. Old lines are read where they stand; the number alone keeps old apps from editing.
   { to: 2 },
+  // Concurrent corrections are resolved on reading, and there are new marks and run events. An old app would misread them.
+  { to: 3 },
 ];
 
 export function checkVersion(doc: Y.Doc, current: number = SCHEMA_VERSION): VersionState {

@@ -16,7 +16,10 @@ const STEPS: readonly UpgradeStep[] = [
     to: 2,
     run: (doc) => eachItem(doc, (item) => item.set('minutesPlanned', Number(item.get('duration')) || null)),
   },
-  { to: 3, run: (doc) => eachItem(doc, (item) => item.set('short', String(item.get('title')).slice(0, 3))) },
+  {
+    to: SCHEMA_VERSION + 1,
+    run: (doc) => eachItem(doc, (item) => item.set('short', String(item.get('title')).slice(0, 3))),
+  },
 ];
 
 describe('the version of a document', () => {
@@ -75,7 +78,7 @@ describe('an upgrade', () => {
     doc.on('update', (_: Uint8Array, origin: unknown) => origins.push(origin));
     expect(upgrade(doc, STEPS)).toBe(true);
     expect(origins).toEqual([UPGRADE]);
-    expect(metaOf(doc).get('schema')).toBe(3);
+    expect(metaOf(doc).get('schema')).toBe(SCHEMA_VERSION + 1);
     expect(updatesOf(doc, () => expect(upgrade(doc, STEPS)).toBe(false))).toBe(0);
     expect(upgrade(new Y.Doc(), STEPS)).toBe(false);
     expect(updatesOf(doc, () => upgrade(doc, UPGRADES))).toBe(0);
