@@ -3,17 +3,13 @@
 
 import type { AnyExtension } from '@tiptap/core';
 import { Blockquote } from '@tiptap/extension-blockquote';
-import { Bold } from '@tiptap/extension-bold';
-import { Code } from '@tiptap/extension-code';
 import { CodeBlock } from '@tiptap/extension-code-block';
 import { Document } from '@tiptap/extension-document';
 import { HardBreak } from '@tiptap/extension-hard-break';
 import { Heading } from '@tiptap/extension-heading';
 import { HorizontalRule } from '@tiptap/extension-horizontal-rule';
-import { Italic } from '@tiptap/extension-italic';
 import { BulletList, ListItem, OrderedList } from '@tiptap/extension-list';
 import { Paragraph } from '@tiptap/extension-paragraph';
-import { Strike } from '@tiptap/extension-strike';
 import { Text } from '@tiptap/extension-text';
 import type { TextImages } from '../ui/text-images.tsx';
 import { ListKeys } from './list-keys.ts';
@@ -22,6 +18,7 @@ import type { ActionHost } from './nodes/action-view.ts';
 import { Decision } from './nodes/decision.ts';
 import { ImageNode } from './nodes/image.ts';
 import { safeLink } from './nodes/link.ts';
+import { STYLE_EXTENSIONS } from './nodes/marks.ts';
 import { Remark } from './nodes/remark.ts';
 import { Table, TableCell, TableRow } from './nodes/table.ts';
 
@@ -74,10 +71,7 @@ export function schemaExtensions(host: SchemaHost): readonly AnyExtension[] {
     Remark,
     ImageNode.configure({ images: host.images ?? null }),
     safeLink(host.openLink),
-    Bold,
-    Italic,
-    Strike.extend({ addKeyboardShortcuts: () => ({}) }),
-    Code.extend({ excludes: 'code' }),
+    ...STYLE_EXTENSIONS,
   ];
 }
 

@@ -8,6 +8,7 @@ import type { Person } from '../../shared/domain/meeting.ts';
 import { findPerson } from '../../shared/domain/people/aliases.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { remarkState } from '../../shared/text/line-kinds.ts';
+import { STYLE_TAGS } from '../../shared/text/marks.ts';
 import type {
   ActionItemNode,
   RemarkNode,
@@ -206,26 +207,18 @@ function marked(node: TextNode): ReactNode {
   return text;
 }
 
+const TAGS = { ...STYLE_TAGS, bold: 'strong', italic: 'em' } as const;
+
 function withMark(mark: RichMark, inner: ReactNode): ReactNode {
-  switch (mark.type) {
-    case 'bold':
-      return <strong>{inner}</strong>;
-    case 'italic':
-      return <em>{inner}</em>;
-    case 'strike':
-      return <s>{inner}</s>;
-    case 'code':
-      return <code>{inner}</code>;
-    case 'link': {
-      const href = safeHref(mark.attrs.href);
-      if (!href) return inner;
-      return (
-        <a href={href} target="_blank" rel="noopener noreferrer">
-          {inner}
-        </a>
-      );
-    }
-    default:
-      return inner;
+  if (mark.type !== 'link') {
+    const Tag = TAGS[mark.type];
+    return <Tag>{inner}</Tag>;
   }
+  const href = safeHref(mark.attrs.href);
+  if (!href) return inner;
+  return (
+    <a href={href} target="_blank" rel="noopener noreferrer">
+      {inner}
+    </a>
+  );
 }

@@ -4,7 +4,7 @@
 
 import { fail, ok, type Result } from '../base/result.ts';
 import { evenRows } from './even-rows.ts';
-import type { RichDoc, RichInline, RichMark } from './rich-text.ts';
+import type { RichDoc, RichInline, RichMark, RichProblem } from './rich-text.ts';
 import {
   DATE,
   FLAG,
@@ -77,9 +77,13 @@ export const RICH_MARKS = {
   link: { attrs: { href: HREF } },
   bold: { attrs: {} },
   italic: { attrs: {} },
+  underline: { attrs: {} },
   strike: { attrs: {} },
+  highlight: { attrs: {} },
+  superscript: { attrs: {} },
+  subscript: { attrs: {} },
   code: { attrs: {} },
-} as const satisfies Record<string, RichMarkRule>;
+} as const satisfies Record<RichMark['type'], RichMarkRule>;
 
 export type RichNodeName = keyof typeof RICH_NODES;
 export type RichMarkName = keyof typeof RICH_MARKS;
@@ -138,12 +142,6 @@ export function orderMarks(marks: readonly RichMark[]): readonly RichMark[] {
 /** Deeper nesting than anyone writes, or imports from a page. */
 export const MAX_RICH_DEPTH = 512;
 const MAX_NODES = 100_000;
-
-export interface RichProblem {
-  /** Where, as in `content[2].attrs.due`; '' is the text as a whole. */
-  readonly path: string;
-  readonly problem: string;
-}
 
 /** Raised inside `checkRichDoc` only, which turns it into a value. */
 class Refusal extends Error {

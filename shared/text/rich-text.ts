@@ -157,8 +157,25 @@ export interface TextNode {
   readonly marks?: readonly RichMark[];
 }
 
+export type StyleMark =
+  | 'bold'
+  | 'italic'
+  | 'underline'
+  | 'strike'
+  | 'highlight'
+  | 'superscript'
+  | 'subscript'
+  | 'code';
+
 export type RichMark =
-  | { readonly type: 'bold' | 'italic' | 'strike' | 'code' }
+  | { readonly type: StyleMark }
   | { readonly type: 'link'; readonly attrs: { readonly href: string } };
+
+/** Why a value is no rich text. */
+export interface RichProblem {
+  /** Where, as in `content[2].attrs.due`; '' is the text as a whole. */
+  readonly path: string;
+  readonly problem: string;
+}
 
 export const EMPTY_RICH_DOC: RichDoc = { type: 'doc', content: [{ type: 'paragraph' }] };

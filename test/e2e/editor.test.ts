@@ -670,12 +670,12 @@ describe('what the editor does not know', () => {
     text.push([poll]);
   };
   const unknownMark = (text: import('yjs').XmlFragment) => {
-    (text.get(0) as import('yjs').Text).format(0, 2, { highlight: { colour: 'red' } });
+    (text.get(0) as import('yjs').Text).format(0, 2, { blink: { colour: 'red' } });
   };
 
   test.each([
     ['an element', unknown, '<poll question="when"><paragraph>in the poll</paragraph></poll>'],
-    ['a mark', unknownMark, '"highlight":{"colour":"red"}'],
+    ['a mark', unknownMark, '"blink":{"colour":"red"}'],
   ])('%s that arrives while one writes is left as it is, byte for byte', async (_, change, kept) => {
     await type('words');
     await remotely(change);

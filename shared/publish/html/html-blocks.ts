@@ -1,5 +1,6 @@
 // Blocks as HTML. Every text passes through `escapeHtml`.
 
+import { withStyleTags } from '../../text/marks.ts';
 import type { ActionStatus } from '../../text/rich-text.ts';
 import { escapeHtml } from '../html-text.ts';
 import { isNumber, isRtl, numericColumns, textOf } from '../layout/blocks.ts';
@@ -86,13 +87,6 @@ const TICKS: Readonly<Record<ActionStatus, string>> = {
   deferred: '<path d="M4.3 8h7M8.6 5.2 11.4 8l-2.8 2.8"/>',
   cancelled: '<path d="m5 5 6 6M11 5l-6 6"/>',
 };
-const TAGS = [
-  ['code', 'code'],
-  ['bold', 'b'],
-  ['italic', 'i'],
-  ['strike', 's'],
-  ['note', 'sup'],
-] as const;
 
 function renderSpans(spans: readonly Span[]): string {
   // A right-to-left name in a left-to-right line is isolated, so that it does not change places with its neighbours.
@@ -106,7 +100,8 @@ function renderSpans(spans: readonly Span[]): string {
       }
       html = html.replaceAll('\n', '<br>');
       if (isolates && isRtl(span.text)) html = `<bdi>${html}</bdi>`;
-      for (const [style, tag] of TAGS) if (span[style]) html = `<${tag}>${html}</${tag}>`;
+      html = withStyleTags(html, span);
+      if (span.note) html = `<sup class="note">${html}</sup>`;
       if (span.dim) html = `<span class="dim">${html}</span>`;
       if (span.href)
         return `<a${attribute('href', span.href)}${attribute('title', span.href)} rel="noopener noreferrer">${html}</a>`;

@@ -54,11 +54,13 @@ tbody th { font-weight: 400; }
 .number, td.numbers { white-space: nowrap; font-variant-numeric: tabular-nums; }
 .numbers { text-align: end; }
 code { font: 0.9em "Noto Sans Mono", ui-monospace, monospace; }
+mark { background: #fff0a0; color: inherit; -webkit-print-color-adjust: exact; print-color-adjust: exact; }
+sup, sub { font-size: 0.75em; line-height: 0; }
 pre { padding: 0.6em 0.8em; white-space: pre-wrap; margin: 0.4em 0; }
 figure { margin: 0.6em 0; }
 img { display: block; max-width: 100%; max-height: 22cm; object-fit: contain; object-position: left; }
 hr { border: 0; border-top: 1px solid var(--line); margin: 0.7em 0; }
-@media screen { sup, .links { display: none; } }
+@media screen { .note, .links { display: none; } }
 @media screen and (max-width: 40em) {
   html { background: #fff; }
   main { margin: 0; padding: 1.4em 1.1em 3em; box-shadow: none; }
@@ -77,6 +79,6 @@ hr { border: 0; border-top: 1px solid var(--line); margin: 0.7em 0; }
   tr, figure, .task, .strong, .dotted { break-inside: avoid; }
   h2, h3, h4, h5, h6, .heading, .section, .label { break-after: avoid; }
   .scroll { overflow: visible; }
-  sup, .links { font-size: 0.75em; color: var(--dim); }
+  .note, .links { font-size: 0.75em; color: var(--dim); }
 }
 `;

@@ -2,7 +2,7 @@
 // PDF, Word and mail writers only draw it. Texts are raw; each writer escapes for its own format.
 
 import type { Language } from '../../domain/language.ts';
-import type { ActionStatus } from '../../text/rich-text.ts';
+import type { ActionStatus, StyleMark } from '../../text/rich-text.ts';
 import type { Paper } from '../publish-options.ts';
 
 export interface Printable {
@@ -22,13 +22,9 @@ export interface Printable {
   readonly blocks: readonly Block[];
 }
 
-export interface Span {
+export interface Span extends Readonly<Partial<Record<StyleMark, boolean>>> {
   /** `\n` is a line break. */
   readonly text: string;
-  readonly bold?: boolean;
-  readonly italic?: boolean;
-  readonly strike?: boolean;
-  readonly code?: boolean;
   readonly dim?: boolean;
   /** An address that passed `safeHref`. */
   readonly href?: string;

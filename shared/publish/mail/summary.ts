@@ -1,5 +1,6 @@
 // The short form of a meeting for a mail, a chat or a wiki: who was there, what was decided, who does what.
 
+import { STYLE_MARKS, withStyleTags } from '../../text/marks.ts';
 import type { RichInline, RichMark } from '../../text/rich-text.ts';
 import { cleanText, escapeHtml } from '../html-text.ts';
 import { nextMeetingLine } from '../layout/annex.ts';
@@ -29,13 +30,6 @@ interface List {
   readonly title: string;
   readonly lines: readonly Line[];
 }
-
-const STYLES = [
-  ['bold', 'b'],
-  ['italic', 'i'],
-  ['strike', 's'],
-  ['code', 'code'],
-] as const;
 
 export function summarize(copy: Copy): Summary {
   const context = createContext(copy);
@@ -107,11 +101,7 @@ function toText(line: Line): string {
 function toHtml(line: Line): string {
   return line
     .map((span) => {
-      const text = escapeHtml(span.text).replaceAll('\n', '<br>');
-      const html = STYLES.reduce(
-        (inner, [style, tag]) => (span[style] ? `<${tag}>${inner}</${tag}>` : inner),
-        text,
-      );
+      const html = withStyleTags(escapeHtml(span.text).replaceAll('\n', '<br>'), span);
       return span.href ? `<a href="${escapeHtml(span.href)}">${html}</a>` : html;
     })
     .join('');
@@ -120,7 +110,7 @@ function toHtml(line: Line): string {
 function toMarkdown(line: Line): string {
   const nodes = line.map((span): RichInline => {
     if (span.text === '\n') return { type: 'hardBreak' };
-    const marks: RichMark[] = STYLES.filter(([type]) => span[type]).map(([type]) => ({ type }));
+    const marks: RichMark[] = STYLE_MARKS.filter((type) => span[type]).map((type) => ({ type }));
     if (span.href) marks.push({ type: 'link', attrs: { href: span.href } });
     return { type: 'text', text: span.text, marks };
   });

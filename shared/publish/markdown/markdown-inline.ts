@@ -1,15 +1,16 @@
 // Runs of text with marks as Markdown. Delimiters are used only where every reader of CommonMark takes them for marks;
 // elsewhere (inside a word, next to another mark) HTML tags say the same.
 
-import type { RichInline, RichMark, TextNode } from '../../text/rich-text.ts';
+import { STYLE_MARKS, STYLE_TAGS } from '../../text/marks.ts';
+import type { RichInline, RichMark, StyleMark, TextNode } from '../../text/rich-text.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { codeSpan, escapeLineStart, escapeMarkdown, linkTarget } from './markdown-text.ts';
 
 type MarkType = RichMark['type'];
 
-const ORDER: readonly MarkType[] = ['link', 'bold', 'italic', 'strike'];
-const DELIMITERS = { bold: '**', italic: '_', strike: '~~' } as const;
-const TAGS = { bold: 'strong', italic: 'em', strike: 'del' } as const;
+const ORDER: readonly MarkType[] = ['link', ...STYLE_MARKS.filter((mark) => mark !== 'code')];
+const DELIMITERS: Readonly<Partial<Record<StyleMark, string>>> = { bold: '**', italic: '_', strike: '~~' };
+const TAGS = { ...STYLE_TAGS, bold: 'strong', italic: 'em', strike: 'del' } as const;
 
 /**
  * Where the text stands: a paragraph may have several lines; in an action, parentheses and the long dash are escaped too,
@@ -68,19 +69,20 @@ function renderRun(
       const inner = renderRun(members, rest, place, '[', ']');
       result +=
         href === null ? renderRun(members, rest, place, left, right) : `[${inner}](${linkTarget(href)})`;
-    } else if (mark === 'bold' || mark === 'italic' || mark === 'strike') {
+    } else {
       result += wrap(mark, renderRun(members, rest, place, '*', '*'), left, right);
     }
   }
   return result;
 }
 
-function wrap(mark: keyof typeof TAGS, inner: string, left: string, right: string): string {
+function wrap(mark: StyleMark, inner: string, left: string, right: string): string {
   const [, lead = '', words = '', trail = ''] = /^(\s*)([\s\S]*?)(\s*)$/u.exec(inner) ?? [];
   if (words === '') return inner;
   const opens = lead !== '' || left === '' || /\s/u.test(left);
   const closes = trail !== '' || right === '' || /[\s.,;:!?)]/u.test(right);
-  if (opens && closes) return `${lead}${DELIMITERS[mark]}${words}${DELIMITERS[mark]}${trail}`;
+  const delimiter = DELIMITERS[mark];
+  if (delimiter && opens && closes) return `${lead}${delimiter}${words}${delimiter}${trail}`;
   return `${lead}<${TAGS[mark]}>${words}</${TAGS[mark]}>${trail}`;
 }
 

@@ -94,11 +94,11 @@ describe('reading a text', () => {
     const text = emptyText();
     const line = new Y.XmlText();
     text.insert(0, [element('paragraph', {}, line), element('codeBlock', {}, new Y.XmlText('c'))]);
-    line.insert(0, 'marked', { underline: true, bold: {} });
+    line.insert(0, 'marked', { blink: true, bold: {} });
     line.insertEmbed(6, { image: 'x' });
     ((text.get(1) as Y.XmlElement).get(0) as Y.XmlText).format(0, 1, { bold: {} });
     const { doc, unknown } = readRichText(text);
-    expect(unknown).toEqual(['underline', 'embed', 'marks in code']);
+    expect(unknown).toEqual(['blink', 'embed', 'marks in code']);
     expect(doc.content).toEqual([
       { type: 'paragraph', content: [{ type: 'text', text: 'marked', marks: [{ type: 'bold' }] }] },
       { type: 'codeBlock', attrs: { language: null }, content: [{ type: 'text', text: 'c' }] },

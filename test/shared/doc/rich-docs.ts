@@ -3,6 +3,7 @@
 import { Schema } from '@tiptap/pm/model';
 import fc from 'fast-check';
 import * as Y from 'yjs';
+import { STYLE_MARKS } from '../../../shared/text/marks.ts';
 import type { RichBlock, RichDoc, RichInline } from '../../../shared/text/rich-text.ts';
 import { joinTexts, orderMarks, RICH_MARKS, RICH_NODES } from '../../../shared/text/rich-text-check.ts';
 
@@ -16,7 +17,7 @@ const idList = fc.uniqueArray(id, { maxLength: 3 });
 const day = fc.option(fc.constantFrom('2026-03-10', '2024-02-29'));
 const note = fc.option(words);
 const mark = fc.oneof(
-  fc.constantFrom('bold', 'italic', 'strike', 'code').map((type) => ({ type })),
+  fc.constantFrom(...STYLE_MARKS).map((type) => ({ type })),
   fc
     .constantFrom('https://a.example/', 'mailto:x@y.example')
     .map((href) => ({ type: 'link', attrs: { href } })),

@@ -167,7 +167,7 @@ describe('texts in Markdown', () => {
       words: fc.stringMatching(/^[a-c ,.*_]{1,6}$/u).filter((words) => words.trim() !== ''),
       marks: fc.uniqueArray(mark, { selector: (m) => m.type, maxLength: 3 }),
     });
-    const letters = { bold: 'B', italic: 'I', strike: 'S', code: 'C', link: 'L' } as const;
+    const letters: Record<string, string> = { bold: 'B', italic: 'I', strike: 'S', code: 'C', link: 'L' };
     const order = 'LBISC';
     fc.assert(
       fc.property(fc.array(run, { minLength: 1, maxLength: 5 }), (runs) => {
@@ -182,7 +182,7 @@ describe('texts in Markdown', () => {
         const expected = nodes.map((node): readonly [string, string] => {
           if (node.type !== 'text') return ['', ''];
           const marks = (node.marks ?? [])
-            .map((m) => letters[m.type])
+            .map((m) => letters[m.type] ?? '')
             .sort((a, b) => order.indexOf(a) - order.indexOf(b));
           return [marks.join(''), node.text];
         });

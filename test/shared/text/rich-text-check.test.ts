@@ -65,7 +65,7 @@ describe('checkRichDoc', () => {
     ['an empty document', doc(), ''],
     ['an unknown node', doc(p(), { type: 'board' }), 'content[1]'],
     ['a name from the prototype', doc({ type: 'constructor' }), 'content[0]'],
-    ['an unknown mark', doc(p(t('a', { type: 'underline' }))), 'content[0].content[0].marks[0]'],
+    ['an unknown mark', doc(p(t('a', { type: 'blink' }))), 'content[0].content[0].marks[0]'],
     ['a mark twice', doc(p(t('a', { type: 'bold' }, { type: 'bold' }))), 'content[0].content[0]'],
     ['an empty text', doc(p(t(''))), 'content[0].content[0]'],
     ['a text that is no string', doc(p({ type: 'text', text: 1 })), 'content[0].content[0]'],

@@ -4,6 +4,7 @@
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
 import { REMARK_KINDS } from '../../../text/line-kinds.ts';
+import { STYLE_MARKS } from '../../../text/marks.ts';
 import type { RichBlock } from '../../../text/rich-text.ts';
 import { meetingSchema } from './meeting-schema.ts';
 
@@ -77,10 +78,7 @@ export function meetingJsonSchema(): string {
     errorMode: 'ignore',
     overrideSchema: ({ valibotSchema }) => (valibotSchema.type === 'unknown' ? ref('richText') : undefined),
   });
-  const marks = [
-    ...['bold', 'italic', 'strike', 'code'].map((type) => node(type)),
-    node('link', attrs({ href: text }), ['attrs']),
-  ];
+  const marks = [...STYLE_MARKS.map((type) => node(type)), node('link', attrs({ href: text }), ['attrs'])];
   const texts: Properties = {
     richText: node('doc', blocks, ['content']),
     block: { anyOf: Object.entries(BLOCKS).map(([type, properties]) => node(type, properties)) },

@@ -2,6 +2,7 @@
 // escaped: only plain separators separate. Knows the syntax, not the meeting.
 
 import createMarkdownIt, { type Token } from 'markdown-it';
+import { markOfTag } from '../../../text/marks.ts';
 import type { RichInline, RichMark } from '../../../text/rich-text.ts';
 import { joinTexts, MAX_RICH_DEPTH } from '../../../text/rich-text-check.ts';
 import { safeHref } from '../../../text/safe-href.ts';
@@ -140,13 +141,6 @@ function readRows(cursor: Cursor): Line[][] {
   return rows;
 }
 
-const TAGS: Readonly<Record<string, 'bold' | 'italic' | 'strike'>> = {
-  strong: 'bold',
-  em: 'italic',
-  del: 'strike',
-  s: 'strike',
-};
-
 function readLine(tokens: readonly Token[]): Line {
   const nodes: RichInline[] = [];
   const comments: string[] = [];
@@ -164,7 +158,7 @@ function readLine(tokens: readonly Token[]): Line {
   };
   for (const token of tokens) {
     const [, name = '', side] = /^(.+)_(open|close)$/.exec(token.type) ?? [];
-    const mark = TAGS[name];
+    const mark = markOfTag(name);
     if (mark !== undefined) side === 'open' ? open({ type: mark }) : close(mark);
     else if (name === 'link') {
       const href = side === 'open' ? safeHref(String(token.attrGet('href') ?? '')) : null;
@@ -179,9 +173,9 @@ function readLine(tokens: readonly Token[]): Line {
     } else if (token.type === 'hardbreak') nodes.push({ type: 'hardBreak' });
     else if (token.type === 'softbreak') push(' ');
     else if (token.type === 'html_inline') {
-      const tag = /^<(\/?)(strong|em|del|s|br)\b[^>]*>$/i.exec(token.content);
+      const tag = /^<(\/?)(strong|em|del|s|u|mark|sup|sub|br)\b[^>]*>$/i.exec(token.content);
       const comment = /^<!--\s*(.*?)\s*-->$/.exec(token.content)?.[1];
-      const kind = TAGS[tag?.[2]?.toLowerCase() ?? ''];
+      const kind = markOfTag(tag?.[2]?.toLowerCase() ?? '');
       if (comment !== undefined) comments.push(comment);
       else if (kind !== undefined) tag?.[1] === '/' ? close(kind) : open({ type: kind });
       else if (tag) nodes.push({ type: 'hardBreak' });
