@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
-import { tinykeys } from 'tinykeys';
 import { t } from '../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../session/meeting-context.tsx';
+import { bindKeys } from '../ui/bind-keys.ts';
 import { announce } from '../ui/live-region.tsx';
 import { IS_MAC } from '../ui/shortcuts.ts';
 import { useToasts } from '../ui/toast.tsx';
@@ -30,15 +30,14 @@ export function useMeetingKeys(): void {
       }
     };
     const redo = step('redo', t('app.redone'));
-    return tinykeys(
-      window,
+    return bindKeys(
       {
         '$mod+z': step('undo', t('common.undone')),
         '$mod+Shift+z': redo,
         ...(!IS_MAC && { '$mod+y': redo }),
       },
-      // Before the editor sees them; the library's own rule leaves out texts.
-      { capture: true, ignore: (event) => event.isComposing || event.repeat },
+      // Before the editor sees them.
+      { capture: true, repeat: false },
     );
   }, [undo, drop, show]);
 }

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { tinykeys } from 'tinykeys';
+import { bindKeys } from '../ui/bind-keys.ts';
 import { toBinding } from '../ui/shortcuts.ts';
 import type { Command } from './commands.ts';
 import { hasTextFocus } from './text-focus.ts';
@@ -22,11 +22,6 @@ export function useShortcuts(commands: readonly Command[]): void {
       ...(command.keys ?? []).map((keys) => [toBinding(keys), runs(command.id, false)] as const),
       ...(command.bareKeys ?? []).map((key) => [toBinding(key), runs(command.id, true)] as const),
     ]);
-    return tinykeys(window, Object.fromEntries(entries), { ignore: isTyped });
+    return bindKeys(Object.fromEntries(entries), { repeat: false });
   }, [bindings]);
-}
-
-/** Unlike the default of tinykeys, keys with Ctrl work in text too; only what composes a letter is left alone. */
-export function isTyped(event: KeyboardEvent): boolean {
-  return event.repeat || event.isComposing;
 }

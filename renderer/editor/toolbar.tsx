@@ -5,6 +5,7 @@ import { Bold, Diamond, Italic, Link, List, Plus, SquareCheck, Strikethrough } f
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
+import { shortcutKey } from '../ui/bind-keys.ts';
 import { cx } from '../ui/cx.ts';
 import { keyNames } from '../ui/kbd.tsx';
 import styles from './editor.module.css';
@@ -98,7 +99,7 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
   useEffect(() => {
     const dom = editor && !editor.isDestroyed ? editor.view.dom : null;
     const open = (event: globalThis.KeyboardEvent) => {
-      if (event.key.toLowerCase() !== 'k' || !event.shiftKey || !(event.ctrlKey || event.metaKey)) return;
+      if (shortcutKey(event) !== 'k' || !event.shiftKey || !(event.ctrlKey || event.metaKey)) return;
       event.preventDefault();
       event.stopPropagation();
       // The browser tells of a moved selection only after the key; the field must not take the focus before that.

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { shortcutKey } from './bind-keys.ts';
 
 export interface Steps {
   /** Which of them is looked at; -1 before the first step. */
@@ -18,7 +19,8 @@ export function useSteps(count: number): Steps {
   });
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      const by = event.key === ']' ? 1 : event.key === '[' ? -1 : null;
+      const key = shortcutKey(event);
+      const by = key === ']' ? 1 : key === '[' ? -1 : null;
       if (by === null || event.defaultPrevented || event.ctrlKey || event.metaKey || isText(event.target))
         return;
       event.preventDefault();

@@ -2,7 +2,7 @@
 // shortcut takes it away and brings it back in both.
 
 import { useCallback, useEffect, useState } from 'react';
-import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
+import { bindKeys } from '../../ui/bind-keys.ts';
 import { KEYS, toBinding } from '../../ui/shortcuts.ts';
 
 const NARROW = '(max-width: 1000px)';
@@ -23,15 +23,18 @@ export function useDrawer(): Drawer {
     const narrow = window.matchMedia(NARROW);
     const onWidth = () => setOpen(!narrow.matches);
     const onKey = (event: KeyboardEvent) => {
-      if (event.defaultPrevented) return;
-      if (parseKeybinding(toBinding(KEYS.rightColumn)).every((press) => matchKeybindingPress(event, press))) {
-        event.preventDefault();
-        toggle();
-      } else if (event.key === 'Escape' && narrow.matches) close();
+      if (event.key === 'Escape' && !event.defaultPrevented && narrow.matches) close();
     };
+    const onShortcut = (event: KeyboardEvent) => {
+      event.preventDefault();
+      toggle();
+    };
+    // Before the app's own keys: on a Russian layout this one types the slash that opens the help.
+    const unbind = bindKeys({ [toBinding(KEYS.rightColumn)]: onShortcut }, { capture: true });
     narrow.addEventListener('change', onWidth);
     window.addEventListener('keydown', onKey);
     return () => {
+      unbind();
       narrow.removeEventListener('change', onWidth);
       window.removeEventListener('keydown', onKey);
     };

@@ -1,10 +1,10 @@
 // Finding words in the item on screen and in all others: the keys, and the bar above the texts.
 
 import { createContext, type ReactNode, type RefObject, useContext, useEffect, useState } from 'react';
-import { tinykeys } from 'tinykeys';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { FindQuery } from '../../editor/find/find-words.ts';
 import { whenIdle } from '../../session/when-idle.ts';
+import { bindKeys } from '../../ui/bind-keys.ts';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { KEYS, toBinding } from '../../ui/shortcuts.ts';
 import { useRun } from './run-context.tsx';
@@ -52,7 +52,7 @@ export function FindInRun(props: {
       setFinding((now) => ({ replacing, asked: (now?.asked ?? 0) + 1 }));
     };
     const keys = { [toBinding(KEYS.find)]: open(false), [toBinding(KEYS.replace)]: open(true) };
-    return tinykeys(window, keys, { ignore: (event) => event.isComposing });
+    return bindKeys(keys);
   }, []);
 
   const bar = finding && {

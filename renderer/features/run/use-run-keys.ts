@@ -2,13 +2,13 @@
 // a dialog that is open keeps its keys.
 
 import { useEffect } from 'react';
-import { tinykeys } from 'tinykeys';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { clockAt } from '../../../shared/domain/run/run-clock.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { timerName } from '../../session/run/clock-words.ts';
+import { bindKeys } from '../../ui/bind-keys.ts';
 import { announce } from '../../ui/live-region.tsx';
 import { KEYS, toBinding } from '../../ui/shortcuts.ts';
 import { canSkip } from './rail-menu.tsx';
@@ -53,8 +53,7 @@ export function useRunKeys(columns: Columns): void {
       event.stopPropagation();
       act();
     };
-    return tinykeys(
-      window,
+    return bindKeys(
       {
         [toBinding(KEYS.next)]: key(presses.next),
         [toBinding(KEYS.back)]: key(presses.back),
@@ -70,8 +69,7 @@ export function useRunKeys(columns: Columns): void {
         [toBinding(KEYS.leftColumn)]: key(() => columns.toggle('rail')),
         [toBinding(KEYS.rightColumn)]: key(() => columns.toggle('side')),
       },
-      // The library's own rule leaves out texts, which is where the note-taker's hands are.
-      { capture: true, ignore: (event) => event.isComposing },
+      { capture: true },
     );
   }, [run, columns, meeting, now]);
 

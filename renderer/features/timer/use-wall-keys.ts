@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { shortcutKey } from '../../ui/bind-keys.ts';
 
 /** How long the pointer and the hint stay after the last move. */
 const HINTED_FOR = 2_000;
@@ -28,7 +29,7 @@ export function useWallKeys(onLeave: () => void): WallKeys {
     };
     const onKey = (event: KeyboardEvent) => {
       if (event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
-      const key = event.key.toLowerCase();
+      const key = shortcutKey(event);
       if (key === 'm') setMirrored((now) => !now);
       else if (key === 'b') setBlack((now) => !now);
       else if (key === 'escape') leave.current();

@@ -4,6 +4,7 @@
 import type { KeyboardEvent, MouseEvent } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Step } from '../../../session/agenda/move-target.ts';
+import { shortcutKey } from '../../../ui/bind-keys.ts';
 import type { Select } from './use-selection.ts';
 
 const STEPS: Readonly<Record<string, Step>> = {
@@ -59,7 +60,7 @@ function actOnRow(
   }
   if (isTyping || altKey) return false;
   const isSelected = select.groupOf(item).length > 1;
-  if (isCtrl && !shiftKey && key.toLowerCase() === 'a') select.all(item);
+  if (isCtrl && !shiftKey && shortcutKey(event) === 'a') select.all(item);
   else if (isCtrl) return false;
   else if (shiftKey && (key === 'ArrowUp' || key === 'ArrowDown')) {
     const to = neighbour(event.currentTarget, event.target as HTMLElement, key);

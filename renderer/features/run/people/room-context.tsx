@@ -10,11 +10,11 @@ import {
   useRef,
   useState,
 } from 'react';
-import { tinykeys } from 'tinykeys';
 import { type Attendance, readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useSync } from '../../../session/meeting-context.tsx';
+import { bindKeys } from '../../../ui/bind-keys.ts';
 import { KEYS, toBinding } from '../../../ui/shortcuts.ts';
 import { useOffered } from '../../../ui/view-commands.tsx';
 import { useRun } from '../run-context.tsx';
@@ -103,8 +103,7 @@ export function RoomProvider(props: { readonly columns: Columns; readonly childr
   );
   useEffect(
     () =>
-      tinykeys(
-        window,
+      bindKeys(
         {
           [toBinding(KEYS.attendance)]: (event) => {
             if (event.target instanceof Element && event.target.closest('[role$="dialog"]')) return;
@@ -113,7 +112,7 @@ export function RoomProvider(props: { readonly columns: Columns; readonly childr
             else room.take(null);
           },
         },
-        { capture: true, ignore: (event) => event.isComposing },
+        { capture: true },
       ),
     [room, side],
   );
