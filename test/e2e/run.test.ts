@@ -139,14 +139,14 @@ describe('the clock', () => {
 
   test('stands while paused, and says for how long', async () => {
     await open();
-    await page.keyboard.press('ControlOrMeta+Shift+Space');
+    await page.keyboard.press(shortcut('pause'));
     await page.getByText('Paused 0:0').waitFor();
     await said(/ left of 30, paused\.$/);
     const stood = await numerals();
     await seconds(200);
     expect(await numerals()).toBe(stood);
     await page.getByText('Paused 3:20').waitFor();
-    await page.keyboard.press('ControlOrMeta+Shift+Space');
+    await page.keyboard.press(shortcut('pause'));
     await said(/ left of 30\./);
     await seconds(2);
     expect(await numerals()).not.toBe(stood);
@@ -536,7 +536,7 @@ describe('accessibility', () => {
     await look('Last minute');
     await page.clock.setFixedTime('2026-03-11T18:36:10Z');
     await look('Over by 2 min');
-    await page.keyboard.press('ControlOrMeta+Shift+Space');
+    await page.keyboard.press(shortcut('pause'));
     await look(/^Paused/);
     await moveOnTo(/Break/);
     await look(/^Break until/);

@@ -78,9 +78,9 @@ test('everybody in the room sees the clock that the chair has', async () => {
   await wall.getByRole('heading', { name: 'Welcome and code of conduct' }).waitFor();
   await at('16:07:30', 'Remaining', '2:30');
   await at('16:08:30', 'Wrap up', '1:30');
-  await press('16:09:00', 'ControlOrMeta+Shift+Space');
+  await press('16:09:00', shortcut('pause'));
   await at('16:09:20', 'Paused 0:20', '1:00');
-  await press('16:10:00', 'ControlOrMeta+Shift+Space');
+  await press('16:10:00', shortcut('pause'));
   await at('16:10:30', 'Last minute', '0:30');
   await at('16:23:30', 'Over time', '+12:30');
 
