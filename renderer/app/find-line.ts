@@ -3,7 +3,7 @@ import { searchWords } from '../../shared/domain/search/search-words.ts';
 /** Part of the words looked for that a line must have: it may have been changed a little since. */
 const ENOUGH = 0.6;
 // i18n-ignore: a CSS selector
-const INLINE = 'span, a, strong, em, s, code, b, i, u, mark, br';
+const INLINE = 'span, a, strong, em, s, code, b, i, u, mark, sup, sub, br';
 
 /** The smallest block in `place` that says most of `words`; `null` where none says enough of them. */
 export function findLine(place: Element, words: string): Element | null {

@@ -13,7 +13,7 @@ import { type ImportProblem, importProblem } from './import-problem.ts';
 export const MEETING_IN_PAGE = '<script type="application/json" id="quorum-meeting">';
 
 const FORMAT = 'quorum.meeting';
-const VERSION = 1;
+const VERSION = 2;
 
 export function readMeetingJson(text: string): Result<MeetingRecord, ImportProblem> {
   const parsed = parseJson(text);

@@ -5,6 +5,7 @@ import type { Day, MeetingRecord, RecordItem } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { TEMPLATE_HINTS } from '../domain/plan/template-hints.ts';
 import { plainText } from '../domain/registers/registers.ts';
+import { appendItem } from '../text/list-numbers.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../text/rich-text.ts';
 import { type Translate, translator } from './labels/labels.ts';
 import { hasMinutes, type PublishOptions } from './publish-options.ts';
@@ -75,14 +76,20 @@ function tidy(blocks: readonly RichBlock[]): RichDoc {
   return content.length === 0 ? EMPTY_RICH_DOC : { type: 'doc', content };
 }
 
+/** The items after an empty one keep their numbers. */
 function withoutEmptyBullets(blocks: readonly RichBlock[]): readonly RichBlock[] {
   return blocks.flatMap((block): readonly RichBlock[] => {
     if (block.type !== 'bulletList' && block.type !== 'orderedList') return [block];
-    const content = block.content
-      .map((item) => ({ ...item, content: withoutEmptyBullets(item.content) }))
-      .filter((item) =>
-        item.content.some((part) => part.type !== 'paragraph' || plainText(part).trim() !== ''),
-      );
-    return content.length === 0 ? [] : [{ ...block, content }];
+    const lists: RichBlock[] = [];
+    block.content.forEach((item, index) => {
+      const content = withoutEmptyBullets(item.content);
+      if (content.some((part) => part.type !== 'paragraph' || plainText(part).trim() !== ''))
+        appendItem(
+          lists,
+          { ...item, content },
+          block.type === 'orderedList' ? block.attrs.start + index : null,
+        );
+    });
+    return lists;
   });
 }

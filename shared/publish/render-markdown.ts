@@ -13,6 +13,7 @@ import type {
   RecordProposal,
 } from '../domain/meeting.ts';
 import { isEmptyText } from './cut-record.ts';
+import { textFormatVersion } from './format-version.ts';
 import { timesTable } from './layout/annex.ts';
 import { textOf } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
@@ -29,7 +30,8 @@ import { escapeLineStart, fieldText } from './markdown/markdown-text.ts';
 import type { PublishOptions } from './publish-options.ts';
 import { type Copy, redact } from './redact.ts';
 
-export const MARKDOWN_MARK = '<!-- quorum.meeting 1 -->';
+const markOf = (version: number): string => `<!-- quorum.meeting ${version} -->`;
+export const MARKDOWN_MARK: string = markOf(1);
 
 interface Scene extends MarkdownScene {
   readonly numberOfItem: (id: ItemId | null) => string;
@@ -55,7 +57,7 @@ export function writeMarkdown(copy: Copy): string {
     numberOfItem: (id) => (id === null ? '' : (context.referTo(id)?.number ?? '')),
   };
   const parts = [
-    `${MARKDOWN_MARK}\n# ${fieldText(record.meta.title) || 'Untitled meeting'}`,
+    `${markOf(textFormatVersion(record))}\n# ${fieldText(record.meta.title) || 'Untitled meeting'}`,
     `*${fieldText(copy.status)}, ${stampWords(options.now, copy.zone, copy.locale)}*`,
     renderFacts(record, scene),
     titled('## Ways to join', record.logistics.map(renderWay)),

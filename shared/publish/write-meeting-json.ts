@@ -20,16 +20,18 @@ import type {
 import { formatClock, type PlannedSlot, planDay } from '../domain/plan/plan-times.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
 import type { TimeZone } from '../domain/time.ts';
+import { textFormatVersion } from './format-version.ts';
 import { orderRichDoc } from './order-rich-doc.ts';
 import { type FieldOrder, ordered } from './ordered-fields.ts';
 
 export const MEETING_JSON_FORMAT = 'quorum.meeting';
-export const MEETING_JSON_VERSION = 1;
+/** The newest version; a file declares the lowest that can hold its meeting. */
+export const MEETING_JSON_VERSION = 2;
 
 export function writeMeetingJson(record: MeetingRecord): string {
   const file = {
     format: MEETING_JSON_FORMAT,
-    version: MEETING_JSON_VERSION,
+    version: textFormatVersion(record),
     meta: ordered(record.meta, META),
     logistics: record.logistics.map((way) => ordered(way, JOIN_WAY)),
     people: record.people.map((person) => ordered(person, PERSON)),

@@ -4,6 +4,7 @@
 import type { PersonId } from '../domain/ids.ts';
 import { needsFollowUp } from './line-kinds.ts';
 import type { ActionItemNode, RichBlock, RichDoc, RichInline, TableRow } from './rich-text.ts';
+import { unmarkedText } from './scripts.ts';
 import { FIXED_WORDING, type Wording } from './wording.ts';
 
 export interface TextLine {
@@ -118,7 +119,7 @@ function inlineWords(content: readonly RichInline[] = []): string {
       if (node.type === 'hardBreak') return '\n';
       const link = node.marks?.find((mark) => mark.type === 'link');
       const href = link && 'attrs' in link ? link.attrs.href : node.text;
-      return href === node.text ? node.text : `${node.text} (${href})`;
+      return href === node.text ? unmarkedText(node) : `${unmarkedText(node)} (${href})`;
     })
     .join('');
 }

@@ -39,5 +39,5 @@ function linesOf(text: Y.XmlFragment, names: ReadonlyMap<string, string>): reado
       return Array.isArray(ids) ? ids.map((id) => names.get(String(id)) ?? '') : [];
     }),
   );
-  return [...plainText(readRichText(text).doc).split('\n'), ...who];
+  return [...plainText(readRichText(text).doc, (node) => node.text).split('\n'), ...who];
 }

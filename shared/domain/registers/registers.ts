@@ -14,6 +14,7 @@ import type {
   TableCell,
   TableRow,
 } from '../../text/rich-text.ts';
+import { unmarkedText } from '../../text/scripts.ts';
 import type { ItemId } from '../ids.ts';
 import type { MeetingRecord, RecordItem } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
@@ -118,14 +119,14 @@ export function itemNumbers(record: MeetingRecord): ReadonlyMap<ItemId, string> 
   return numbers;
 }
 
-/** The words alone; blocks are separated by `\n`, and a hard break is one too. */
-export function plainText(nodes: RichNode | readonly RichNode[]): string {
+/** The words alone; blocks are separated by `\n`, and a hard break is one too. `spell` writes one run of text. */
+export function plainText(nodes: RichNode | readonly RichNode[], spell = unmarkedText): string {
   const list: readonly RichNode[] = isList(nodes) ? nodes : [nodes];
   let text = '';
   let afterBlock = false;
   for (const node of list) {
     const inline = node.type === 'text' || node.type === 'hardBreak';
-    const own = ownText(node);
+    const own = ownText(node, spell);
     if (!inline && own === '') continue;
     if (text !== '' && (afterBlock || !inline)) text += '\n';
     text += own;
@@ -135,16 +136,16 @@ export function plainText(nodes: RichNode | readonly RichNode[]): string {
 }
 
 /** An image that nobody described says at least that it is there: a text of images is not empty. */
-function ownText(node: RichNode): string {
+function ownText(node: RichNode, spell: typeof unmarkedText): string {
   switch (node.type) {
     case 'text':
-      return node.text;
+      return spell(node);
     case 'hardBreak':
       return '\n';
     case 'image':
       return node.attrs.alt.trim() || 'Image';
     default:
-      return plainText(childrenOf(node));
+      return plainText(childrenOf(node), spell);
   }
 }
 

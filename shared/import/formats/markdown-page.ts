@@ -5,6 +5,7 @@ import createMarkdownIt, { type MarkdownIt } from 'markdown-it';
 import { html as html5 } from 'parse5';
 import { parseHtmlFragment, TooComplex, type TreeBudget } from '../tree/html-tree.ts';
 import { type Page, type PagePart, type PageRow, pageCell, partsOf } from '../tree/page.ts';
+import { keepFigures } from './markdown-figures.ts';
 import { isDelimiterRow, isPipeRow, splitPipeRow } from './pipe-rows.ts';
 
 /** Marks in a paragraph take time that grows with its square: longer ones, and all once the sum is spent, are read as HTML only. */
@@ -131,7 +132,7 @@ function createMarkdown(isPlain: boolean): MarkdownIt {
   markdown.set({ maxNesting: 300 });
   // Tables are taken row by row before (pipe-rows.ts).
   markdown.disable('table');
-  if (isPlain) markdown.disable(['code', 'reference', 'escape', 'entity']);
+  if (isPlain) markdown.disable(['code', 'backticks', 'reference', 'escape', 'entity']);
   // In minutes, "<ann> I agree" quotes a chat: only real elements are tags.
   const showUnknownTags = (html: string): string =>
     html.replace(/<(?=([a-z][\w-]*))/gi, (open, tag: string) =>
@@ -139,6 +140,7 @@ function createMarkdown(isPlain: boolean): MarkdownIt {
     );
   markdown.renderer.rules.html_inline = (tokens, index) => showUnknownTags(tokens[index]?.content ?? '');
   markdown.renderer.rules.html_block = markdown.renderer.rules.html_inline;
+  keepFigures(markdown, isPlain);
   markdown.validateLink = () => true;
   markdown.core.ruler.push('source-lines', (state) => {
     const offset = Number(state.env.offset ?? 0);

@@ -16,14 +16,19 @@ export interface OfficePackage {
   readonly archive: ArrayBuffer;
 }
 
-export function openOfficePackage(bytes: Uint8Array): OfficePackage {
+/** `edit` may replace parts before the archive is made. */
+export function openOfficePackage(
+  bytes: Uint8Array,
+  edit?: (parts: Map<string, Uint8Array>) => void,
+): OfficePackage {
   const sizes = new Map([...zipDirectory(bytes)].filter(([name]) => /\.(?:xml|rels)$/.test(name)));
   if ([...sizes.values()].reduce((sum, size) => sum + size, 0) > MAX_XML_MB * 1024 * 1024) {
     throw new Refusal('too-large', message('import.error.tooMuchText', { limit: MAX_XML_MB }));
   }
-  const parts = unzipExactly(bytes, sizes);
+  const parts = new Map(unzipExactly(bytes, sizes));
   let markup = 0;
   for (const part of parts.values()) for (const byte of part) if (byte === 0x3c || byte === 0x3d) markup += 1;
   if (markup > MOST_MARKUP) throw new TooComplex('too much markup');
+  edit?.(parts);
   return { parts, archive: zipSync(Object.fromEntries(parts), { level: 0 }).slice().buffer };
 }

@@ -1,13 +1,8 @@
 // HTML from word processors, Google Docs above all: emphasis is CSS, nested lists are flat, and links are redirects.
 
+import { marksOfCss, STYLE_TAGS } from '../../text/marks.ts';
 import { isElement, isList } from '../tree/html-text.ts';
 import { element, type HtmlNode } from '../tree/html-tree.ts';
-
-const EMPHASIS: readonly (readonly [string, RegExp])[] = [
-  ['b', /font-weight: ?(?:bold|[6-9]00)/],
-  ['i', /font-style: ?italic/],
-  ['s', /text-decoration[\w-]*:[\w ]*line-through/],
-];
 
 /** The declarations of each plain class selector in a page's head. */
 export function classStyles(html: string): ReadonlyMap<string, string> {
@@ -37,8 +32,7 @@ export function withSemanticTags(
     if (tag === 'a')
       return [element(tag, children, line, { ...attrs, href: withoutRedirect(attrs.href ?? '') })];
     if (tag === 'span')
-      for (const [mark, pattern] of EMPHASIS)
-        if (pattern.test(css)) children = [element(mark, children, line)];
+      for (const mark of marksOfCss(css)) children = [element(STYLE_TAGS[mark], children, line)];
     return [{ ...node, children }];
   });
   return nestLists(converted);

@@ -1,6 +1,6 @@
 // Word documents, through mammoth. Tracked changes read as accepted; a finding's line is the number of its paragraph.
 
-import { strFromU8 } from 'fflate';
+import { strFromU8, strToU8 } from 'fflate';
 import mammoth from 'mammoth';
 import { message } from '../../i18n/message.ts';
 import { createFinding, type Finding } from '../report/fidelity-report.ts';
@@ -9,12 +9,15 @@ import { MAX_NODES, parseHtmlFragment } from '../tree/html-tree.ts';
 import type { Page } from '../tree/page.ts';
 import { readHtmlPage } from './html-page.ts';
 import { openOfficePackage } from './office-package.ts';
+import { labelsAsAttributes, withLabels } from './word-numbers.ts';
 
 const STYLES = [
   "p[style-name='Title'] => h1:fresh",
   ...[1, 2, 3, 4, 5].map((level) => `p[style-name='Heading ${level}'] => h${level + 1}:fresh`),
   "p[style-name='List Bullet'] => ul > li:fresh",
   "p[style-name='List Number'] => ol > li:fresh",
+  'u => u',
+  'highlight => mark',
   'comment-reference => sup',
   "p[style-name='Footer'] => footer:fresh",
 ];
@@ -23,7 +26,7 @@ const STYLES = [
 const MARGIN_LINE = /<footer>.*?<\/footer>/gs;
 
 export async function readPages(bytes: Uint8Array): Promise<Page[]> {
-  const { parts, archive } = openOfficePackage(bytes);
+  const { parts, archive } = openOfficePackage(bytes, writeNumbers);
   // Its Node build reads the first, its browser build the second.
   const input = { buffer: archive, arrayBuffer: archive };
   const { value } = await mammoth.convertToHtml(input, {
@@ -32,9 +35,14 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
     externalFileAccess: false,
     convertImage: mammoth.images.imgElement(async () => ({ src: '' })),
   });
-  const page = readHtmlPage(value.replace(MARGIN_LINE, '\n').replace(/<\/(?:p|h\d|li)>/g, '$&\n'), {
-    nodes: MAX_NODES,
-  });
+  const page = readHtmlPage(
+    labelsAsAttributes(value)
+      .replace(MARGIN_LINE, '\n')
+      .replace(/<\/(?:p|h\d|li)>/g, '$&\n'),
+    {
+      nodes: MAX_NODES,
+    },
+  );
   // mammoth skips page headers and footers.
   const margins = [...parts]
     .filter(([name]) => /^word\/(?:header|footer)\d*\.xml$/.test(name))
@@ -46,6 +54,15 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
     .filter((text) => /\p{L}/u.test(text))
     .map((text): Finding => createFinding('leftover', null, text, message('import.finding.headerFooter')));
   return [{ ...page, findings }];
+}
+
+function writeNumbers(parts: Map<string, Uint8Array>): void {
+  const [document, numbering, styles] = ['document', 'numbering', 'styles'].map((name) =>
+    parts.get(`word/${name}.xml`),
+  );
+  if (!document || !numbering) return;
+  const labelled = withLabels(strFromU8(document), strFromU8(numbering), styles ? strFromU8(styles) : '');
+  parts.set('word/document.xml', strToU8(labelled));
 }
 
 function wordsOf(xml: string): string {

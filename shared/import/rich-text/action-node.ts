@@ -18,6 +18,9 @@ export interface TextContext {
   readonly resolve?: ResolveDate;
   /** Inside a quotation, whose check boxes belong to another document. */
   readonly isQuoted?: boolean;
+  /** The title of the text's item, and the item's lines after this text: either may say that a motion failed. */
+  readonly title?: string;
+  readonly later?: readonly string[];
 }
 
 /** Makes an action item of a line without its tick; `remarks` are lines nested below it. */

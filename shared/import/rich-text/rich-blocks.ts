@@ -8,6 +8,7 @@ import { markerOf } from '../recognise/outcomes/text-markers.ts';
 import { hasBlock, headingLevel, isElement, isList, textOf } from '../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../tree/html-tree.ts';
 import type { TextContext } from './action-node.ts';
+import { withoutDoubtfulDecisions } from './doubtful-decisions.ts';
 import { inlineLines } from './rich-inline.ts';
 import { lineBlocks } from './rich-lines.ts';
 import { type BuildBlocks, listBlocks } from './rich-list.ts';
@@ -31,7 +32,7 @@ export function richDoc(nodes: readonly HtmlNode[], line: number, context: TextC
 }
 
 export function richBlocks(nodes: readonly HtmlNode[], line: number, context: TextContext): RichBlock[] {
-  return createBuilder(nodes, context)(nodes, line, 1);
+  return withoutDoubtfulDecisions(createBuilder(nodes, context)(nodes, line, 1), context);
 }
 
 function createBuilder(all: readonly HtmlNode[], context: TextContext): BuildBlocks {

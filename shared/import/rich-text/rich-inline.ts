@@ -1,29 +1,15 @@
 // Running text: HTML nodes to marked texts, and the cutting and tidying of such lines. Links pass only through safeHref.
 
 import { message } from '../../i18n/message.ts';
-import type { RichInline, RichMark } from '../../text/rich-text.ts';
+import { emojiOfImage } from '../../text/emoji-image.ts';
+import { markOfTag } from '../../text/marks.ts';
+import type { RichBlock, RichInline, RichMark } from '../../text/rich-text.ts';
 import { joinTexts } from '../../text/rich-text-check.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { isPersonMark } from '../recognise/people/names.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { isBlank, textOf } from '../tree/html-text.ts';
 import type { HtmlNode } from '../tree/html-tree.ts';
-
-const MARKS: Readonly<Record<string, 'bold' | 'italic' | 'strike' | 'code'>> = {
-  b: 'bold',
-  strong: 'bold',
-  i: 'italic',
-  em: 'italic',
-  cite: 'italic',
-  dfn: 'italic',
-  s: 'strike',
-  del: 'strike',
-  strike: 'strike',
-  code: 'code',
-  kbd: 'code',
-  samp: 'code',
-  tt: 'code',
-};
 
 /** Lines of one run of inline nodes, split at line breaks. Without `report`, links and pictures go unmentioned. */
 export function inlineLines(nodes: readonly HtmlNode[], line: number, report?: ReportDraft): RichInline[][] {
@@ -57,7 +43,11 @@ export function inlineLines(nodes: readonly HtmlNode[], line: number, report?: R
       at,
       report,
     );
-    const inner = own === null || marks.some((mark) => mark.type === own.type) ? marks : [...marks, own];
+    const all = own === null || marks.some((mark) => mark.type === own.type) ? marks : [...marks, own];
+    // Word processors underline every link.
+    const inner = all.some(({ type }) => type === 'link')
+      ? all.filter(({ type }) => type !== 'underline')
+      : all;
     for (const child of node.children) visit(child, inner, node.line);
   };
   for (const node of nodes) visit(node, [], line);
@@ -71,7 +61,8 @@ function ownMark(
   line: number,
   report?: ReportDraft,
 ): RichMark | null {
-  if (Object.hasOwn(MARKS, tag)) return { type: MARKS[tag] ?? 'bold' };
+  const type = markOfTag(tag);
+  if (type) return { type };
   if (tag !== 'a' || text === '') return null;
   const target = (attrs.href ?? '').trim();
   const href = safeHref(target);
@@ -89,7 +80,8 @@ export function pictureText(
   report?: ReportDraft,
 ): string {
   const text = (attrs.alt ?? attrs.title ?? '').replace(/\s+/g, ' ').trim();
-  if (/\b(?:emoticon|emoji)\b/.test(attrs.class ?? '')) return attrs['data-emoji-fallback'] ?? text;
+  const emoji = emojiOfImage(attrs);
+  if (emoji !== null) return emoji;
   // An empty alternative text says that the picture is decoration.
   if (attrs.alt === '') return '';
   const source = /^https?:\/\/([^/?#]+)/i.exec(attrs.src ?? '')?.[1];
@@ -141,6 +133,19 @@ export function sliceInline(
     cut.push(node.type === 'text' ? { ...node, text: node.text.slice(start, end) } : node);
   }
   return tidyInline(cut);
+}
+
+/** With a list's number written into the first line. */
+export function withLabel(label: string, blocks: readonly RichBlock[]): readonly RichBlock[] {
+  if (label === '') return blocks;
+  const head = blocks[0]?.type === 'paragraph' ? blocks[0] : null;
+  return [
+    {
+      type: 'paragraph',
+      content: tidyInline([{ type: 'text', text: `${label} ` }, ...(head?.content ?? [])]),
+    },
+    ...blocks.slice(head ? 1 : 0),
+  ];
 }
 
 export function inlineText(nodes: readonly RichInline[]): string {

@@ -3,8 +3,9 @@
 
 import type { DecisionId } from '../../domain/ids.ts';
 import type { RichBlock, RichInline } from '../../text/rich-text.ts';
-import { markerOf } from '../recognise/outcomes/text-markers.ts';
+import { IMPLIED_DECISION, markerOf } from '../recognise/outcomes/text-markers.ts';
 import { actionNode, type TextContext } from './action-node.ts';
+import { sourceOf } from './doubtful-decisions.ts';
 import { inlineText, sliceInline, tidyInline } from './rich-inline.ts';
 
 export function lineBlocks(
@@ -33,7 +34,10 @@ export function lineBlocks(
     if (marker.kind === 'action') blocks.push(actionNode(words, marker.done, [], at, context));
     else {
       const attrs = { id: context.newId() as DecisionId, replaces: null };
-      blocks.push({ type: 'decision', attrs, ...(words.length > 0 && { content: words }) });
+      const decision: RichBlock = { type: 'decision', attrs, ...(words.length > 0 && { content: words }) };
+      const content = marker.label === IMPLIED_DECISION ? words : line;
+      sourceOf.set(decision, { line: at, text: { type: 'paragraph', content } });
+      blocks.push(decision);
     }
   }
   flush();

@@ -1,61 +1,45 @@
 // Lists of a text. Action items and decisions among the items stand on their own between the pieces of the list, since the
 // schema has them as blocks; what is nested below an action item is its progress.
 
-import type { ActionItemNode, ListItem, RichBlock, RichInline } from '../../text/rich-text.ts';
+import { appendItem, LIST_LABEL, numberOfLabel } from '../../text/list-numbers.ts';
+import type { ActionItemNode, RichBlock, RichInline } from '../../text/rich-text.ts';
 import { isBlank, isElement, isList } from '../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../tree/html-tree.ts';
+import { sourceOf } from './doubtful-decisions.ts';
+import { withLabel } from './rich-inline.ts';
 
 /** Builds what is inside an item; `depth` is that of the item. */
 export type BuildBlocks = (nodes: readonly HtmlNode[], line: number, depth: number) => RichBlock[];
 
 export function listBlocks(list: HtmlElement, depth: number, build: BuildBlocks, flat: boolean): RichBlock[] {
-  const ordered = list.tag === 'ol' && !/list-style(?:-type)?\s*:\s*none/i.test(list.attrs.style ?? '');
-  const first = Math.min(Math.max(Number.parseInt(list.attrs.start ?? '1', 10) || 0, 0), 99_999);
   const built: RichBlock[] = [];
-  let items: ListItem[] = [];
-  let count = 0;
-  const flush = (): void => {
-    if (items.length === 0) return;
-    const start = first + count - items.length;
-    built.push(
-      ordered
-        ? { type: 'orderedList', attrs: { start }, content: items }
-        : { type: 'bulletList', content: items },
-    );
-    items = [];
-  };
-  const add = (content: RichBlock[]): void => {
-    const [head, ...rest] = content;
-    if (head === undefined) return;
-    if (flat) built.push(...content);
-    else if (head.type === 'actionItem') {
-      flush();
-      built.push(...withProgress(head, rest));
-    } else if (head.type === 'decision') {
-      flush();
-      built.push(...content);
-    } else {
-      count += 1;
-      items.push({
-        type: 'listItem',
-        content: head.type === 'paragraph' ? content : [{ type: 'paragraph' }, ...content],
-      });
-    }
-  };
+  /** The content of the last item, for a list that stands directly in this one. */
+  let open: RichBlock[] | null = null;
   for (const child of list.children) {
-    if (isElement(child, 'li')) add(build(child.children, child.line, depth + 2));
-    else if (isList(child)) nest(items, build([child], child.line, depth + 2), add);
-    else if (!isBlank([child])) add(build([child] satisfies HtmlNode[], list.line, depth + 2));
+    if (!isElement(child, 'li') && isBlank([child])) continue;
+    const line = isElement(child) ? child.line : list.line;
+    const label = isElement(child, 'li') ? (child.attrs[LIST_LABEL] ?? '') : '';
+    const content = build(isElement(child, 'li') ? child.children : [child], line, depth + 2);
+    const [head, ...rest] = content;
+    if (head === undefined) continue;
+    if (open && isList(child)) {
+      open.push(...content);
+      continue;
+    }
+    open = null;
+    const number = numberOfLabel(label);
+    if (head.type === 'actionItem' && !flat) built.push(...withProgress(head, rest));
+    else if (head.type === 'decision') {
+      const source = sourceOf.get(head);
+      if (source) sourceOf.set(head, { ...source, label });
+      built.push(...content);
+    } else if (flat || (label !== '' && number === null)) built.push(...withLabel(label, content));
+    else {
+      open = head.type === 'paragraph' ? content : [{ type: 'paragraph' }, ...content];
+      appendItem(built, { type: 'listItem', content: open }, number);
+    }
   }
-  flush();
   return built;
-}
-
-/** A list directly inside a list belongs to the item before it. */
-function nest(items: ListItem[], content: RichBlock[], add: (content: RichBlock[]) => void): void {
-  const last = items.pop();
-  if (last) items.push({ ...last, content: [...last.content, ...content] });
-  else add(content);
 }
 
 /** Plain lines below an action item become its progress notes; other action items and decisions follow it. */
@@ -77,6 +61,10 @@ function withProgress(action: ActionItemNode, below: readonly RichBlock[]): Rich
 function plainLines(block: RichBlock): (readonly RichInline[])[] | null {
   if (block.type === 'paragraph') return block.content ? [block.content] : [];
   if (block.type !== 'bulletList' && block.type !== 'orderedList') return null;
-  const lines = block.content.flatMap((item) => item.content.map(plainLines));
+  const lines = block.content.flatMap((item, index) =>
+    withLabel(block.type === 'orderedList' ? `${block.attrs.start + index}.` : '', item.content).map(
+      plainLines,
+    ),
+  );
   return lines.some((line) => line === null) ? null : lines.flatMap((line) => line ?? []);
 }

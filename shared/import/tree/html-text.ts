@@ -1,5 +1,7 @@
 // Questions about HTML nodes: what is a block, what are the visible words and lines. Knows no meetings.
 
+import { emojiOfImage } from '../../text/emoji-image.ts';
+import { scriptText } from '../../text/scripts.ts';
 import type { HtmlElement, HtmlNode } from './html-tree.ts';
 
 const BLOCKS = new Set(
@@ -69,6 +71,9 @@ function rawText(nodes: readonly HtmlNode[]): string {
     .map((node) => {
       if (node.type === 'text') return node.text.replace(/\s+/g, ' ');
       if (node.tag === 'br') return '\n';
+      if (node.tag === 'img') return emojiOfImage(node.attrs) ?? '';
+      if (node.tag === 'sup') return scriptText(rawText(node.children), 'superscript');
+      if (node.tag === 'sub') return scriptText(rawText(node.children), 'subscript');
       if (node.tag === 'time' && isBlank(node.children)) return node.attrs.datetime ?? '';
       if (node.tag === 'td' || node.tag === 'th') return ` ${rawText(node.children)} `;
       return BLOCKS.has(node.tag) ? `\n${rawText(node.children)}\n` : rawText(node.children);

@@ -2,6 +2,7 @@
 // nodes and depth before anything walks it, so hostile pages end in `TooComplex`, not in a hang. Knows no meetings.
 
 import { type DefaultTreeAdapterTypes, defaultTreeAdapter, parse, parseFragment } from 'parse5';
+import { LIST_LABEL, listLabels } from '../../text/list-numbers.ts';
 
 export type HtmlNode = HtmlText | HtmlElement;
 
@@ -85,10 +86,28 @@ function convert(parent: DefaultTreeAdapterTypes.ParentNode, line: number, depth
       if (INVISIBLE.has(child.tagName) || isHidden(attrs)) continue;
       const own = (Number(attrs['data-line']) || child.sourceCodeLocation?.startLine) ?? line;
       const children = convert(child, own, depth + 1);
-      nodes.push({ type: 'element', tag: child.tagName, attrs, children, line: own });
+      nodes.push({
+        type: 'element',
+        tag: child.tagName,
+        attrs,
+        children: child.tagName === 'ol' ? labelled(children, attrs) : children,
+        line: own,
+      });
     }
   }
   return nodes;
+}
+
+/** Each item carries its number from here on, wherever the recognisers move it. */
+function labelled(children: readonly HtmlNode[], list: HtmlElement['attrs']): HtmlNode[] {
+  const isItem = (node: HtmlNode): node is HtmlElement => node.type === 'element' && node.tag === 'li';
+  const labels = listLabels(
+    list,
+    children.filter(isItem).map(({ attrs }) => attrs),
+  ).values();
+  return children.map((node) =>
+    isItem(node) ? { ...node, attrs: { [LIST_LABEL]: labels.next().value ?? '', ...node.attrs } } : node,
+  );
 }
 
 function isHidden(attrs: Readonly<Record<string, string>>): boolean {

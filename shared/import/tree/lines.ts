@@ -1,5 +1,6 @@
 // Blocks of text taken apart into lines, and put together again.
 
+import { LIST_LABEL } from '../../text/list-numbers.ts';
 import { taskItem } from './clean-nodes.ts';
 import { isBlank, isElement, isList, textOf } from './html-text.ts';
 import { element, type HtmlNode } from './html-tree.ts';
@@ -9,6 +10,8 @@ export interface NodeLine {
   readonly line: number;
   /** True for an item of a list. */
   readonly listed: boolean;
+  /** Its number as written, in a numbered list. */
+  readonly label?: string | undefined;
 }
 
 /** One entry a line: paragraphs and items are lines, `<br>` ends one; lists nested in an item stay with it. */
@@ -38,7 +41,12 @@ export function linesWithin(nodes: readonly HtmlNode[], line: number): NodeLine[
       flush();
       for (const item of node.children) {
         if (isElement(item))
-          lines.push({ nodes: taskItem(item, item.children), line: item.line, listed: true });
+          lines.push({
+            nodes: taskItem(item, item.children),
+            line: item.line,
+            listed: true,
+            label: item.attrs[LIST_LABEL],
+          });
         else if (textOf([item]) !== '') lines.push({ nodes: [item], line: node.line, listed: true });
       }
     } else if (isElement(node, 'p', 'div', 'section', 'dl', 'dt', 'dd', 'blockquote')) {
@@ -55,6 +63,11 @@ export function withoutHead(nodes: readonly HtmlNode[], head: string): HtmlNode[
   let left = head.replace(/\s/g, '').length;
   const cut = (node: HtmlNode): HtmlNode[] => {
     if (left <= 0) return [node];
+    // These are longer or shorter in `head` than their own characters.
+    if (isElement(node, 'sup', 'sub', 'img')) {
+      left -= textOf([node]).replace(/\s/g, '').length;
+      return left < 0 ? [node] : [];
+    }
     if (node.type === 'element') {
       const children = node.children.flatMap(cut);
       return children.length > 0 ? [{ ...node, children }] : [];
@@ -71,9 +84,9 @@ export function withoutHead(nodes: readonly HtmlNode[], head: string): HtmlNode[
 export function joinLines(lines: readonly NodeLine[]): HtmlNode[] {
   const blocks: HtmlNode[] = [];
   let entries: HtmlNode[] = [];
-  lines.forEach(({ nodes, line, listed }, index) => {
+  lines.forEach(({ nodes, line, listed, label = '' }, index) => {
     if (!listed) blocks.push(element('p', nodes, line));
-    else entries.push(element('li', nodes, line));
+    else entries.push(element('li', nodes, line, { [LIST_LABEL]: label }));
     if (!listed || lines[index + 1]?.listed) return;
     blocks.push(element('ul', entries, line));
     entries = [];

@@ -154,7 +154,12 @@ function list({ start, items }: ListBlock, place: Place): readonly Child[] {
   const reference = start === null ? 'bullets' : `numbers-${place.starts.push(start) - 1}`;
   const style = place.style === 'body' ? 'list' : place.style;
   const inner = { ...place, style, depth: place.depth + 1, width: place.width - INDENT } as const;
-  return items.flatMap((item) => docxBlocks(item, inner, { numbering: { reference, level: place.depth } }));
+  const lead = { numbering: { reference, level: place.depth } };
+  // Word counts paragraphs: an item that does not begin with one would lose its number to the next.
+  const blank: Block = { type: 'paragraph', style: 'body', spans: [] };
+  return items.flatMap((item) =>
+    docxBlocks(start === null || item[0]?.type === 'paragraph' ? item : [blank, ...item], inner, lead),
+  );
 }
 
 function table(block: TableBlock, place: Place): Table {

@@ -1,5 +1,6 @@
 // Constructors and traversal for the layout model.
 
+import { scriptText } from '../../text/scripts.ts';
 import type { Block, HeadingBlock, ParagraphBlock, ParagraphStyle, Row, Span } from './model.ts';
 
 export type Inline = string | Span | readonly Span[];
@@ -22,7 +23,11 @@ export const dim = (text: string): Span => ({ text, dim: true });
 export const bold = (text: string): Span => ({ text, bold: true });
 export const inBrackets = (text: string): string => text && `(${text})`;
 export const textOfSpans = (parts: readonly Span[]): string =>
-  parts.map(({ text, note, tick }) => (note || tick ? '' : text)).join('');
+  parts.map((span) => (span.note || span.tick ? '' : textOfSpan(span))).join('');
+
+export function textOfSpan({ text, superscript, subscript }: Span): string {
+  return superscript || subscript ? scriptText(text, superscript ? 'superscript' : 'subscript') : text;
+}
 
 /** One paragraph, or none where there is no text. */
 export function paragraph(content: Inline, style: ParagraphStyle = 'body'): readonly ParagraphBlock[] {

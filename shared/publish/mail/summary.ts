@@ -4,7 +4,7 @@ import { STYLE_MARKS, withStyleTags } from '../../text/marks.ts';
 import type { RichInline, RichMark } from '../../text/rich-text.ts';
 import { cleanText, escapeHtml } from '../html-text.ts';
 import { nextMeetingLine } from '../layout/annex.ts';
-import { joined, spans, textOfSpans } from '../layout/blocks.ts';
+import { joined, spans, textOfSpan, textOfSpans } from '../layout/blocks.ts';
 import { type Context, createContext } from '../layout/context.ts';
 import { agendaList, dayHeading, minutesOfDay } from '../layout/days.ts';
 import { joinFacts, peopleFacts, subtitleOf } from '../layout/head.ts';
@@ -95,7 +95,9 @@ function listsOf(context: Context): readonly List[] {
 }
 
 function toText(line: Line): string {
-  return line.map(({ text, href }) => (href && !href.includes(text) ? `${text} <${href}>` : text)).join('');
+  return line
+    .map((span) => textOfSpan(span) + (span.href && !span.href.includes(span.text) ? ` <${span.href}>` : ''))
+    .join('');
 }
 
 function toHtml(line: Line): string {

@@ -70,7 +70,7 @@ const BLOCKS: Readonly<Record<RichBlock['type'], Properties>> = {
 export function meetingJsonSchema(): string {
   const file = v.object({
     format: v.literal('quorum.meeting'),
-    version: v.literal(1),
+    version: v.picklist([1, 2]),
     ...meetingSchema.entries,
   });
   const { $defs, ...schema } = toJsonSchema(file, {
@@ -84,5 +84,5 @@ export function meetingJsonSchema(): string {
     block: { anyOf: Object.entries(BLOCKS).map(([type, properties]) => node(type, properties)) },
     inline: { anyOf: [node('text', { text, marks: list({ anyOf: marks }) }, ['text']), node('hardBreak')] },
   };
-  return `${JSON.stringify({ title: 'Quorum meeting, version 1', ...schema, $defs: { ...$defs, ...texts } }, null, 2)}\n`;
+  return `${JSON.stringify({ title: 'Quorum meeting, versions 1 and 2', ...schema, $defs: { ...$defs, ...texts } }, null, 2)}\n`;
 }

@@ -4,11 +4,11 @@
 import type { ActionId, DecisionId, PersonId, RemarkId } from '../../../domain/ids.ts';
 import type { CalendarDate } from '../../../domain/time.ts';
 import { LINE_KINDS, needsFollowUp, REMARK_KINDS, settledWord } from '../../../text/line-kinds.ts';
+import { appendItem } from '../../../text/list-numbers.ts';
 import {
   type ActionItemNode,
   type ActionStatus,
   EMPTY_RICH_DOC,
-  type ListItem,
   type ProgressNote,
   type RichBlock,
   type RichDoc,
@@ -58,7 +58,7 @@ function richBlock(block: MarkdownBlock | HtmlTable, context: MarkdownTextContex
     case 'list':
       return block.mark === '*' && block.items.every(isTask)
         ? block.items.map((item) => actionOf(item, context))
-        : [listOf(block, context)];
+        : listsOf(block, context);
     case 'quote': {
       const content = richBlocks(block.blocks, context);
       return content.length === 0 ? [] : [{ type: 'blockquote', content }];
@@ -94,17 +94,14 @@ function contentOf(nodes: readonly RichInline[]): { content?: RichInline[] } {
   return content.length === 0 ? {} : { content };
 }
 
-function listOf(block: Extract<MarkdownBlock, { kind: 'list' }>, context: MarkdownTextContext): RichBlock {
-  const items = block.items.map((item): ListItem => {
+function listsOf(block: Extract<MarkdownBlock, { kind: 'list' }>, context: MarkdownTextContext): RichBlock[] {
+  const lists: RichBlock[] = [];
+  block.items.forEach((item, index) => {
     const content = richBlocks(item, context);
-    return {
-      type: 'listItem',
-      content: content[0]?.type === 'paragraph' ? content : [{ type: 'paragraph' }, ...content],
-    };
+    if (content[0]?.type !== 'paragraph') content.unshift({ type: 'paragraph' });
+    appendItem(lists, { type: 'listItem', content }, block.numbers[index] ?? null);
   });
-  return block.start === null
-    ? { type: 'bulletList', content: items }
-    : { type: 'orderedList', attrs: { start: block.start }, content: items };
+  return lists;
 }
 
 const DECISION = /^Decision D(\d{1,6}):\s*/;

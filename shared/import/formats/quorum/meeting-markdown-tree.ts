@@ -14,7 +14,8 @@ export type MarkdownBlock =
       readonly kind: 'list';
       readonly line: number;
       readonly mark: string;
-      readonly start: number | null;
+      /** As written before each item; empty for bullets. */
+      readonly numbers: readonly number[];
       readonly items: readonly (readonly MarkdownBlock[])[];
     }
   | { readonly kind: 'quote'; readonly line: number; readonly blocks: readonly MarkdownBlock[] }
@@ -115,16 +116,20 @@ function readList(token: Token, line: number, cursor: Cursor): MarkdownBlock {
   const ordered = token.type === 'ordered_list_open';
   const end = ordered ? 'ordered_list_close' : 'bullet_list_close';
   const items: MarkdownBlock[][] = [];
+  const numbers: number[] = [];
   for (let next = cursor.tokens[cursor.at]; next && next.type !== end; next = cursor.tokens[cursor.at]) {
     cursor.at += 1;
-    if (next.type === 'list_item_open') items.push(readBlocks(cursor, 'list_item_close'));
+    if (next.type !== 'list_item_open') continue;
+    if (ordered) numbers.push(Number(next.info));
+    items.push(readBlocks(cursor, 'list_item_close'));
   }
   cursor.at += 1;
   return {
     kind: 'list',
     line,
     mark: token.markup,
-    start: ordered ? Number(token.attrGet('start') ?? 1) : null,
+    // "1." before every item is how Markdown asks for counting.
+    numbers: numbers.every((number) => number === 1) ? numbers.map((_, index) => index + 1) : numbers,
     items,
   };
 }

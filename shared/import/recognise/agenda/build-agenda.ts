@@ -95,6 +95,9 @@ function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): 
   const presenters = draft.presenters.map((name) =>
     people.name(people.fullName(name), draft.line, 'presenter'),
   );
+  const said = [...split.minutes, ...outcome];
+  // A cancelled item decided nothing.
+  const title = draft.cancelled ? 'Withdrawn' : draft.title;
   readGuests([...prep, ...split.minutes], id, draft.line, people);
   return {
     id,
@@ -108,8 +111,8 @@ function buildItem(draft: ItemDraft, times: ItemTimes, context: AgendaContext): 
     confidential: false,
     tickets: [...new Set([...(draft.tickets ?? []), ...notes.tickets, ...minutes.tickets])],
     slots: [],
-    prep: textOfItem(prep, draft.line, context),
-    minutes: textOfItem([...split.minutes, ...outcome], draft.line, context),
+    prep: textOfItem(prep, draft.line, { ...context, title, later: linesOf(said) }),
+    minutes: textOfItem(said, draft.line, { ...context, title }),
   };
 }
 

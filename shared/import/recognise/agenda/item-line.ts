@@ -3,6 +3,7 @@
 
 import { isLength, parseEstimate } from '../../../domain/plan/estimate.ts';
 import type { TimeOfDay } from '../../../domain/time.ts';
+import { isDayBefore } from '../../../text/list-numbers.ts';
 import { oneLine } from '../../tree/html-text.ts';
 import { lacksHalf, readTime } from '../dates/times.ts';
 import { splitNames } from '../people/names.ts';
@@ -54,7 +55,8 @@ export function readItemLine(text: string, accepts: (name: string) => boolean): 
     }
     return match;
   };
-  if (readTime(rest) === null) take(NUMBER);
+  const [, day, dated = ''] = /^(\d\d?)\. (.*)/.exec(rest) ?? [];
+  if (readTime(rest) === null && !isDayBefore(Number(day), dated)) take(NUMBER);
   const time = readTime(rest);
   if (time) {
     read.push(time.text);

@@ -11,7 +11,7 @@ import { linesWithin } from '../../tree/lines.ts';
 import type { PageCell, PageRow } from '../../tree/page.ts';
 import type { Columns } from '../columns.ts';
 import { lacksHalf, type WrittenTime } from '../dates/times.ts';
-import { markerOf } from '../outcomes/text-markers.ts';
+import { IMPLIED_DECISION, markerOf } from '../outcomes/text-markers.ts';
 import { namesOf } from '../people/names.ts';
 import { type Column, isBreakLabel, isCloseLabel } from '../vocabulary.ts';
 import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
@@ -145,7 +145,7 @@ function nodesOf(
     const role = context.columns[i] ?? null;
     if (role === null || cell === topic || cell.text === '' || !test(role)) return [];
     // Lines of a column of actions or decisions are such, even without a tick or label.
-    const label = role === 'actions' ? 'Action: ' : role === 'decisions' ? 'Decision: ' : '';
+    const label = role === 'actions' ? 'Action: ' : role === 'decisions' ? IMPLIED_DECISION : '';
     return label === '' ? [...cell.nodes] : labelledLines(cell, label);
   });
 }

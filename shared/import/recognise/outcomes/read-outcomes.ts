@@ -5,6 +5,7 @@ import type { ItemId } from '../../../domain/ids.ts';
 import type { Day, RecordItem } from '../../../domain/meeting.ts';
 import { plainText } from '../../../domain/registers/registers.ts';
 import { message } from '../../../i18n/message.ts';
+import { LIST_LABEL } from '../../../text/list-numbers.ts';
 import { EMPTY_RICH_DOC, type RichBlock } from '../../../text/rich-text.ts';
 import type { DefaultTitles } from '../../default-titles.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
@@ -25,9 +26,9 @@ import type { Placed } from '../placed-part.ts';
 import { titleKey } from '../title-key.ts';
 import type { Column } from '../vocabulary.ts';
 import { zoneOf } from '../vocabulary.ts';
-import { markerOf } from './text-markers.ts';
+import { IMPLIED_DECISION, markerOf } from './text-markers.ts';
 
-const MARKS = { actions: `${OPEN_MARK} `, decisions: 'Decision: ' } as const;
+const MARKS = { actions: `${OPEN_MARK} `, decisions: IMPLIED_DECISION } as const;
 
 const DERIVED =
   /^(?:looking good, no incomplete tasks|no incomplete tasks|there are no (?:incomplete )?tasks|task report)\b.{0,40}$/i;
@@ -110,13 +111,17 @@ function outcomeNodes(placed: Extract<Placed, { under: string }>, context: TextC
 const NOTHING = /^\W*(?:none|n\/a|nothing|no (?:new )?(?:actions?|decisions?))\b.{0,30}$|:$/i;
 
 function markLines(lines: readonly NodeLine[], mark: string): HtmlNode[] {
-  return lines.map(({ nodes: written, line, listed }) => {
+  return lines.map(({ nodes: written, line, listed, label = '' }) => {
     const { first, rest } = firstLine(written);
     const nodes = [...first.nodes, ...rest];
     const hasMark = markerOf(textOf(cleanNodes(nodes, line).nodes)) !== null;
     if (NOTHING.test(textOf(nodes)) || (!listed && first.text.length > 200))
       return element('div', nodes, line);
-    return element('ul', [element('li', hasMark ? nodes : [textNode(mark), ...nodes], line)], line);
+    return element(
+      'ul',
+      [element('li', hasMark ? nodes : [textNode(mark), ...nodes], line, { [LIST_LABEL]: label })],
+      line,
+    );
   });
 }
 
@@ -161,9 +166,11 @@ function rowNodes(
   const [due, state] = [at('due') >= 0 ? at('due') : at('date'), at('state')];
   const cell = (i: number): string => row.cells[i]?.text ?? '';
   const isDone = /^(?:done|complete[d]?|closed|finished|yes|x|[✓✔☑])/i.test(cell(state));
-  if (state >= 0) context.report.read(row.line, cell(state), 'state');
+  // The state of a decision may be its verdict, so it stays in the line.
+  const isAction = mark !== IMPLIED_DECISION;
+  if (state >= 0 && isAction) context.report.read(row.line, cell(state), 'state');
   if (at('number') >= 0) context.report.read(row.line, cell(at('number')), 'number');
-  const used = [text, who, due, state, at('number')];
+  const used = [text, who, due, isAction ? state : -1, at('number')];
   const others = row.cells.filter((one, i) => !used.includes(i) && one.text !== '');
   const hasMark =
     markerOf(cell(text)) !== null || row.cells[text]?.nodes.some((node) => isElement(node, 'input'));
@@ -174,6 +181,8 @@ function rowNodes(
       i === 0 ? nodes : [textNode(' '), ...nodes],
     ),
     textNode(cell(due) === '' ? '' : ` (due ${cell(due)})`),
-    textNode(others.length === 0 ? '' : ` ${others.map((one) => one.text).join('; ')}`),
+    textNode(
+      others.length === 0 ? '' : `${isAction ? '' : ' —'} ${others.map((one) => one.text).join('; ')}`,
+    ),
   ].filter((node) => node.type === 'element' || node.text !== '');
 }

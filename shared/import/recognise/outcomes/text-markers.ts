@@ -6,6 +6,9 @@ export type Marker =
   | { readonly kind: 'action'; readonly done: boolean; readonly length: number; readonly label: string }
   | { readonly kind: 'decision'; readonly length: number; readonly label: string };
 
+/** Put before a line that only its section or column makes a decision. */
+export const IMPLIED_DECISION = '[decision] ';
+
 const TICK = new RegExp(
   `^\\s*(?:(?<done>[${DONE_MARK}✓✔✅🗹]\\uFE0F?|\\[[xX]\\])|(?<open>[${OPEN_MARK}□▢⬜]|\\[ ?\\]))\\s*`,
   'u',

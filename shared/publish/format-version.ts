@@ -1,0 +1,15 @@
+// The version that a meeting's JSON or Markdown declares: the lowest that can hold it, so that older releases open every
+// file that they read correctly, and ask for an update otherwise.
+
+import type { MeetingRecord } from '../domain/meeting.ts';
+
+const MARKS_SINCE_2: ReadonlySet<unknown> = new Set(['underline', 'highlight', 'superscript', 'subscript']);
+
+export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
+  return hasNewMark([days, proposals]) ? 2 : 1;
+}
+
+function hasNewMark(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return ('type' in value && MARKS_SINCE_2.has(value.type)) || Object.values(value).some(hasNewMark);
+}
