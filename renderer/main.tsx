@@ -24,6 +24,7 @@ import { loadIdentity } from './session/identity.ts';
 import { followHosting } from './session/sharing/follow-hosting.ts';
 import { createRelayService } from './session/sharing/relay-service.ts';
 import { startBackgroundSync } from './session/sharing/start-background.ts';
+import { guardWindow } from './session/unsaved-guard.ts';
 import { unlockKeys } from './storage/keys/unlock-keys.ts';
 import { createVault } from './storage/keys/vault.ts';
 import { leaveOldLog } from './storage/leave-old-log.ts';
@@ -49,8 +50,11 @@ async function start(root: Root): Promise<void> {
   if (place) preloadMeeting(place);
   const name = host.backupFolder ? libraryName() : DATABASE_NAME;
   const library = await openLibrary({ name, preload: place?.id, vault, newId, now });
+  guardWindow(host, library.failures);
+  const put = (key: string, value: unknown) =>
+    library.failures.attempt(() => library.settings.put(key, value));
   const [preferences, identity] = await Promise.all([
-    loadPreferences(library.settings, console.error),
+    loadPreferences({ ...library.settings, put }, console.error),
     loadIdentity(library.settings, newId),
   ]);
   applyLook(document.documentElement, preferences.getState());

@@ -19,6 +19,7 @@ import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import { LiveRegion } from '../ui/live-region.tsx';
 import { ToastProvider } from '../ui/toast.tsx';
 import { ViewCommandsProvider } from '../ui/view-commands.tsx';
+import styles from './app.module.css';
 import { useBeside } from './beside.ts';
 import { CurrentMeetingProvider } from './current-meeting.tsx';
 import { DesktopShell } from './desktop/desktop-shell.tsx';
@@ -26,6 +27,7 @@ import { DropImport } from './drop-import.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { dayPath, HOME, IMPORT, JOIN, MEETINGS, meetingPath, readMeetingPath, TEMPLATES } from './paths.ts';
 import { Places, preloadMeeting } from './places.tsx';
+import { OtherSaveFailures } from './save-failure.tsx';
 import { TimerPlace } from './timer-place.tsx';
 import { useAutomaticBackups } from './use-automatic-backups.ts';
 import { useCommands } from './use-commands.ts';
@@ -171,22 +173,25 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
 
   return (
     <>
-      <ErrorBoundary resetKey={path}>
-        <Places
-          path={path}
-          place={place}
-          preferences={preferences}
-          source={source}
-          acts={acts}
-          onImported={toPlan}
-          invite={invite}
-          onJoined={toDay}
-          beside={beside}
-          onSearch={showPalette}
-          pdfWished={pdfWished}
-          onPdfAnswered={pdfAnswered}
-        />
-      </ErrorBoundary>
+      <div className={styles.page}>
+        <OtherSaveFailures />
+        <ErrorBoundary resetKey={path}>
+          <Places
+            path={path}
+            place={place}
+            preferences={preferences}
+            source={source}
+            acts={acts}
+            onImported={toPlan}
+            invite={invite}
+            onJoined={toDay}
+            beside={beside}
+            onSearch={showPalette}
+            pdfWished={pdfWished}
+            onPdfAnswered={pdfAnswered}
+          />
+        </ErrorBoundary>
+      </div>
       {host.shell && <DesktopShell shell={host.shell} />}
       <DropImport
         onSource={toImport}

@@ -5,7 +5,7 @@ import type { Host } from '../platform/host.ts';
 import type { OpenMeeting } from '../session/open-meeting.ts';
 
 /** Writes what is in memory to a file of the user's choice: the way out when the storage does not take it. */
-export async function exportCopy(host: Host, open: OpenMeeting): Promise<boolean> {
+export async function exportCopy(host: Host, open: Pick<OpenMeeting, 'doc'>): Promise<boolean> {
   const record = readRecord(open.doc);
   const outcome = await host.saveFile({
     name: `${fileName(record.meta.title)}.json`,

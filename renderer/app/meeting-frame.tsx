@@ -29,6 +29,7 @@ import { useServices } from '../session/services.tsx';
 import { whenIdle } from '../session/when-idle.ts';
 import { BarSlotProvider } from '../ui/bar-slot.tsx';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
+import { DraftHistoryContext } from '../ui/use-draft.ts';
 import styles from './app.module.css';
 import type { BesideMeeting } from './beside.ts';
 import { BesideView, preloadBeside } from './beside-view.tsx';
@@ -76,9 +77,11 @@ export function MeetingFrame(props: MeetingFrameProps) {
   if (opening.kind === 'failed') return <NotOpened error={opening.error} onReopen={reopen} />;
   return (
     <MeetingProvider open={opening.open}>
-      <BarSlotProvider>
-        <Entrance {...props} />
-      </BarSlotProvider>
+      <DraftHistoryContext value={opening.open.undo}>
+        <BarSlotProvider>
+          <Entrance {...props} />
+        </BarSlotProvider>
+      </DraftHistoryContext>
     </MeetingProvider>
   );
 }

@@ -5,11 +5,11 @@ import { Check, Lock, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { errorText, t } from '../../shared/i18n/translate.ts';
 import { useAccess, useOpenMeeting, useSaveState } from '../session/meeting-context.tsx';
-import { useServices } from '../session/services.tsx';
 import { Button } from '../ui/button.tsx';
 import { rich } from '../ui/rich-message.ts';
 import { Strip } from '../ui/strip.tsx';
 import { useToasts } from '../ui/toast.tsx';
+import { ExportCopy, SaveFailureStrip } from './save-failure.tsx';
 
 const strong = (text: ReactNode): ReactNode => <strong>{text}</strong>;
 
@@ -17,28 +17,11 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
   const [repaired, setRepaired] = useState(false);
   const access = useAccess();
   const { state, problem, retry } = useSaveState();
+  const { doc } = useOpenMeeting();
   const { drop } = useToasts();
   // An undo that is offered after the meeting was left would reach nothing.
   useEffect(() => () => drop('meeting'), [drop]);
-  if (state === 'failed' && problem) {
-    return (
-      <Strip
-        tone="over"
-        role="alert"
-        icon={<TriangleAlert />}
-        actions={
-          <>
-            <ExportCopy />
-            <Button size="sm" onPress={retry}>
-              {t('common.tryAgain')}
-            </Button>
-          </>
-        }
-      >
-        <strong>{t(`app.save.problem.${problem.code}`)}</strong> {t(`app.save.advice.${problem.code}`)}
-      </Strip>
-    );
-  }
+  if (state === 'failed' && problem) return <SaveFailureStrip doc={doc} problem={problem} retry={retry} />;
   if (access.kind === 'read-only' && access.reason === 'spoilt')
     return (
       <Notice>
@@ -102,8 +85,9 @@ function RepairedStrip(props: { readonly onShowHistory: () => void; readonly onC
 
 /** Repairing it here would undo what those who had it whole still know. */
 function CameSpoilt({ problem }: { readonly problem: string }) {
+  const { doc } = useOpenMeeting();
   return (
-    <Strip tone="warn" icon={<TriangleAlert />} actions={<ExportCopy />}>
+    <Strip tone="warn" icon={<TriangleAlert />} actions={<ExportCopy doc={doc} />}>
       {rich('app.repair.received', { problem, b: strong })}
     </Strip>
   );
@@ -112,7 +96,7 @@ function CameSpoilt({ problem }: { readonly problem: string }) {
 /** What somebody did to this meeting, and the way back. */
 function SpoiltStrip(props: { readonly problem: string; readonly onRepaired: () => void }) {
   const { problem, onRepaired } = props;
-  const { repair } = useOpenMeeting();
+  const { doc, repair } = useOpenMeeting();
   const [failed, setFailed] = useState('');
   const run = async () => {
     setFailed('');
@@ -129,7 +113,7 @@ function SpoiltStrip(props: { readonly problem: string; readonly onRepaired: () 
       icon={<TriangleAlert />}
       actions={
         <>
-          <ExportCopy />
+          <ExportCopy doc={doc} />
           <Button size="sm" onPress={() => void run()}>
             {t('app.repair.action')}
           </Button>
@@ -139,28 +123,5 @@ function SpoiltStrip(props: { readonly problem: string; readonly onRepaired: () 
       {rich('app.repair.needed', { problem, b: strong })}
       {failed && ` ${failed}`}
     </Strip>
-  );
-}
-
-function ExportCopy() {
-  const open = useOpenMeeting();
-  const { host } = useServices();
-  const [failed, setFailed] = useState('');
-  const run = async () => {
-    setFailed('');
-    try {
-      const { exportCopy } = await import('./export-copy.ts');
-      await exportCopy(host, open);
-    } catch (error) {
-      setFailed(errorText(error));
-    }
-  };
-  return (
-    <>
-      {failed && <span>{failed}</span>}
-      <Button size="sm" variant="danger" onPress={() => void run()}>
-        {t('app.exportCopy')}
-      </Button>
-    </>
   );
 }

@@ -22,6 +22,7 @@ import type { MeetingFiles } from './files.ts';
 import { type Health, watchHealth } from './health.ts';
 import { noteOwnWriting } from './note-writer.ts';
 import { keepLinesApart } from './part-lines.ts';
+import { keepDocument, takeDocument } from './recent-documents.ts';
 import { openSync, type SyncServices } from './room/meeting-sync.ts';
 import { isReadOnly, NO_ROOM, readRoomMemory, roomKey } from './room/room-memory.ts';
 import { takeBackPresses } from './run/press.ts';
@@ -59,8 +60,9 @@ export async function openMeeting(
 ): Promise<Result<OpenMeeting, OpenError>> {
   const { library, host, now } = services;
   const wholeCopy = how === 'whole-copy';
+  const kept = await takeDocument(library, id);
   const [opened, remembered] = await Promise.all([
-    library.open(id, how),
+    library.open(id, how, kept),
     wholeCopy ? undefined : library.settings.get(roomKey(id)),
   ]);
   if (!opened.ok) return opened;
@@ -118,6 +120,23 @@ export async function openMeeting(
   const purging = purgeExpired(library.settings, { id, doc, mayEdit }, now()).catch((error: unknown) =>
     console.warn('Deleted text was not purged', error),
   );
+  let closing: Promise<void> | undefined;
+  async function end(): Promise<void> {
+    isClosed = true;
+    health.dispose();
+    offNewer();
+    versions.dispose();
+    offWriting();
+    offLines();
+    offRoom();
+    await close();
+    await purging;
+    access.dispose();
+    await session.finish();
+    await stored.close();
+    guard.release();
+    release?.();
+  }
   return ok({
     id,
     doc,
@@ -127,21 +146,11 @@ export async function openMeeting(
     sync,
     files,
     repair: () => repair(doc, versions, health),
-    dispose: async () => {
-      isClosed = true;
-      health.dispose();
-      offNewer();
-      versions.dispose();
-      offWriting();
-      offLines();
-      offRoom();
-      await close();
-      await purging;
-      access.dispose();
-      await session.finish();
-      await stored.close();
-      guard.release();
-      release?.();
+    dispose: () => {
+      if (closing) return closing;
+      closing = end();
+      if (!wholeCopy && session.parts.undo.isUsed()) keepDocument(library, id, { doc, closing });
+      return closing;
     },
   });
 }

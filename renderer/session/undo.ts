@@ -29,10 +29,15 @@ export interface Undo {
   whenUndone(then: () => void): void;
   /** Does more of `step`, so that both are taken back together, if nothing was done since. Returns what it is part of. */
   goOn(step: UndoStep | null, act: () => void): UndoStep | null;
+  /** Takes `step` back as if it had never been made: redo does not offer it. */
+  discard(step: UndoStep): void;
   redo(): boolean;
   /** Whether nothing was typed since what `way` would take: typing has an undo of its own, in its text. */
   isNewest(way: 'undo' | 'redo'): boolean;
   readonly state: StoreApi<UndoState>;
+  /** Whether anything was done or typed in this document. */
+  isUsed(): boolean;
+  /** Lets go of the session. The steps live as long as the document. */
   dispose(): void;
 }
 
@@ -42,11 +47,23 @@ const THEN = 'then';
 
 type Outcome = 'done' | 'nothing' | 'refused';
 
-/** `takeBack` takes presses of the run back by others; false when they have to stay. */
-export function openUndo(doc: Y.Doc, takeBack: (presses: readonly EventId[]) => boolean): Undo {
+/** Takes presses of the run back by others; false when they have to stay. */
+type TakeBack = (presses: readonly EventId[]) => boolean;
+
+const histories = new WeakMap<Y.Doc, (takeBack: TakeBack) => Undo>();
+
+/** Goes on from where the document's last session left off. */
+export function openUndo(doc: Y.Doc, takeBack: TakeBack): Undo {
+  const resume = histories.get(doc) ?? createHistory(doc);
+  histories.set(doc, resume);
+  return resume(takeBack);
+}
+
+function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
+  let takeBack: TakeBack | null = null;
   let pressed: Outcome = 'nothing';
   const manager = createUndoManager(doc, (presses) => {
-    pressed = takeBack(presses) ? 'done' : 'refused';
+    pressed = takeBack?.(presses) ? 'done' : 'refused';
   });
   // One command, one step: two quick clicks are two things to take back.
   manager.captureTimeout = 0;
@@ -82,10 +99,17 @@ export function openUndo(doc: Y.Doc, takeBack: (presses: readonly EventId[]) => 
   manager.on('stack-item-added', tell);
   manager.on('stack-item-popped', tell);
   manager.on('stack-cleared', tell);
-  return {
+  const undo: Omit<Undo, 'dispose'> = {
     undo: (step) => (step ? take('undo', step) === 'done' : takeLast('undo')),
     last: () => manager.undoStack.at(-1) ?? null,
     whenUndone: (then) => manager.undoStack.at(-1)?.meta.set(THEN, then),
+    discard: (step) => {
+      const { length } = manager.redoStack;
+      take('undo', step);
+      manager.redoStack.length = length;
+      tell();
+    },
+    isUsed: () => typed > 0 || manager.canUndo() || manager.canRedo(),
     redo: () => takeLast('redo'),
     isNewest: (way) => manager[`${way}Stack`].at(-1)?.meta.get(TYPED) === typed,
     goOn: (step, act) => {
@@ -97,9 +121,14 @@ export function openUndo(doc: Y.Doc, takeBack: (presses: readonly EventId[]) => 
       return last === before ? step : last;
     },
     state,
-    dispose: () => {
-      doc.off('update', onTyping);
-      manager.destroy();
-    },
+  };
+  return (own) => {
+    takeBack = own;
+    const dispose = () => {
+      if (takeBack !== own) return;
+      takeBack = null;
+      for (const step of [...manager.undoStack, ...manager.redoStack]) step.meta.delete(THEN);
+    };
+    return { ...undo, dispose };
   };
 }

@@ -6,11 +6,9 @@ import type { Dispose } from '../../shared/base/disposer.ts';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { copyMeeting } from '../../shared/doc/copy-meeting.ts';
 import { readRecord } from '../../shared/doc/record.ts';
-import { checkVersion } from '../../shared/doc/upgrade.ts';
 import type { MeetingId, NewId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';
-import { message, UserError } from '../../shared/i18n/message.ts';
 import { crc32 } from './checksum.ts';
 import { type Compactor, createCompactor } from './compactor.ts';
 import { derive, derivedTables, putDerived } from './derived.ts';
@@ -24,13 +22,17 @@ import { type MeetingShelf, openShelf, shareFiles } from './meeting-shelf.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
 import { damagedError, notFoundError, type OpenError, storageError } from './open-error.ts';
 import { type AllRegisters, watchRegisters } from './registers.ts';
+import { reuseDocument } from './reuse-document.ts';
 import { openSafetyCopies } from './safety/safety-copies.ts';
+import { createSaveFailures, type SaveFailures } from './save-failures.ts';
 import { createSearch, type Search } from './search/search.ts';
 import { askToPersist, createSettings, type Settings } from './settings.ts';
 import { openStoredMeeting, type StoredMeeting } from './stored-meeting.ts';
+import { replayJournals } from './unload-journal.ts';
 import { sweepBlobs } from './unused-blobs.ts';
 import type { VersionFacts } from './version-policy.ts';
 import { copyVersion, listVersions, readVersion, thinVersions, type Version } from './versions.ts';
+import { withWhole } from './whole-meeting.ts';
 
 export interface Library {
   /** Calls with the list now and after each change, in every window. Latest change first; deleted ones are marked. */
@@ -53,7 +55,8 @@ export interface Library {
   restore(id: MeetingId): Promise<void>;
   /** For good, with what this computer knows of its room. */
   purge(id: MeetingId): Promise<void>;
-  open(id: MeetingId, how?: OpenMode): Promise<Result<StoredMeeting, OpenError>>;
+  /** `kept` is its document from an earlier opening, which is used again where that is safe. */
+  open(id: MeetingId, how?: OpenMode, kept?: Y.Doc): Promise<Result<StoredMeeting, OpenError>>;
   /** Grows with every stored change of the meeting. Loads no document. */
   logEnd(id: MeetingId): Promise<number>;
   /** What history shows of a meeting, latest first. */
@@ -66,6 +69,7 @@ export interface Library {
   shelf(id: MeetingId): MeetingShelf;
   readonly settings: Settings;
   readonly search: Search;
+  readonly failures: SaveFailures;
   /** Makes the list anew from the documents. */
   rebuildIndex(): Promise<void>;
   close(): void;
@@ -104,6 +108,8 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
   const db = new LibraryDb(place);
   await db.open();
   const copies = await openSafetyCopies(db, storage);
+  await replayJournals(db, now()).catch(console.warn);
+  const failures = createSaveFailures();
   // If this fails, `open` reads again and reports why.
   let preloaded = preload && loadMeeting(db, preload).catch(() => null);
   const compactor = options.compactor ?? createCompactor(db);
@@ -131,21 +137,6 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     return id;
   }
 
-  /** Uses the document of a meeting that is whole. */
-  async function withWhole<T>(id: MeetingId, use: (doc: Y.Doc) => T | Promise<T>): Promise<T> {
-    const loaded = await loadMeeting(db, id);
-    if (!loaded) throw new UserError(message('app.open.error.not-found'));
-    try {
-      if (loaded.damage?.lost) throw new UserError(message('app.open.recoverFirst'));
-      const version = checkVersion(loaded.doc);
-      if (version === 'newer') throw new UserError(message('app.open.updateToCopy'));
-      if (version === 'empty') throw new UserError(message('app.open.notSynced'));
-      return await use(loaded.doc);
-    } finally {
-      loaded.doc.destroy();
-    }
-  }
-
   /** Meetings that were closed while the disk refused them. */
   const unsaved = new Map<MeetingId, StoredMeeting>();
 
@@ -170,10 +161,10 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     askToPersist(db, storage).catch(console.warn);
   }
 
-  async function open(id: MeetingId, how: OpenMode = 'normal'): Promise<Result<StoredMeeting, OpenError>> {
-    const kept = unsaved.get(id);
+  async function open(id: MeetingId, how: OpenMode = 'normal', kept?: Y.Doc): ReturnType<Library['open']> {
+    const held = unsaved.get(id);
     unsaved.delete(id);
-    if (kept) return ok(kept);
+    if (held) return ok(held);
     const early = id === preload && how === 'normal' ? preloaded : undefined;
     preloaded = undefined;
     try {
@@ -183,7 +174,11 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
       if (damage?.lost && how === 'normal') return fail(damagedError(damage));
       const part = how === 'whole-copy' ? 'still' : how === 'follow' ? 'follow' : 'write';
       if (damage && part === 'write') await setAside(db, id, damage.unreadable, now());
-      return ok(openStoredMeeting(db, id, loaded, { now, compactor, part, onUnsaved: keepUnsaved }));
+      const doc = kept && !damage && part === 'write' ? reuseDocument(kept, loaded.doc) : loaded.doc;
+      const options = { now, compactor, part, onUnsaved: keepUnsaved } as const;
+      const meeting = openStoredMeeting(db, id, { ...loaded, doc }, options);
+      failures.follow(meeting);
+      return ok(meeting);
     } catch (error) {
       return fail(storageError(error));
     }
@@ -215,8 +210,9 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     watchRegisters: (onChange) => watchRegisters(db, onChange, console.error),
     create,
     join,
-    read: (id) => withWhole(id, readRecord),
-    duplicate: (id) => withWhole(id, (from) => create((doc) => copyMeeting(from, doc, now()), { from: id })),
+    read: (id) => withWhole(db, id, readRecord),
+    duplicate: (id) =>
+      withWhole(db, id, (from) => create((doc) => copyMeeting(from, doc, now()), { from: id })),
     remove: async (id) => void (await db.meetings.update(id, { deletedAt: now() })),
     restore: async (id) => void (await db.meetings.update(id, { deletedAt: null })),
     purge,
@@ -231,6 +227,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     shelf: (id) => openShelf(db, id, now),
     settings,
     search,
+    failures,
     rebuildIndex: () => updateIndex(db, now()),
     close: () => {
       copies.stop();

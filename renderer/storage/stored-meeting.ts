@@ -14,10 +14,11 @@ import { backUpBeforeUpgrade, keepBeforeMerge, keepVersions } from './kept-versi
 import { loadLastGood } from './last-good.ts';
 import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
 import { type Damage, isVerified, type LoadedMeeting } from './load-meeting.ts';
+import { withJournal } from './unload-journal.ts';
 import { createUpdateLog, type SaveStatus, type UpdateLog } from './update-log.ts';
 import type { VersionFacts } from './version-policy.ts';
 
-export interface StoredMeeting extends Omit<UpdateLog, 'append'> {
+export interface StoredMeeting extends Omit<UpdateLog, 'append' | 'pending'> {
   readonly id: MeetingId;
   readonly doc: Y.Doc;
   /** What was lost, when it was opened in spite of damage. */
@@ -196,7 +197,7 @@ export function openStoredMeeting(
     },
     onStatus: log.onStatus,
     retry: log.retry,
-    hurry: log.hurry,
+    hurry: withJournal(log, db, id, doc.clientID),
     settled: log.settled,
     whenDurable: log.whenDurable,
     through: () => seen,

@@ -24,6 +24,8 @@ export interface UpdateLog {
   retry(): void;
   /** Hands everything to the disk now, without waiting for the write in flight: the page may be gone in a moment. */
   hurry(): void;
+  /** Everything that is not durable yet, as one update. */
+  pending(): Uint8Array;
   /** Resolves with the status once nothing is in flight: everything is durable, or the disk refused it. */
   settled(): Promise<SaveStatus>;
   /** Resolves once all updates so far are durable, without hurrying them; `null` if they already are. */
@@ -46,7 +48,7 @@ const SHOWN_MS = 20;
 export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOptions): UpdateLog {
   const listeners = new Set<(status: SaveStatus) => void>();
   let waiting: Uint8Array[] = [];
-  let inFlight = 0;
+  const writing = new Set<Uint8Array>();
   /** Callers of `whenDurable` whose updates wait for the next write, and those whose updates are being written. */
   const beforeWrite: (() => void)[] = [];
   const inWrite: (() => void)[] = [];
@@ -84,7 +86,7 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
     const row = rest.length === 0 ? first : mergeUpdates(waiting);
     waiting = [];
     inWrite.push(...beforeWrite.splice(0));
-    inFlight += 1;
+    writing.add(row);
     let problem: SaveProblem | null = null;
     try {
       await write(row);
@@ -95,8 +97,8 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
       beforeWrite.push(...inWrite.splice(0));
       urgent = true;
     }
-    inFlight -= 1;
-    if (inFlight === 0) for (const resolve of inWrite.splice(0)) resolve();
+    writing.delete(row);
+    if (writing.size === 0) for (const resolve of inWrite.splice(0)) resolve();
     afterWrite(problem);
   }
 
@@ -105,20 +107,20 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
       tell({ ...status, state: 'failed', problem });
       stopTimer();
       timer = setTimeout(retry, retryEvery);
-    } else if (inFlight === 0 && !urgent && (waiting.length === 0 || timer === null)) {
+    } else if (writing.size === 0 && !urgent && (waiting.length === 0 || timer === null)) {
       stopTimer();
       tell({ state: 'saved', problem: null, savedAt: now() });
       if (waiting.length > 0) next();
     } else if (timer === null) {
       tell({ ...status, state: 'saving', problem: null });
-      if (inFlight === 0) next();
+      if (writing.size === 0) next();
     }
-    if (inFlight === 0) for (const resolve of settling.splice(0)) resolve(status);
+    if (writing.size === 0) for (const resolve of settling.splice(0)) resolve(status);
   }
 
   function retry(): void {
     stopTimer();
-    if (waiting.length > 0 && inFlight === 0) void put();
+    if (waiting.length > 0 && writing.size === 0) void put();
   }
 
   return {
@@ -127,7 +129,7 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
       const isFirst = !theirs && !urgent;
       urgent ||= !theirs;
       if (urgent && status.state === 'saved') tell({ ...status, state: 'saving' });
-      if (inFlight === 0 && timer === null && (isFirst || gathering === null)) next();
+      if (writing.size === 0 && timer === null && (isFirst || gathering === null)) next();
     },
     get status() {
       return status;
@@ -140,13 +142,14 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
     },
     retry,
     whenDurable: () => {
-      if (waiting.length === 0 && inFlight === 0) return null;
+      if (waiting.length === 0 && writing.size === 0) return null;
       return new Promise((resolve) => (waiting.length > 0 ? beforeWrite : inWrite).push(resolve));
     },
     hurry: () => void put(),
+    pending: () => mergeUpdates([...writing, ...waiting]),
     settled: () => {
-      if (gathering !== null && inFlight === 0) void put();
-      return inFlight === 0
+      if (gathering !== null && writing.size === 0) void put();
+      return writing.size === 0
         ? Promise.resolve(status)
         : new Promise((resolve) => {
             settling.push(resolve);

@@ -4,6 +4,7 @@
 import { useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import type { CalendarDate } from '../../shared/domain/time.ts';
 import { TextField } from './text-field.tsx';
+import { useUnsubmitted } from './use-draft.ts';
 
 export function DateField(props: {
   readonly label: string;
@@ -16,6 +17,7 @@ export function DateField(props: {
   const { label, hideLabel, value, onChange } = props;
   const input = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const [typed, setTyped] = useState<string | null>(null);
+  useUnsubmitted(typed !== null);
   const isDue = useRef(false);
   const isKeyDown = useRef(false);
   const say = () => {

@@ -1,11 +1,12 @@
 // Text that becomes a field where it stands: click or Enter edits, Enter or leaving commits, Escape takes it back.
 // While it is edited, changes from elsewhere do not replace what is being typed.
 
-import { type KeyboardEvent, useRef, useState } from 'react';
+import { type ChangeEvent, type KeyboardEvent, useRef, useState } from 'react';
 import { Button } from 'react-aria-components/Button';
 import { t } from '../../shared/i18n/translate.ts';
 import { cx } from './cx.ts';
 import styles from './inline-text.module.css';
+import { useDraft } from './use-draft.ts';
 
 export interface InlineTextProps {
   readonly label: string;
@@ -19,6 +20,8 @@ export interface InlineTextProps {
   readonly readOnly?: boolean | undefined;
   /** Starts as a field with the cursor in it: for what has just been made. */
   readonly startEditing?: boolean | undefined;
+  /** False for a value that must not take effect half typed. */
+  readonly autosave?: boolean | undefined;
   readonly className?: string | undefined;
 }
 
@@ -64,12 +67,14 @@ export function InlineText(props: InlineTextProps) {
 
 function Field(props: InlineTextProps & { readonly onDone: (byKey: boolean) => void }) {
   const [text, setText] = useState(props.value);
+  const { value, onCommit, autosave = true } = props;
+  const draft = useDraft({ value, autosave, onCommit: (tidy) => tidy !== value && onCommit(tidy) });
   const settled = useRef(false);
   const finish = (commit: boolean, byKey: boolean) => {
     if (settled.current) return;
     settled.current = true;
-    const tidy = text.trim();
-    if (commit && tidy !== props.value) props.onCommit(tidy);
+    if (commit) draft.commit();
+    else draft.cancel();
     props.onDone(byKey);
   };
   const shared = {
@@ -78,7 +83,12 @@ function Field(props: InlineTextProps & { readonly onDone: (byKey: boolean) => v
     placeholder: props.placeholder ?? '',
     className: styles.input,
     autoFocus: true,
-    onBlur: () => finish(true, false),
+    onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => {
+      setText(target.value);
+      draft.type(target.value);
+    },
+    // Looking something up in another window does not finish a value.
+    onBlur: () => (autosave || document.hasFocus()) && finish(true, false),
     onKeyDown: (event: KeyboardEvent) => {
       if (event.nativeEvent.isComposing) return;
       if (event.key === 'Enter' && !(props.multiline && event.shiftKey)) {
@@ -92,13 +102,7 @@ function Field(props: InlineTextProps & { readonly onDone: (byKey: boolean) => v
   };
   if (props.multiline) {
     // `rows` matters only in browsers without `field-sizing`.
-    return (
-      <textarea
-        rows={Math.max(3, text.split('\n').length)}
-        {...shared}
-        onChange={(event) => setText(event.target.value)}
-      />
-    );
+    return <textarea rows={Math.max(3, text.split('\n').length)} {...shared} />;
   }
-  return <input type="text" {...shared} onChange={(event) => setText(event.target.value)} />;
+  return <input type="text" {...shared} />;
 }

@@ -3,6 +3,7 @@
 // the minutes, a new title, a move) keeps the entity. Undo clears the mark, and texts keep their identity throughout.
 
 import * as Y from 'yjs';
+import { ownClients } from './own-clients.ts';
 import { type Entity, REMOVED } from './schema.ts';
 
 /** For each Yjs client the clock up to which its changes to the entity were known. */
@@ -70,8 +71,9 @@ function clocksIn(entity: Entity): Record<string, number> {
 }
 
 function ownClock(entity: Entity): Record<string, number> {
-  const own = String(entity.doc?.clientID);
-  return { [own]: clocksIn(entity)[own] ?? 0 };
+  const clocks = clocksIn(entity);
+  const own = entity.doc ? ownClients(entity.doc) : [];
+  return Object.fromEntries(own.map((client) => [client, clocks[client] ?? 0]));
 }
 
 /** Visits what stands in the entity now, the mark itself excepted, until `visit` says no; whether it never did. */

@@ -7,6 +7,7 @@ import type { NodeView } from '@tiptap/pm/view';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { holdDraft } from '../../stores/drafts.ts';
 import { NO_IMAGE, type TextImage, type TextImages } from '../../ui/text-images.tsx';
 import styles from './image.module.css';
 import { button, element, leaveByEscape } from './parts.ts';
@@ -99,11 +100,18 @@ export function imageView(images: TextImages, { editor, node, getPos }: ViewProp
   img.addEventListener('dblclick', ask(images.open));
   fetch.addEventListener('click', ask(images.fetch));
   describe.addEventListener('click', () => edit(true));
-  alt.addEventListener('blur', () => {
+  let releaseDraft: Dispose | undefined;
+  const saveAlt = () => {
+    releaseDraft?.();
+    releaseDraft = undefined;
     if (alt.hidden) return;
     edit(false);
     set('alt', alt.value.trim());
+  };
+  alt.addEventListener('input', () => {
+    releaseDraft ??= holdDraft({ save: saveAlt });
   });
+  alt.addEventListener('blur', saveAlt);
   alt.addEventListener('keydown', (event) => {
     if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
     event.preventDefault();
@@ -132,6 +140,9 @@ export function imageView(images: TextImages, { editor, node, getPos }: ViewProp
     stopEvent: ({ target }) =>
       target instanceof globalThis.Node && [tools, fetch, width.handle].some((part) => part.contains(target)),
     ignoreMutation: () => true,
-    destroy: () => stop(),
+    destroy: () => {
+      releaseDraft?.();
+      stop();
+    },
   };
 }

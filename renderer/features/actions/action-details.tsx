@@ -63,6 +63,7 @@ export function ActionDetails({
                 label={t('actions.deferredTo')}
                 placeholder={t('actions.deferredToHint')}
                 value={deferredTo ?? ''}
+                autosave={false}
                 readOnly={readOnly}
                 onCommit={(text) =>
                   edit(

@@ -7,6 +7,7 @@ import { missingReason, reasonNote } from '../../../shared/domain/registers/stat
 import { t } from '../../../shared/i18n/translate.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { TextField } from '../../ui/text-field.tsx';
+import { useUnsubmitted } from '../../ui/use-draft.ts';
 import styles from './action-details.module.css';
 import { type ActionEntry, namesOf } from './action-entry.ts';
 import { useRegister } from './register-context.ts';
@@ -15,6 +16,7 @@ export function Progress({ entry }: { readonly entry: ActionEntry }) {
   const question = missingReason(entry);
   const { edit, readOnly, today, me, people } = useRegister(entry);
   const [text, setText] = useState('');
+  useUnsubmitted(text.trim() !== '');
   const title = useId();
   const add = () => {
     const words = text.trim();

@@ -1,18 +1,11 @@
 // A cell of a table that becomes a field where it stands: Enter, F2 or a click edits; Enter commits and stays, Tab
 // commits and goes on, Escape takes back. A text that cannot be read keeps the field open and says why.
 
-import {
-  type KeyboardEvent,
-  type ReactNode,
-  useEffect,
-  useId,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../../ui/cx.ts';
 import { announce } from '../../ui/live-region.tsx';
+import { useDraft } from '../../ui/use-draft.ts';
 import styles from './edit-cell.module.css';
 
 export interface EditCellProps {
@@ -31,6 +24,8 @@ export interface EditCellProps {
   readonly onClear?: (() => void) | undefined;
   readonly readOnly?: boolean | undefined;
   readonly placeholder?: string | undefined;
+  /** False for a value that must not take effect half typed, and for any that `onCommit` may refuse. */
+  readonly autosave?: boolean | undefined;
   readonly startEditing?: boolean | undefined;
   /** The field is closed again, whether or not it changed anything. */
   readonly onClosed?: (() => void) | undefined;
@@ -95,8 +90,8 @@ function Field(props: EditCellProps & { readonly onClose: (byKey: boolean) => vo
   const [text, setText] = useState(props.value);
   const [problem, setProblem] = useState<string | null>(null);
   const settled = useRef(false);
-  // What is typed counts, also where it is what stood there: a start that is typed again is meant.
-  const typed = useRef(false);
+  const { value, onCommit, autosave = true } = props;
+  const draft = useDraft({ value, onCommit, autosave });
   const input = useRef<HTMLInputElement>(null);
   const problemId = useId();
   useEffect(() => {
@@ -105,13 +100,13 @@ function Field(props: EditCellProps & { readonly onClose: (byKey: boolean) => vo
   }, []);
 
   const settle = (byKey: boolean) => {
+    draft.cancel();
     settled.current = true;
     props.onClose(byKey);
   };
   const commit = (byKey: boolean) => {
     if (settled.current) return;
-    const tidy = text.trim();
-    const wrong = typed.current ? props.onCommit(tidy) : null;
+    const wrong = draft.commit();
     if (wrong === null) {
       settle(byKey);
     } else if (byKey) {
@@ -121,14 +116,6 @@ function Field(props: EditCellProps & { readonly onClose: (byKey: boolean) => vo
       settle(false);
     }
   };
-  // A peer may take the row to another day while one types in it: what was typed is kept.
-  const keep = useRef(() => {});
-  useLayoutEffect(() => {
-    keep.current = () => {
-      if (!settled.current && typed.current) props.onCommit(text.trim());
-    };
-  });
-  useEffect(() => () => keep.current(), []);
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;
     if (event.key === 'Enter') {
@@ -139,8 +126,8 @@ function Field(props: EditCellProps & { readonly onClose: (byKey: boolean) => vo
       settle(true);
     } else if (event.key === 'Backspace' && text === '' && props.onClear) {
       event.preventDefault();
-      props.onClear();
       settle(true);
+      props.onClear();
     }
   };
   return (
@@ -156,11 +143,12 @@ function Field(props: EditCellProps & { readonly onClose: (byKey: boolean) => vo
         placeholder={props.placeholder}
         value={text}
         onChange={(event) => {
-          typed.current = true;
+          draft.type(event.target.value);
           setText(event.target.value);
           setProblem(null);
         }}
-        onBlur={() => commit(false)}
+        // Looking something up in another window does not finish a value.
+        onBlur={() => (autosave || document.hasFocus()) && commit(false)}
         onKeyDown={onKeyDown}
       />
       {problem !== null && (

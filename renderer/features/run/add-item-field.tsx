@@ -2,6 +2,7 @@ import { memo, type ReactNode, useState } from 'react';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { TextField } from '../../ui/text-field.tsx';
+import { useUnsubmitted } from '../../ui/use-draft.ts';
 import styles from './rail.module.css';
 import { useAgendaEdits } from './use-agenda-edits.ts';
 
@@ -9,6 +10,7 @@ import { useAgendaEdits } from './use-agenda-edits.ts';
 export const AddItemField = memo(function AddItemField({ day }: { readonly day: DayId }): ReactNode {
   const { add } = useAgendaEdits();
   const [text, setText] = useState('');
+  useUnsubmitted(text.trim() !== '');
   return (
     <form
       className={styles.add}

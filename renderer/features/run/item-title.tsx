@@ -23,6 +23,7 @@ export function ItemTitle(props: {
   }
   return (
     <InlineText
+      key={item.id}
       as={Heading}
       label={t('run.itemTitle')}
       value={item.title}

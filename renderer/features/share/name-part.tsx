@@ -1,24 +1,21 @@
 // Who shares without a name is asked for it, and not held up: until then others see "Somebody".
 
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { NameField } from '../../ui/name-field.tsx';
+import { useDraft } from '../../ui/use-draft.ts';
 
-/** Stays until the dialog closes, so that a name can be put right. It is taken when the field is left. */
+/** Stays until the dialog closes, so that a name can be put right. */
 export function NamePart({ onName }: { readonly onName: (name: string) => void }) {
   const { me } = useServices();
   const [isAsked] = useState(me.name === '');
   const [name, setName] = useState('');
-  const take = useRef(() => {});
-  useEffect(() => {
-    take.current = () => {
-      const given = name.trim();
-      if (given !== '' && given !== me.name) onName(given);
-    };
+  const draft = useDraft({
+    value: me.name,
+    autosave: true,
+    onCommit: (given) => given !== '' && onName(given),
   });
-  // Closed by Escape: no field is left then.
-  useEffect(() => () => take.current(), []);
   if (!isAsked) return null;
   return (
     <NameField
@@ -26,11 +23,14 @@ export function NamePart({ onName }: { readonly onName: (name: string) => void }
       description={
         name.trim() === '' ? t('share.nameHint', { name: t('common.somebody') }) : t('common.yourNameHint')
       }
-      onChange={setName}
+      onChange={(text) => {
+        setName(text);
+        draft.type(text);
+      }}
       autoFocus
-      onBlur={() => take.current()}
+      onBlur={draft.commit}
       onKeyDown={(event) => {
-        if (event.key === 'Enter') take.current();
+        if (event.key === 'Enter') draft.commit();
       }}
     />
   );

@@ -163,6 +163,7 @@ const MinutesCell = memo(function MinutesCell(props: { readonly item: AgendaItem
   return (
     <EditCell
       cell="minutes"
+      autosave={false}
       label={t('plan.duration.of', { name })}
       spoken={speakMinutes(item, seen)}
       value={written}

@@ -48,6 +48,7 @@ export function TimeCell(props: {
   return (
     <EditCell
       cell="time"
+      autosave={false}
       label={t('plan.time.startOf', { name, own })}
       spoken={speakSlot(times, own)}
       value={value}

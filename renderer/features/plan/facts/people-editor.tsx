@@ -15,6 +15,7 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Empty } from '../../../ui/empty.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
+import { useUnsubmitted } from '../../../ui/use-draft.ts';
 import { parsePastedPeople } from '../logic/pasted-people.ts';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from './people.module.css';
@@ -52,6 +53,7 @@ function AddPeople() {
   const { doc, newId } = usePlan();
   const { list } = usePlanPeople();
   const [text, setText] = useState('');
+  useUnsubmitted(text.trim() !== '');
   const pasted = parsePastedPeople(text);
   const fresh = pasted.filter(({ name }) => !findByName(list, name));
   const known = pasted.length - fresh.length;

@@ -137,6 +137,7 @@ function Time({ proposal, name }: { readonly proposal: Proposal; readonly name: 
   return (
     <EditCell
       cell="estimate"
+      autosave={false}
       label={t('plan.duration.of', { name })}
       spoken={speakEstimate(estimate)}
       value={estimate}

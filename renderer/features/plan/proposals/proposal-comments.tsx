@@ -16,6 +16,7 @@ import { Avatar } from '../../../ui/avatar.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
+import { useUnsubmitted } from '../../../ui/use-draft.ts';
 import { usePlan } from '../plan-context.tsx';
 import styles from './comments.module.css';
 
@@ -123,6 +124,7 @@ function CommentForm(props: {
 }) {
   const [text, setText] = useState(props.start);
   const tidy = text.trim();
+  useUnsubmitted(tidy !== props.start.trim());
   const send = () => {
     if (tidy === '') return;
     props.onText(tidy);

@@ -30,6 +30,7 @@ export function ProposalForm({ proposal }: FormProps) {
         label={t('proposals.estimate.label')}
         value={proposal.estimate}
         onCommit={set('estimate')}
+        autosave={false}
         placeholder={t('proposals.estimate.example')}
         description={t('proposals.estimate.hint')}
       />

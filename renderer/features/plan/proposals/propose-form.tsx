@@ -9,6 +9,7 @@ import { Button } from '../../../ui/button.tsx';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
+import { useUnsubmitted } from '../../../ui/use-draft.ts';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from './proposals.module.css';
 
@@ -21,6 +22,7 @@ export function ProposeForm({ onClose }: { readonly onClose: () => void }) {
   const [title, setTitle] = useState('');
   const [estimate, setEstimate] = useState('');
   const [who, setWho] = useState('');
+  useUnsubmitted((title + estimate + who).trim() !== '');
   const [pasted, setPasted] = useState<string | null>(null);
   const add = () => {
     doc.transact(() => {

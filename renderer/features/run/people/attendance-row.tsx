@@ -100,6 +100,7 @@ export function AttendanceRow(props: {
           label={t('people.timesFor', { name: person.name })}
           value={times}
           onCommit={setTimes}
+          autosave={false}
           className={styles.times}
         />
       )}
