@@ -1,3 +1,5 @@
+import { LETTERS } from '../../../shared/domain/search/search-words.ts';
+
 // Finds words in one line of text. Pure: what is found are places in the line as it was given.
 
 export interface FindQuery {
@@ -18,16 +20,20 @@ export type Finder = (line: string) => readonly Found[];
 /** `null`: nothing is looked for. */
 export function createFinder(query: FindQuery): Finder | null {
   const wanted = fold(query.words, query).text;
-  if (wanted.trim() === '') return null;
+  // Nothing but accents is looked for as it is.
+  if (wanted.trim() === '') return query.matchAccents ? null : createFinder({ ...query, matchAccents: true });
   return (line) => {
     const { text, at } = fold(line, query);
     const found: Found[] = [];
     for (let index = text.indexOf(wanted); index >= 0; index = text.indexOf(wanted, index)) {
       const from = at(index);
-      const to = at(index + wanted.length);
+      // To the end of a letter that folds into several, such as "ß".
+      let end = index + wanted.length;
+      while (end < text.length && at(end) === at(end - 1)) end += 1;
+      const to = at(end);
       const fits = !query.wholeWord || !(isWithinWord(line, from) || isWithinWord(line, to));
       if (fits) found.push({ from, to });
-      index += fits ? wanted.length : 1;
+      index = fits ? end : index + 1;
     }
     return found;
   };
@@ -40,15 +46,6 @@ interface Folded {
 }
 
 const IS_ASCII = /^[\0-\x7f]*$/;
-const LETTERS: Readonly<Record<string, string>> = {
-  ß: 'ss',
-  æ: 'ae',
-  œ: 'oe',
-  ø: 'o',
-  đ: 'd',
-  ł: 'l',
-  ı: 'i',
-};
 
 function fold(line: string, { matchCase, matchAccents }: FindQuery): Folded {
   if (IS_ASCII.test(line)) return { text: matchCase ? line : line.toLowerCase(), at: (index) => index };
@@ -67,7 +64,11 @@ function fold(line: string, { matchCase, matchAccents }: FindQuery): Folded {
 }
 
 function bare(sign: string): string {
-  const letter = sign.normalize('NFD').replace(/\p{M}/gu, '');
+  // Composed again, or a Korean syllable would match the start of another.
+  const letter = sign
+    .normalize('NFD')
+    .replace(/[\p{M}\u0640]/gu, '')
+    .normalize('NFC');
   return LETTERS[letter] ?? letter;
 }
 

@@ -4,7 +4,8 @@
 
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { bestLine, markText } from './excerpt.ts';
+import { partFinder } from './compounds.ts';
+import { bestLine, type Marker, markText } from './excerpt.ts';
 import { createFilter } from './filter.ts';
 import type { Entry, IndexedMeeting, PassageIndex } from './passage-index.ts';
 import { type AskedWords, readQuestion } from './question.ts';
@@ -32,6 +33,7 @@ const IN_TITLE = 2;
 const IN_ABOUT = 0.3;
 /** A longer word, or one that is spelt nearly so. */
 const NOT_THE_SAME = 0.6;
+const INSIDE_ANOTHER = 0.2;
 
 type Ranked = Pick<Match, 'entry'> & { readonly score: number };
 
@@ -40,15 +42,15 @@ export function findHits(index: PassageIndex, question: SearchQuestion, today: C
   const { vocabulary } = index;
   const asked = readQuestion(question.words);
   const lets = createFilter(index, question);
-  if (asked.words.length === 0) return answer(browse(index, lets), question.limit, 'all', () => false);
-  let reading = vocabulary.read(asked.words, 0);
+  if (asked.words.length === 0) return answer(browse(index, lets), question.limit, 'all', () => null);
+  let reading = vocabulary.read(asked.words, 0, asked.loose);
   let match: SearchAnswer['match'] = 'all';
   let some = scan(index, reading, lets);
   let matches: readonly Match[] = some.filter((found) => hasAll(found, reading, asked));
   if (matches.length === 0) {
     match = 'near';
     const written = some.reduce((bits, { title, text }) => bits | title | text, 0);
-    reading = vocabulary.read(asked.words, asked.bits & ~written);
+    reading = vocabulary.read(asked.words, asked.bits & ~written, asked.loose);
     some = scan(index, reading, lets);
     matches = some.filter((found) => hasAll(found, reading, asked));
   }
@@ -56,7 +58,14 @@ export function findHits(index: PassageIndex, question: SearchQuestion, today: C
     match = 'some';
     matches = some;
   }
-  const isAsked = (word: string) => (reading.meant[vocabulary.numberOf(word) ?? -1] ?? 0) !== 0;
+  const finders = asked.words.map(partFinder);
+  const isAsked: Marker = (word) => {
+    const number = vocabulary.numberOf(word) ?? -1;
+    const [meant = 0, inside = 0] = [reading.meant[number], reading.inside[number]];
+    if (meant === 0) return null;
+    if (meant !== inside) return 'whole';
+    return finders.flatMap((find, index) => (inside & (1 << index) && find?.(word)) || []);
+  };
   return answer(rank(matches, asked, today), question.limit, match, isAsked);
 }
 
@@ -68,12 +77,12 @@ function rank(matches: readonly Match[], { words }: AskedWords, today: CalendarD
   });
   const ages = new Map<IndexedMeeting, number>();
   return matches
-    .map(({ entry, title, text, about, same }) => {
+    .map(({ entry, title, text, about, same, apart }) => {
       let score = 0;
       for (const [index, rare] of rarity.entries()) {
         const bit = 1 << index;
         const place = title & bit ? IN_TITLE : text & bit ? 1 : about & bit ? IN_ABOUT : 0;
-        score += rare * place * (same & bit ? 1 : NOT_THE_SAME);
+        score += rare * place * (same & bit ? 1 : apart & bit ? NOT_THE_SAME : INSIDE_ANOTHER);
       }
       const age = ages.get(entry.meeting) ?? weigh(entry.meeting, today);
       ages.set(entry.meeting, age);
@@ -101,7 +110,7 @@ function answer(
   found: readonly Ranked[],
   limit: number,
   match: SearchAnswer['match'],
-  isAsked: (word: string) => boolean,
+  isAsked: Marker,
 ): SearchAnswer {
   const meetings = new Map<MeetingId, MeetingHits & { readonly hits: SearchHit[] }>();
   for (const { entry } of found.slice(0, limit)) {
@@ -113,7 +122,7 @@ function answer(
   return { meetings: [...meetings.values()], total: found.length, match };
 }
 
-function toHit({ meeting, passage }: Entry, isAsked: (word: string) => boolean): SearchHit {
+function toHit({ meeting, passage }: Entry, isAsked: Marker): SearchHit {
   const { kind, item, proposal, people, outcome, due, date } = passage;
   const { line, excerpt } = bestLine(passage.text, isAsked);
   const inText = kind === 'minutes' || kind === 'preparation' || kind === 'decision' || kind === 'action';

@@ -14,25 +14,30 @@ export interface Match {
   readonly about: number;
   /** Those that are written as they were asked for. */
   readonly same: number;
+  /** Those that are there other than inside a longer word. */
+  readonly apart: number;
 }
 
 /** Passages that have any of the words for their own. */
 export function scan(
   index: PassageIndex,
-  { same, meant }: Reading,
+  { same, inside, meant }: Reading,
   lets: (entry: Entry) => boolean,
 ): readonly Match[] {
   const { entries } = index;
   const seen = new Uint32Array(entries.length * FIELDS.length);
   const exact = new Uint32Array(entries.length);
+  const apart = new Uint32Array(entries.length);
   for (let word = 0; word < meant.length; word += 1) {
     const bits = meant[word] ?? 0;
     if (bits === 0) continue;
     const sameBits = same[word] ?? 0;
+    const apartBits = bits & ~(inside[word] ?? 0);
     for (const place of index.places(word)) {
       seen[place] = (seen[place] ?? 0) | bits;
       const entry = Math.floor(place / FIELDS.length);
       if (sameBits !== 0) exact[entry] = (exact[entry] ?? 0) | sameBits;
+      apart[entry] = (apart[entry] ?? 0) | apartBits;
     }
   }
   const matches: Match[] = [];
@@ -42,7 +47,14 @@ export function scan(
     const text = (seen[at + 1] ?? 0) | (seen[at + 2] ?? 0);
     const entry = entries[number];
     if ((title | text) === 0 || !entry || !lets(entry)) continue;
-    matches.push({ entry, title, text, about: seen[at + 3] ?? 0, same: exact[number] ?? 0 });
+    matches.push({
+      entry,
+      title,
+      text,
+      about: seen[at + 3] ?? 0,
+      same: exact[number] ?? 0,
+      apart: apart[number] ?? 0,
+    });
   }
   return matches;
 }

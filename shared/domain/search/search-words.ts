@@ -16,10 +16,10 @@ const RUNS = new RegExp(`(?!\\p{M})[${UNSPACED}][${UNSPACED}\\p{M}]*|(?:[^${UNSP
 /** A letter with what stands above and below it. */
 const SIGN = /\P{M}\p{M}*/gu;
 const IS_ASCII = /^[\0-\x7f]*$/;
-/** Accents, and the vowel points of Hebrew and Arabic: written or left out as one likes. */
-const POINTS = /[\u0300-\u036f\u0591-\u05bd\u05bf-\u05c7\u064b-\u065f\u0670]/g;
-/** Letters that no decomposition takes apart. */
-const LETTERS: Readonly<Record<string, string>> = {
+/** Accents, and the vowel points of Hebrew and Arabic, and the tatweel: written or left out as one likes. */
+const POINTS = /[\u0300-\u036f\u0591-\u05bd\u05bf-\u05c7\u0640\u064b-\u065f\u0670]/g;
+/** Letters that no decomposition takes apart, and those that are written for one another. */
+export const LETTERS: Readonly<Record<string, string>> = {
   ß: 'ss',
   æ: 'ae',
   œ: 'oe',
@@ -29,6 +29,9 @@ const LETTERS: Readonly<Record<string, string>> = {
   þ: 'th',
   ł: 'l',
   ı: 'i',
+  ς: 'σ',
+  ة: 'ه',
+  ى: 'ي',
 };
 const SPECIAL = new RegExp(`[${Object.keys(LETTERS).join('')}]`, 'g');
 

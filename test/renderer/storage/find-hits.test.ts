@@ -88,3 +88,55 @@ test('what is written in for hours is found as it is now, and the others as befo
   index.remove('live' as MeetingId);
   expect([count('the'), count('grows')]).toEqual([1, 0]);
 });
+
+/** The texts that match as asked, best first, with their marks in brackets. */
+function marked(words: string, ...texts: string[]) {
+  const index = createPassageIndex();
+  index.put(
+    MEETING,
+    texts.map((text) => ({ ...NOWHERE, kind: 'minutes', text })),
+  );
+  const { meetings, match } = findHits(index, { words, limit: 9 }, TODAY);
+  return (match === 'all' ? (meetings[0]?.hits ?? []) : []).map(({ excerpt: { text, marks } }) =>
+    marks.reduceRight(
+      (line, [from, to]) => `${line.slice(0, from)}[${line.slice(from, to)}]${line.slice(to)}`,
+      text,
+    ),
+  );
+}
+
+test.each([
+  ['budget', 'Das Marketing[budget] steht'],
+  ['budget', 'Straßenbau[budget]planung'],
+  ['budget', 'Bu\u0308ro[budget]'],
+  ['plan budget', 'Jahres[budget]rahmen[plan]'],
+  ['amt', 'Finanz[amt]'],
+  ['2026', 'FY[2026]'],
+  ['예산', '마케팅[예산]을 승인'],
+  ['예산', '마케팅[예산]을'.normalize('NFD')],
+  ['돈', '[돈을] 아끼다'],
+  ['ميزانية', 'ناقشنا [والميزانية]'],
+  ['الميزانية', '[للميزانية]'],
+  ['ميزانيه', '[بالمِيزانـــية]'],
+  ['תקציב', '[והתקציב]'],
+])('%s is found in %s', (words, expected) => {
+  expect(marked(words, expected.replace(/[[\]]/g, ''))).toEqual([expected]);
+});
+
+test.each([
+  ['art', 'start the department'],
+  ['it', 'credit'],
+  ['2026', '12026'],
+  ['"budget"', 'Marketingbudget'],
+  ['ARCH-118', 'research 118'],
+])('%s is not found in %s', (words, text) => {
+  expect(marked(words, text)).toEqual([]);
+});
+
+test('the word itself comes first, then words that begin with it, then compounds', () => {
+  expect(marked('budget', 'Werbebudget', 'Budgetplan', 'Budget')).toEqual([
+    '[Budget]',
+    '[Budgetplan]',
+    'Werbe[budget]',
+  ]);
+});

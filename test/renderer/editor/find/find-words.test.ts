@@ -17,6 +17,15 @@ describe('finding words', () => {
     expect(found('Straße', 'strasse')).toEqual(['Straße']);
   });
 
+  test('inside longer words, by whole letters and syllables', () => {
+    expect(found('Marketingbudget', 'budget')).toEqual(['budget']);
+    expect(found('Straße', 'stras')).toEqual(['Straß']);
+    expect(found('마케팅예산을', '예산')).toEqual(['예산']);
+    expect(found('예산 회사', '사')).toEqual(['사']);
+    expect(found('والمِيزانـــية', 'ميزانيه')).toEqual(['مِيزانـــية']);
+    expect(found('ΚΟΣΤΟΣ', 'κόστος')).toEqual(['ΚΟΣΤΟΣ']);
+  });
+
   test('as whole words', () => {
     expect(found('late, later, too late', 'late', { wholeWord: true })).toEqual(['late', 'late']);
     expect(found('été étés', 'ete', { wholeWord: true })).toEqual(['été']);
