@@ -33,6 +33,7 @@ import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
 import { libraryName, setLibraryName } from './storage/library-name.ts';
 import { saveProblem } from './storage/save-problem.ts';
 import { languageStore, switchLanguage } from './ui/language.ts';
+import { onPrint } from './ui/printing.ts';
 
 const host = createHost();
 const vault = host.shell && createVault(host.shell);
@@ -58,6 +59,10 @@ async function start(root: Root): Promise<void> {
     loadIdentity(library.settings, newId),
   ]);
   applyLook(document.documentElement, preferences.getState());
+  onPrint(() => {
+    document.documentElement.dataset.theme = 'light';
+    return () => applyLook(document.documentElement, preferences.getState());
+  });
   preferences.subscribe((next, before) => {
     applyLook(document.documentElement, next);
     if (next.language !== before.language) void switchLanguage(next.language);

@@ -37,6 +37,7 @@ import { Busy } from './busy.tsx';
 import { useAsCurrent } from './current-meeting.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { preloadView, VIEWS } from './meeting-code.ts';
+import { MeetingPrint } from './meeting-print.tsx';
 import { MeetingStrips } from './meeting-strips.tsx';
 import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
 import { NotOpened } from './not-opened.tsx';
@@ -154,6 +155,7 @@ function OpenFrame(props: MeetingFrameProps) {
   return (
     <div className={styles.meeting}>
       <KeptAwake />
+      <MeetingPrint place={place} />
       <TopBar place={place} acts={props.acts} beside={beside} />
       <MeetingStrips onShowHistory={() => go(historyPath(place.id))}>
         <MovedOnStrip shown={place.view === 'run' ? place.item : null}>

@@ -18,8 +18,6 @@ const POLICY =
 export function renderHtml(doc: Printable, { fontCss = '', data }: HtmlOptions = {}): string {
   const meta = (name: string, content: string): string =>
     content && `<meta name="${name}" content="${escapeHtml(content)}">`;
-  const masthead = doc.masthead.map((text) => `<span>${escapeHtml(text)}</span>`).join('');
-  const [, footer] = doc.footer;
   return [
     '<!doctype html>',
     `<html lang="${doc.language}" dir="ltr">`,
@@ -35,14 +33,22 @@ export function renderHtml(doc: Printable, { fontCss = '', data }: HtmlOptions =
     `<style>${fontCss}${DOCUMENT_STYLE}@page { size: ${doc.paper}; margin: 20mm; }</style>`,
     '</head>',
     '<body>',
+    renderMain(doc),
+    '</body>',
+    '</html>',
+    '',
+  ].join('\n');
+}
+
+export function renderMain(doc: Printable): string {
+  const masthead = doc.masthead.map((text) => `<span>${escapeHtml(text)}</span>`).join('');
+  const [, footer] = doc.footer;
+  return [
     '<main>',
     `<header>${renderBlocks(doc.logo ? [doc.logo] : [])}<p class="running">${masthead}</p></header>`,
     renderBlocks(doc.blocks),
     footer && `<footer>${escapeHtml(footer)}</footer>`,
     '</main>',
-    '</body>',
-    '</html>',
-    '',
   ].join('\n');
 }
 

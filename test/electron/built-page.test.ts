@@ -97,11 +97,17 @@ describe.skipIf(!BUILT)('the real page in the shell', () => {
     await page.waitForURL(/#\/$/);
   });
 
-  test('has the meeting at the next start', async () => {
+  test('has the meeting at the next start, with a title that was still being typed', async () => {
+    const before = await app.page();
+    await before.getByText(TITLE).first().click();
+    await before.waitForURL(/#\/m\//);
+    await choose('plan');
+    await before.getByRole('heading', { level: 1, name: TITLE }).getByRole('button').click();
+    await before.getByRole('textbox', { name: 'Meeting title' }).fill(`${TITLE} 2`);
     await app.quit();
     await app.dispose();
     const page = await start();
-    await page.getByText(TITLE).first().waitFor();
+    await page.getByText(`${TITLE} 2`).first().waitFor();
     // Once more from the first byte, with everything it complains of heard.
     await page.reload();
     await page.getByText(TITLE).first().waitFor();

@@ -3,6 +3,7 @@
 
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
 import type { ReactNode } from 'react';
+import { useIsPrinting } from '../../ui/printing.ts';
 import { useRegister } from './register-context.ts';
 import { useRowFocus } from './use-row-focus.ts';
 
@@ -36,7 +37,9 @@ export function VirtualRows<Row>(props: {
       return [...shown, held].sort((a, b) => a - b);
     },
   });
-  const shown = list.getVirtualItems();
+  const isPrinting = useIsPrinting();
+  const inSight = list.getVirtualItems();
+  const shown = isPrinting ? list.measurementsCache.slice() : inSight;
   const gap = (height: number, key: string) =>
     height > 0 && (
       <tr key={key} aria-hidden>
@@ -52,7 +55,7 @@ export function VirtualRows<Row>(props: {
           gap(item.start - (shown[i - 1]?.end ?? 0), `before-${item.key}`),
           <tr
             key={item.key}
-            ref={list.measureElement}
+            ref={isPrinting ? null : list.measureElement}
             data-index={item.index}
             aria-rowindex={item.index + 2}
             className={props.classOf?.(row)}

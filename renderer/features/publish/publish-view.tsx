@@ -20,6 +20,7 @@ import { FormatCards } from './format-cards.tsx';
 import { MinutesState } from './minutes-state.tsx';
 import { MissingList } from './missing-list.tsx';
 import { Preview } from './preview.tsx';
+import { PrintSheet } from './print-sheet.ts';
 import { PublishOptionsForm } from './publish-options-form.tsx';
 import styles from './publish-view.module.css';
 import { SendDialog } from './send-dialog.tsx';
@@ -76,6 +77,7 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
 
   return (
     <div className={styles.view}>
+      <PrintSheet options={pdfOptions} />
       <section className={styles.options} aria-label={t('publish.options')}>
         <div className={styles.scroll}>
           <h1>{t(`publish.heading.${options.what}`)}</h1>

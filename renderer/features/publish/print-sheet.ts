@@ -1,0 +1,74 @@
+// What the browser's own Print puts on paper in a meeting: the document that Publish makes, in place of the page.
+
+import { useEffect, useEffectEvent, useRef } from 'react';
+import { readRecord } from '../../../shared/doc/record.ts';
+import { currentRegion, displayLanguage } from '../../../shared/domain/calendar/region.ts';
+import { previewOf } from '../../../shared/domain/files/file-kinds.ts';
+import type { AttachmentId } from '../../../shared/domain/ids.ts';
+import { isLanguage } from '../../../shared/domain/language.ts';
+import { buildPrintable } from '../../../shared/publish/build-printable.ts';
+import { DOCUMENT_STYLE } from '../../../shared/publish/html/html-style.ts';
+import type { Printable } from '../../../shared/publish/layout/model.ts';
+import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
+import { renderMain } from '../../../shared/publish/render-html.ts';
+import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useServices } from '../../session/services.tsx';
+import { onPrint } from '../../ui/printing.ts';
+import { useTextImages } from '../../ui/text-images.tsx';
+import { hasBegun } from './choices.ts';
+
+/** The layout takes pictures only as `data:` addresses, which cannot be made in time. This one stands in for them. */
+const PLACEHOLDER = 'data:image/svg+xml,%3Csvg xmlns="http://www.w3.org/2000/svg"/%3E';
+
+/** Without `options`: the minutes, or the agenda of a meeting that has not begun. */
+export function PrintSheet({ options }: { readonly options?: PublishOptions }): null {
+  const { doc } = useOpenMeeting();
+  const { now, ownZone } = useServices();
+  const urls = useImageUrls();
+  const prepare = useEffectEvent(() => {
+    const record = readRecord(doc);
+    const language = displayLanguage();
+    const printable = buildPrintable(record, {
+      ...defaultPublishOptions(hasBegun(record) ? 'minutes' : 'agenda', now()),
+      ownZone,
+      region: currentRegion(),
+      fallbackLanguage: isLanguage(language) ? language : 'en',
+      ...options,
+      images: new Map([...urls.keys()].map((id) => [id, PLACEHOLDER])),
+    });
+    const sheet = document.body.appendChild(createSheet(printable, urls));
+    return () => sheet.remove();
+  });
+  useEffect(() => onPrint(() => prepare()), []);
+  return null;
+}
+
+function createSheet(printable: Printable, urls: ReadonlyMap<string, string>): HTMLElement {
+  const sheet = document.createElement('div');
+  sheet.className = 'print-sheet';
+  sheet.lang = printable.language;
+  // A shadow root keeps the document's style and the app's apart; the content policy allows no style element.
+  const root = sheet.attachShadow({ mode: 'open' });
+  const style = new CSSStyleSheet();
+  style.replaceSync(DOCUMENT_STYLE.replace(/^ *(:root|html) /gm, ':host '));
+  root.adoptedStyleSheets = [style];
+  root.innerHTML = renderMain(printable);
+  for (const image of root.querySelectorAll('img'))
+    image.src = urls.get(image.dataset.file ?? '') ?? image.src;
+  return sheet;
+}
+
+function useImageUrls(): ReadonlyMap<AttachmentId, string> {
+  const images = useTextImages();
+  const urls = useRef(new Map<AttachmentId, string>()).current;
+  const ids = useMeeting(({ attachments }) =>
+    attachments.flatMap(({ id, name }) => (previewOf(name) === 'image' ? [id] : [])),
+  );
+  useEffect(() => {
+    const offs = ids.map((id) => images.watch(id, ({ url }) => (url ? urls.set(id, url) : urls.delete(id))));
+    return () => {
+      for (const off of offs) off();
+    };
+  }, [ids, images, urls]);
+  return urls;
+}
