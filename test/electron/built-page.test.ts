@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type LaunchedApp, launchApp } from '../doubles/launch-app.ts';
 import { answerSaveDialog } from '../doubles/shell-answers.ts';
+import { openView } from '../e2e/support/meeting.ts';
 
 const RENDERER = join(ROOT, 'dist', 'renderer');
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'headings-only.md');
@@ -99,9 +100,8 @@ describe.skipIf(!BUILT)('the real page in the shell', () => {
 
   test('has the meeting at the next start, with a title that was still being typed', async () => {
     const before = await app.page();
-    await before.getByText(TITLE).first().click();
-    await before.waitForURL(/#\/m\//);
-    await choose('plan');
+    await before.getByRole('link', { name: TITLE }).first().click();
+    await openView(before, 'Plan');
     await before.getByRole('heading', { level: 1, name: TITLE }).getByRole('button').click();
     await before.getByRole('textbox', { name: 'Meeting title' }).fill(`${TITLE} 2`);
     await app.quit();
