@@ -4,6 +4,7 @@ import './platform/polyfills.ts';
 import '@fontsource-variable/inter/wght.css';
 import './ui/tokens.css';
 import './ui/base.css';
+import './ui/print.css';
 import { StrictMode } from 'react';
 import { createRoot, type Root } from 'react-dom/client';
 import { t } from '../shared/i18n/translate.ts';
