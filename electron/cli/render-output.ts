@@ -4,6 +4,7 @@ import { fail, ok, type Result } from '../../shared/base/result.ts';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { disputedTitles } from '../../shared/publish/disputes.ts';
 import { type CompleteFormat, isRedacted } from '../../shared/publish/export-formats.ts';
 import { describeWarnings, ExportError } from '../../shared/publish/exported.ts';
 import { dataAddress, readPicture } from '../../shared/publish/images.ts';
@@ -41,6 +42,11 @@ export async function renderOutput(
   const record = language
     ? { ...meeting.record, meta: { ...meeting.record.meta, language } }
     : meeting.record;
+  const disputed = disputedTitles(record).map((title) => `'${title}'`);
+  if (disputed.length > 0)
+    warn(
+      `Conflicting edits are unresolved in ${disputed.join(', ')}. One version is given, marked as disputed.`,
+    );
   if (!isRedacted(format)) {
     const secrets = privateParts(record).join(', ');
     if (secrets) warn(`A .${format} file holds the whole meeting, including: ${secrets}.`);

@@ -16,7 +16,6 @@ import { MoveLines } from './move/move-lines.ts';
 import type { ActionHost } from './nodes/action-view.ts';
 import { PasteAsText } from './paste.ts';
 import type { PeopleSource } from './people-source.ts';
-import { ReviewMarks } from './review/review-marks.ts';
 import { schemaExtensions } from './schema.ts';
 import { Speakers } from './speakers/speakers.ts';
 import { Suggestions } from './suggest/suggestions.ts';
@@ -69,7 +68,6 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
     Carets.configure({ source: host.carets }),
     Composing,
     KeepLine,
-    ReviewMarks,
     Tidy.configure({ newId: host.newId }),
     Gapcursor,
     Dropcursor.configure({ color: false, class: styles.dropcursor ?? '' }),

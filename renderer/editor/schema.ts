@@ -21,6 +21,7 @@ import { safeLink } from './nodes/link.ts';
 import { STYLE_EXTENSIONS } from './nodes/marks.ts';
 import { Remark } from './nodes/remark.ts';
 import { Table, TableCell, TableRow } from './nodes/table.ts';
+import { DisputedMark } from './review/disputed-mark.ts';
 
 export interface SchemaHost {
   readonly actions: ActionHost | null;
@@ -60,7 +61,7 @@ export function schemaExtensions(host: SchemaHost): readonly AnyExtension[] {
     ListItem.configure({ HTMLAttributes: { dir: 'auto' } }),
     ListKeys,
     Blockquote.configure({ HTMLAttributes: { dir: 'auto' } }),
-    CodeBlock,
+    CodeBlock.extend({ marks: DisputedMark.name }),
     Table,
     TableRow,
     TableCell,
@@ -72,6 +73,7 @@ export function schemaExtensions(host: SchemaHost): readonly AnyExtension[] {
     ImageNode.configure({ images: host.images ?? null }),
     safeLink(host.openLink),
     ...STYLE_EXTENSIONS,
+    DisputedMark,
   ];
 }
 

@@ -210,6 +210,7 @@ function marked(node: TextNode): ReactNode {
 const TAGS = { ...STYLE_TAGS, bold: 'strong', italic: 'em' } as const;
 
 function withMark(mark: RichMark, inner: ReactNode): ReactNode {
+  if (mark.type === 'disputed') return <span data-disputed={t('editor.review.disputed')}>{inner}</span>;
   if (mark.type !== 'link') {
     const Tag = TAGS[mark.type];
     return <Tag>{inner}</Tag>;

@@ -3,7 +3,13 @@
 
 import type { MeetingRecord } from '../domain/meeting.ts';
 
-const MARKS_SINCE_2: ReadonlySet<unknown> = new Set(['underline', 'highlight', 'superscript', 'subscript']);
+const MARKS_SINCE_2: ReadonlySet<unknown> = new Set([
+  'underline',
+  'highlight',
+  'superscript',
+  'subscript',
+  'disputed',
+]);
 
 export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
   return hasNewMark([days, proposals]) ? 2 : 1;

@@ -11,6 +11,7 @@ import { deriveRun, type RunState } from '../domain/run/run-state.ts';
 import type { TimeZone } from '../domain/time.ts';
 import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
+import { labelDisputes } from './disputes.ts';
 import { LOCALES, type Translate, translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
 import { hasMinutes, type PublishOptions, type PublishWhat } from './publish-options.ts';
@@ -51,7 +52,8 @@ export interface Copy {
 export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
   const language = meetingLanguage(meeting, options.fallbackLanguage);
   const t = translator(language);
-  const whole = options.dialIn ? meeting : withoutAccess(meeting);
+  const labelled = labelDisputes(meeting, t('disputed'));
+  const whole = options.dialIn ? labelled : withoutAccess(labelled);
   const open = options.confidential ? whole : withoutConfidential(whole);
   const { record, leftOut } = cutRecord(open, options, t);
   const shown = filesInTexts(record);
@@ -76,7 +78,7 @@ export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
     t,
     zone,
     status: options.status ?? statusWords(meeting, options.what, t),
-    leftOut: whole === meeting ? leftOut : [...leftOut, t('omitDialIn')],
+    leftOut: whole === labelled ? leftOut : [...leftOut, t('omitDialIn')],
     hasAllItems: open === whole && record.days.length === whole.days.length,
     pictures: open.attachments.filter(({ id }) => shown.has(id)),
     recipients: record.people.filter(isAddressed).map(({ email }) => email.trim()),

@@ -83,6 +83,7 @@ export const RICH_MARKS = {
   superscript: { attrs: {} },
   subscript: { attrs: {} },
   code: { attrs: {} },
+  disputed: { attrs: {} },
 } as const satisfies Record<RichMark['type'], RichMarkRule>;
 
 export type RichNodeName = keyof typeof RICH_NODES;
@@ -190,7 +191,9 @@ function checkNode(value: unknown, path: string, depth: number, budget: { nodes:
   );
   if (odd >= 0 && odd < content.length) throw new Refusal(at(odd), `has no place in ${quote(node.type)}`);
   if (odd >= 0) throw new Refusal(path, `lacks content (${rule.content})`);
-  if (!rule.marks && content.some((child) => child.marks)) throw new Refusal(path, 'allows no marks');
+  const isStyled = ({ marks = [] }: Shape): boolean =>
+    (marks as RichMark[]).some(({ type }) => type !== 'disputed');
+  if (!rule.marks && content.some(isStyled)) throw new Refusal(path, 'allows no marks');
   const isLine = rule.content === 'inline*' || rule.content === 'text*';
   const whole = isLine
     ? joinTexts(content as never)

@@ -169,6 +169,8 @@ export type StyleMark =
 
 export type RichMark =
   | { readonly type: StyleMark }
+  /** One person's version of text that has an open conflict. Derived on reading, and dropped on writing. */
+  | { readonly type: 'disputed' }
   | { readonly type: 'link'; readonly attrs: { readonly href: string } };
 
 /** Why a value is no rich text. */

@@ -14,6 +14,8 @@ export interface Run {
 
 export const NO_FORMATS: Formats = {};
 const LITERAL = 'literal';
+/** A mark that is derived from conflicts, and never stored. */
+export const DISPUTED = 'disputed';
 
 export function textOf(runs: readonly Run[]): string {
   let text = '';
@@ -38,10 +40,12 @@ export function withLiteral(formats: Formats, text: string, isCode: boolean): Fo
 export function toRuns(nodes: readonly RichInline[], isCode: boolean): Run[] {
   return nodes.map((node) => {
     if (node.type !== 'text') return { text: '\n', formats: NO_FORMATS };
-    const marks = node.marks?.map((mark) => [mark.type, 'attrs' in mark ? { ...mark.attrs } : {}]);
+    const marks = node.marks?.flatMap((mark) =>
+      mark.type === DISPUTED ? [] : [[mark.type, 'attrs' in mark ? { ...mark.attrs } : {}]],
+    );
     return {
       text: node.text,
-      formats: withLiteral(marks ? Object.fromEntries(marks) : NO_FORMATS, node.text, isCode),
+      formats: withLiteral(marks?.length ? Object.fromEntries(marks) : NO_FORMATS, node.text, isCode),
     };
   });
 }
@@ -49,7 +53,8 @@ export function toRuns(nodes: readonly RichInline[], isCode: boolean): Run[] {
 export function toInline(runs: readonly Run[], isCode: boolean): RichInline[] {
   const nodes: RichInline[] = [];
   for (const { text, formats } of runs) {
-    const marks = isCode || formats === NO_FORMATS ? [] : marksOf(formats);
+    const marks =
+      formats === NO_FORMATS ? [] : marksOf(formats).filter(({ type }) => !isCode || type === DISPUTED);
     for (const [i, part] of (isCode || LITERAL in formats ? [text] : text.split('\n')).entries()) {
       if (i > 0) nodes.push({ type: 'hardBreak' });
       nodes.push(marks.length > 0 ? { type: 'text', text: part, marks } : { type: 'text', text: part });
@@ -71,6 +76,7 @@ export function readFormats(stored: ReadonlyMap<string, unknown>, unknown: Set<s
   for (const [key, value] of stored) {
     // In schema 1, a mark may carry a hash: `link--abcdefgh`.
     const type = key.replace(/--[a-zA-Z0-9+/=]{8}$/, '');
+    if (type === DISPUTED) continue;
     const rules = type === LITERAL ? {} : markRule(type)?.attrs;
     if (!rules) {
       unknown.add(type);

@@ -8,7 +8,7 @@ import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts'
 import { takeStep } from '../../../shared/text/crdt/write/undo.ts';
 import { undoManagerOf } from '../undo.ts';
 import { render } from './render.ts';
-import { restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
+import { caretAfter, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
 import type { Shown } from './shown.ts';
 import { isFromDocument, type SyncSource, syncKey } from './sync-state.ts';
 import { EditWriter, isInline } from './writer.ts';
@@ -76,13 +76,14 @@ export class Binding {
     if (edits.length === 0 || this.#held) return;
 
     const shown = this.#shown;
-    const wasTyping = this.#write(() => this.#writer.write(shown, state.doc, edits));
+    const { isAsTyped, caret } = this.#write(() => this.#writer.write(shown, state.doc, edits));
     const step = this.#undo.undoStack.at(-1);
     if (step && !step.meta.has(SELECTION) && before.doc === shown.doc)
       step.meta.set(SELECTION, saveSelection(shown, before.selection));
     this.#shown = { layout: layoutOf(this.#text), doc: state.doc };
     // The document has the last word: it fills in a short table row, and pasted words that a peer deleted stay deleted.
-    if (!wasTyping || this.#shown.layout.tree !== shown.layout.tree) this.#show('undo', null, null);
+    if (!isAsTyped || this.#shown.layout.tree !== shown.layout.tree)
+      this.#show('undo', null, caret && caretAfter(caret));
   }
 
   take(way: 'undo' | 'redo'): boolean {

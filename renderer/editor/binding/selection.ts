@@ -1,7 +1,8 @@
 // Keeps a selection with its characters while the document changes.
 
 import { NodeSelection, type Selection, TextSelection } from '@tiptap/pm/state';
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
+import type { CharId } from '../../../shared/text/crdt/char-ids.ts';
 import { fromRelative, toRelative } from '../../../shared/text/crdt/positions.ts';
 import type { TextIndex } from '../../../shared/text/crdt/read/text-index.ts';
 import { type Shown, toPlace, toPosition } from './shown.ts';
@@ -24,6 +25,11 @@ export function saveSelection(shown: Shown, selection: Selection): SavedSelectio
   const anchor = save(selection.anchor);
   const head = node || selection.empty ? anchor : save(selection.head);
   return anchor && head && { anchor, head, node };
+}
+
+export function caretAfter({ client, clock }: CharId): SavedSelection {
+  const head = new Y.RelativePosition(null, null, Y.createID(client, clock), -1);
+  return { anchor: head, head, node: null };
 }
 
 /** `null` if its line is gone. */

@@ -3,12 +3,14 @@
 import type { Node } from '@tiptap/pm/model';
 import type { Transaction } from '@tiptap/pm/state';
 import { ReplaceStep } from '@tiptap/pm/transform';
-import { keyOf } from '../../../shared/text/crdt/char-ids.ts';
+import { type CharId, keyOf } from '../../../shared/text/crdt/char-ids.ts';
 import { type Char, charsOf, type SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { findRemoved, type Removed } from '../../../shared/text/crdt/write/match.ts';
-import { reconcile, replaceInLine } from '../../../shared/text/crdt/write/reconcile.ts';
+import { reconcile } from '../../../shared/text/crdt/write/reconcile.ts';
+import { storeGhosts } from '../../../shared/text/crdt/write/settle.ts';
 import { addStrand, nextId } from '../../../shared/text/crdt/write/strands.ts';
+import { replaceInLine, type Typed } from '../../../shared/text/crdt/write/typing.ts';
 import { isPaste, runsOf, toDrafts } from './drafts.ts';
 import { findChange } from './render.ts';
 import { type Shown, toPlace } from './shown.ts';
@@ -28,35 +30,51 @@ export function isInline({ steps, docs }: Transaction): boolean {
   });
 }
 
+export interface Written {
+  /** It was plain typing, and the document says what the editor does. */
+  readonly isAsTyped: boolean;
+  /** Where the editor's own mapping may not know: the character that the caret belongs after. */
+  readonly caret: CharId | null;
+}
+
 /** Its methods are to be called in a transaction. */
 export class EditWriter {
   readonly #text: SharedText;
   /** The clock at which the user began to type without moving the caret. */
   #typingSince: number | null = null;
+  #last: CharId | null = null;
 
   constructor(text: SharedText) {
     this.#text = text;
   }
 
   endTyping(): void {
-    this.#typingSince = null;
+    this.#typingSince = this.#last = null;
   }
 
-  /** Returns whether it was plain typing, which leaves the structure as it is. */
-  write(before: Shown, doc: Node, edits: readonly Transaction[]): boolean {
+  write(shown: Shown, doc: Node, edits: readonly Transaction[]): Written {
     const index = indexOf(this.#text);
     const isCut = edits.some((tr) => tr.getMeta('uiEvent') === 'cut');
     const isClipboard = isCut || edits.some((tr) => isPaste(tr) || tr.getMeta('uiEvent'));
-    this.#typingSince = isClipboard ? null : (this.#typingSince ?? nextId(index).clock);
     const [step, ...others] = edits.flatMap((tr) => tr.steps);
-    if (step instanceof ReplaceStep && others.length === 0 && !isClipboard && edits.every(isInline)) {
-      const { size } = before.doc.resolve(step.from).parent.content;
-      if (step.to - step.from < size && this.#replace(before, doc, step.from, step.to)) return true;
+    const isPlain =
+      step instanceof ReplaceStep && others.length === 0 && !isClipboard && edits.every(isInline);
+    const { lines } = shown.layout;
+    const at = isPlain ? (toPlace(shown, step.from)?.line ?? 0) : 0;
+    const hadGhosts = storeGhosts(index, isPlain ? lines.slice(at, at + 1) : lines);
+    const before = hadGhosts ? { ...shown, layout: index.layout() } : shown;
+    if (hadGhosts || isClipboard) this.endTyping();
+    if (!isClipboard) this.#typingSince ??= nextId(index).clock;
+    if (isPlain && step.to - step.from < before.doc.resolve(step.from).parent.content.size) {
+      const typed = this.#replace(before, doc, step.from, step.to);
+      if (typed)
+        return { isAsTyped: !typed.isMerged && !hadGhosts, caret: typed.isMerged ? typed.last : null };
     }
     const drafts = toDrafts(before, doc, edits, edits.some(isPaste) ? this.#takeCut() : []);
     if (isCut) lastCut.set(this.#text, findRemoved(before.layout.lines, drafts));
-    reconcile(index, drafts, this.#isTypo);
-    return false;
+    this.#last = null;
+    reconcile(index, drafts, { isTypo: this.#isTypo, isCut });
+    return { isAsTyped: false, caret: null };
   }
 
   /** Writes what was composed in one line while the document went on without the editor. */
@@ -73,10 +91,10 @@ export class EditWriter {
     );
   }
 
-  #replace(before: Shown, doc: Node, from: number, to: number): boolean {
+  #replace(before: Shown, doc: Node, from: number, to: number): Typed | null {
     const place = toPlace(before, from);
     const line = place && before.layout.lines[place.line];
-    if (!line) return false;
+    if (!line) return null;
     // An edit that begins or ends inside a surrogate pair takes the whole pair.
     const isInPair = (at: number): number =>
       Number(/[\uDC00-\uDFFF]/.test(charsOf(line.spans, at, at + 1)[0]?.text ?? ''));
@@ -84,7 +102,10 @@ export class EditWriter {
     const end = place.offset + to - from + isInPair(place.offset + to - from);
     const { parent } = doc.resolve(from);
     const added = parent.content.cut(start, end + doc.content.size - before.doc.content.size);
-    return replaceInLine(indexOf(this.#text), line, [start, end], runsOf(added, parent), this.#isTypo);
+    const typist = { isTypo: this.#isTypo, last: this.#last };
+    const typed = replaceInLine(indexOf(this.#text), line, [start, end], runsOf(added, parent), typist);
+    this.#last = typed?.last ?? null;
+    return typed;
   }
 
   readonly #isTypo = (chars: readonly Char[]): boolean => {

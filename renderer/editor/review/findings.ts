@@ -4,6 +4,7 @@ import { namesOf } from '../../../shared/doc/changes-between.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { attrsOf } from '../../../shared/text/build-tree.ts';
 import { keyOf } from '../../../shared/text/crdt/char-ids.ts';
 import {
   type Conflict,
@@ -17,15 +18,18 @@ import {
   findDuplicates,
   keepBothLines,
 } from '../../../shared/text/crdt/duplicates.ts';
+import { say } from '../../../shared/text/crdt/merge/sequence.ts';
 import {
   charsOf,
   DELETED_BY_OLD_APP,
   isVisible,
   type Line,
+  LOST,
   type SharedText,
 } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { textOf } from '../../../shared/text/runs.ts';
+import { type ActionAttrs, dateWords, statusFact } from '../nodes/action-words.ts';
 
 export interface Choice {
   readonly label: string;
@@ -54,7 +58,9 @@ type NameOf = (client: number) => string;
 const TITLES: Readonly<Record<Conflict['kind'], MessageKey>> = {
   'same-words': 'editor.review.sameWords',
   'deleted-line': 'editor.review.deletedLine',
+  'moved-away': 'editor.review.movedAway',
   'old-app': 'editor.review.oldApp',
+  field: 'editor.review.sameField',
 };
 
 export function findFindings(text: SharedText): Finding[] {
@@ -88,25 +94,33 @@ export function findFindings(text: SharedText): Finding[] {
 }
 
 function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: NameOf): Omit<Finding, 'line'> {
+  const disputed = new Set([...conflict.chars, ...(conflict.readings[0]?.chars ?? [])].map(keyOf));
   const chars = charsOf(line.segments.flatMap(({ spans }) => spans));
-  const start = chars.map(keyOf).indexOf(conflict.chars.map(keyOf)[0] ?? '');
-  const before = textOf(chars.slice(0, start).filter(isVisible));
-  const after = textOf(chars.slice(start + conflict.chars.length).filter(isVisible));
-  const choose = (label: string, reading: Reading | null): Choice => ({
-    label,
-    apply: () => resolveConflict(text, conflict, reading),
-  });
+  const start = chars.findIndex((char) => disputed.has(keyOf(char)));
+  const [before = '', after = ''] = [chars.slice(0, start), chars.slice(start)].map((part) =>
+    textOf(part.filter((char) => isVisible(char) && !disputed.has(keyOf(char)))),
+  );
+  const partsOf = ({ chars: own, value }: Reading): Version['parts'] =>
+    conflict.field
+      ? [`${textOf(line.spans)}: `, fieldWords(line, conflict.field, value), '']
+      : [before, say(own).replaceAll(new RegExp(`${LOST}+`, 'g'), '…'), after];
   return {
     key: conflict.key,
     title: t(TITLES[conflict.kind]),
     isConflict: true,
     versions: conflict.readings.map((reading) => ({
       name: nameOf(reading.client),
-      parts: [before, textOf(reading.chars), after],
-      choice: choose(t('editor.review.use'), reading),
+      parts: partsOf(reading),
+      choice: { label: t('editor.review.use'), apply: () => resolveConflict(text, conflict, reading) },
     })),
-    choices: conflict.kind === 'old-app' ? [] : [choose(t('editor.review.keep'), null)],
+    choices: [],
   };
+}
+
+function fieldWords({ fields }: Line, name: string, value: unknown): string {
+  const action = attrsOf('actionItem', { ...fields, [name]: value }) as ActionAttrs;
+  if (name !== 'due') return statusFact(action);
+  return action.due ? t('editor.fact.due', { date: dateWords(action.due) }) : t('editor.action.noDate');
 }
 
 function ofDuplicate(duplicate: Duplicate, nameOf: NameOf): Omit<Finding, 'line'> {

@@ -14,7 +14,6 @@ import { syncKey } from '../binding/sync-state.ts';
 import { asOneStep } from '../undo.ts';
 import { type Choice, type Finding, findFindings } from './findings.ts';
 import styles from './review.module.css';
-import { markLines } from './review-marks.ts';
 
 /** Throttles the search while people type, in milliseconds. */
 const THROTTLE = 400;
@@ -47,6 +46,7 @@ export function Review({ editor, text }: { readonly editor: Editor; readonly tex
             {parts[2]}
             {parts.join('') === '' && <i>{t('editor.review.lineDeleted')}</i>}
           </span>
+          {finding.isConflict && i === 0 && <i>{t('editor.review.shown')}</i>}
           {choice && (
             <Button
               size="sm"
@@ -81,11 +81,9 @@ function useFindings(editor: Editor, text: SharedText): readonly Finding[] {
       timer = undefined;
       if (editor.isDestroyed) return;
       const found = findFindings(text);
-      const lines = found.filter(({ isConflict }) => isConflict).map(({ line }) => line);
-      if (editor.view.composing) soon();
-      else markLines(editor, layoutOf(text), lines);
-      if (lines.length > known) announce(t('editor.review.hint'));
-      known = lines.length;
+      const conflicts = found.filter(({ isConflict }) => isConflict).length;
+      if (conflicts > known) announce(t('editor.review.hint'));
+      known = conflicts;
       setFindings((old) => (old.length + found.length === 0 ? old : found));
     };
     const soon = (): void => {

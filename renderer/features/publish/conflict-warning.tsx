@@ -7,7 +7,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Strip } from '../../ui/strip.tsx';
 
-/** Names the items with unresolved conflicts, whose text may read as a mix of two versions. */
+/** Names the items with unresolved conflicts, whose copies show one version, marked as disputed. */
 export function ConflictWarning(props: {
   readonly record: MeetingRecord;
   readonly itemPath?: (item: ItemId) => string;

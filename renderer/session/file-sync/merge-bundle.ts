@@ -3,6 +3,7 @@
 import * as Y from 'yjs';
 import { fail, ok, type Result } from '../../../shared/base/result.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import type { BundleHistory } from '../../../shared/domain/files/bundle-history.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
@@ -60,14 +61,19 @@ export async function canAdopt(
   record: MeetingRecord,
 ): Promise<boolean> {
   if ((await listMeetings(library)).some(({ id }) => id === history.meeting)) return false;
-  const doc = new Y.Doc();
+  const [doc, original] = [new Y.Doc(), new Y.Doc()];
   try {
-    return (
-      applyHistory(doc, history.state) === 'changed' &&
-      writeMeetingJson(readRecord(doc)) === writeMeetingJson(record)
-    );
+    if (applyHistory(doc, history.state) !== 'changed') return false;
+    Y.applyUpdate(original, history.state);
+    const [read, previewed] = [readRecord(doc), record].map((one) => JSON.parse(writeMeetingJson(one)));
+    // An older release may have read concurrent corrections as a mixture, and only its history has the real versions.
+    const skipped = checkVersion(original) === 'older' ? ['version', 'prep', 'minutes', 'notes'] : [];
+    const said = (value: unknown): string =>
+      JSON.stringify(value, (key, field: unknown) => (skipped.includes(key) ? undefined : field));
+    return said(read) === said(previewed);
   } finally {
     doc.destroy();
+    original.destroy();
   }
 }
 

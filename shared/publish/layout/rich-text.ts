@@ -114,7 +114,7 @@ function toSpan(node: RichInline): Span {
   for (const mark of node.marks ?? []) {
     const href = mark.type === 'link' ? safeHref(mark.attrs.href) : null;
     if (href !== null) span.href = href;
-    if (mark.type !== 'link') span[mark.type] = true;
+    if (mark.type !== 'link' && mark.type !== 'disputed') span[mark.type] = true;
   }
   return span;
 }

@@ -2,11 +2,11 @@
 // elsewhere (inside a word, next to another mark) HTML tags say the same.
 
 import { STYLE_MARKS, STYLE_TAGS } from '../../text/marks.ts';
-import type { RichInline, RichMark, StyleMark, TextNode } from '../../text/rich-text.ts';
+import type { RichInline, StyleMark, TextNode } from '../../text/rich-text.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { codeSpan, escapeLineStart, escapeMarkdown, linkTarget } from './markdown-text.ts';
 
-type MarkType = RichMark['type'];
+type MarkType = StyleMark | 'link';
 
 const ORDER: readonly MarkType[] = ['link', ...STYLE_MARKS.filter((mark) => mark !== 'code')];
 const DELIMITERS: Readonly<Partial<Record<StyleMark, string>>> = { bold: '**', italic: '_', strike: '~~' };

@@ -8,7 +8,9 @@ import type { CharId } from './char-ids.ts';
 import { charsOf, fieldKey, type Line, type SharedText } from './model.ts';
 import { indexOf, layoutOf } from './read/text-index.ts';
 import { hideChars } from './write/deletions.ts';
-import { addStrand, setFields } from './write/strands.ts';
+import { setFields } from './write/fields.ts';
+import { settling } from './write/settle.ts';
+import { addStrand } from './write/strands.ts';
 
 export interface TextLineRef {
   readonly text: SharedText;
@@ -46,7 +48,8 @@ export function setLineAttrs(ref: TextLineRef, attrs: Fields): void {
     value === undefined ? [] : [[name, sameValue(value, rules[name]?.fallback) ? null : value]],
   );
   const [head] = line.segments;
-  if (head) setFields(indexOf(text), head, Object.fromEntries(fields));
+  const index = indexOf(text);
+  if (head) settling(index, [], () => setFields(index, head, Object.fromEntries(fields)));
 }
 
 export function addNote(action: TextLineRef, attrs: Fields, runs: readonly Run[]): void {
@@ -57,15 +60,19 @@ export function addNote(action: TextLineRef, attrs: Fields, runs: readonly Run[]
 
 export function removeLine({ text, line }: TextLineRef): void {
   const index = indexOf(text);
-  hideChars(index, charsOf(line.spans));
-  for (const segment of line.segments) setFields(index, segment, { state: index.doc.clientID });
+  settling(index, index.strands(), () => {
+    hideChars(
+      index,
+      charsOf(line.spans).filter(({ ghost }) => !ghost),
+    );
+    for (const segment of line.segments) setFields(index, segment, { state: index.doc.clientID });
+  });
 }
 
 /** Who set a field of a line, and when. */
 export function fieldWriter({ text, line }: TextLineRef, name: string): CharId | null {
   const [head] = line.segments;
   if (!head) return null;
-  const { texts, legacy } = indexOf(text).source(head.strand);
-  const items = [legacy?.element, ...texts].map((holder) => holder?._map.get(fieldKey(head, name)));
-  return items.findLast((item) => item && !item.deleted)?.lastId ?? null;
+  const item = indexOf(text).source(head.strand).legacy?.element?._map.get(fieldKey(head, name));
+  return head.writers[name] ?? (item && !item.deleted ? item.lastId : null);
 }

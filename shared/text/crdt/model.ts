@@ -9,12 +9,30 @@ import type { CharId, IdRange } from './char-ids.ts';
 /** The minutes or notes of one item: a list of strands, and of the elements that schema 1 wrote. */
 export type SharedText = Y.XmlFragment;
 
-/** A soft deletion: it hides characters until it is undone or purged. Its id says who deleted, and when. */
-export interface Deletion extends CharId {
+/**
+ * A record that hides characters or shows them again. Its id says who wrote it, and when. `cut`: deleted for the clipboard.
+ * `settle`: chose a version of an overlap. `undo`: takes back the writer's own characters and records. `restore`: cancels the records in `of` for its characters.
+ */
+export interface Edit extends CharId {
   readonly key: string;
+  readonly kind: 'delete' | 'cut' | 'settle' | 'undo' | 'restore';
   readonly ranges: readonly IdRange[];
-  /** The deleter's state vector, restricted to the others who had edited the strand. */
-  readonly seen: readonly (readonly [client: number, clock: number])[];
+  readonly of: readonly string[];
+  /** Its characters were erased for good. */
+  readonly isPurged: boolean;
+  /** Only from schema 2: the deleter's state vector, restricted to the others who had edited the strand. */
+  readonly seen: Clocks;
+}
+
+export type Clocks = readonly (readonly [client: number, clock: number])[];
+
+/** The causal context of a client's edits to a strand, from its own clock up to the client's next context. */
+export interface Context extends CharId {
+  readonly key: string;
+  /** The writer's state vector, restricted to the others who had edited the strand. */
+  readonly seen: Clocks;
+  /** Other people's characters in the words being edited, so that this version outlasts their erasure. */
+  readonly copies: readonly (readonly [client: number, clock: number, text: string])[];
 }
 
 export interface Move {
@@ -31,13 +49,41 @@ export interface Move {
 /** Characters with consecutive ids. */
 export interface Span extends Run, CharId {
   readonly strand: string;
-  readonly hiddenBy: readonly Deletion[];
+  /** Why it is not shown. */
+  readonly hiddenBy: readonly Edit[];
+  /** All records that name it, also those that were undone. */
+  readonly edits?: readonly Edit[];
   /** Set on a split marker, which has no text. */
   readonly marker?: string;
+  /** Set where no Y.Text holds it: it was erased, or a merge made it up to keep words whole, in a strand or at a seam. */
+  readonly ghost?: 'erased' | 'virtual' | 'seam';
+  /** It is shown as one of several rival versions. */
+  readonly isDisputed?: boolean;
 }
 
 /** A span of one UTF-16 code unit. */
 export type Char = Span;
+
+/** One person's version of a stretch of text. */
+export interface Version {
+  readonly client: number;
+  readonly chars: readonly Char[];
+}
+
+/** A stretch of a strand where concurrent edits meet, and their plain sum is not what is shown. */
+export interface Overlap {
+  /** All of it, hidden characters and split markers included. */
+  readonly chars: readonly Char[];
+  readonly shown: readonly Char[];
+  /** The rivals of a conflict, the shown one first; none where the edits agree. */
+  readonly versions: readonly Version[];
+}
+
+/** Rival values of one field, the shown one first. */
+export interface FieldConflict {
+  readonly name: string;
+  readonly versions: readonly { readonly client: number; readonly value: unknown }[];
+}
 
 /** The part of a strand between two split markers: a line, or a part of one. */
 export interface Segment {
@@ -48,10 +94,16 @@ export interface Segment {
   /** `null` for the first segment of its strand. */
   readonly marker: Span | null;
   /**
-   * The line's fields, and two of the segment. `join`: the end of the segment that it continues. `state`: 'line' is shown,
-   * 'blank' is hidden while empty, and a number is the client that deleted the line.
+   * The line's fields, and the segment's own. `join`: the end of the segment that it continues.
+   * `state`: 'line' is shown, 'blank' is hidden while empty, and a number is the client that deleted the line.
+   * For `seam`, `parent` and `whole`, see seams.ts, parents.ts and rival-lines.ts in merge/.
    */
   readonly fields: Fields;
+  /** The last write to each field. */
+  readonly writers: Readonly<Record<string, CharId>>;
+  readonly conflicts: readonly FieldConflict[];
+  /** Those that begin in it. */
+  readonly overlaps: readonly Overlap[];
   /** Hidden ones included. */
   readonly spans: readonly Span[];
   readonly isEmpty: boolean;
@@ -81,7 +133,13 @@ export interface Strand extends StrandSource {
   /** The end of the segment that it was added after, where its place in the list cannot say that. */
   readonly after: string | null;
   readonly segments: readonly Segment[];
-  readonly deletions: readonly Deletion[];
+  /** As stored, with markers and erased characters, each hidden or shown as in the segments. */
+  readonly spans: readonly Span[];
+  readonly edits: readonly Edit[];
+  readonly contexts: readonly Context[];
+  /** The last clock of each client that wrote in it. */
+  readonly clocks: ReadonlyMap<number, number>;
+  readonly overlaps: readonly Overlap[];
   readonly moves: readonly Move[];
   readonly unknown: readonly string[];
 }
@@ -103,18 +161,29 @@ export interface Layout {
   readonly paths: readonly (readonly number[])[];
   /** Segment id to the index of the line that shows it. */
   readonly lineOf: ReadonlyMap<string, number>;
+  /** From a nested line to its list item, both by their first segment. */
+  readonly parents: ReadonlyMap<string, string>;
+  /** Strands that were added at one place by people who had not seen each other's. */
+  readonly rivals: ReadonlySet<string>;
+  /** From a line that is left out to the equal one that is shown. */
+  readonly twins: ReadonlyMap<string, string>;
   /** What this version does not understand. */
   readonly unknown: readonly string[];
 }
 
 /** Prefixes of a strand's attribute keys. Other keys are fields: `name`, or `marker/name` after a split. */
 export const DELETION = '-';
+export const RESTORATION = '+';
+export const CONTEXT = '^';
 export const MOVE = '>';
+
+/** Stands for an erased character whose text nobody kept. */
+export const LOST = '\uFFFD';
 
 /** The `state` of a line that an app on schema 1 deleted or replaced. */
 export const DELETED_BY_OLD_APP = -1;
 
-export const VISIBLE: readonly Deletion[] = [];
+export const VISIBLE: readonly Edit[] = [];
 
 export function isVisible({ hiddenBy }: Span): boolean {
   return hiddenBy.length === 0;
@@ -133,13 +202,34 @@ export function hidesWhenEmpty({ fields, marker }: Segment): boolean {
 export function charsOf(spans: readonly Span[], from = 0, to = Number.POSITIVE_INFINITY): Char[] {
   const chars: Char[] = [];
   let at = 0;
-  for (const { client, clock, text, formats, strand, hiddenBy } of spans) {
+  for (const span of spans) {
+    const { clock, text } = span;
     for (let i = Math.max(0, from - at); i < Math.min(text.length, to - at); i += 1)
-      chars.push({ client, clock: clock + i, text: text.charAt(i), formats, strand, hiddenBy });
+      chars.push({ ...span, clock: clock + i, text: text.charAt(i) });
     at += text.length;
   }
   return chars;
 }
+
+/** Characters and split markers. */
+export function unitsOf(spans: readonly Span[]): Char[] {
+  return spans.flatMap((span) => (span.marker ? span : charsOf([span])));
+}
+
+/** The inverse of `unitsOf`. */
+export function spansOf(chars: readonly Char[]): Span[] {
+  const spans: Span[] = [];
+  for (const char of chars) {
+    const last = spans.at(-1);
+    const continues = last?.client === char.client && last.clock + last.text.length === char.clock;
+    if (continues && !char.marker && SPAN_TRAITS.every((trait) => last[trait] === char[trait]))
+      spans[spans.length - 1] = { ...last, text: last.text + char.text };
+    else spans.push(char);
+  }
+  return spans;
+}
+
+const SPAN_TRAITS = ['formats', 'hiddenBy', 'edits', 'ghost', 'isDisputed'] as const;
 
 /** The offset of a character in `spans`, or -1. */
 export function offsetOf(spans: readonly Span[], id: CharId): number {

@@ -24,6 +24,7 @@ export function toRelative(
   const segment = assoc < 0 ? segments[0] : segments.at(-1);
   if (!segment) return null;
   const [char] = charsOf(spans, offset + assoc, offset + assoc + 1);
+  if (char?.ghost) return toRelative({ lines }, { line, offset: offset + (assoc || 1) }, assoc);
   const item = char ?? (assoc < 0 ? segment.marker : null);
   if (item) return new Y.RelativePosition(null, null, idOf(item), assoc);
   if (assoc === 0 && segment.end !== `${segment.strand}/`) return toRelative({ lines }, { line, offset }, -1);
@@ -41,7 +42,7 @@ export function fromRelative(index: TextIndex, { item, type, assoc }: Y.Relative
   const place = (segment: Segment | undefined, before: number): Place | null => {
     const line = layout.lineOf.get(segment?.id ?? '');
     if (!segment || line === undefined) return null;
-    const segments = layout.lines[line]?.segments ?? [];
+    const { segments = [], spans: shown = [] } = layout.lines[line] ?? {};
     const earlier = segments.slice(
       0,
       segments.findIndex((other) => other.id === segment.id),
@@ -52,6 +53,7 @@ export function fromRelative(index: TextIndex, { item, type, assoc }: Y.Relative
       if (rest > 0 && isVisible(span)) offset += Math.min(rest, span.text.length);
       rest -= span.text.length;
     }
+    for (const seam of shown) if (seam.ghost === 'seam' && offsetOf(shown, seam) < offset) offset += 1;
     return { line, offset };
   };
   if (!item)

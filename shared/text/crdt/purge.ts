@@ -1,24 +1,58 @@
-// Erases soft-deleted text for good, so that it is no longer in the document's bytes.
+// Erases soft-deleted text for good, so that it is no longer in the document's bytes. The records stay, with ids only, so
+// that an edit from somebody who was away is still known to be concurrent.
 
+import { keyOf } from './char-ids.ts';
 import { conflictsIn } from './conflicts.ts';
-import { DELETION, type Deletion, type SharedText } from './model.ts';
-import { indexOf, isStrandText } from './read/text-index.ts';
+import { charsOf, DELETION, type Edit, isVisible, type SharedText, type Strand } from './model.ts';
+import { indexOf, isStrandText, type TextIndex } from './read/text-index.ts';
 import { eraseChars } from './write/chars.ts';
-import { hiddenChars } from './write/deletions.ts';
+import { toCopies } from './write/context.ts';
+import { settle, settling } from './write/settle.ts';
 
-/** The text reads the same afterwards. Strands with an open conflict keep both readings. To be called in a transaction. */
-export function purgeText(text: SharedText, isDue: (deletion: Deletion) => boolean): void {
-  const hasDeletions = (child: unknown): boolean =>
+/** The text reads the same afterwards. Strands with an open conflict keep all versions. To be called in a transaction. */
+export function purgeText(text: SharedText, isDue: (deletion: Edit) => boolean): void {
+  const hasRecords = (child: unknown): boolean =>
     isStrandText(child) && [...child._map].some(([key, item]) => key[0] === DELETION && !item.deleted);
-  if (!text.toArray().some(hasDeletions)) return;
+  if (!text.toArray().some(hasRecords)) return;
   const index = indexOf(text);
   if (index.layout().unknown.length > 0) return;
   for (const strand of index.strands()) {
-    const due = strand.deletions.filter(isDue);
-    if (due.length === 0 || conflictsIn(index.doc, strand).length > 0) continue;
-    for (const deletion of due) {
-      eraseChars(index, hiddenChars(strand, deletion));
-      for (const holder of strand.texts) holder.removeAttribute(deletion.key);
-    }
+    const due = new Set(strand.edits.filter((edit) => !edit.isPurged && isDue(edit)).map(({ key }) => key));
+    const isOpen = strand.segments.some((segment) =>
+      conflictsIn(index.doc, { segments: [segment] }).some(({ field }) => !field),
+    );
+    if (isOpen || !strand.spans.some(({ hiddenBy }) => hiddenBy.some(({ key }) => due.has(key)))) continue;
+    // Edits agree only as long as their versions can be read.
+    for (const overlap of strand.overlaps) settle(index, strand, overlap, overlap.shown);
+    const settled = index.strand(strand.id);
+    settling(index, [settled], () => erase(index, settled, due));
   }
+}
+
+function erase(
+  index: TextIndex,
+  { id, spans, edits, contexts, texts }: Strand,
+  due: ReadonlySet<string>,
+): void {
+  const chars = charsOf(spans);
+  const gone = chars.filter(({ hiddenBy }) => hiddenBy.some(({ key }) => due.has(key)));
+  eraseChars(
+    index,
+    gone.filter(({ ghost }) => !ghost),
+  );
+  const rewrite = (key: string, value: unknown): void => {
+    for (const holder of texts) if (holder.getAttribute(key)) holder.setAttribute(key, value);
+  };
+  const purged = new Set(gone.flatMap(({ hiddenBy }) => hiddenBy.map(({ key }) => key)));
+  for (const { key, client, clock, ranges, seen, kind } of edits)
+    if (due.has(key) && purged.has(key)) rewrite(key, [client, clock, ranges, seen, kind, true]);
+  const erased = new Set([...gone, ...chars.filter((char) => char.ghost && !isVisible(char))].map(keyOf));
+  for (const { key, seen, copies } of contexts) {
+    const all = copies.flatMap(([client, clock, text]) =>
+      text.split('').map((char, i) => ({ client, clock: clock + i, text: char })),
+    );
+    const kept = all.filter((char) => !erased.has(keyOf(char)));
+    if (kept.length < all.length) rewrite(key, [seen, toCopies(kept)]);
+  }
+  index.invalidate(id);
 }

@@ -14,7 +14,16 @@ import {
   keyOf,
   toRanges,
 } from '../char-ids.ts';
-import { charsOf, type Deletion, type LegacyLine, type Span, type StrandSource } from '../model.ts';
+import {
+  charsOf,
+  type Edit,
+  type LegacyLine,
+  LOST,
+  type Span,
+  type StrandSource,
+  spansOf,
+  unitsOf,
+} from '../model.ts';
 import { readSpans } from '../read/spans.ts';
 
 export const OVERLAY = 'overlay';
@@ -77,12 +86,13 @@ interface Link {
 }
 
 /**
- * One sequence from the old line and its overlays. An old app converts, splits or moves by deleting and copying. Where it
- * deleted what was also edited here, the edited reading is kept whole and `isDisputed`, to be shown as a conflict.
+ * One sequence from the old line and its overlays. What the old line has lost reads as erased. But an old app converts,
+ * splits or moves by deleting and copying: where it deleted a line or phrase that was also edited here, the edited reading
+ * is kept whole and `isDisputed`, to be shown as a conflict.
  */
 export function weaveOverlays(
   { id, legacy, texts }: StrandSource,
-  { isEdited, deletions }: { readonly isEdited: boolean; readonly deletions: readonly Deletion[] },
+  { isEdited, edits }: { readonly isEdited: boolean; readonly edits: readonly Edit[] },
   unknown: Set<string>,
 ): { spans: Span[]; isDisputed: boolean } {
   const start: Link = { span: null, next: null, original: undefined };
@@ -97,30 +107,28 @@ export function weaveOverlays(
   for (const text of texts) {
     const overlay = overlayOf(text);
     let cursor = start;
-    for (const stored of readSpans(text, id, unknown).flatMap((span) =>
-      span.marker ? span : charsOf([span]),
-    )) {
+    for (const stored of unitsOf(readSpans(text, id, unknown, true))) {
       const old = originalId(text, stored, overlay);
       const span = old === stored ? stored : { ...stored, ...old };
-      hasNewText ||= old === stored && !stored.marker;
+      hasNewText ||= old === stored && !stored.marker && !stored.ghost;
+      // Yjs types after a tombstone, which must not carry the new text past that of another overlay.
+      if (span.ghost && links.has(keyOf(span))) continue;
       cursor = links.get(keyOf(span)) ?? insert(cursor, span, old === stored ? undefined : null);
       if (cursor.original && !sameValue(cursor.original.formats, span.formats)) cursor.span = span;
     }
   }
-  const lost = [...links.values()].flatMap(({ span, original }) => (span && original === null ? span : []));
-  const hidden = lost.filter((char) => deletions.some(({ ranges }) => indexInRanges(ranges, char) >= 0));
+  const all: Link[] = [];
+  for (let link = start.next; link; link = link.next) all.push(link);
+  const isDeleted = (char: Span): boolean =>
+    edits.some(({ ranges, isPurged }) => !isPurged && indexInRanges(ranges, char) >= 0);
+  const lost = all.flatMap(({ span, original }) => (span && original === null && !span.ghost ? span : []));
+  const deleted = lost.filter(isDeleted).length;
   const keepsLost = legacy
-    ? hidden.length > 0 && hidden.length < lost.length
-    : isEdited || hasNewText || hidden.length > 0;
-  const spans: Span[] = [];
-  for (let link = start.next; link; link = link.next) {
-    const { span, original } = link;
-    if (!span || (original === null && !keepsLost)) continue;
-    const last = spans.at(-1);
-    const continues = last?.client === span.client && last.clock + last.text.length === span.clock;
-    if (continues && !span.marker && last.formats === span.formats)
-      spans[spans.length - 1] = { ...last, text: last.text + span.text };
-    else spans.push(span);
-  }
-  return { spans, isDisputed: keepsLost || !legacy };
+    ? deleted > 0 && deleted < lost.length && /\S\s+\S/.test(textOf(lost))
+    : isEdited || hasNewText || deleted > 0;
+  const chars = all.flatMap(({ span, original }): Span[] => {
+    if (!span) return [];
+    return [original === null && !keepsLost ? { ...span, text: LOST, ghost: 'erased' } : span];
+  });
+  return { spans: spansOf(chars), isDisputed: keepsLost || !legacy };
 }

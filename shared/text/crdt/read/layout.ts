@@ -2,16 +2,10 @@
 
 import { buildTree, type TreeNode } from '../../build-tree.ts';
 import { type Fields, isLeaf, lineId, sameValue } from '../../flatten.ts';
-import {
-  hidesWhenEmpty,
-  isDeleted,
-  isVisible,
-  type Layout,
-  type Line,
-  type Segment,
-  type Span,
-  type Strand,
-} from '../model.ts';
+import { nest } from '../merge/parents.ts';
+import { findRivalRuns, findTwins } from '../merge/rival-lines.ts';
+import { spansAcrossSeams } from '../merge/seams.ts';
+import { hidesWhenEmpty, isDeleted, type Layout, type Line, type Segment, type Strand } from '../model.ts';
 import { baseOrder, depthFirst, replayMoves } from './order.ts';
 
 interface Entry {
@@ -28,17 +22,28 @@ export function layOut(
 ): Layout {
   const moves = strands.flatMap((strand) => strand.moves);
   const order = replayMoves(baseOrder(strands), moves).map(({ segment }) => segment);
-  const entryOf = (line: Line): Entry => ({ fields: line.fields, line, index: 0 });
-  const entries: Entry[] = [];
+  const runs = findRivalRuns(strands);
+  const twins = findTwins(runs);
+  const shown: Line[] = [];
   for (const segments of joinSegments(order)) {
     const [head] = segments;
+    if (head && segments.length === 1 && twins.has(head.id)) continue;
     if (!head || (hidesWhenEmpty(head) && segments.every(({ isEmpty }) => isEmpty))) continue;
     const known = previous?.lines[previous.lineOf.get(head.id) ?? -1];
     const isSame =
       known?.segments.length === segments.length && segments.every((one, i) => one === known.segments[i]);
-    entries.push(entryOf(isSame ? known : toLine(segments)));
+    shown.push(isSame ? known : toLine(segments));
   }
-  const tree = buildTree(entries, (fields) => entryOf({ fields, segments: [], spans: [] }));
+  const parents = new Map<string, string>();
+  const entries = nest(shown, strands, runs, twins).map(({ fields, line, parent }): Entry => {
+    if (parent) parents.set(line.segments[0]?.id ?? '', parent.segments[0]?.id ?? '');
+    return { fields, line, index: 0 };
+  });
+  const tree = buildTree(entries, (fields) => ({
+    fields,
+    line: { fields, segments: [], spans: [] },
+    index: 0,
+  }));
 
   const lines: Line[] = [];
   const paths: (readonly number[])[] = [];
@@ -57,6 +62,9 @@ export function layOut(
     tree,
     paths,
     lineOf,
+    parents,
+    rivals: new Set(runs.flat(2).map(({ id }) => id)),
+    twins,
     unknown: [...new Set([...unknown, ...strands.flatMap((strand) => strand.unknown)])],
   };
 }
@@ -70,6 +78,16 @@ export function sameShape(a: Strand, b: Strand): boolean {
   return sameValue(shapeOf(a), shapeOf(b));
 }
 
+/** Whether a change to the characters of some strands leaves the same lines out. */
+export function sameTwins(
+  layout: Layout,
+  changed: readonly string[],
+  strands: () => readonly Strand[],
+): boolean {
+  if (!changed.some((id) => layout.rivals.has(id))) return true;
+  return sameValue([...layout.twins], [...findTwins(findRivalRuns(strands()))]);
+}
+
 export function withStrands(layout: Layout, strands: readonly Strand[]): Layout {
   const lines = layout.lines.slice();
   for (const segment of strands.flatMap(({ segments }) => segments)) {
@@ -81,8 +99,7 @@ export function withStrands(layout: Layout, strands: readonly Strand[]): Layout 
 }
 
 function toLine(segments: readonly Segment[]): Line {
-  const spans: Span[] = [];
-  for (const segment of segments) for (const span of segment.spans) if (isVisible(span)) spans.push(span);
+  const spans = spansAcrossSeams(segments);
   const fields = segments[0]?.fields ?? {};
   return { fields: spans.length > 0 && isLeaf(fields) ? { ...fields, type: null } : fields, segments, spans };
 }

@@ -1,7 +1,7 @@
 import type { Fields } from '../../flatten.ts';
 import type { RichDoc, RichInline } from '../../rich-text.ts';
-import { toInline } from '../../runs.ts';
-import type { Layout, Line, SharedText } from '../model.ts';
+import { DISPUTED, textOf, toInline } from '../../runs.ts';
+import { isDeleted, type Layout, type Line, type SharedText } from '../model.ts';
 import { layoutOf } from './text-index.ts';
 
 const known = new WeakMap<Layout, RichDoc>();
@@ -14,8 +14,18 @@ export function readRichText(text: SharedText): { doc: RichDoc; unknown: readonl
   return { doc, unknown: layout.unknown };
 }
 
-export function inlineOf({ spans, fields }: Line): RichInline[] {
-  return toInline(spans, fields.type === 'codeBlock');
+/** What is disputed gets the mark `disputed`: the words of one version, or all where it is the line itself or a field. */
+export function inlineOf({ spans, fields, segments }: Line): RichInline[] {
+  const isWhole =
+    segments.some((segment) => isDeleted(segment) && !segment.isEmpty) ||
+    (segments[0]?.conflicts.length ?? 0) > 0 ||
+    segments.some(({ overlaps }) =>
+      overlaps.some(({ shown, versions }) => versions.length > 0 && textOf(shown).trim() === ''),
+    );
+  const runs = spans.map((span) =>
+    isWhole || span.isDisputed ? { ...span, formats: { ...span.formats, [DISPUTED]: {} } } : span,
+  );
+  return toInline(runs, fields.type === 'codeBlock');
 }
 
 function toNode({ type, attrs, children, line }: Layout['tree'], layout: Layout): object {

@@ -3,17 +3,21 @@
 import * as Y from 'yjs';
 import { NO_FORMATS, readFormats } from '../../runs.ts';
 import type { CharId } from '../char-ids.ts';
-import { type Span, VISIBLE } from '../model.ts';
+import { LOST, type Span, VISIBLE } from '../model.ts';
 
-export function readSpans(text: Y.Text, strand: string, unknown: Set<string>): Span[] {
+/** Bounds the memory that a tombstone from a peer can take. */
+const MAX_ERASED = 4096;
+
+/** With `withErased`, tombstones are read too. */
+export function readSpans(text: Y.Text, strand: string, unknown: Set<string>, withErased = false): Span[] {
   const spans: Span[] = [];
   let stored: Map<string, unknown> | undefined;
   let formats = NO_FORMATS;
   let changed = false;
   for (let item = text._start; item; item = item.right) {
-    if (item.deleted) continue;
+    if (item.deleted && !withErased) continue;
     const { content, id } = item;
-    if (content instanceof Y.ContentFormat) {
+    if (content instanceof Y.ContentFormat && !item.deleted) {
       stored ??= new Map();
       if (content.value === null) stored.delete(content.key);
       else stored.set(content.key, content.value);
@@ -24,7 +28,11 @@ export function readSpans(text: Y.Text, strand: string, unknown: Set<string>): S
     changed = false;
     const { client, clock } = id;
     const marker = markerOf(item);
-    if (content instanceof Y.ContentString)
+    if (item.deleted) {
+      // Not from the item: only a peer that has yet to collect it would know its text.
+      const lost = LOST.repeat(Math.min(item.length, MAX_ERASED));
+      spans.push({ client, clock, text: lost, formats, strand, hiddenBy: VISIBLE, ghost: 'erased' });
+    } else if (content instanceof Y.ContentString)
       spans.push({ client, clock, text: content.str, formats, strand, hiddenBy: VISIBLE });
     else if (marker) spans.push({ client, clock, text: '', formats, strand, hiddenBy: VISIBLE, marker });
     else unknown.add('embed');

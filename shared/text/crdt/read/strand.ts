@@ -1,74 +1,118 @@
-// Reads and validates one strand: its segments with their fields, its deletions and its moves.
+// Reads and validates one strand: its segments with their fields, its records and its moves.
 
+import type * as Y from 'yjs';
 import { type Fields, isContainer, LAYOUT_FIELDS, LINE_TYPES } from '../../flatten.ts';
 import { nodeRule } from '../../rich-text-check.ts';
-import { isCount, isTuples } from '../char-ids.ts';
+import type { CharId } from '../char-ids.ts';
 import { OVERLAY, overlayOf, weaveOverlays } from '../legacy/overlay.ts';
+import { findEpochs } from '../merge/epochs.ts';
+import { type FieldWrite, MULTI_VALUE, mergeFields, readFieldWrite } from '../merge/fields.ts';
+import { History } from '../merge/history.ts';
+import { mergeChars } from '../merge/merge-chars.ts';
 import {
+  CONTEXT,
+  type Context,
   DELETED_BY_OLD_APP,
   DELETION,
-  type Deletion,
+  type Edit,
   isVisible,
   MOVE,
   type Move,
+  type Overlap,
+  offsetOf,
+  RESTORATION,
   type Segment,
   type Span,
   type Strand,
   type StrandSource,
 } from '../model.ts';
+import { annotate, readContext, readEdit, readMove } from './records.ts';
 import { readSpans } from './spans.ts';
 
 const ATTRIBUTES = new Set([...LINE_TYPES].flatMap((type) => Object.keys(nodeRule(type)?.attrs ?? {})));
-/** `distinct` lists similar lines that someone chose to keep beside this one. */
-const FIELDS = new Set([...ATTRIBUTES, ...LAYOUT_FIELDS, 'join', 'state', 'distinct']);
-/** Bounds the work that one strand from a peer can cause: spans times deleted ranges. */
-const MAX_WORK = 20_000_000;
+/** Beside those of `Segment.fields`: `distinct` lists similar lines that someone chose to keep beside this one. */
+const FIELDS = new Set([
+  ...ATTRIBUTES,
+  ...LAYOUT_FIELDS,
+  'join',
+  'seam',
+  'state',
+  'parent',
+  'whole',
+  'distinct',
+]);
+
+interface Attributes {
+  readonly edits: Edit[];
+  readonly contexts: Context[];
+  readonly moves: Move[];
+  /** By marker; '' is the first segment. */
+  readonly fields: Map<string, FieldWrite[]>;
+  after: string | null;
+}
 
 export function readStrand(source: StrandSource): Strand {
   const { id, child, legacy, texts } = source;
   const unknown = new Set<string>();
-  const deletions: Deletion[] = [];
-  const moves: Move[] = [];
-  const fields = new Map<string, Record<string, unknown>>();
-  let after: string | null = null;
-  let isEdited = false;
-  for (const [key, value] of attributesOf(source)) {
-    if (key[0] === DELETION) deletions.push(...readDeletion(key, value));
-    else if (key[0] === MOVE) moves.push(...readMove(key, value));
-    else if (key === 'after') after = typeof value === 'string' ? value : null;
+  const { edits, contexts, moves, fields, after } = readAttributes(source, unknown);
+  const writes = [...fields.values()].flat();
+  const [text] = texts;
+  const overlay = text && overlayOf(text);
+  const isEdited = writes.some(({ name }) => ATTRIBUTES.has(name));
+  const woven = overlay && weaveOverlays(source, { isEdited, edits }, unknown);
+  const hasRecords = edits.length + contexts.length > 0;
+  let stored = woven?.spans ?? (text ? readSpans(text, id, unknown, hasRecords) : (legacy?.spans ?? []));
+  if (hasRecords || woven) {
+    const annotated = annotate(stored, edits, contexts);
+    if (!annotated) unknown.add('too many deletions');
+    stored = annotated ?? stored.filter(({ ghost }) => !ghost);
+  }
+  if (fields.size > Number(fields.has(''))) stored = withJoins(id, stored, fields);
+  if (writes.length > 0) addLegacyWrites(source, fields);
+
+  const clocks = lastClocks(stored, [...edits, ...[...fields.values()].flat().filter(isCausal)]);
+  const doc = (child.parent as Y.AbstractType<unknown>).doc as Y.Doc;
+  const isShared = clocks.size > 1;
+  const epochs = isShared
+    ? findEpochs({ doc, clients: [...clocks.keys()], spans: stored, edits, contexts })
+    : [];
+  const history = isShared || stored.some((span) => span.edits) ? new History(epochs, edits) : null;
+  const { spans, overlaps } = history
+    ? mergeChars(history, stored, isShared)
+    : { spans: stored, overlaps: [] };
+
+  const replaced = woven?.isDisputed && { state: DELETED_BY_OLD_APP };
+  const base = legacy?.fields ?? overlay?.fields;
+  const segments = toSegments(id, spans, overlaps, (marker) =>
+    mergeFields({ ...(marker === '' && base), ...replaced }, fields.get(marker) ?? [], history),
+  );
+  const read = { after, segments, spans, edits, contexts, clocks, overlaps, moves, unknown: [...unknown] };
+  return { id, child, legacy, texts, ...read };
+}
+
+function readAttributes({ texts }: StrandSource, unknown: Set<string>): Attributes {
+  // Of several overlays, the last one's value counts. Everyone writes to the last one that they know.
+  const items = new Map<string, Y.Item>();
+  for (const text of texts) for (const [key, item] of text._map) if (!item.deleted) items.set(key, item);
+  const read: Attributes = { edits: [], contexts: [], moves: [], fields: new Map(), after: null };
+  for (const [key, item] of items) {
+    const value = plainValue(item.content.getContent().at(-1));
+    if (key[0] === DELETION || key[0] === RESTORATION) read.edits.push(...readEdit(key, value));
+    else if (key[0] === CONTEXT) read.contexts.push(...readContext(key, value));
+    else if (key[0] === MOVE) read.moves.push(...readMove(key, value));
+    else if (key === 'after') read.after = typeof value === 'string' ? value : null;
     else if (key !== OVERLAY) {
       const slash = key.indexOf('/');
-      const [marker, name] = [key.slice(0, Math.max(0, slash)), key.slice(slash + 1)];
+      const marker = key.slice(0, Math.max(0, slash));
+      const write = readFieldWrite(key.slice(slash + 1), value, item);
+      const { name } = write;
       if (!isKnown(name, value)) unknown.add(name === 'type' && typeof value === 'string' ? value : name);
-      if (!FIELDS.has(name)) continue;
-      const own = fields.get(marker) ?? {};
-      own[name] = value;
-      fields.set(marker, own);
-      isEdited ||= ATTRIBUTES.has(name);
+      if (FIELDS.has(name) && !read.fields.get(marker)?.push(write)) read.fields.set(marker, [write]);
     }
   }
   // Attributes arrive in a different order at each peer.
-  deletions.sort((a, b) => (a.key < b.key ? -1 : 1));
-
-  const [text] = texts;
-  const overlay = text && overlayOf(text);
-  const woven = overlay && weaveOverlays(source, { isEdited, deletions }, unknown);
-  const spans = woven?.spans ?? (text ? readSpans(text, id, unknown) : (legacy?.spans ?? []));
-  const replaced = woven?.isDisputed && { state: DELETED_BY_OLD_APP };
-  const base = legacy?.fields ?? overlay?.fields;
-  const fieldsOf = (marker: string): Fields =>
-    base ? { ...(marker === '' && base), ...replaced, ...fields.get(marker) } : (fields.get(marker) ?? {});
-  const segments = toSegments(id, applyDeletions(spans, deletions, unknown), fieldsOf);
-  return { id, child, legacy, texts, after, segments, deletions, moves, unknown: [...unknown] };
-}
-
-/** Of several overlays, the last one's value counts. Everyone writes to the last one that they know. */
-function attributesOf({ texts }: StrandSource): ReadonlyMap<string, unknown> {
-  const attributes = new Map<string, unknown>();
-  for (const text of texts)
-    for (const [key, item] of text._map)
-      if (!item.deleted) attributes.set(key, plainValue(text.getAttribute(key)));
-  return attributes;
+  for (const records of [read.edits, read.contexts]) records.sort((a, b) => (a.key < b.key ? -1 : 1));
+  return read;
 }
 
 /** A peer can put a shared type or bytes where plain data belongs. */
@@ -84,62 +128,58 @@ function isKnown(name: string, value: unknown): boolean {
   return FIELDS.has(name);
 }
 
-function readDeletion(key: string, value: unknown): Deletion[] {
-  const [client, clock, ranges, seen] = Array.isArray(value) ? value : [];
-  return isCount(client) && isCount(clock) && isTuples(ranges, 3) && isTuples(seen, 2)
-    ? [{ key, client, clock, ranges, seen }]
-    : [];
+/** Whether it matters who had seen a write. */
+function isCausal({ name }: FieldWrite): boolean {
+  return name === 'join' || MULTI_VALUE.includes(name);
 }
 
-function readMove(key: string, value: unknown): Move[] {
-  const [stamp, ranges, before, via] = Array.isArray(value) ? value : [];
-  const isEnd = (id: unknown): boolean => id === null || typeof id === 'string';
-  const isRange = (range: unknown): boolean =>
-    Array.isArray(range) && typeof range[0] === 'string' && isEnd(range[1]);
-  const isValid =
-    isCount(stamp) &&
-    Array.isArray(ranges) &&
-    ranges.every(isRange) &&
-    isEnd(before) &&
-    typeof via === 'string';
-  return isValid ? [{ key, stamp, ranges, before, via }] : [];
-}
-
-/** Cuts the spans at the edges of deletions, and notes which of them hide each part. */
-function applyDeletions(
-  spans: readonly Span[],
-  deletions: readonly Deletion[],
-  unknown: Set<string>,
-): readonly Span[] {
-  if (deletions.length === 0) return spans;
-  const ranges = deletions.flatMap((deletion) =>
-    deletion.ranges.map(([client, from, length]) => ({ deletion, client, from, to: from + length })),
-  );
-  if (ranges.length * (spans.length + ranges.length) > MAX_WORK) {
-    unknown.add('too many deletions');
-    return spans;
+/** An app on schema 1 sets a due date on the old element, and that is a rival of one set here. */
+function addLegacyWrites({ legacy }: StrandSource, fields: Attributes['fields']): void {
+  const writes = fields.get('') ?? [];
+  for (const name of MULTI_VALUE) {
+    const item = legacy?.element?._map.get(name);
+    if (item && !item.deleted && !writes.some((write) => write.name === name && write.isPlain))
+      writes.push(readFieldWrite(name, legacy?.fields[name], item));
   }
-  return spans.flatMap((span) => {
-    const end = span.clock + span.text.length;
-    const hits = span.marker
-      ? []
-      : ranges.filter(({ client, from, to }) => client === span.client && from < end && to > span.clock);
-    if (hits.length === 0) return span;
-    const edges = hits
-      .flatMap(({ from, to }) => [from, to])
-      .filter((clock) => clock > span.clock && clock < end);
-    const starts = [...new Set([span.clock, ...edges])].sort((a, b) => a - b);
-    return starts.map((clock, i) => ({
-      ...span,
+}
+
+/** Joining a split up again deletes its marker. */
+function withJoins(strand: string, spans: readonly Span[], fields: Attributes['fields']): Span[] {
+  return spans.map((span) => {
+    const join = span.marker && fields.get(span.marker)?.find(({ name }) => name === 'join');
+    if (!join || join.value !== `${strand}/${span.marker}`) return span;
+    const { client, clock } = join;
+    const edit: Edit = {
+      key: 'join',
+      kind: 'delete',
+      client,
       clock,
-      text: span.text.slice(clock - span.clock, (starts[i + 1] ?? end) - span.clock),
-      hiddenBy: hits.filter(({ from, to }) => from <= clock && clock < to).map(({ deletion }) => deletion),
-    }));
+      ranges: [],
+      of: [],
+      seen: [],
+      isPurged: false,
+    };
+    return { ...span, edits: [...(span.edits ?? []), edit] };
   });
 }
 
+function lastClocks(spans: readonly Span[], others: readonly CharId[]): Map<number, number> {
+  const clocks = new Map<number, number>();
+  const note = (client: number, clock: number): void => {
+    clocks.set(client, Math.max(clock, clocks.get(client) ?? 0));
+  };
+  for (const { client, clock, text } of spans) note(client, clock + Math.max(0, text.length - 1));
+  for (const { client, clock } of others) note(client, clock);
+  return clocks;
+}
+
 /** A marker is named after the character behind it, so two people who split at one place make one split. */
-function toSegments(strand: string, spans: readonly Span[], fieldsOf: (marker: string) => Fields): Segment[] {
+function toSegments(
+  strand: string,
+  spans: readonly Span[],
+  overlaps: readonly Overlap[],
+  fieldsOf: (marker: string) => Pick<Segment, 'fields' | 'writers' | 'conflicts'>,
+): Segment[] {
   const segments: Segment[] = [];
   let names: Set<string> | undefined;
   let marker: Span | null = null;
@@ -147,19 +187,38 @@ function toSegments(strand: string, spans: readonly Span[], fieldsOf: (marker: s
   const close = (next: string): void => {
     const name = marker?.marker ?? '';
     const id = marker ? `${strand}/${name}` : strand;
+    const { fields, writers, conflicts } = fieldsOf(name);
+    const begun = overlaps.filter(({ shown, chars }) => {
+      const first = [...shown, ...chars].find(
+        (char) => !char.marker && (!char.ghost || shown.includes(char)),
+      );
+      return first && offsetOf(own, first) >= 0;
+    });
+    const isEmpty = !own.some(isVisible);
+    const joined = marker
+      ? joinOf(
+          id,
+          fields,
+          spans.some((span) => span.marker === name && isVisible(span)),
+        )
+      : fields;
     segments.push({
       id,
       end: `${strand}/${next}`,
       strand,
       marker,
-      fields: fieldsOf(name),
+      fields: joined,
+      writers,
+      conflicts,
+      overlaps: begun,
       spans: own,
-      isEmpty: !own.some(isVisible),
+      isEmpty,
     });
   };
   for (const span of spans) {
-    if (!span.marker) own.push(span);
-    else if (!names?.has(span.marker)) {
+    if (!span.marker) {
+      if (!span.ghost || isVisible(span)) own.push(span);
+    } else if (!names?.has(span.marker)) {
       names = (names ?? new Set<string>()).add(span.marker);
       close(span.marker);
       [marker, own] = [span, []];
@@ -167,4 +226,10 @@ function toSegments(strand: string, spans: readonly Span[], fieldsOf: (marker: s
   }
   close('');
   return segments;
+}
+
+/** A segment's id is also the end of the one before it, which it continues where the merge hides its marker. */
+function joinOf(id: string, fields: Fields, isSplit: boolean): Fields {
+  if (isSplit) return fields.join === id ? { ...fields, join: null } : fields;
+  return fields.join ? fields : { ...fields, join: id };
 }

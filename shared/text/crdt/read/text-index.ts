@@ -5,7 +5,7 @@ import { keyOf } from '../char-ids.ts';
 import { OVERLAY, overlayOf } from '../legacy/overlay.ts';
 import { type LegacyBlock, readLegacyBlock } from '../legacy/read-tree.ts';
 import type { Layout, SharedText, Strand, StrandSource } from '../model.ts';
-import { layOut, sameShape, withStrands } from './layout.ts';
+import { layOut, sameShape, sameTwins, withStrands } from './layout.ts';
 import { readStrand } from './strand.ts';
 
 const indexes = new WeakMap<object, TextIndex>();
@@ -122,7 +122,8 @@ export class TextIndex {
     if (
       !this.#layout ||
       !this.#isLaidOut ||
-      stale.some(([id, old]) => !old || !sameShape(old, this.strand(id)))
+      stale.some(([id, old]) => !old || !sameShape(old, this.strand(id))) ||
+      !sameTwins(this.#layout, [...this.#stale.keys()], () => this.strands())
     )
       this.#layout = layOut(this.strands(), this.#unknown, this.#layout);
     else if (stale.length > 0)

@@ -4,20 +4,34 @@ import * as Y from 'yjs';
 import type { Formats, Run } from '../../runs.ts';
 import { type CharId, keyOf, sameId, toRanges } from '../char-ids.ts';
 import { storedId } from '../legacy/overlay.ts';
-import { type Char, charsOf, offsetOf, type Segment } from '../model.ts';
+import { type Char, charsOf, offsetOf, type Segment, unitsOf } from '../model.ts';
 import { findItem, indexInText } from '../read/spans.ts';
 import type { TextIndex } from '../read/text-index.ts';
+import { noteContext } from './context.ts';
 import { addOverlay, writableText } from './strands.ts';
 
 /** The character after which to insert, or the segment at whose start to insert. */
 export type InsertionPoint = Char | Segment;
 
-export function insertRuns(index: TextIndex, point: InsertionPoint, runs: readonly Run[]): void {
-  if (runs.length === 0) return;
+/** Gives the last character inserted. `isTyping` is `Touch.isLocal`. */
+export function insertRuns(
+  index: TextIndex,
+  point: InsertionPoint,
+  runs: readonly Run[],
+  isTyping = false,
+): CharId | null {
+  if (runs.length === 0) return null;
+  const place =
+    'spans' in point ? (point.marker ?? unitsOf(index.strand(point.strand).spans.slice(0, 1))[0]) : point;
+  noteContext(index, point.strand, { chars: place ? [place] : [], isLocal: isTyping });
+  return insertAfter(index, point, runs);
+}
+
+/** Inserts without noting what was seen since the last edit. */
+export function insertAfter(index: TextIndex, point: InsertionPoint, runs: readonly Run[]): CharId {
   const { segment, offset } = resolve(index, point);
   const [next] = charsOf(segment.spans, offset, offset + 1);
-  // A replacement goes inside what it replaces, so that what others add on either side stays on that side. Nobody types
-  // after a character that someone else has hidden: conflicts.ts relies on that to tell what was concurrent.
+  // A replacement goes inside what it replaces, so that what others add on either side stays on that side.
   const [deletion, ...others] = next?.hiddenBy ?? [];
   const first = deletion && segment.spans.find(({ hiddenBy }) => hiddenBy.includes(deletion));
   const replaces =
@@ -28,9 +42,11 @@ export function insertRuns(index: TextIndex, point: InsertionPoint, runs: readon
     text.insert(at, run.text, { ...run.formats });
     at += run.text.length;
   }
+  return Y.createRelativePositionFromTypeIndex(text, at, -1).item as CharId;
 }
 
 export function splitBefore(index: TextIndex, char: Char): void {
+  noteContext(index, char.strand, { chars: [char] });
   const { segment, offset } = resolve(index, char);
   const taken = new Set(index.strand(char.strand).segments.map(({ marker }) => marker?.marker));
   let split = keyOf(char);
@@ -99,7 +115,11 @@ function locate(
   { strand, spans, marker }: Segment,
   offset: number,
 ): { text: Y.Text; at: number } {
-  const previous = charsOf(spans, offset - 1, offset)[0] ?? marker;
+  const isStored = ({ ghost }: Char): boolean => !ghost;
+  const previous =
+    charsOf(spans, offset - 1, offset).find(isStored) ??
+    charsOf(spans, 0, offset).findLast(isStored) ??
+    marker;
   const last = writableText(index, strand);
   if (!previous) return { text: last, at: 0 };
   const after = (text: Y.Text): number => indexInText(text, storedId(text, previous)) + 1;

@@ -1,86 +1,82 @@
 // Soft deletion. Hidden characters keep their ids, so undo and cut-and-paste bring back the very same ones, and a conflict
-// can show both readings.
+// can show each version. Records are only ever added: what somebody saw can then be read back at any time.
 
-import * as Y from 'yjs';
-import { sameValue } from '../../flatten.ts';
-import { type CharId, keyOf, toRanges } from '../char-ids.ts';
-import { type Char, charsOf, DELETION, type Deletion, isVisible, type Strand } from '../model.ts';
+import { type IdRange, keyOf, toRanges } from '../char-ids.ts';
+import { type Char, DELETION, type Edit, RESTORATION } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
+import { noteContext } from './context.ts';
 import { nextId, writableText } from './strands.ts';
 
-type Located = CharId & { readonly strand: string };
-
-/** Writes one deletion for each unbroken stretch of `chars`. With `widen`, the last one grows instead: a held Backspace. */
-export function hideChars(index: TextIndex, chars: readonly Located[], widen = false): void {
-  const wanted = new Set(chars.map(keyOf));
-  for (const strand of strandsOf(index, chars)) {
-    const seen = seenIn(index, strand);
-    let open = strand.deletions.find(
-      (deletion) => widen && isLastWrite(index, strand, deletion) && sameValue(deletion.seen, seen),
-    );
-    for (const segment of strand.segments) {
-      const stretches: Char[][] = [[]];
-      for (const char of charsOf(segment.spans)) {
-        if (wanted.has(keyOf(char)) || (open && char.hiddenBy.includes(open))) stretches.at(-1)?.push(char);
-        else if (isVisible(char) && stretches.at(-1)?.length) stretches.push([]);
-      }
-      for (const stretch of stretches) {
-        const added = stretch.filter((char) => wanted.has(keyOf(char)));
-        if (added.length === 0) continue;
-        if (open && stretch.length - added.length === open.ranges.reduce((sum, range) => sum + range[2], 0)) {
-          writeDeletion(index, strand, { ...open, ranges: toRanges(stretch) });
-          open = undefined;
-        } else writeDeletion(index, strand, newDeletion(index, strand, added));
-      }
-    }
+export function hideChars(index: TextIndex, chars: readonly Char[], kind: 'delete' | 'cut' = 'delete'): void {
+  for (const [strand, own] of byStrand(chars)) {
+    noteContext(index, strand, { chars: own, isDeletion: true });
+    writeDeletion(index, strand, toRanges(own), kind);
   }
 }
 
-/** Takes `chars` out of this client's deletions. Those that someone else deleted too stay hidden. */
-export function revealChars(index: TextIndex, chars: readonly Located[]): void {
-  const wanted = new Set(chars.map(keyOf));
-  for (const strand of strandsOf(index, chars)) {
-    for (const deletion of strand.deletions.filter(({ client }) => client === index.doc.clientID)) {
-      const hidden = hiddenChars(strand, deletion);
-      const rest = hidden.filter((char) => !wanted.has(keyOf(char)));
-      if (rest.length < hidden.length) writeDeletion(index, strand, { ...deletion, ranges: toRanges(rest) });
-    }
+/** Cancels, for `chars`, the records that name them and pass `test`. */
+export function restoreChars(
+  index: TextIndex,
+  chars: readonly Char[],
+  test = (_: Edit): boolean => true,
+): void {
+  for (const [strand, own] of byStrand(chars)) {
+    noteContext(index, strand, { chars: own });
+    writeRestoration(index, strand, own, keysOf(own, test));
   }
 }
 
-export function hiddenChars({ segments }: Strand, deletion: Deletion): Char[] {
-  return charsOf(
-    segments.flatMap(({ spans }) => spans).filter(({ hiddenBy }) => hiddenBy.includes(deletion)),
-  );
+/** Hides a stretch but for `kept`. The record names all of it, so that rival choices are compared as wholes. */
+export function settleChars(
+  index: TextIndex,
+  strand: string,
+  chars: readonly Char[],
+  kept: readonly Char[],
+): void {
+  noteContext(index, strand, { chars });
+  const key = writeDeletion(index, strand, toRanges(chars), 'settle');
+  if (kept.length > 0) writeRestoration(index, strand, kept, [key, ...keysOf(kept, () => true)]);
 }
 
-export function newDeletion(index: TextIndex, strand: Strand, chars: readonly CharId[]): Deletion {
+function keysOf(chars: readonly Char[], test: (edit: Edit) => boolean): string[] {
+  const edits = chars
+    .flatMap((char) => char.edits ?? [])
+    .filter((edit) => edit.kind !== 'restore' && test(edit));
+  return [...new Set(edits.map(({ key }) => key))];
+}
+
+function writeRestoration(
+  index: TextIndex,
+  strand: string,
+  chars: readonly Char[],
+  keys: readonly string[],
+): void {
+  const text = writableText(index, strand);
   const id = nextId(index);
-  return { ...id, key: DELETION + keyOf(id), ranges: toRanges(chars), seen: seenIn(index, strand) };
+  text.setAttribute(RESTORATION + keyOf(id), [id.client, id.clock, toRanges(chars), keys]);
 }
 
+/** Gives the record's key. */
 export function writeDeletion(
   index: TextIndex,
-  { id }: Strand,
-  { key, client, clock, ranges, seen }: Deletion,
-): void {
-  writableText(index, id).setAttribute(key, ranges.length > 0 ? [client, clock, ranges, seen] : null);
+  strand: string,
+  ranges: readonly IdRange[],
+  kind: Exclude<Edit['kind'], 'restore'>,
+): string {
+  const text = writableText(index, strand);
+  const id = nextId(index);
+  text.setAttribute(DELETION + keyOf(id), [
+    id.client,
+    id.clock,
+    ranges,
+    [],
+    ...(kind === 'delete' ? [] : [kind]),
+  ]);
+  return DELETION + keyOf(id);
 }
 
-function strandsOf(index: TextIndex, chars: readonly Located[]): Strand[] {
-  return [...new Set(chars.map(({ strand }) => strand))].map((id) => index.strand(id));
-}
-
-function seenIn({ doc }: TextIndex, { segments, deletions }: Strand): Deletion['seen'] {
-  const clients = new Set(
-    [...segments.flatMap(({ spans }) => spans), ...deletions].map(({ client }) => client),
-  );
-  clients.delete(doc.clientID);
-  return [...clients].map((client) => [client, Y.getState(doc.store, client)]);
-}
-
-function isLastWrite(index: TextIndex, { texts }: Strand, deletion: Deletion): boolean {
-  const { client, clock } = nextId(index);
-  const written = texts.at(-1)?._map.get(deletion.key)?.lastId;
-  return deletion.client === client && written?.client === client && written.clock === clock - 1;
+function byStrand(chars: readonly Char[]): Map<string, Char[]> {
+  const groups = new Map<string, Char[]>();
+  for (const char of chars) if (!groups.get(char.strand)?.push(char)) groups.set(char.strand, [char]);
+  return groups;
 }

@@ -3,32 +3,45 @@
 
 import { type Fields, LAYOUT_FIELDS, LINE_TYPES, lineId, sameValue, typeOf } from '../../flatten.ts';
 import { nodeRule } from '../../rich-text-check.ts';
-import { type Run, sliceRuns, textOf } from '../../runs.ts';
+import { sliceRuns, textOf } from '../../runs.ts';
 import { keyOf } from '../char-ids.ts';
+import { parentsByPlace } from '../merge/parents.ts';
 import {
   type Char,
   charsOf,
   hidesWhenEmpty,
   isDeleted,
   isVisible,
-  type Line,
-  offsetOf,
+  type Layout,
   type Segment,
 } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
 import { assignSegments, keptChars } from './assign-segments.ts';
-import { eraseChars, formatChars, insertRuns } from './chars.ts';
-import { hideChars, revealChars } from './deletions.ts';
+import { formatChars, insertRuns } from './chars.ts';
+import { restoreChars } from './deletions.ts';
 import { type Draft, rangesWhere } from './draft.ts';
+import { setFields } from './fields.ts';
 import { reorder, type Wanted } from './moves.ts';
 import { nameCells } from './name-cells.ts';
-import { addStrand, nextId, setFields } from './strands.ts';
+import { writing } from './settle.ts';
+import { addStrand, nextId } from './strands.ts';
+import { removeChars, type Typist } from './typing.ts';
 
-/** Whether removed characters are a slip of the finger, which is erased at once instead of being hidden. */
-export type IsTypo = (chars: readonly Char[]) => boolean;
+export interface Intent {
+  readonly isTypo?: Typist['isTypo'];
+  /** What is removed goes to the clipboard. */
+  readonly isCut?: boolean;
+  /** New lines come with all of their text. */
+  readonly isWhole?: boolean;
+}
 
-export function reconcile(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo = () => false): void {
-  const { lines } = index.layout();
+/** The lines that change must have no ghosts: see `storeGhosts`. */
+export function reconcile(index: TextIndex, drafts: readonly Draft[], intent: Intent = {}): void {
+  writing(index, index.strands(), () => writeDrafts(index, drafts, intent));
+}
+
+function writeDrafts(index: TextIndex, drafts: readonly Draft[], intent: Intent): void {
+  const { lines, parents } = index.layout();
   const pasted = findHidden(index, drafts.flatMap(keptChars));
   const pastedFrom = new Set(pasted.map(({ strand }) => strand));
   // The line that text was cut from is split when the text is pasted.
@@ -44,28 +57,33 @@ export function reconcile(index: TextIndex, drafts: readonly Draft[], isTypo: Is
     changed,
   );
   nameCells(drafts, nextId(index));
-  revealChars(index, pasted);
-  removeChars(index, removed, isTypo);
+  // What somebody else deleted too stays deleted.
+  restoreChars(index, pasted, ({ client }) => client === index.doc.clientID);
+  removeChars(index, removed, intent.isTypo ?? (() => false), intent.isCut);
   for (const { segment, line } of dropped)
     setFields(index, segment, {
       state: line.spans.length > 0 || lineId(line.fields) ? index.doc.clientID : 'blank',
     });
 
   const wanted: Wanted[] = [];
-  for (const draft of drafts) {
+  const heads: Segment[] = [];
+  const above = parentsByPlace(drafts);
+  for (const [i, draft] of drafts.entries()) {
+    const item = draft.fields.type === 'progressNote' ? undefined : heads[above[i] ?? -1];
     const parts =
       segments.get(draft) ?? draft.origin?.segments.map((segment) => current(index, segment)) ?? [];
     const [head] = parts;
     if (!head) {
-      wanted.push({
-        segment: addStrand(index, wanted.at(-1)?.segment ?? null, draft.fields, draft.runs),
-        yields: true,
-      });
+      const fields = { ...draft.fields, parent: item?.id ?? null, whole: intent.isWhole || null };
+      heads[i] = addStrand(index, wanted.at(-1)?.segment ?? null, fields, draft.runs);
+      wanted.push({ segment: heads[i], yields: true });
       continue;
     }
+    heads[i] = head;
+    const parent = parentOf(head, item, parents);
     // A line of a kind that only a newer version knows reads as a paragraph, and must not become one.
     if (LINE_TYPES.has(head.fields.type ?? 'paragraph'))
-      setFields(index, head, { ...resetFields(draft.fields), ...draft.fields, join: null });
+      setFields(index, head, { ...resetFields(draft.fields), ...draft.fields, parent, join: null });
     if (draft.kept) {
       writeText(index, head, draft);
       writeJoins(index, parts);
@@ -77,40 +95,17 @@ export function reconcile(index: TextIndex, drafts: readonly Draft[], isTypo: Is
   reorder(index, wanted);
 }
 
-/**
- * The quick way for typing: replaces a stretch of one line. `line` may be from an earlier layout. Says `false`, with nothing
- * written, if the characters around the stretch are gone.
- */
-export function replaceInLine(
-  index: TextIndex,
-  line: Line,
-  [from, to]: readonly [number, number],
-  runs: readonly Run[],
-  isTypo: IsTypo,
-): boolean {
-  const exists = (char: Char): boolean =>
-    index.find(char.strand)?.segments.some(({ spans }) => offsetOf(spans, char) >= 0) === true;
-  const point =
-    charsOf(line.spans, from - 1, from).find(exists) ??
-    charsOf(line.spans, 0, from).findLast(exists) ??
-    line.segments[0];
-  if (!point || !index.find(point.strand)) return false;
-  removeChars(index, charsOf(line.spans, from, to).filter(exists), isTypo);
-  insertRuns(index, point, runs);
-  return true;
-}
-
-function removeChars(index: TextIndex, chars: readonly Char[], isTypo: IsTypo): void {
-  if (chars.length === 0) return;
-  if (isTypo(chars)) eraseChars(index, chars);
-  else hideChars(index, chars, true);
+/** A line that older releases nested is given no `parent` until that changes: doing so would race with real changes. */
+function parentOf(head: Segment, above: Segment | undefined, known: Layout['parents']): string | null {
+  const isAsBefore = !head.fields.parent && known.get(head.id) === above?.id;
+  return isAsBefore ? null : (above?.id ?? null);
 }
 
 function findHidden(index: TextIndex, chars: readonly Char[]): Char[] {
   const strands = [...new Set(chars.map(({ strand }) => strand))].map((id) => index.strand(id));
-  const spans = strands.flatMap(({ segments }) => segments.flatMap((segment) => segment.spans));
-  const hidden = new Set(charsOf(spans.filter((span) => !isVisible(span))).map(keyOf));
-  return hidden.size > 0 ? chars.filter((char) => hidden.has(keyOf(char))) : [];
+  const hidden = strands.flatMap(({ spans }) => charsOf(spans.filter((span) => !isVisible(span))));
+  const wanted = new Set(hidden.length > 0 ? chars.map(keyOf) : []);
+  return hidden.filter((char) => wanted.has(keyOf(char)));
 }
 
 function current(index: TextIndex, segment: Segment): Segment {

@@ -1,11 +1,11 @@
-// Adds strands and writes their attributes. Like everything in this folder, to be called within a transaction.
+// Adds strands. Like everything in this folder, to be called within a transaction.
 
 import * as Y from 'yjs';
-import { type Fields, sameValue } from '../../flatten.ts';
+import type { Fields } from '../../flatten.ts';
 import type { Run } from '../../runs.ts';
 import { type CharId, keyOf } from '../char-ids.ts';
 import { fillOverlay, overlayOf } from '../legacy/overlay.ts';
-import { fieldKey, type Segment } from '../model.ts';
+import type { Segment } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
 
 /** The id that this client's next write will get. */
@@ -46,14 +46,6 @@ export function addOverlay(index: TextIndex, strand: string): Y.Text {
 export function writableText(index: TextIndex, strand: string): Y.Text {
   index.invalidate(strand);
   return index.source(strand).texts.at(-1) ?? addOverlay(index, strand);
-}
-
-/** Writes the values that differ; `null` or `undefined` resets a field. */
-export function setFields(index: TextIndex, segment: Segment, fields: Fields): void {
-  for (const [name, value] of Object.entries(fields)) {
-    if (!sameValue(value, segment.fields[name]))
-      writableText(index, segment.strand).setAttribute(fieldKey(segment, name), value ?? null);
-  }
 }
 
 function insertText({ text: list }: TextIndex, after: Y.Item | null): Y.Text {

@@ -1,12 +1,11 @@
-// Undo in a text. Yjs would delete what a step inserted, and redo would insert copies under new ids. Here characters are
-// hidden, splits joined and lines blanked instead, so that what others wrote in and around them keeps its place.
+// Undo in a text. Yjs would delete what a step inserted, and redo would insert copies under new ids. Here a record takes
+// back characters, splits and other records, and lines are blanked, so that what others wrote there keeps its place.
 
 import * as Y from 'yjs';
 import { isPartOfCopy, overlayOf } from '../legacy/overlay.ts';
-import type { SharedText } from '../model.ts';
-import { markerOf } from '../read/spans.ts';
+import { CONTEXT, DELETION, RESTORATION, type SharedText } from '../model.ts';
 import { cachedIndexOf, isStrandText, strandIdOf } from '../read/text-index.ts';
-import { hideChars } from './deletions.ts';
+import { writeDeletion } from './deletions.ts';
 import { writableText } from './strands.ts';
 
 export type UndoStep = Y.UndoManager['undoStack'][number];
@@ -17,25 +16,18 @@ export function undoInsertion(item: Y.Item, step: UndoStep): boolean {
   if (!isStrandText(type) || !type._item) return true;
   if (isPartOfCopy(type, item)) return false;
   if (item.content instanceof Y.ContentFormat) return true;
+  const key = item.parentSub;
+  if (key?.[0] === CONTEXT) return false;
+  const isRecord = key?.[0] === DELETION || key?.[0] === RESTORATION;
   // A line that others wrote in stays, with the fields that it was made with.
-  if (item.parentSub !== null)
-    return (
-      overlayOf(type) !== null || !Y.isDeleted(step.insertions, type._item.id) || /[/-]/.test(item.parentSub)
-    );
+  if (key !== null && !isRecord)
+    return overlayOf(type) !== null || !Y.isDeleted(step.insertions, type._item.id) || /[/-]/.test(key);
 
   const index = cachedIndexOf(type.parent as SharedText);
   const strand = strandIdOf(type);
   index.find(strand);
-  const text = writableText(index, strand);
-  const marker = markerOf(item);
-  const { client, clock } = item.id;
-  if (item === type._item) text.setAttribute('state', 'blank');
-  else if (!marker)
-    hideChars(
-      index,
-      Array.from({ length: item.length }, (_, i) => ({ client, clock: clock + i, strand })),
-    );
-  else if (!text.getAttribute(`${marker}/join`)) text.setAttribute(`${marker}/join`, `${strand}/${marker}`);
+  if (item === type._item) writableText(index, strand).setAttribute('state', 'blank');
+  else writeDeletion(index, strand, [[item.id.client, item.id.clock, item.length]], 'undo');
   return false;
 }
 

@@ -8,6 +8,7 @@ import { indexOf } from '../read/text-index.ts';
 import { type Draft, newDraft } from './draft.ts';
 import { findRemoved, matchRemoved } from './match.ts';
 import { reconcile } from './reconcile.ts';
+import { storeGhosts } from './settle.ts';
 
 interface PlainNode {
   readonly type: string;
@@ -31,6 +32,8 @@ export function draftsOf(blocks: readonly RichBlock[]): Draft[] {
 export function replaceText(text: SharedText, content: RichDoc): void {
   if (sameValue(text.length > 0 ? readRichText(text).doc : EMPTY_RICH_DOC, content)) return;
   const index = indexOf(text);
+  const isFirst = text.length === 0;
+  storeGhosts(index, index.layout().lines);
   const { lines } = index.layout();
   const drafts = draftsOf(content.content);
   matchRemoved(
@@ -39,7 +42,7 @@ export function replaceText(text: SharedText, content: RichDoc): void {
     true,
   );
   matchByPlace(lines, drafts);
-  reconcile(index, drafts);
+  reconcile(index, drafts, { isWhole: !isFirst });
 }
 
 /** A line that was rewritten completely is still the one between its neighbours. */

@@ -50,17 +50,22 @@ const pairsIn = (lines: View['lines']) =>
 const inOrder = ({ lines }: View, a: string, b: string) =>
   lines.some((line) => line.includes(a) && line.indexOf(b) > line.indexOf(a));
 
-/** `start` is what all had when they parted. */
-export function violations(start: View, edits: readonly Edit[], merged: View): string[] {
+/** `start` is what all had when they parted; `offered` the versions among which the merge asks people to choose. */
+export function violations(
+  start: View,
+  edits: readonly Edit[],
+  merged: View,
+  offered: readonly string[],
+): string[] {
   return [
-    ...checkWords(start, edits, merged),
+    ...checkWords(start, edits, merged, offered.join(' ').match(/w\d+/g) ?? []),
     ...checkSentences(start, edits, merged),
     ...checkActions(start, edits, merged),
   ];
 }
 
-/** Each word that nobody deleted is there once, and each deleted word is gone. */
-function* checkWords(start: View, edits: readonly Edit[], merged: View) {
+/** Each word that nobody deleted is there once, and each deleted word is gone, unless it is in a disputed version. */
+function* checkWords(start: View, edits: readonly Edit[], merged: View, disputed: readonly string[]) {
   const expected = new Map(start.lines.flat().map((word) => [word, 1]));
   for (const edit of edits) {
     const [before, after] = ends(edit).map(wordsIn) as [Set<string>, Set<string>];
@@ -70,7 +75,8 @@ function* checkWords(start: View, edits: readonly Edit[], merged: View) {
   const all = merged.lines.flat();
   for (const [word, count] of expected) {
     const found = all.filter((other) => other === word).length;
-    if (found !== count) yield `${word}is there ${found} times, not ${count}`;
+    if (found !== count && !(found < 2 && disputed.includes(word.trim())))
+      yield `${word}is there ${found} times, not ${count}`;
   }
   if (merged.debris) yield `broken words: ${merged.debris}`;
 }

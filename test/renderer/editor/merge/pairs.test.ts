@@ -30,7 +30,7 @@ test.each(TEXTS)('D68: every pair of commands in %s', { timeout: 180_000 }, (_, 
     theirs.flatMap((b) => {
       const merged = new Peer(a.saved, 3);
       merged.receive(b.peer);
-      const found = violations(parted, [a.edit, b.edit], viewOf(merged.content));
+      const found = violations(parted, [a.edit, b.edit], viewOf(merged.content), merged.offered);
       // What both did alike is done once. New blocks are each person's own.
       const isAlike =
         a.name === b.name &&

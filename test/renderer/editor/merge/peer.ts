@@ -4,6 +4,7 @@ import { TextSelection } from '@tiptap/pm/state';
 import { initProseMirrorDoc, updateYFragment } from '@tiptap/y-tiptap';
 import { afterEach } from 'vitest';
 import * as Y from 'yjs';
+import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { schemaExtensions } from '../../../../renderer/editor/schema.ts';
 import { createUpdateValidator } from '../../../../renderer/sync/validation/update-validator.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
@@ -73,6 +74,21 @@ export class Peer {
 
   get outline() {
     return toOutline(this.content);
+  }
+
+  /** The outline, with what is marked as disputed in «guillemets». */
+  get marked() {
+    const json = JSON.stringify(this.content, (_, node) =>
+      node?.marks?.some(({ type }: { type: string }) => type === 'disputed')
+        ? { ...node, text: `«${node.text}»` }
+        : node,
+    );
+    return toOutline(JSON.parse(json)).map((line) => line.replaceAll('»«', ''));
+  }
+
+  /** The disputed part of each version that there is to choose from. */
+  get offered() {
+    return findFindings(this.text).flatMap(({ versions }) => versions.map(({ parts }) => parts[1]));
   }
 
   get saved(): Start {

@@ -22,5 +22,5 @@ export function perform(peer: Peer, command: Command, newWord: () => string, pic
 export function expectShown(peer: Peer) {
   const { doc, schema } = peer.editor.state;
   if (!doc.eq(schema.nodeFromJSON(peer.content)))
-    expect(doc.toJSON(), 'what the editor shows').toEqual(peer.content);
+    expect(doc.toJSON(), `the editor shows ${doc}`).toEqual(peer.content);
 }

@@ -2,6 +2,7 @@
 // Three to five people edit at random, with cuts, reloads and delivery through third parties. A merge is one delivery that
 // brings a peer something new. QUORUM_MERGES sets how many; QUORUM_SEED the first meeting.
 import { expect, test } from 'vitest';
+import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { picker } from '../at-random/hands.ts';
 import { COMMANDS, goAnywhere, placesOf } from './commands.ts';
 import { type Edit, viewOf, violations } from './intent.ts';
@@ -14,6 +15,9 @@ const ROUNDS = 6;
 const WEIGHTED = Object.entries(COMMANDS).flatMap((entry) =>
   Array.from({ length: entry[1].weight }, () => entry),
 );
+
+const nextChoice = ({ text }: Peer) =>
+  findFindings(text).find(({ isConflict }) => isConflict)?.versions[0]?.choice;
 
 async function play(seed: number): Promise<{ merges: number; fault: string }> {
   const pick = picker(seed);
@@ -51,7 +55,7 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
     // Around a ring, so that most changes arrive through others.
     while (peers.map((to, i) => deliver(to, peers[(i + 1) % peers.length] as Peer)).includes(true));
     const reloaded = new Peer(any(peers).saved, newClient());
-    const found = violations(parted, edits, viewOf(reloaded.content));
+    const found = violations(parted, edits, viewOf(reloaded.content), reloaded.offered);
     if (found.length > 0)
       return {
         merges,
@@ -61,6 +65,10 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
       expect(JSON.stringify(peer.content), `Seed ${seed}`).toBe(JSON.stringify(reloaded.content));
       expectShown(peer);
     }
+    // The next round starts from a text without disputes.
+    for (let choice = nextChoice(reloaded); choice; choice = nextChoice(reloaded))
+      reloaded.doc.transact(choice.apply);
+    for (const peer of peers) peer.receive(reloaded);
   }
   return { merges, fault: '' };
 }

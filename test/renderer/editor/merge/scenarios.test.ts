@@ -127,7 +127,7 @@ const CLEAN: readonly [name: string, start: string[], a: Act, b: Act, merged: st
     ['- one', '- two'],
     (a) => a.after('two').press('Enter', 'Tab').type('a: call'),
     removeLine('two'),
-    ['- one', '  @ call'],
+    ['- one', '@ call'],
   ],
   [
     'a note on a moved action',
@@ -233,7 +233,8 @@ describe.each([
 
   test.each(CONFLICTS)('D69: %s is a conflict, and each reading can be chosen', (_, line, first, second) => {
     const { a, b, own } = apart([line, 'end'], first, second);
-    expect(choose(new Peer(a.saved, 3), 'Keep as shown')).toEqual(a.outline);
+    expect([own.Anna, own.Ben]).toContainEqual(a.outline);
+    expect(a.marked.join()).toContain('«');
     expect(choose(a, 'Ben')).toEqual(own.Ben);
     expect(choose(b, 'Anna')).toEqual(own.Anna);
     sync(a, b);

@@ -31,13 +31,13 @@ test('D66: a decision that someone else wrote in stays one, with its id', () => 
   a.after('one').editor.commands.makeLine('decision');
   a.type('mine');
   sync(a, b);
-  b.after('mine').type('theirs');
+  b.after('mine').type(' theirs');
   sync(a, b);
   takeAll(a, 'undo');
   expect(a.content.content[1]).toMatchObject({
     type: 'decision',
     attrs: { id: 'id1-1' },
-    content: [{ text: 'theirs' }],
+    content: [{ text: ' theirs' }],
   });
 });
 

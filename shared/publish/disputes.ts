@@ -1,0 +1,67 @@
+// Text that has an open conflict. A record holds one version of it, with the mark `disputed`.
+
+import type { MeetingRecord, RecordItem } from '../domain/meeting.ts';
+import type { RichDoc, RichInline, RichMark } from '../text/rich-text.ts';
+import { orderMarks } from '../text/rich-text-check.ts';
+import { DISPUTED } from '../text/runs.ts';
+
+interface Node {
+  readonly type: string;
+  readonly marks?: readonly RichMark[];
+  readonly content?: readonly Node[];
+}
+
+/** The titles of the items and proposals that have a dispute. */
+export function disputedTitles({ days, proposals }: MeetingRecord): string[] {
+  const within = (item: RecordItem): readonly RecordItem[] => [item, ...item.slots.flatMap(within)];
+  const items = days.flatMap(({ blocks }) => blocks.flatMap((block) => block.items.flatMap(within)));
+  return [
+    ...items.filter(({ prep, minutes }) => hasDispute(prep) || hasDispute(minutes)),
+    ...proposals.filter(({ notes }) => hasDispute(notes)),
+  ].map(({ title }) => title);
+}
+
+/** Says in words what the mark does, so that it survives every format: the text is highlighted, and `label` follows it. */
+export function labelDisputes(record: MeetingRecord, label: string): MeetingRecord {
+  if (disputedTitles(record).length === 0) return record;
+  const text = (doc: RichDoc): RichDoc => labelled(doc, ` [${label}]`) as RichDoc;
+  const item = (one: RecordItem): RecordItem => ({
+    ...one,
+    prep: text(one.prep),
+    minutes: text(one.minutes),
+    slots: one.slots.map(item),
+  });
+  return {
+    ...record,
+    days: record.days.map((day) => ({
+      ...day,
+      blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(item) })),
+    })),
+    proposals: record.proposals.map((proposal) => ({ ...proposal, notes: text(proposal.notes) })),
+  };
+}
+
+function isDisputed(node: Node | undefined): boolean {
+  return node?.marks?.some(({ type }) => type === DISPUTED) === true;
+}
+
+function hasDispute(node: Node): boolean {
+  return isDisputed(node) || node.content?.some(hasDispute) === true;
+}
+
+function labelled(node: Node, label: string): Node {
+  if (!node.content || !hasDispute(node)) return node;
+  const content = node.content.flatMap((child, i, all): readonly Node[] => {
+    if (!isDisputed(child)) return [labelled(child, label)];
+    const { marks = [], text } = child as Extract<RichInline, { type: 'text' }>;
+    const kept = marks.filter(({ type }) => type !== DISPUTED && type !== 'highlight');
+    const shown: RichInline =
+      node.type === 'codeBlock'
+        ? { type: 'text', text }
+        : { type: 'text', text, marks: orderMarks([...kept, { type: 'highlight' }]) };
+    const next = all.slice(i + 1).find(({ type }) => type !== 'hardBreak');
+    const note: RichInline = { type: 'text', text: /\s$/.test(text) ? `${label.trim()} ` : label };
+    return isDisputed(next) ? [shown] : [shown, note];
+  });
+  return { ...node, content };
+}

@@ -1,0 +1,132 @@
+// Where a strand may be cut into stretches that are merged one by one.
+
+import type { CharId } from '../char-ids.ts';
+import type { Char, Edit } from '../model.ts';
+import { type Epoch, isVanished } from './history.ts';
+import { type Range, type Sequence, splitsWord } from './sequence.ts';
+import { isSeparator } from './words.ts';
+
+/** The stretches, out to the nearest untouched spaces, in which several people did something concurrent. */
+export function findChunks(sequence: Sequence): Range[] {
+  const { history, chars } = sequence;
+  const ops = chars.map((char) => history.opsOn(char));
+  const isContested = contestedOps(sequence, ops);
+  const writers = chars.map((char, i) => {
+    const clients = (ops[i] ?? []).filter(isContested).map(({ client }) => client);
+    // Whoever erased it is not known, and is a rival of everyone.
+    return isVanished(char) ? [...clients, -1, -2] : clients;
+  });
+  const isCalm = (i: number): boolean => {
+    const char = chars[i];
+    return char !== undefined && writers[i]?.length === 0 && history.shows(char, sequence.scope);
+  };
+  const chunks: Range[] = [];
+  let from = 0;
+  for (let to = 1; to <= chars.length; to += 1) {
+    const pair = `${chars[to - 1]?.text}${chars[to]?.text}`;
+    if (to < chars.length && !(isCalm(to - 1) && isCalm(to) && /\s/.test(pair) && !/\d/.test(pair))) continue;
+    if (new Set(writers.slice(from, to).flat()).size > 1) chunks.push([from, to]);
+    from = to;
+  }
+  return chunks;
+}
+
+/** Says whether an operation is concurrent with any other in the strand. */
+function contestedOps({ history, chars }: Sequence, ops: readonly CharId[][]): (op: CharId) => boolean {
+  const last = new Map<Epoch, CharId>();
+  const undos = new Set<CharId>();
+  for (const [i, own] of ops.entries()) {
+    for (const op of own) {
+      // An undo has the view of what it takes back, which is at most that of the character's first operation.
+      const isUndo = 'kind' in op && op.kind === 'undo';
+      const view = history.viewOf(isUndo ? (own.find(({ client }) => client === op.client) ?? op) : op);
+      if (op.clock > (last.get(view)?.clock ?? -1)) last.set(view, op);
+      if (isUndo && chars[i]) undos.add(op);
+    }
+  }
+  const since = new Map<Epoch, number>();
+  const sinceOf = (view: Epoch): number => {
+    let clock = since.get(view);
+    if (clock !== undefined) return clock;
+    clock = Number.POSITIVE_INFINITY;
+    for (const [other, op] of last) if (!view.sees(op)) clock = Math.min(clock, other.seen(view.client));
+    since.set(view, clock);
+    return clock;
+  };
+  return (op) => undos.has(op) || op.clock >= sinceOf(history.viewOf(op));
+}
+
+/** Whether a place is outside words, hidden ones included. */
+export function mayCut(sequence: Sequence, at: number): boolean {
+  const [left, right] = [sequence.chars[at - 1], sequence.chars[at]];
+  if (!left || !right) return true;
+  return (isSeparator(left.text) || isSeparator(right.text)) && !splitsWord(sequence, at, sequence.scope);
+}
+
+/**
+ * The stretches that one person deleted while another, not knowing of it, typed inside. Where the deletion took a whole
+ * line, that includes its ends.
+ */
+export function contestedDeletions(sequence: Sequence, [from, to]: Range): Range[] {
+  const { history, chars, scope } = sequence;
+  const hiders = chars.slice(from, to).map((char) => history.hiders(char, scope));
+  const first = new Map<Epoch, Edit>();
+  for (const edit of new Set(hiders.flat())) {
+    const view = history.viewOf(edit);
+    if (edit.kind !== 'undo' && edit.clock < (first.get(view)?.clock ?? Number.POSITIVE_INFINITY))
+      first.set(view, edit);
+  }
+  const isEdge = (at: number): boolean => !chars[at] || endsLine(sequence, chars[at]);
+  return [...first].flatMap(([view, deletion]) => {
+    const isOwn = (edit: Edit): boolean => edit.kind !== 'undo' && history.viewOf(edit) === view;
+    // One letter for each character: gone, intruder, kept, line break, or of no account.
+    const pattern = hiders.map((edits, i) => {
+      const char = chars[from + i] as Char;
+      const own = edits.find(isOwn);
+      if (own) return edits.some((other) => isLostInMove(sequence, own, other)) ? 'x' : 'g';
+      if (char.marker) return view.sees(char) && history.shows(char, scope) ? '|' : '.';
+      if (!history.shows(char, scope)) return '.';
+      if (!view.sees(char)) return history.viewOf(char).sees(deletion) ? '.' : 'i';
+      return char.client === view.client && char.clock > deletion.clock ? '.' : 'k';
+    });
+    const text = `${isEdge(from - 1) ? '|' : 'k'}${pattern.join('')}${isEdge(to) ? '|' : 'k'}`;
+    return Array.from(text.matchAll(/[gix.]+/g)).flatMap(({ 0: run, index }): Range[] => {
+      const [start, end] = [run.search(/[gx]/), run.search(/[gx][i.]*$/) + 1];
+      if (start < 0) return [];
+      const at = from + index - 1;
+      if (text[index - 1] === '|' && text[index + run.length] === '|' && run.includes('i'))
+        return [[at, at + run.length]];
+      const inside = run.slice(start, end);
+      return inside.includes('i') || (inside.includes('x') && inside.includes('g'))
+        ? [[at + start, at + end]]
+        : [];
+    });
+  });
+}
+
+/** The stretches that people settled without knowing of each other's choice. */
+export function rivalChoices({ history, chars, scope }: Sequence, [from, to]: Range): Range[] {
+  const extents = new Map<Edit, Range>();
+  for (let at = from; at < to; at += 1)
+    for (const edit of chars[at]?.edits ?? [])
+      if (edit.kind === 'settle' && history.isLive(edit, scope))
+        extents.set(edit, [extents.get(edit)?.[0] ?? at, at + 1]);
+  const all = [...extents];
+  return all.flatMap(([edit, range]) =>
+    all.some(
+      ([other, [start, end]]) => start < range[1] && range[0] < end && history.areConcurrent(edit, other),
+    )
+      ? [range]
+      : [],
+  );
+}
+
+function endsLine({ history, scope }: Sequence, char: Char): boolean {
+  return char.marker !== undefined && history.shows(char, scope);
+}
+
+/** Whether `other` deleted something that `edit` may have carried elsewhere. Schema 2 did not mark its cuts. */
+export function isLostInMove({ history }: Sequence, edit: Edit, other: Edit): boolean {
+  const isOld = edit.seen.length > 0 && history.viewOf(other).context !== null;
+  return (edit.kind === 'cut' || isOld) && other.kind === 'delete' && history.areConcurrent(edit, other);
+}

@@ -1,0 +1,125 @@
+// What each writer of a strand had seen. Since schema 3 they record it. For older releases it is inferred: they count as
+// having seen each other, except where a deletion or the place of a character proves that they had not.
+
+import type * as Y from 'yjs';
+import { type CharId, indexInRanges } from '../char-ids.ts';
+import { originalId } from '../legacy/overlay.ts';
+import { type Context, type Edit, offsetOf, type Span } from '../model.ts';
+import { findItem } from '../read/spans.ts';
+import { type Epoch, toEpoch } from './history.ts';
+
+export interface Writes {
+  readonly doc: Y.Doc;
+  readonly clients: readonly number[];
+  readonly spans: readonly Span[];
+  readonly edits: readonly Edit[];
+  readonly contexts: readonly Context[];
+}
+
+/** Up to its operation `by`, a client had not seen the operation `missed`. */
+interface Evidence {
+  readonly by: CharId;
+  readonly missed: CharId;
+}
+
+/** How many spans from an insertion are searched for evidence. */
+const REACH = 64;
+
+export function findEpochs(writes: Writes): Epoch[] {
+  const epochs = writes.contexts.map((context) => {
+    const seen = new Map(context.seen);
+    return toEpoch(context, context, (client) => seen.get(client) ?? 0);
+  });
+  const recording = new Set(writes.contexts.map(({ client }) => client));
+  const old = writes.clients.filter((client) => !recording.has(client));
+  if (old.length < 2) return epochs;
+
+  const evidence = [...fromDeletions(writes, old), ...fromPlaces(writes)].sort(
+    (a, b) => b.by.clock - a.by.clock,
+  );
+  for (const client of old) {
+    // Knowledge only grows, so what was missed at some time was missed before too.
+    let seen = new Map(old.map((other) => [other, Number.POSITIVE_INFINITY]));
+    const close = (clock: number, clocks: ReadonlyMap<number, number>): void => {
+      epochs.push(toEpoch({ client, clock }, null, (other) => clocks.get(other) ?? 0));
+    };
+    let last = -1;
+    for (const { by, missed } of evidence) {
+      if (by.client !== client || missed.clock >= (seen.get(missed.client) ?? 0)) continue;
+      if (by.clock !== last) close(by.clock + 1, seen);
+      [seen, last] = [new Map(seen).set(missed.client, missed.clock), by.clock];
+    }
+    close(-1, seen);
+  }
+  return epochs;
+}
+
+/** A deletion lists what its writer had seen, which also holds for the replacement that was typed right after it. */
+function* fromDeletions({ doc, spans, edits }: Writes, old: readonly number[]): Generator<Evidence> {
+  for (const edit of edits) {
+    if (!old.includes(edit.client)) continue;
+    // A deletion grew by one write for each character.
+    const until = edit.ranges.reduce((clock, [, , length]) => clock + length, edit.clock + 1);
+    const typed = spans.find((span) => {
+      if (span.client !== edit.client || span.clock <= edit.clock || span.clock > until) return false;
+      const origin = originOf(doc, span);
+      return origin !== null && indexInRanges(edit.ranges, origin) >= 0;
+    });
+    const seen = new Map(edit.seen);
+    for (const client of old)
+      yield { by: typed ? lastOf(typed) : edit, missed: { client, clock: seen.get(client) ?? 0 } };
+  }
+}
+
+/**
+ * Yjs notes between which two characters something was typed, so its writer had not seen what stands between those now.
+ * And nobody typed after a character that they knew somebody else had hidden.
+ */
+function* fromPlaces({ doc, spans, edits }: Writes): Generator<Evidence> {
+  for (const [at, span] of spans.entries()) {
+    const item = span.ghost ? null : findItem(doc, span);
+    if (!item || originalId(item.parent, item.id) !== item.id) continue;
+    const by = lastOf(span);
+    const origin = originOf(doc, span);
+    for (const edit of origin ? edits : [])
+      if (origin && edit.client !== span.client && indexInRanges(edit.ranges, origin) >= 0)
+        yield { by, missed: edit };
+    if (span.clock === item.id.clock)
+      for (const missed of between(spans, at, -1, neighbour(doc, item.origin, 'left'))) yield { by, missed };
+    if (by.clock === item.lastId.clock)
+      for (const missed of between(spans, at, 1, neighbour(doc, item.rightOrigin, 'right')))
+        yield { by, missed };
+  }
+}
+
+/** The spans from one at `at` up to the one that holds `end`; `null` is the end of the strand. */
+function between(spans: readonly Span[], at: number, step: 1 | -1, end: CharId | null): readonly Span[] {
+  const found: Span[] = [];
+  for (let i = at + step; found.length < REACH; i += step) {
+    const span = spans[i];
+    if (!span) return end ? [] : found;
+    const isEnd =
+      end && (offsetOf([span], end) >= 0 || (span.client === end.client && span.clock === end.clock));
+    if (isEnd) return found;
+    if (!span.ghost) found.push(span);
+  }
+  return [];
+}
+
+/** The nearest character or marker from `id` on; formats and tombstones are passed over. */
+function neighbour(doc: Y.Doc, id: CharId | null, side: 'left' | 'right'): CharId | null {
+  const start = id && findItem(doc, id);
+  let item = start;
+  while (item && (item.deleted || !item.countable)) item = item[side];
+  if (!item || !id) return null;
+  return originalId(item.parent, item === start ? id : side === 'left' ? item.lastId : item.id);
+}
+
+function originOf(doc: Y.Doc, span: Span): CharId | null {
+  const item = findItem(doc, span);
+  return item?.origin && item.id.clock === span.clock ? originalId(item.parent, item.origin) : null;
+}
+
+function lastOf({ client, clock, text }: Span): CharId {
+  return { client, clock: clock + Math.max(0, text.length - 1) };
+}

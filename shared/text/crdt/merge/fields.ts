@@ -1,0 +1,72 @@
+// The fields of a line. Most are last-writer-wins. Yjs would drop the loser's value, so the fields that people dispute have a
+// key for each writer, and lists of people a key for each member. The plain key holds what the line was made with, or what
+// an older release wrote.
+
+import type * as Y from 'yjs';
+import { type Fields, sameValue } from '../../flatten.ts';
+import { type CharId, isCount } from '../char-ids.ts';
+import type { Segment } from '../model.ts';
+import type { History } from './history.ts';
+
+/** Stored as `name@client`: the clock of the write, and the value. Undo writes an old entry back, clock and all. */
+export const MULTI_VALUE: readonly string[] = ['due', 'status', 'deferredTo'];
+/** Stored as `name:member`: its place in the list, or `null` once it is removed. */
+export const SETS: readonly string[] = ['assignees', 'helpers'];
+
+export interface FieldWrite extends CharId {
+  readonly name: string;
+  readonly value: unknown;
+  /** Of a set. */
+  readonly member?: string;
+  readonly isPlain: boolean;
+}
+
+/** `key` is without its marker. */
+export function readFieldWrite(key: string, value: unknown, { lastId }: Y.Item): FieldWrite {
+  const { client, clock } = lastId;
+  const [, name = key, sign, rest = ''] = /^(\w+)([@:])(.+)$/.exec(key) ?? [];
+  if (sign === ':' && SETS.includes(name))
+    return { client, clock, name, value, member: rest, isPlain: false };
+  if (sign === '@' && MULTI_VALUE.includes(name) && Array.isArray(value) && isCount(value[0]))
+    return { client, clock: Math.min(clock, value[0]), name, value: value[1], isPlain: false };
+  return { client, clock, name: key, value, isPlain: true };
+}
+
+export function mergeFields(
+  base: Fields,
+  writes: readonly FieldWrite[],
+  history: History | null,
+): Pick<Segment, 'fields' | 'writers' | 'conflicts'> {
+  const fields: Record<string, unknown> = { ...base };
+  const writers: Record<string, CharId> = {};
+  const conflicts: Segment['conflicts'][number][] = [];
+  for (const write of writes)
+    if (write.isPlain) [fields[write.name], writers[write.name]] = [write.value, write];
+  for (const name of new Set(writes.flatMap((write) => (write.isPlain ? [] : write.name)))) {
+    const own = writes
+      .filter((write) => write.name === name)
+      .sort((a, b) => b.client - a.client || b.clock - a.clock);
+    const knows = (a: FieldWrite, b: FieldWrite): boolean =>
+      a.client === b.client ? a.clock > b.clock : (history?.viewOf(a).sees(b) ?? false);
+    const heads = own.filter((write) => !own.some((other) => knows(other, write)));
+    const [shown = own[0] as FieldWrite] = heads;
+    writers[name] = shown;
+    fields[name] = SETS.includes(name) ? mergeSet(fields[name], own) : shown.value;
+    const versions = heads.filter(
+      (write, i) => heads.findIndex(({ value }) => sameValue(value, write.value)) === i,
+    );
+    if (versions.length > 1 && MULTI_VALUE.includes(name) && fields.type === 'actionItem')
+      conflicts.push({ name, versions });
+  }
+  return { fields, writers, conflicts };
+}
+
+function mergeSet(plain: unknown, writes: readonly FieldWrite[]): readonly unknown[] | null {
+  const places = new Map<unknown, unknown>(Array.isArray(plain) ? plain.map((member, i) => [member, i]) : []);
+  for (const { member, value } of writes) if (member !== undefined) places.set(member, value);
+  const members = [...places].filter(([, place]) => typeof place === 'number');
+  members.sort(
+    ([a, first], [b, second]) => Number(first) - Number(second) || (String(a) < String(b) ? -1 : 1),
+  );
+  return members.length > 0 ? members.map(([member]) => member) : null;
+}

@@ -1,0 +1,224 @@
+// Merges a strand word by word. A word whose edits were all seen by its last editor is shown as it is. Where editors had
+// not seen each other, their versions are read back from the history: equal ones count once, and rivals are a conflict.
+
+import { type Char, LOST, type Overlap } from '../model.ts';
+import { contestedDeletions, findChunks, isLostInMove, mayCut, rivalChoices } from './cuts.ts';
+import { commonView, type Head, type History, isVanished, NOW, type View } from './history.ts';
+import {
+  beside,
+  type Placed,
+  type Range,
+  type Sequence,
+  say,
+  splitsWord,
+  sumOf,
+  withOverlaps,
+} from './sequence.ts';
+import { arranged, type Candidate, extending, rivalsAmong, startsWithWords } from './versions.ts';
+import { isInWord, wordsOf } from './words.ts';
+
+/** A version is what its writer's screen showed, with the overlaps that they knew. This bounds that nesting. */
+const MAX_DEPTH = 2;
+
+export function findOverlaps(history: History, chars: readonly Char[]): Placed[] {
+  const sequence: Sequence = { history, chars, scope: NOW, depth: 0 };
+  return findChunks(sequence).flatMap((chunk) => merge(sequence, chunk));
+}
+
+function merge(sequence: Sequence, range: Range): Placed[] {
+  const placed = mergeParts(sequence, range);
+  // The same fix can be made by different edits, such as deleting either of two equal words.
+  const [first, ...others] = candidatesOf(sequence, range, headsOf(sequence, range));
+  if (!first || others.some(({ text }) => text !== first.text)) return placed;
+  const isSame =
+    say(withOverlaps(sequence, range, placed)) === first.text &&
+    placed.every(({ versions }) => versions.length === 0);
+  return isSame ? placed : place(sequence, range, { shown: first.chars, versions: [] });
+}
+
+function mergeParts(sequence: Sequence, range: Range): Placed[] {
+  const [from, to] = range;
+  const cuts = new Set<number>();
+  for (let at = from + 1; at < to; at += 1) if (mayCut(sequence, at)) cuts.add(at);
+  for (const [start, end] of [...contestedDeletions(sequence, range), ...rivalChoices(sequence, range)])
+    for (let at = start + 1; at < end; at += 1) cuts.delete(at);
+  for (;;) {
+    const placed = withRepeats(sequence, range, cuts, mergeWords(sequence, range, cuts));
+    // Showing a version can join it to a neighbour that somebody else changed.
+    const joined = placed
+      .flatMap(({ range: edges }) => edges)
+      .filter((at) => {
+        if (!cuts.has(at)) return false;
+        const left = withOverlaps(
+          sequence,
+          [from, at],
+          placed.filter(({ range: [, end] }) => end <= at),
+        );
+        const right = withOverlaps(
+          sequence,
+          [at, to],
+          placed.filter(({ range: [start] }) => start >= at),
+        );
+        return isInWord(say(left), say(right));
+      });
+    if (joined.length === 0) return placed;
+    for (const at of joined) cuts.delete(at);
+  }
+}
+
+/** Goes from cut to cut. A stretch that cannot be decided by itself grows, over those before it if need be. */
+function mergeWords(sequence: Sequence, [start, end]: Range, cuts: ReadonlySet<number>): Placed[] {
+  const widen = ([from, to]: Range): Range => {
+    let [left, right] = [Math.max(start, from), Math.min(end, to)];
+    while (left > start && !cuts.has(left)) left -= 1;
+    while (right < end && !cuts.has(right)) right += 1;
+    return [left, right];
+  };
+  const done: { readonly range: Range; readonly placed: readonly Placed[] }[] = [];
+  for (let at = start; at < end; at = done.at(-1)?.range[1] ?? end) {
+    let range = widen([at, at + 1]);
+    const grow = (wanted: Range): boolean => {
+      let [from, to] = widen(wanted);
+      if (from === range[0] && to === range[1]) return false;
+      while ((done.at(-1)?.range[1] ?? start) > from) from = Math.min(from, done.pop()?.range[0] ?? from);
+      range = [from, to];
+      return true;
+    };
+    let placed: readonly Placed[] | null = null;
+    while (!placed) {
+      const heads = headsOf(sequence, range);
+      if (grow(wholeWords(sequence, range, heads))) continue;
+      const rivals = heads.length < 2 ? [] : rivalsIn(sequence, range, heads);
+      if (rivals.length === 0 || isDeletedAnyway(sequence, range, rivals)) placed = [];
+      else if (rivals.length === 1)
+        placed = place(sequence, range, { shown: rivals[0]?.chars ?? [], versions: [] });
+      else if (!grow(wholeChanges(sequence, range, heads))) placed = decide(sequence, range, rivals);
+    }
+    done.push({ range, placed });
+  }
+  return done.flatMap(({ placed }) => placed);
+}
+
+function decide(sequence: Sequence, range: Range, rivals: readonly Candidate[]): Placed[] {
+  const shown = extending(sequence, rivals) ?? arranged(sequence, range, rivals);
+  const versions = shown ? [] : rivals.map(({ client, chars }) => ({ client, chars }));
+  return place(sequence, range, { shown: shown ?? versions[0]?.chars ?? [], versions });
+}
+
+function place(sequence: Sequence, range: Range, { shown, versions }: Omit<Overlap, 'chars'>): Placed[] {
+  const sum = sumOf(sequence, range, sequence.scope);
+  if (versions.length === 0 && sum.length === shown.length && sum.every((char, i) => char === shown[i]))
+    return [];
+  return [{ range, chars: sequence.chars.slice(...range), shown, versions }];
+}
+
+/** The heads, and one for an erasure that none of them knew of. */
+function headsOf({ history, chars, scope }: Sequence, range: Range): Head[] {
+  const stretch = chars.slice(...range);
+  const heads = history.heads(stretch, scope);
+  const missed = (char: Char, { view }: Head): boolean =>
+    view.context !== null &&
+    (view.has(char) || char.edits?.some((edit) => history.viewOf(edit) === view) === true);
+  const erased = stretch.find(
+    (char) =>
+      isVanished(char) && !scope.has(char) && heads.length > 0 && heads.every((head) => missed(char, head)),
+  );
+  return erased ? [...heads, { op: erased, view: history.viewOf(erased), isUndo: false }] : heads;
+}
+
+function candidatesOf(sequence: Sequence, range: Range, heads: readonly Head[]): Candidate[] {
+  return (heads.length > 1 ? heads : []).map((head) => {
+    const chars = versionIn(sequence, range, head.view);
+    return { client: head.view.client, head, chars, text: say(chars) };
+  });
+}
+
+function rivalsIn(sequence: Sequence, range: Range, heads: readonly Head[]): Candidate[] {
+  const base = versionIn(sequence, range, commonView(heads.map(({ view }) => view)));
+  return rivalsAmong(sequence, range, candidatesOf(sequence, range, heads), say(base));
+}
+
+function versionIn(sequence: Sequence, range: Range, view: View): Char[] {
+  const scope: View = { sees: (op) => sequence.scope.sees(op) && view.sees(op), has: view.has };
+  const past = { ...sequence, scope, depth: sequence.depth + 1 };
+  return withOverlaps(past, range, past.depth > MAX_DEPTH ? [] : merge(past, range));
+}
+
+/** Out to where each head saw its words end. */
+function wholeWords(sequence: Sequence, [from, to]: Range, heads: readonly Head[]): Range {
+  const { history, chars } = sequence;
+  const next = (start: number, step: 1 | -1, view: View): number => {
+    let at = start;
+    while (chars[at] && !history.shows(chars[at] as Char, view)) at += step;
+    return at;
+  };
+  let [left, right] = [from, to];
+  for (const { view } of heads) {
+    if (sumOf(sequence, [from, to], view).length === 0 && heads.length === 1) continue;
+    if (splitsWord(sequence, from, view)) left = Math.min(left, next(from - 1, -1, view));
+    if (splitsWord(sequence, to, view)) right = Math.max(right, next(to, 1, view) + 1);
+  }
+  return [left, right];
+}
+
+/** Out to the nearest characters that all heads have, so that a version is all that its writer changed there. */
+function wholeChanges({ history, chars }: Sequence, [from, to]: Range, heads: readonly Head[]): Range {
+  const reach = (start: number, step: 1 | -1): number => {
+    let last = start - step;
+    for (let at = start; chars[at]; at += step) {
+      const char = chars[at] as Char;
+      const shown = heads.filter(({ view }) => history.shows(char, view)).length;
+      if (shown === heads.length || (char.marker && shown > 0)) break;
+      if (shown > 0) last = at;
+    }
+    return last;
+  };
+  return [reach(from - 1, -1), reach(to, 1) + 1];
+}
+
+/** Deleting a part of what somebody else deleted altogether is no conflict, unless they may have moved it elsewhere. */
+function isDeletedAnyway(sequence: Sequence, range: Range, rivals: readonly Candidate[]): boolean {
+  const isBlank = (text: string): boolean => wordsOf(text).length === 0;
+  if (!isBlank(say(sumOf(sequence, range, sequence.scope))) || !rivals.some(({ text }) => isBlank(text)))
+    return false;
+  if (rivals.some(({ head, text }) => head.isUndo && !isBlank(text))) return false;
+  const hiders = sequence.chars.slice(...range).map((char) => sequence.history.hiders(char, sequence.scope));
+  const isMoved = hiders.some((edits) => edits.some((a) => edits.some((b) => isLostInMove(sequence, a, b))));
+  return !isMoved || rivals.every(({ text }) => isBlank(text) || text.includes(LOST));
+}
+
+/** Adds the words that two people both inserted at one place: the shorter insertion is left out. */
+function withRepeats(
+  sequence: Sequence,
+  [from, to]: Range,
+  cuts: ReadonlySet<number>,
+  placed: readonly Placed[],
+): Placed[] {
+  const { history, chars, scope } = sequence;
+  const runs: { from: number; to: number; first: Char }[] = [];
+  for (let at = from; at < to; at += 1) {
+    const [char, last] = [chars[at] as Char, runs.at(-1)];
+    if (!history.shows(char, scope)) continue;
+    if (last?.first.client === char.client && !char.marker && !last.first.marker) last.to = at + 1;
+    else runs.push({ from: at, to: at + 1, first: char });
+  }
+  const all = [...placed];
+  const textOf = (run: (typeof runs)[number]): string => say(sumOf(sequence, [run.from, run.to], scope));
+  for (const [i, second] of runs.entries()) {
+    const first = runs[i - 1];
+    if (!first || all.some(({ range }) => range[0] < second.to && range[1] > first.from)) continue;
+    const [short, long] = textOf(first).length < textOf(second).length ? [first, second] : [second, first];
+    const range: Range = [short.from, short.to];
+    const isRepeat =
+      startsWithWords(textOf(long).trim(), textOf(short).trim()) &&
+      range.every((at) => cuts.has(at) || at === from || at === to) &&
+      [range, [long.from, long.to] as const].every((one, n) =>
+        sumOf(sequence, one, scope).every((char) =>
+          history.areConcurrent(char, n ? short.first : long.first),
+        ),
+      ) &&
+      !isInWord(beside(sequence, short.from, -1, scope), beside(sequence, short.to, 1, scope));
+    if (isRepeat) all.push(...place(sequence, range, { shown: [], versions: [] }));
+  }
+  return all.sort((a, b) => a.range[0] - b.range[0]);
+}

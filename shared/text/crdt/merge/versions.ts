@@ -1,0 +1,106 @@
+// Each person's version of a stretch, and what to show for them.
+
+import { type Char, LOST, type Overlap, type Version, VISIBLE } from '../model.ts';
+import type { Head } from './history.ts';
+import { beside, type Range, type Sequence, say, sumOf } from './sequence.ts';
+import { isInWord, wordsOf } from './words.ts';
+
+export interface Candidate extends Version {
+  readonly head: Head;
+  readonly text: string;
+}
+
+type Shown = Overlap['shown'];
+
+/** Those that differ from `base`, which all had before, and from each other. The one to show comes first. */
+export function rivalsAmong(
+  sequence: Sequence,
+  range: Range,
+  all: readonly Candidate[],
+  base: string,
+): Candidate[] {
+  const sum = say(sumOf(sequence, range, sequence.scope));
+  const splits = sumOf(sequence, range, sequence.scope).filter(({ marker }) => marker);
+  // A whole version before a damaged one, then the one that hides the least of anybody's work.
+  const rank = ({ text, chars }: Candidate): number[] => [
+    Number(!text.includes(LOST)),
+    Number(splits.every((split) => chars.includes(split))),
+    Number(!chars.some(({ ghost }) => ghost)),
+    text.length,
+  ];
+  const ranked = all.toSorted((a, b) => {
+    const [first, second] = [rank(a), rank(b)];
+    return second.map((value, i) => value - (first[i] ?? 0)).find((difference) => difference !== 0) ?? 0;
+  });
+  // Undoing what somebody else has replaced since changes nothing.
+  const isMoot = ({ head }: Candidate): boolean =>
+    head.isUndo && all.some((other) => !other.head.isUndo && other.text === sum);
+  const changed = ranked.filter((one) => one.text !== base && !isMoot(one));
+  const rivals = changed.length > 0 ? changed : ranked.filter((one) => !isMoot(one));
+  return rivals.filter((one, i) => rivals.findIndex(({ text }) => text === one.text) === i);
+}
+
+/** The version that makes every other's change and only goes on with further words. */
+export function extending(sequence: Sequence, rivals: readonly Candidate[]): Shown | null {
+  const [longest, ...others] = rivals;
+  const isStart = ({ text, chars, client, head }: Candidate): boolean =>
+    longest !== undefined &&
+    startsWithWords(longest.text, text) &&
+    !head.isUndo &&
+    chars.some((char) => char.client === client && !longest.head.view.sees(char)) &&
+    !sequence.chars.some((char) => char.marker && longest.chars.includes(char));
+  return longest && others.every(isStart) ? longest.chars : null;
+}
+
+export function startsWithWords(text: string, start: string): boolean {
+  return wordsOf(start).length > 0 && text.startsWith(start) && !isInWord(start, text.slice(start.length));
+}
+
+/**
+ * Two insertions at one place that ran into each other, arranged so that the words of both stay whole: the other way
+ * round, or with a space between them. Two single words are rival answers instead, unless one was only just begun.
+ */
+export function arranged(sequence: Sequence, range: Range, rivals: readonly Candidate[]): Shown | null {
+  const sum = sumOf(sequence, range, sequence.scope);
+  const owners = sum.map((char) => rivals.map(({ chars }) => Number(chars.includes(char))).join(''));
+  const order = owners.filter((owner, i) => owner !== owners[i - 1]).join(' ');
+  const isInsertion = rivals.every(
+    ({ chars, head }) => !head.isUndo && chars.every((char) => sum.includes(char)),
+  );
+  if (!isInsertion || !/^(?:11 )?(?:10 01|01 10)(?: 11)?$/.test(order)) return null;
+  const start = owners.findIndex((owner) => owner !== '11');
+  const middle = owners.lastIndexOf(owners[start] ?? '') + 1;
+  const end = owners.findLastIndex((owner) => owner !== '11') + 1;
+  const [before, first, second, after] = [[0, start], [start, middle], [middle, end], [end]].map((part) =>
+    sum.slice(...part),
+  ) as [Char[], Char[], Char[], Char[]];
+  if ([...first, ...second].some(({ marker }) => marker)) return null;
+
+  const [left, right] = [
+    beside(sequence, range[0], -1, sequence.scope),
+    beside(sequence, range[1], 1, sequence.scope),
+  ];
+  const wordsIn = (chars: readonly Char[]): string[] => wordsOf(left + say(chars) + right);
+  const old = new Set(wordsIn([...before, ...after]));
+  const written = new Set(rivals.flatMap(({ chars }) => wordsIn(chars)));
+  const keepsWords = (chars: readonly Char[]): boolean => {
+    const words = wordsIn(chars);
+    return (
+      words.every((word) => written.has(word)) &&
+      [...written].every((word) => old.has(word) || words.includes(word))
+    );
+  };
+  const swapped =
+    first.length < second.length ? [...second, ...first.map(virtual)] : [...second.map(virtual), ...first];
+  const space = { ...virtual(second[0] as Char), text: ' ' };
+  const areAnswers =
+    [first, second].every((run) => !/\s/.test(say(run).trim())) &&
+    ([first, second].every(({ length }) => length > 1) || /\d/.test(say(first) + say(second)));
+  const tries = areAnswers ? [swapped] : [swapped, [...first, space, ...second]];
+  return tries.map((run) => [...before, ...run, ...after]).find(keepsWords) ?? null;
+}
+
+/** A copy that is shown without being stored. Its id is derived from the original's. */
+export function virtual({ client, clock, text, formats, strand }: Char): Char {
+  return { client: -1 - client, clock, text, formats, strand, hiddenBy: VISIBLE, ghost: 'virtual' };
+}

@@ -1,0 +1,117 @@
+// Records what this client has seen of a strand before it edits there, so that others can tell later what was concurrent.
+
+import * as Y from 'yjs';
+import { type CharId, indexInRanges, keyOf, toRanges } from '../char-ids.ts';
+import { type Epoch, isVanished, toEpoch } from '../merge/history.ts';
+import { type Char, CONTEXT, type Context, isVisible, type Strand, unitsOf } from '../model.ts';
+import type { TextIndex } from '../read/text-index.ts';
+import { nextId, writableText } from './strands.ts';
+
+export interface Touch {
+  /** The characters that the edit changes, or after which it inserts. */
+  readonly chars?: readonly CharId[];
+  readonly isDeletion?: boolean;
+  /** For plain typing, which need not note what others do elsewhere in the line. */
+  readonly isLocal?: boolean;
+}
+
+/** Writes nothing in a strand of one's own, or where the last context still holds. */
+export function noteContext(
+  index: TextIndex,
+  id: string,
+  { chars = [], isDeletion, isLocal }: Touch = {},
+): void {
+  const strand = index.strand(id);
+  const { clientID, store } = index.doc;
+  const others = [...strand.clocks].filter(([client]) => client !== clientID);
+  if (others.length === 0) return;
+  const view = currentView(index, strand);
+  const near = wordsAround(strand, chars);
+  const deleted = new Set(isDeletion ? chars.map(keyOf) : []);
+  const kept = near.filter(
+    (char) =>
+      char.client !== clientID && isVisible(char) && !char.marker && !char.ghost && !deleted.has(keyOf(char)),
+  );
+  const ops = isLocal
+    ? near.flatMap((char) => [...(char.ghost ? [] : [char]), ...(char.edits ?? [])])
+    : others.map(([client, clock]) => ({ client, clock }));
+  const wasUndone = isLocal && strand.edits.some((edit) => edit.kind === 'undo' && !view.sees(edit));
+  const holds =
+    view.context !== null &&
+    !wasUndone &&
+    ops.every(view.sees) &&
+    kept.every(view.has) &&
+    !near.some(
+      (char) => isVanished(char) && (view.has(char) || char.edits?.some((edit) => isIn(view, edit))),
+    );
+  if (holds) return;
+  const text = writableText(index, id);
+  const seen = others.map(([client]) => [client, Y.getState(store, client)]);
+  text.setAttribute(CONTEXT + keyOf(nextId(index)), [seen, toCopies(kept)]);
+}
+
+/** Whether nobody else can be building on these characters, as far as is known here. */
+export function arePrivate(index: TextIndex, chars: readonly Char[]): boolean {
+  const { clientID } = index.doc;
+  return [...new Set(chars.map(({ strand }) => strand))].every((id) => {
+    const strand = index.strand(id);
+    if (strand.clocks.size === 1) return true;
+    const copied = strand.contexts.flatMap(({ copies }) =>
+      copies.map(([client, clock, text]) => [client, clock, text.length] as const),
+    );
+    const isOwn = (char: Char): boolean =>
+      [char, ...(char.edits ?? [])].every(({ client }) => client === clientID);
+    return (
+      chars.every((char) => indexInRanges(copied, char) < 0) &&
+      wordsAround(strand, chars).every((char) => isOwn(char) || isSpace(char))
+    );
+  });
+}
+
+export function toCopies(chars: readonly (CharId & { readonly text: string })[]): Context['copies'] {
+  let at = 0;
+  return toRanges(chars).map(([client, clock, length]) => {
+    const own = chars.slice(at, at + length);
+    at += length;
+    return [client, clock, own.map(({ text }) => text).join('')];
+  });
+}
+
+function currentView(index: TextIndex, { contexts }: Strand): Epoch {
+  const own = contexts.filter(({ client }) => client === index.doc.clientID);
+  const context = own.reduce<Context | null>(
+    (last, one) => (last && last.clock > one.clock ? last : one),
+    null,
+  );
+  const seen = new Map(context?.seen);
+  return toEpoch(context ?? nextId(index), context, (client) => seen.get(client) ?? 0);
+}
+
+function isIn(epoch: Epoch, { client, clock }: CharId): boolean {
+  return client === epoch.client && clock > epoch.clock;
+}
+
+/** The characters, hidden ones included, from the space before each of `ids` to the space after it. */
+function wordsAround({ spans }: Strand, ids: readonly CharId[]): Char[] {
+  if (ids.length === 0) return [];
+  const ranges = toRanges(ids);
+  const chars = unitsOf(spans);
+  const isDigit = (char: Char | undefined): boolean => /\d/.test(char?.text ?? '');
+  const isEnd = (at: number): boolean =>
+    !chars[at] || (isSpace(chars[at]) && !(isDigit(chars[at - 1]) && isDigit(chars[at + 1])));
+  const near: Char[] = [];
+  let done = 0;
+  for (const [at, char] of chars.entries()) {
+    if (at < done - 1 || indexInRanges(ranges, char) < 0) continue;
+    let [from, to] = [at, at + 1];
+    while (from > done && !isEnd(from)) from -= 1;
+    while (!isEnd(to)) to += 1;
+    for (const one of chars.slice(Math.max(from, done), to + 1)) near.push(one);
+    done = to + 1;
+  }
+  return near;
+}
+
+function isSpace(char: Char): boolean {
+  return isVisible(char) && (char.marker !== undefined || /\s/.test(char.text));
+}

@@ -1,0 +1,66 @@
+// Writes the fields of a segment, in the form that merge/fields.ts reads.
+
+import { type Fields, sameValue } from '../../flatten.ts';
+import { MULTI_VALUE, SETS } from '../merge/fields.ts';
+import { fieldKey, isVisible, type Segment } from '../model.ts';
+import type { TextIndex } from '../read/text-index.ts';
+import { noteContext } from './context.ts';
+import { hideChars, restoreChars } from './deletions.ts';
+import { nextId, writableText } from './strands.ts';
+
+/** Writes the values that differ; `null` or `undefined` resets a field. */
+export function setFields(index: TextIndex, segment: Segment, fields: Fields): void {
+  for (const [name, value] of Object.entries(fields))
+    if (!sameValue(value, segment.fields[name])) writeField(index, segment, name, value ?? null);
+}
+
+export function writeField(index: TextIndex, segment: Segment, name: string, value: unknown): void {
+  const write = (key: string, stored: () => unknown): void =>
+    writableText(index, segment.strand).setAttribute(fieldKey(segment, key), stored());
+  if (SETS.includes(name)) {
+    const [old = [], members = []] = [segment.fields[name], value].map((list) =>
+      Array.isArray(list) ? list : [],
+    );
+    const kept = old.filter((member) => members.includes(member));
+    // Adding at the end leaves the others alone, so that it does not undo somebody's removal.
+    const isAppended = kept.every((member, i) => members[i] === member);
+    const first = isAppended ? nextPlace(index, segment, name) : 0;
+    for (const member of old) if (!members.includes(member)) write(`${name}:${member}`, () => null);
+    for (const [i, member] of members.entries())
+      if (!isAppended || i >= kept.length) write(`${name}:${member}`, () => first + i);
+  } else if (MULTI_VALUE.includes(name)) {
+    noteContext(index, segment.strand);
+    write(`${name}@${index.doc.clientID.toString(36)}`, () => [nextId(index).clock, value]);
+  } else if (name === 'join') writeJoin(index, segment, value);
+  else write(name, () => value);
+}
+
+/** Past the place of every member. */
+function nextPlace(index: TextIndex, segment: Segment, name: string): number {
+  const key = fieldKey(segment, name);
+  const { texts, legacy } = index.source(segment.strand);
+  const values = texts.flatMap((text) =>
+    Object.entries(text.getAttributes()).flatMap(([own, value]) =>
+      own.split(':')[0] === key ? [value] : [],
+    ),
+  );
+  const places = [...values, legacy?.fields[name]].map((value) =>
+    Array.isArray(value) ? value.length : value,
+  );
+  return Math.max(0, ...places.filter(Number.isSafeInteger)) + 1;
+}
+
+/** Joining a split up again deletes its marker, like any character between two words. */
+function writeJoin(index: TextIndex, segment: Segment, join: unknown): void {
+  const name = segment.marker?.marker;
+  const markers = index.strand(segment.strand).spans.filter(({ marker }) => name && marker === name);
+  const isRejoined = join === segment.id;
+  if (isRejoined) hideChars(index, markers);
+  else if (!markers.some(isVisible)) restoreChars(index, markers);
+  const stored = isRejoined ? null : join;
+  const key = fieldKey(segment, 'join');
+  if (stored === null && index.source(segment.strand).texts.every((text) => !text.getAttribute(key))) return;
+  noteContext(index, segment.strand);
+  writableText(index, segment.strand).setAttribute(key, stored);
+  if (stored !== null) setFields(index, segment, { seam: true });
+}

@@ -1,0 +1,239 @@
+// @vitest-environment happy-dom
+// Rule D69, judged only by what each person saw: no merge, undo or restore shows what nobody wrote.
+import { expect, test } from 'vitest';
+import { syncKey } from '../../../../renderer/editor/binding/sync-state.ts';
+import { deleteLines } from '../../../../renderer/editor/move/line-acts.ts';
+import { findFindings } from '../../../../renderer/editor/review/findings.ts';
+import { asOneStep } from '../../../../renderer/editor/undo.ts';
+import { editAction } from '../../../../shared/doc/commands/actions.ts';
+import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
+import { restoreVersion } from '../../../../shared/doc/restore-version.ts';
+import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
+import { picker } from '../at-random/hands.ts';
+import { Peer, startWith } from '../merge/peer.ts';
+import { expectShown } from '../merge/perform.ts';
+import { CORRECTIONS, OTHER_EDITS, wordsOf } from './acts.ts';
+import { LIMITS, type Meeting, playMeetings } from './seeds.ts';
+
+/** Odd and even seeds have opposite orders of client ids. */
+function gather(meeting: Meeting, lines: readonly string[], size: number) {
+  const { seed, pick, log } = meeting;
+  const start = startWith(lines, seed % 5 === 0 ? 1 : 2);
+  let clients = 0;
+  const newClient = () => 10_000 + (seed % 2 ? ++clients : --clients);
+  const peers = Array.from({ length: size }, () => new Peer(start, newClient()));
+  // Viewers hear from anybody at any time, and so get combinations that no editor has.
+  const viewers = Array.from({ length: 3 }, (_, i) => new Peer(start, 1 + i));
+  const any = <T>(list: readonly T[]) => list[pick(list.length)] as T;
+  const note = (peer: Peer, what: string) =>
+    log.push(`${[...peers, ...viewers].indexOf(peer)} ${what}: ${peer.marked.join('¶')}`);
+  const deliver = (to: Peer, from: Peer, check = (_: Peer) => {}) => {
+    if (to === from || !to.receive(from)) return false;
+    meeting.merges += 1;
+    note(to, `hears ${peers.indexOf(from)}`);
+    check(to);
+    return true;
+  };
+  const meet = (check?: (peer: Peer) => void) => {
+    while (peers.map((to, i) => deliver(to, peers[(i + 1) % size] as Peer, check)).includes(true));
+    const reloaded = new Peer(any(peers).saved, 9);
+    for (const peer of peers) {
+      expect(peer.content).toEqual(reloaded.content);
+      expectShown(peer);
+    }
+    return reloaded;
+  };
+  const act = async (peer: Peer, name: string, run: () => unknown) => {
+    asOneStep(peer.editor.state, run);
+    note(peer, name);
+    expectShown(peer);
+    // The editor takes what happens within one task for one act.
+    await Promise.resolve();
+  };
+  const gossip = (check: (peer: Peer) => void) => {
+    for (const viewer of viewers) deliver(viewer, any(peers), check);
+    while (pick(3) === 0) deliver(any(peers), any(peers), check);
+  };
+  return { start, peers, any, newClient, gossip, meet, act };
+}
+
+const wordsIn = (lines: readonly string[]) =>
+  lines.flatMap((line) => line.match(/[\p{L}\p{N}]+(?:,+[\p{L}\p{N}]+)*/gu) ?? []);
+
+test('D69: a word takes one correction, the same one once, and rivals are disputed', LIMITS, () =>
+  playMeetings(async (meeting) => {
+    const { pick, seed } = meeting;
+    const { peers, any, meet, act } = gather(meeting, ['Pay 4000 plus 1,500 Monday'], 2 + (seed % 3 ? 0 : 1));
+    for (let round = 0; round < 4; round += 1) {
+      const before = wordsIn(any(peers).outline);
+      const [place, habit] = [1 + pick(3), pick(1000)];
+      for (const peer of peers) {
+        // Those who share a habit make the same fix.
+        const own = pick(3) === 0 ? picker(habit) : pick;
+        for (let left = 1 + own(2); left > 0; left -= 1) {
+          const [name, run] = Object.entries(CORRECTIONS)[own(Object.keys(CORRECTIONS).length)] ?? [];
+          const word = wordsOf(peer)[place + Number(own(4) === 0)];
+          await act(peer, `${name}`, () => word && run?.(peer, word, own));
+        }
+        if (pick(6) === 0) await act(peer, 'undo', () => peer.editor.commands.undo());
+        if (pick(12) === 0) await act(peer, 'purge', () => purgeDeletedText(peer.doc));
+      }
+      const left = peers.map((peer) => peer.outline[0]?.split(' ') ?? []);
+      const merged = meet().marked[0]?.split(' ') ?? [];
+      expect(merged).toHaveLength(before.length);
+      for (const [i, word] of merged.entries()) {
+        const forms = [...new Set(left.map((words) => words[i]))];
+        const changes = forms.filter((form) => form?.replace(/^,+|,+$/g, '') !== before[i]);
+        if (changes.length < 2) expect(word).toBe(changes[0] ?? forms[0]);
+        else expect(changes.map((form) => `«${form}»`)).toContain(word);
+      }
+      // Fixing a word by hand settles it.
+      const fixer = any(peers);
+      for (const [i, word] of merged.entries()) {
+        const { from = 0, to = 0 } = wordsOf(fixer)[i] ?? {};
+        const fixed = /\d/.test(word) ? `${7000 + pick(999)}` : 'Friday';
+        if (/[«,]/.test(word)) await act(fixer, 'fix', () => fixer.selectRange(from, to).type(fixed));
+      }
+      const fixed = fixer.outline;
+      expect(meet().marked).toEqual(fixed);
+    }
+  }),
+);
+
+test('D69: every word shown is one that somebody left standing', LIMITS, () =>
+  playMeetings(async (meeting) => {
+    const { pick } = meeting;
+    const lines = ['Pay 4000 now', 'not 1,500'];
+    const { start, peers, any, newClient, gossip, meet, act } = gather(meeting, lines, 2 + pick(3));
+    const standing = new Set(wordsIn(lines));
+    const versions = [start];
+    const check = (peer: Peer) => {
+      const invented = wordsIn(peer.outline).filter((word) => !standing.has(word));
+      expect(invented, 'words that nobody wrote').toEqual([]);
+    };
+    const edits = Object.entries({ ...CORRECTIONS, ...OTHER_EDITS });
+    const choose = (peer: Peer) => {
+      const choice = any(any(findFindings(peer.text))?.versions ?? [])?.choice;
+      if (choice) peer.doc.transact(choice.apply, syncKey);
+    };
+    const others = Object.entries<(peer: Peer) => unknown>({
+      undo: (peer) => peer.editor.commands.undo(),
+      'undo twice, redo': ({ editor: { commands } }) => commands.undo() && commands.undo() && commands.redo(),
+      restore: (peer) => restoreVersion(peer.doc, new Peer(any(versions), 9).doc, () => 'new'),
+      purge: (peer) => purgeDeletedText(peer.doc),
+      choose,
+    });
+    for (let round = 0; round < 3; round += 1) {
+      const place = pick(4);
+      for (let left = 2 + pick(5); left > 0; left -= 1) {
+        const who = pick(peers.length);
+        if (pick(20) === 0) {
+          peers[who]?.close();
+          peers[who] = new Peer((peers[who] as Peer).saved, newClient());
+        }
+        const peer = peers[who] as Peer;
+        const word = wordsOf(peer)[place + Number(pick(3) === 0)] ?? wordsOf(peer)[0];
+        if (word && pick(4) > 0) {
+          const [name, run] = any(edits);
+          await act(peer, name, () => run(peer, word, pick));
+          for (const written of wordsIn(peer.outline)) standing.add(written);
+        } else {
+          const [name, run] = any(others);
+          await act(peer, name, () => run(peer));
+          check(peer);
+        }
+        gossip(check);
+      }
+      versions.push(meet(check).saved);
+    }
+  }),
+);
+
+test('D69: a bullet stands under a parent that somebody gave it', LIMITS, () =>
+  playMeetings(async (meeting) => {
+    const { pick } = meeting;
+    const lines = ['- b1', '- b2', '  - b3', '- b4'];
+    const { peers, any, gossip, meet, act } = gather(meeting, lines, 2 + pick(2));
+    const parentsIn = (outline: readonly string[]) => {
+      const path: string[] = [];
+      return outline.flatMap((line) => {
+        const depth = line.search(/\S|$/) / 2;
+        path.splice(depth, path.length, line.match(/b\d+/)?.[0] ?? '');
+        return path[depth] ? [[path[depth], path[depth - 1] ?? ''] as const] : [];
+      });
+    };
+    const given = new Map<string, Set<string>>();
+    const learn = (outline: readonly string[]) => {
+      for (const [line, parent] of parentsIn(outline))
+        given.set(line, (given.get(line) ?? new Set()).add(parent));
+    };
+    learn(lines);
+    // Where the parent is gone, or under the line itself, the line moves up to an ancestor.
+    const allowed = (line: string, parents: Map<string, string>, seen = new Set<string>()): string[] =>
+      [...(given.get(line) ?? [])].flatMap((parent) => {
+        let above = parent;
+        while (above && above !== line) above = parents.get(above) ?? '';
+        const isLost = parent !== '' && (!parents.has(parent) || above === line);
+        return isLost && !seen.has(parent) ? ['', ...allowed(parent, parents, seen.add(parent))] : parent;
+      });
+    const check = ({ outline }: Peer) => {
+      const parents = new Map(parentsIn(outline));
+      for (const [line, parent] of parents)
+        expect(allowed(line, parents), `the parent of ${line}`).toContain(parent);
+    };
+    let count = 4;
+    const acts = Object.entries<(peer: Peer) => unknown>({
+      bullet: (peer) => peer.press('Enter').type(`b${++count}`),
+      subBullet: (peer) => peer.press('Enter', 'Tab').type(`b${++count}`),
+      indent: (peer) => peer.press('Tab'),
+      outdent: (peer) => peer.editor.state.selection.$head.depth > 3 && peer.press('Shift-Tab'),
+      up: (peer) => peer.press('Alt-Shift-ArrowUp'),
+      down: (peer) => peer.press('Alt-Shift-ArrowDown'),
+      remove: (peer) => wordsOf(peer).length > 3 && deleteLines(peer.editor),
+    });
+    for (let round = 0; round < 3; round += 1) {
+      for (let left = 2 + pick(4); left > 0; left -= 1) {
+        const [peer, [name, run]] = [any(peers), any(acts)];
+        const word = any(wordsOf(peer));
+        if (!word) continue;
+        await act(peer, `${name} ${word.text}`, () => run(peer.selectRange(word.to)));
+        learn(peer.outline);
+        gossip(check);
+      }
+      meet(check);
+    }
+  }),
+);
+
+test('D69: an action keeps everyone’s assignees, and rival due dates are disputed', LIMITS, () =>
+  playMeetings(async (meeting) => {
+    const { pick } = meeting;
+    const { peers, any, meet, act } = gather(meeting, ['@ call'], 2 + pick(2));
+    const attrsOf = (peer: Peer) => (peer.content.content[0] as ActionItemNode).attrs;
+    const set = (peer: Peer, patch: object) =>
+      act(peer, JSON.stringify(patch), () => editAction(peer.doc, peer.item, 'call' as never, patch));
+    for (let round = 0; round < 4; round += 1) {
+      const before = attrsOf(any(peers));
+      for (const peer of peers) {
+        const [person, assignees] = [any(['ann', 'ben', 'cy']), before.assignees as readonly string[]];
+        const toggled = assignees.includes(person)
+          ? assignees.filter((id) => id !== person)
+          : [...assignees, person];
+        if (pick(3) > 0) await set(peer, { assignees: toggled });
+        if (pick(2) > 0) await set(peer, { due: any(['2027-01-04', '2027-01-05', '2027-01-06', null]) });
+      }
+      const left = peers.map(attrsOf);
+      const merged = meet();
+      for (const person of ['ann', 'ben', 'cy'] as never[]) {
+        const had = before.assignees.includes(person);
+        const isToggled = left.some(({ assignees }) => assignees.includes(person) !== had);
+        expect(attrsOf(merged).assignees.includes(person), person).toBe(had !== isToggled);
+      }
+      const dates = [...new Set(left.map(({ due }) => due))].filter((due) => due !== before.due);
+      expect(dates.length > 0 ? dates : [before.due]).toContain(attrsOf(merged).due);
+      expect(merged.marked).toEqual([dates.length > 1 ? '@ «call»' : '@ call']);
+      if (dates.length > 1) await set(any(peers), { due: `2027-02-0${round + 1}` });
+      expect(meet().marked).toEqual(['@ call']);
+    }
+  }),
+);
