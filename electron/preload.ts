@@ -50,6 +50,7 @@ contextBridge.exposeInMainWorld('desktop', {
   installUpdate: () => ask('update:install', null),
   createKey: () => ask('key:create', null),
   unwrapKey: (payload) => ask('key:unwrap', payload),
+  answerProxy: (payload) => ask('proxy:answer', payload),
   onStatus: (listener) => hear('shell:changed', listener),
   onLanChanged: (listener) => hear('lan:changed', listener),
   onMenuChosen: (listener) => hear('menu:chosen', listener),

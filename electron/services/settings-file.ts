@@ -36,6 +36,8 @@ const settingsCheck = v.object({
   language: v.exactOptional(v.string()),
   preferences: v.exactOptional(v.object(SHELL_PREFERENCES.entries)),
   trayExplained: v.exactOptional(v.boolean()),
+  /** The username and password, encrypted by the system's keychain. */
+  proxyLogin: v.exactOptional(v.nullable(v.object({ address: v.string(), encrypted: v.string() }))),
   /** The port of this computer's own relay: invites name it. */
   lanPort: v.optional(v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))), null),
   /** What to resume at launch. */
@@ -54,6 +56,7 @@ export interface Settings {
   readonly language?: string;
   readonly preferences?: ShellPreferences;
   readonly trayExplained?: boolean;
+  readonly proxyLogin?: { readonly address: string; readonly encrypted: string } | null;
   readonly lanPort: number | null;
   readonly hostsLan: boolean;
   readonly peerMode: PeerMode;

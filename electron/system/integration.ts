@@ -1,5 +1,5 @@
-// Keeps the menu, the tray, the global shortcut and updates in step with the page and the user's preferences.
-import { app, globalShortcut, Menu, Notification, safeStorage } from 'electron';
+// Keeps the menu, the tray, the global shortcut, updates and the proxy login in step with the page and the user's preferences.
+import { app, globalShortcut, Menu, Notification, safeStorage, session } from 'electron';
 import { ok } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { MenuCommand } from '../../shared/ipc/menu-command.ts';
@@ -7,6 +7,7 @@ import type { PageState, ShellChannel, ShellPreferences, ShellStatus } from '../
 import type { Handlers, Report } from '../ipc/handle.ts';
 import { appMenu } from '../menu/app-menu.ts';
 import { createKey, hasKeychain, unwrapKey } from '../security/keychain.ts';
+import { createProxyLogin } from '../security/proxy-login.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
 import { canUpdate, loadUpdater } from '../updates/load-updater.ts';
 import { createUpdates } from '../updates/updates.ts';
@@ -42,6 +43,19 @@ export function integrate(
     onChange: announce,
     report,
   });
+  const proxy = createProxyLogin({
+    settings,
+    keychain: safeStorage,
+    now: () => performance.now(),
+    clearAuthCache: () => session.defaultSession.clearAuthCache(),
+    onChange: announce,
+  });
+  app.on('login', (event, _contents, { url }, by, signIn) => {
+    const credentials = proxy.challenge(url, by);
+    if (!credentials) return;
+    event.preventDefault();
+    signIn(credentials.username, credentials.password);
+  });
 
   function status(): ShellStatus {
     return {
@@ -49,6 +63,7 @@ export function integrate(
       shortcutTaken,
       hasKeychain: hasKeychain(safeStorage),
       update: updates.status(),
+      proxy: proxy.status(),
     };
   }
 
@@ -136,6 +151,11 @@ export function integrate(
       'update:install': updates.install,
       'key:create': () => ok(createKey(safeStorage)),
       'key:unwrap': (wrapped) => ok(unwrapKey(safeStorage, wrapped)),
+      'proxy:answer': async (answer) => {
+        await proxy.answer(answer);
+        if (answer.action === 'sign-in') window.tell('system:resumed', null);
+        return ok(null);
+      },
     },
   };
 }

@@ -71,6 +71,7 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       installUpdate: async () => unwrap(await desktop.installUpdate()),
       createKey: async () => unwrap(await desktop.createKey()),
       unwrapKey: async (payload) => unwrap(await desktop.unwrapKey(payload)),
+      answerProxy: async (payload) => unwrap(await desktop.answerProxy(payload)),
       onStatus: (listener) => desktop.onStatus(listener),
     },
     lan: {

@@ -13,7 +13,13 @@ import type {
 } from '../../shared/ipc/contract.ts';
 import type { ErrorCode, IpcError } from '../../shared/ipc/errors.ts';
 import type { MenuCommand } from '../../shared/ipc/menu-command.ts';
-import type { Keychain, PageState, ShellPreferences, ShellStatus } from '../../shared/ipc/shell.ts';
+import type {
+  Keychain,
+  PageState,
+  ProxyAnswer,
+  ShellPreferences,
+  ShellStatus,
+} from '../../shared/ipc/shell.ts';
 import type { TimerWindow } from '../../shared/ipc/timer-window.ts';
 
 /** Bytes may be a Blob: of any size, and never in memory whole. */
@@ -59,7 +65,7 @@ export interface Host {
   readonly shell?: Shell;
 }
 
-/** The menu, the tray, updates and the keychain (shared/ipc/shell.ts). All reject with a HostError. */
+/** The menu, the tray, updates, the keychain and the proxy (shared/ipc/shell.ts). All reject with a HostError. */
 export interface Shell extends Keychain {
   setLanguage(language: string): Promise<null>;
   report(state: PageState): Promise<null>;
@@ -68,6 +74,7 @@ export interface Shell extends Keychain {
   configure(preferences: ShellPreferences): Promise<null>;
   checkForUpdate(): Promise<null>;
   installUpdate(): Promise<null>;
+  answerProxy(answer: ProxyAnswer): Promise<null>;
 }
 
 /** All reject with a HostError. */

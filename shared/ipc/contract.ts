@@ -55,7 +55,7 @@ export interface Events {
   'file:arrived': null;
   /** The user closes the window while something is unsaved; the window stores it and calls `window:finish-closing`. */
   'window:closing': null;
-  /** The computer woke up: connections and clocks need a look. */
+  /** The computer woke up, or got past its proxy: connections and clocks need a look. */
   'system:resumed': null;
   'lan:changed': LanState;
   'shell:changed': ShellStatus;

@@ -42,6 +42,7 @@ export interface DesktopApi {
   installUpdate(): Promise<Answer<'update:install'>>;
   createKey(): Promise<Answer<'key:create'>>;
   unwrapKey(payload: Payload<'key:unwrap'>): Promise<Answer<'key:unwrap'>>;
+  answerProxy(payload: Payload<'proxy:answer'>): Promise<Answer<'proxy:answer'>>;
   onStatus(listener: (status: Events['shell:changed']) => void): Dispose;
   onLanChanged(listener: (state: Events['lan:changed']) => void): Dispose;
   onMenuChosen(listener: (command: Events['menu:chosen']) => void): Dispose;

@@ -1,9 +1,10 @@
-// The channels behind the menu, the tray, updates and the keychain.
+// The channels behind the menu, the tray, updates, the keychain and the proxy.
 import * as v from 'valibot';
 import { MENU_COMMANDS } from './menu-command.ts';
 
 export const MAX_RECENT = 8;
 export const MAX_LABEL_LENGTH = 120;
+export const MAX_CREDENTIAL_LENGTH = 512;
 /** Without letters: Ctrl+Alt is AltGr on many layouts. "Ctrl" is Command on a Mac. */
 export const GLOBAL_SHORTCUTS = ['Ctrl Alt Enter', 'Ctrl Alt Shift Enter', 'Ctrl Shift F9'] as const;
 
@@ -26,6 +27,20 @@ export const SHELL_PREFERENCES = v.strictObject({
   shortcut: v.picklist(['off', ...GLOBAL_SHORTCUTS]),
 });
 
+const credential = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_CREDENTIAL_LENGTH));
+
+/** `address` is the proxy that the user was shown. */
+const PROXY_ANSWER = v.variant('action', [
+  v.strictObject({
+    action: v.literal('sign-in'),
+    address: credential,
+    username: credential,
+    password: credential,
+    remember: v.boolean(),
+  }),
+  v.strictObject({ action: v.picklist(['sign-out', 'ask']), address: credential }),
+]);
+
 export const SHELL_CHECKS = {
   'shell:language': v.pipe(v.string(), v.regex(/^[a-z]{2}(?:-[A-Z]{2})?$/)),
   'shell:report': PAGE_STATE,
@@ -36,10 +51,20 @@ export const SHELL_CHECKS = {
   'update:install': v.null(),
   'key:create': v.null(),
   'key:unwrap': v.pipe(v.string(), v.minLength(1), v.maxLength(2048), v.base64()),
+  'proxy:answer': PROXY_ANSWER,
 };
 
 export type PageState = v.InferOutput<typeof PAGE_STATE>;
 export type ShellPreferences = v.InferOutput<typeof SHELL_PREFERENCES>;
+
+export type ProxyAnswer = v.InferOutput<typeof PROXY_ANSWER>;
+
+export interface ProxyStatus {
+  /** `host:port`. */
+  readonly address: string;
+  /** While `signed-out`, the user is not asked again. */
+  readonly phase: 'asking' | 'refused' | 'signed-in' | 'signed-out';
+}
 
 export interface UpdateStatus {
   readonly phase: 'unavailable' | 'idle' | 'checking' | 'current' | 'downloading' | 'ready' | 'failed';
@@ -52,6 +77,8 @@ export interface ShellStatus {
   readonly shortcutTaken: boolean;
   readonly hasKeychain: boolean;
   readonly update: UpdateStatus;
+  /** The proxy that last asked for a password. */
+  readonly proxy: ProxyStatus | null;
 }
 
 interface Answers {
@@ -67,6 +94,7 @@ interface Answers {
   'key:create': string | null;
   /** The data key in base64; `null` when the keychain is locked, missing or a different one. */
   'key:unwrap': string | null;
+  'proxy:answer': null;
 }
 
 export type ShellChannel = keyof Answers;

@@ -12,8 +12,9 @@ import { useCurrentMeeting } from '../current-meeting.tsx';
 const QUICK_ACTION = lazyCode(
   async () => (await import('../../features/quick-action/quick-action-dialog.tsx')).QuickActionDialog,
 );
+const PROXY = lazyCode(async () => (await import('./proxy-dialog.tsx')).ProxyDialog);
 
-/** The main window's side of the menu, the tray, the global shortcut and updates. */
+/** The main window's side of the menu, the tray, the global shortcut, updates and the proxy. */
 export function DesktopShell({ shell }: { readonly shell: Shell }) {
   const { host, library, now } = useServices();
   const { show } = useToasts();
@@ -22,13 +23,26 @@ export function DesktopShell({ shell }: { readonly shell: Shell }) {
   useMenuCommands(host, { 'quick-action': () => setAdding(true) });
   useEffect(() => reportPage(shell, library, now), [shell, library, now]);
 
-  const update = useShellStatus(shell)?.update;
+  const status = useShellStatus(shell);
+  const update = status?.update;
   const version = update?.phase === 'ready' && update.version;
   useEffect(() => {
     if (version) show({ text: t('desktop.update.toast', { version }), subject: 'update' });
   }, [version, show]);
 
-  return isAdding ? (
-    <LazyView code={QUICK_ACTION} props={{ open, onClose: () => setAdding(false) }} waiting={null} />
-  ) : null;
+  return (
+    <>
+      {isAdding && (
+        <LazyView code={QUICK_ACTION} props={{ open, onClose: () => setAdding(false) }} waiting={null} />
+      )}
+      {status?.proxy && (
+        <LazyView
+          key={status.proxy.address}
+          code={PROXY}
+          props={{ shell, proxy: status.proxy, canRemember: status.hasKeychain }}
+          waiting={null}
+        />
+      )}
+    </>
+  );
 }

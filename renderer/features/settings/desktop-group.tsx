@@ -1,5 +1,10 @@
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import { GLOBAL_SHORTCUTS, type ShellPreferences, type UpdateStatus } from '../../../shared/ipc/shell.ts';
+import {
+  GLOBAL_SHORTCUTS,
+  type ProxyStatus,
+  type ShellPreferences,
+  type UpdateStatus,
+} from '../../../shared/ipc/shell.ts';
 import type { Shell } from '../../platform/host.ts';
 import type { Backups } from '../../session/backups.ts';
 import { useShellStatus } from '../../session/desktop/use-shell-status.ts';
@@ -61,6 +66,7 @@ export function DesktopGroup(props: Props) {
       >
         {null}
       </Row>
+      {status.proxy && <ProxyRow shell={props.shell} {...status.proxy} />}
       {update.phase !== 'unavailable' && (
         <Row label={t('desktop.update.automatic')} hint={t('desktop.update.hint')}>
           <Switch
@@ -73,6 +79,27 @@ export function DesktopGroup(props: Props) {
       )}
       <UpdateRow {...props} {...update} />
     </Group>
+  );
+}
+
+function ProxyRow({ shell, address, phase }: Pick<Props, 'shell'> & ProxyStatus) {
+  const task = useTask();
+  const isSignedIn = phase === 'signed-in';
+  const answer = (): Promise<string> =>
+    shell.answerProxy({ action: isSignedIn ? 'sign-out' : 'ask', address }).then(() => '');
+  return (
+    <Row
+      label={t('desktop.proxy.label')}
+      hint={
+        <span role="status">
+          {task.message || t(isSignedIn ? 'desktop.proxy.signedIn' : 'desktop.proxy.needed', { address })}
+        </span>
+      }
+    >
+      <Button onPress={() => void task.run(answer)}>
+        {t(isSignedIn ? 'desktop.proxy.signOut' : 'desktop.proxy.signIn')}
+      </Button>
+    </Row>
   );
 }
 

@@ -9,6 +9,7 @@ const UPDATE_READY: ShellStatus = {
   shortcutTaken: true,
   hasKeychain: true,
   update: { phase: 'ready', version: '2.0.0' },
+  proxy: { address: '10.0.0.1:3128', phase: 'signed-in' },
 };
 
 test('the screens that only the desktop app has', { timeout: 180_000 }, async () => {
@@ -39,13 +40,18 @@ test('the screens that only the desktop app has', { timeout: 180_000 }, async ()
 
   await chooseInMenu(app, 'settings');
   await press('desktop.backup.now');
-  await app.evaluate(
-    ({ BrowserWindow }, status) =>
-      BrowserWindow.getAllWindows()[0]?.webContents.send('shell:changed', status),
-    UPDATE_READY,
-  );
+  const report = (next: ShellStatus): Promise<unknown> =>
+    app.evaluate(
+      ({ BrowserWindow }, status) =>
+        BrowserWindow.getAllWindows()[0]?.webContents.send('shell:changed', status),
+      next,
+    );
+  await report(UPDATE_READY);
   await page.getByText(t('desktop.backup.upToDate', { time: '' })).waitFor();
   await check('settings', 'desktop.update.install');
+  await report({ ...UPDATE_READY, proxy: { address: '10.0.0.1:3128', phase: 'refused' } });
+  await check('proxy', 'desktop.proxy.refused');
+  await report(UPDATE_READY);
   await press('desktop.restore.open');
   await check('restore', 'desktop.restore.copy');
   await press('desktop.restore.delete');

@@ -30,6 +30,13 @@ export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'file:show': { ...file, bytes },
   'key:create': null,
   'key:unwrap': 'AAAA',
+  'proxy:answer': {
+    action: 'sign-in',
+    address: 'proxy.test:3128',
+    username: 'ana',
+    password: 'x',
+    remember: false,
+  },
   'lan:start': null,
   'lan:stop': null,
   'lan:state': null,
