@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
-import { FONT_PACKAGES, facePath, subsetsPath } from '../shared/publish/pdf/font-packages.ts';
+import { FONT_PACKAGES, facePath, LARGE_PACKAGES, subsetsPath } from '../shared/publish/pdf/font-packages.ts';
 
 const { resolve } = createRequire(import.meta.url);
 const source = (path: string): string => resolve(`@fontsource/${path}`);
@@ -19,11 +19,25 @@ function fontFiles(): readonly string[] {
   });
 }
 
-/** Puts the fonts of exported PDFs beside the page, in a folder whose name changes with their versions. */
-export function pdfFonts(): Plugin {
+/** Its name changes with the fonts' versions. */
+function fontFolder(): string {
   const hash = createHash('sha256');
   for (const name of Object.keys(FONT_PACKAGES)) hash.update(readFileSync(source(`${name}/package.json`)));
-  const folder = `assets/typst-fonts-${hash.digest('hex').slice(0, 8)}/`;
+  return `assets/typst-fonts-${hash.digest('hex').slice(0, 8)}/`;
+}
+
+/** What a browser keeps for saving PDFs offline: the small packages, and the index of every package. */
+export function commonFontPaths(): readonly string[] {
+  const folder = fontFolder();
+  const isLarge = (path: string): boolean => LARGE_PACKAGES.some((name) => path.startsWith(`${name}/`));
+  return fontFiles()
+    .filter((path) => path.endsWith('.json') || (path.endsWith('.woff') && !isLarge(path)))
+    .map((path) => folder + path);
+}
+
+/** Puts the fonts of exported PDFs beside the page. */
+export function pdfFonts(): Plugin {
+  const folder = fontFolder();
   return {
     name: 'pdf-fonts',
     config: () => ({ define: { 'import.meta.env.QUORUM_PDF_FONTS': JSON.stringify(folder) } }),

@@ -3,8 +3,14 @@
 import { inEnglish, type Message, type MessageKey, message, UserError } from '../i18n/message.ts';
 
 export interface ExportWarning {
-  readonly code: 'missing-glyph' | 'picture-left-out' | 'file-missing' | 'paper-unreadable';
-  /** The character, or the name of the picture or file. */
+  readonly code:
+    | 'missing-glyph'
+    | 'glyph-not-loaded'
+    | 'font-not-loaded'
+    | 'picture-left-out'
+    | 'file-missing'
+    | 'paper-unreadable';
+  /** The character, or the name of the font, picture or file. */
   readonly subject: string;
 }
 
@@ -18,6 +24,8 @@ export class ExportError extends UserError {}
 
 const MESSAGES: Readonly<Record<ExportWarning['code'], MessageKey>> = {
   'missing-glyph': 'publish.warning.glyphs',
+  'glyph-not-loaded': 'publish.warning.glyphsNotLoaded',
+  'font-not-loaded': 'publish.warning.fontsNotLoaded',
   'picture-left-out': 'publish.warning.images',
   'file-missing': 'publish.warning.files',
   'paper-unreadable': 'publish.warning.pdfs',

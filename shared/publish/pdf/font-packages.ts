@@ -21,6 +21,14 @@ export const FONT_PACKAGES = {
 } as const;
 export type FontPackage = keyof typeof FONT_PACKAGES;
 
+/** 5 MB or more each. A browser downloads of these only what a document needs. */
+export const LARGE_PACKAGES: readonly FontPackage[] = [
+  'noto-sans-sc',
+  'noto-sans-jp',
+  'noto-sans-kr',
+  'noto-color-emoji',
+];
+
 /** Paths are relative to `@fontsource/`. */
 export const subsetsPath = (name: string): string => `${name}/unicode.json`;
 export const facePath = (name: string, subset: string, face: string): string =>

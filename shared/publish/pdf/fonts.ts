@@ -1,11 +1,13 @@
 // Font fallback: finds a bundled font for every character of a text, and notes those that have none.
 
 import { strFromU8 } from 'fflate';
+import { message } from '../../i18n/message.ts';
+import { ExportError, type ExportWarning } from '../exported.ts';
 import { type FontFile, unpackFont } from './font-file.ts';
 import { FONT_PACKAGES, type FontPackage, facePath, subsetsPath } from './font-packages.ts';
 
-/** Reads a file below `@fontsource/`. */
-export type ReadFont = (path: string) => Promise<Uint8Array>;
+/** Reads a file below `@fontsource/`; `null` where it cannot be had now, as in a browser that is offline. */
+export type ReadFont = (path: string) => Promise<Uint8Array | null>;
 
 export interface FontRun {
   text: string;
@@ -19,8 +21,8 @@ export interface FontPicker {
   split(text: string, isCode: boolean): Promise<readonly FontRun[]>;
   /** The files of all families that were handed out. */
   files(): Promise<readonly Uint8Array[]>;
-  /** Characters that are printed as a box. */
-  readonly missing: ReadonlySet<string>;
+  /** Characters that are printed as a box, and faces that `files` left out. */
+  warnings(): readonly ExportWarning[];
 }
 
 const PLACEHOLDER = '□';
@@ -51,11 +53,17 @@ function memoize<A extends readonly string[], R>(make: (...key: A) => R): (...ke
 export async function createFontPicker(read: ReadFont): Promise<FontPicker> {
   const used = new Map<string, readonly [FontPackage, string]>();
   const missing = new Set<string>();
-  const load = memoize(
-    async (name: FontPackage, subset: string, face: string): Promise<FontFile> =>
-      unpackFont(await read(facePath(name, subset, face)), familyOf(name, subset), `${name}-${face}`),
-  );
-  const subsetsOf = memoize(async (name: FontPackage) => parseSubsets(await read(subsetsPath(name))));
+  /** Characters for which a font could not be tried. */
+  const untried = new Set<string>();
+  const incomplete = new Set<FontPackage>();
+  const load = memoize(async (name: FontPackage, subset: string, face: string): Promise<FontFile | null> => {
+    const woff = await read(facePath(name, subset, face));
+    return woff && unpackFont(woff, familyOf(name, subset), `${name}-${face}`);
+  });
+  const subsetsOf = memoize(async (name: FontPackage) => {
+    const json = await read(subsetsPath(name));
+    return json && parseSubsets(json);
+  });
   const take = (name: FontPackage, subset: string): string => {
     used.set(familyOf(name, subset), [name, subset]);
     return familyOf(name, subset);
@@ -63,16 +71,22 @@ export async function createFontPicker(read: ReadFont): Promise<FontPicker> {
   const find = memoize(async (cluster: string, preferred: FontPackage): Promise<string | null> => {
     const codes = codesOf(cluster);
     for (const name of new Set([preferred, ...ALL])) {
-      for (const { subset, covers } of await subsetsOf(name)) {
+      const subsets = await subsetsOf(name);
+      if (subsets === null) untried.add(cluster);
+      for (const { subset, covers } of subsets ?? []) {
+        if (!covers(codes[0] ?? 0)) continue;
+        const font = await load(name, subset, '400-normal');
+        if (font === null) untried.add(cluster);
         // The listed ranges promise more than the files have.
-        if (covers(codes[0] ?? 0) && codes.every((await load(name, subset, '400-normal')).has))
-          return take(name, subset);
+        else if (codes.every(font.has)) return take(name, subset);
       }
     }
     return null;
   });
   const textFont = take('inter', 'latin');
   const latin = await load('inter', 'latin', '400-normal');
+  // Without it there is no text at all.
+  if (latin === null) throw new ExportError(message('publish.error.notLoaded'));
 
   const split: FontPicker['split'] = async (text, isCode) => {
     const first = isCode ? [take('noto-sans-mono', 'latin'), textFont] : [textFont];
@@ -107,11 +121,31 @@ export async function createFontPicker(read: ReadFont): Promise<FontPicker> {
 
   const files: FontPicker['files'] = async () => {
     const faces = [...used.values()].flatMap(([name, subset]) =>
-      FONT_PACKAGES[name].map((face) => load(name, subset, face)),
+      FONT_PACKAGES[name].map(async (face) => {
+        const font = await load(name, subset, face);
+        if (font === null) incomplete.add(name);
+        return font ? [font.bytes] : [];
+      }),
     );
-    return (await Promise.all(faces)).map(({ bytes }) => bytes);
+    return (await Promise.all(faces)).flat();
   };
-  return { textFont, split, files, missing };
+  const warnings: FontPicker['warnings'] = () => [
+    ...[...missing].map(
+      (subject): ExportWarning => ({
+        code: untried.has(subject) ? 'glyph-not-loaded' : 'missing-glyph',
+        subject,
+      }),
+    ),
+    ...[...incomplete].map(
+      (name): ExportWarning => ({ code: 'font-not-loaded', subject: displayName(name) }),
+    ),
+  ];
+  return { textFont, split, files, warnings };
+}
+
+/** "Noto Sans JP". */
+function displayName(name: FontPackage): string {
+  return name.replaceAll('-', ' ').replace(/\b(?:\w\w$|\w)/g, (letters) => letters.toUpperCase());
 }
 
 /** `{ "latin": "U+0000-00FF,U+0131" }`. The only subset of a package is its whole font, whatever range it lists. */

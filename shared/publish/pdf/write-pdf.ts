@@ -101,8 +101,8 @@ async function typeset(
     })),
   };
   files.set('data.json', strToU8(JSON.stringify(json)));
-  for (const subject of fonts.missing) warnings.push({ code: 'missing-glyph', subject });
   const fontFiles = await fonts.files();
+  warnings.push(...fonts.warnings());
   typesetter.onStage?.('layout');
   return { bytes: await typesetter.compile(TEMPLATE, files, fontFiles), warnings };
 }

@@ -9,19 +9,12 @@ import { message } from '../../../../shared/i18n/message.ts';
 import { writeDocx } from '../../../../shared/publish/docx/write-docx.ts';
 import { ExportError, type Exported } from '../../../../shared/publish/exported.ts';
 import { type Typesetter, writePdf } from '../../../../shared/publish/pdf/write-pdf.ts';
+import { createDownloader } from './download.ts';
 import { NOT_LOADED, type WorkerAnswer, type WorkerRequest } from './messages.ts';
 
 const answer = (data: WorkerAnswer): void => postMessage(data);
 const FULL_DIAGNOSTICS = 3;
 let memory: WebAssembly.Memory | null = null;
-
-async function download(url: string): Promise<Uint8Array> {
-  const bytes = await fetch(url)
-    .then((response) => (response.ok ? response.arrayBuffer() : null))
-    .catch(() => null);
-  if (bytes === null) throw new ExportError(NOT_LOADED);
-  return new Uint8Array(bytes);
-}
 
 /**
  * The constructor makes placeholder callbacks for reading files and packages with `new Function`, which the policy forbids.
@@ -58,9 +51,12 @@ const compile: Typesetter['compile'] = async (source, files, fonts) => {
 
 async function write(request: WorkerRequest): Promise<Exported> {
   if (request.kind === 'docx') return writeDocx(request.document);
+  const download = createDownloader();
   if (memory === null) {
     answer({ kind: 'stage', stage: 'engine' });
-    ({ memory } = await init({ module_or_path: await download(engineUrl) }));
+    const engine = await download(engineUrl);
+    if (engine === null) throw new ExportError(NOT_LOADED);
+    ({ memory } = await init({ module_or_path: engine }));
   }
   return writePdf(request.job, {
     compile,
