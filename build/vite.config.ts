@@ -5,6 +5,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { BROWSER_TARGETS, browserCheck } from './browser-check.ts';
 import { compiledAhead } from './compiled-ahead.ts';
+import { offlineFiles } from './offline-files.ts';
 import { pdfData } from './pdf-data.ts';
 import { pdfFonts } from './pdf-fonts.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
@@ -26,6 +27,7 @@ export default defineConfig({
     pdfData(`${root}node_modules/pdfjs-dist`),
     pdfFonts(),
     compiledAhead(),
+    offlineFiles(),
     browserCheck(),
   ],
   // Bundled ahead of time it would not pass through the plugin above.

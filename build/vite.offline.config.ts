@@ -4,7 +4,7 @@ import { join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import { findAppFile } from '../electron/security/app-files.ts';
-import { ON_DEMAND_ASSET } from '../renderer/platform/on-demand-assets.ts';
+import { ON_DEMAND_ASSET } from '../renderer/platform/offline/on-demand-assets.ts';
 import { BROWSER_TARGETS } from './browser-check.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -49,7 +49,7 @@ export default defineConfig({
     target: BROWSER_TARGETS,
     sourcemap: true,
     rolldownOptions: {
-      input: 'renderer/platform/service-worker.ts',
+      input: 'renderer/platform/offline/service-worker.ts',
       output: { format: 'iife', entryFileNames: WORKER },
     },
   },

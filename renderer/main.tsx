@@ -19,7 +19,7 @@ import { applyLook, loadPreferences } from './features/settings/preferences.ts';
 import { now } from './platform/clock.ts';
 import { createHost } from './platform/create-host.ts';
 import { newId } from './platform/ids.ts';
-import { keepAppInBrowser } from './platform/keep-app.ts';
+import { installServiceWorker, replaceOfflinePage } from './platform/offline/keep-app.ts';
 import { type Backups, createBackups } from './session/backups.ts';
 import { loadIdentity } from './session/identity.ts';
 import { followHosting } from './session/sharing/follow-hosting.ts';
@@ -47,6 +47,7 @@ function backupsOf(db: LibraryDb): Backups | undefined {
 async function start(root: Root): Promise<void> {
   // browser-check.js has put its message on the page.
   if (document.documentElement.hasAttribute('data-unsupported')) return;
+  replaceOfflinePage().catch(console.warn);
   // Started on a meeting: its code compiles in the background while its document is decoded.
   const place = readMeetingPath(location.hash.slice(1));
   if (place) preloadMeeting(place);
@@ -93,7 +94,7 @@ async function start(root: Root): Promise<void> {
     if (readTimerAddress(location.hash.slice(1)) === null)
       startBackgroundSync(services, relays, () => ({ ...identity, name: preferences.getState().name }));
     leaveOldLog().catch(console.warn);
-    keepAppInBrowser().catch(console.warn);
+    installServiceWorker().catch(console.warn);
   }, 1_000);
 }
 

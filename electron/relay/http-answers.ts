@@ -61,7 +61,10 @@ export function createAnswerer(
         headers: all,
         body,
       } = app ? await answerForApp(request.method ?? '', pathname, app, nonce, read) : refuse(404, nonce);
-      const headers = isTrustworthy(request) ? all : withoutOpener(all);
+      const headers: Readonly<Record<string, string>> = {
+        ...(isTrustworthy(request) ? all : withoutOpener(all)),
+        ...(isPinnedPage(request.url ?? '', body) && { 'Cache-Control': 'private, max-age=86400' }),
+      };
       const mayShrink =
         body.length > SMALL &&
         // Compressing the PDF engine takes longer than sending it to this same computer.
@@ -74,6 +77,15 @@ export function createAnswerer(
       response.end(request.method === 'HEAD' ? undefined : sent);
     },
   };
+}
+
+/**
+ * The page, asked for by the name of its entry script. It may be cached, because another build has another name; that is how
+ * a guest without a service worker opens the timer window after the host has left.
+ */
+function isPinnedPage(url: string, page: Uint8Array): boolean {
+  const script = /^\/\?build=(assets\/[\w-]+\.js)$/.exec(url)?.[1];
+  return script !== undefined && new TextDecoder().decode(page).includes(script);
 }
 
 /**

@@ -25,6 +25,7 @@ import { CurrentMeetingProvider } from './current-meeting.tsx';
 import { DesktopShell } from './desktop/desktop-shell.tsx';
 import { DropImport } from './drop-import.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
+import { PrepareForOffline } from './offline/prepare-for-offline.tsx';
 import { dayPath, HOME, IMPORT, JOIN, MEETINGS, meetingPath, readMeetingPath, TEMPLATES } from './paths.ts';
 import { Places, preloadMeeting } from './places.tsx';
 import { OtherSaveFailures } from './save-failure.tsx';
@@ -193,6 +194,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
         </ErrorBoundary>
       </div>
       {host.shell && <DesktopShell shell={host.shell} />}
+      <PrepareForOffline />
       <DropImport
         onSource={toImport}
         onInvite={give}

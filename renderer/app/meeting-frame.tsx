@@ -41,6 +41,7 @@ import { MeetingPrint } from './meeting-print.tsx';
 import { MeetingStrips } from './meeting-strips.tsx';
 import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
 import { NotOpened } from './not-opened.tsx';
+import { PdfOffer } from './offline/pdf-offer.tsx';
 import { HOME, historyPath, type MeetingPlace, meetingPath } from './paths.ts';
 import { TopBar } from './top-bar.tsx';
 import { useLineShown } from './use-line-shown.ts';
@@ -51,7 +52,7 @@ import { viewOfDay } from './view-of-day.ts';
 
 const WAITING = lazyCode(async () => (await import('../features/share/waiting-screen.tsx')).WaitingScreen);
 
-/** The likeliest views first, then the rest: a guest's page comes from a relay, which may be gone when one is wanted. */
+/** A meeting's views, the likeliest first. */
 export function preloadAll(): void {
   preloadView('plan');
   preloadView('run');
@@ -162,6 +163,7 @@ function OpenFrame(props: MeetingFrameProps) {
           <SyncStrips
             onShowMerge={(id) => beside.show({ kind: 'merge', id })}
             onShowConnection={() => beside.show({ kind: 'connection' })}
+            otherwise={<PdfOffer />}
           />
         </MovedOnStrip>
       </MeetingStrips>

@@ -7,6 +7,7 @@ import { safeHref } from '../../shared/text/safe-href.ts';
 import { openThroughBrowser, saveThroughBrowser } from './browser-files.ts';
 import { createScreenLock } from './browser-screen-lock.ts';
 import { type Host, HostError } from './host.ts';
+import { windowAddress } from './offline/keep-app.ts';
 
 const TIMER_FEATURES = 'popup,width=960,height=600';
 
@@ -45,7 +46,7 @@ export function createBrowserHost(): Host {
     openTimer: async (timer) => {
       // Named, so that a second press finds the window again.
       const name = `quorum-${timer.kind}-${timer.meeting}`;
-      const opened = window.open(`#${timerAddress(timer)}`, name, TIMER_FEATURES);
+      const opened = window.open(windowAddress(timerAddress(timer)), name, TIMER_FEATURES);
       if (!opened) throw new HostError({ code: 'refused', message: t('app.timerBlocked') });
       opened.focus();
     },

@@ -15,6 +15,13 @@ export interface LazyCode<P> {
   readonly preload: () => void;
 }
 
+const views = new Set<() => Promise<void>>();
+
+/** Loads the code of every view, including those that the loaded code declares. Rejects at the first that fails. */
+export async function loadAllViews(): Promise<void> {
+  for (const fetch of views) await fetch();
+}
+
 export function lazyCode<P extends object>(load: () => Promise<ComponentType<P>>): LazyCode<P> {
   let loaded: ComponentType<P> | null = null;
   let loading: Promise<void> | null = null;
@@ -30,6 +37,7 @@ export function lazyCode<P extends object>(load: () => Promise<ComponentType<P>>
     );
     return loading;
   }
+  views.add(fetch);
   return {
     get loaded() {
       return loaded;

@@ -1,4 +1,4 @@
-// A browser keeps the app itself and not only the meetings: it opens while the server it came from is away.
+// A browser keeps the app itself and not only the meetings: it works while the server it came from is away.
 
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -8,60 +8,106 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
+import { FORMAT_IDS } from '../../shared/publish/export-formats.ts';
 import { type App, startApp } from './support/app.ts';
-import { shortcut } from './support/keys.ts';
-import { exportAs } from './support/meeting.ts';
-import { pdfText } from './support/publish.ts';
-import { openSample } from './support/sample-meeting.ts';
+import { appendToMinutes, exportAs, minutesOf, openView, saveExport } from './support/meeting.ts';
+import { forgetFailedRequests, search, shows, startNow, untilPdfEngine } from './support/offline.ts';
+import { pdfText, previewOf } from './support/publish.ts';
 
 const build = mkdtempSync(join(tmpdir(), 'quorum-build-'));
 let app: App;
 let page: Page;
+/** The address of the minutes. */
+let run: string;
 /** Where nobody answers any more. */
 let port: number;
 
 beforeAll(async () => {
-  cpSync(join(ROOT, 'dist', 'renderer'), build, { recursive: true });
+  cpSync(join(ROOT, 'dist', 'renderer'), build, {
+    recursive: true,
+    filter: (path) => !path.endsWith('.map'),
+  });
   const server = await serveApp(0, build);
   port = Number(new URL(server.url).port);
   app = await startApp({ served: server, keepsApp: true });
   page = await app.open();
-  await page.getByRole('heading', { level: 1 }).waitFor();
-  await openSample(page);
-  await page.getByText('Saved on this device').first().waitFor();
-  await page.evaluate(() => navigator.serviceWorker.ready);
-  // The PDF engine is kept from its first use on.
-  await exportAs(page, 'PDF');
-  await page.getByRole('link', { name: 'Plan', exact: true }).click();
+  await startNow(page);
+  await untilPdfEngine(page);
   await server.close();
-});
+  // Only what the app has stored counts.
+  await (await app.context.newCDPSession(page)).send('Network.clearBrowserCache');
+}, 120_000);
 
 afterAll(async () => {
   await app?.close();
   rmSync(build, { recursive: true, force: true });
 });
 
-const shows = (title: string | RegExp) => page.getByRole('heading', { level: 1, name: title }).waitFor();
-
-test('without its server the app opens with its meetings, and every screen of it is there', async () => {
+test('having only ever opened Run, it reloads, times an item, takes minutes, searches and saves the PDF', async () => {
   await page.reload();
-  await shows(/spring review/);
-  await page.keyboard.press(shortcut('run'));
-  await shows('Welcome and code of conduct');
-  await page.keyboard.press(shortcut('actions'));
-  await shows('Action items');
-  await page.keyboard.press(shortcut('publish'));
-  await shows('Publish minutes');
-  expect(pdfText(await exportAs(page, 'PDF'))).toContain('spring review');
+  await minutesOf(page).waitFor();
+  await page.getByPlaceholder('Add an item').fill('Budget 10m');
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: /^Next/ }).first().click();
+  await page
+    .getByRole('timer')
+    .filter({ hasText: /9:[0-5]\d/ })
+    .first()
+    .waitFor();
+  await shows(page, 'Budget');
+  await appendToMinutes(page, 'Łukasz → runs `npm ci` **today** in Αθήνα and Київ');
+  await minutesOf(page).locator('code', { hasText: 'npm ci' }).waitFor();
+  await page
+    .getByRole('button', { name: /^End meeting/ })
+    .first()
+    .click();
+  await page
+    .getByRole('link', { name: /^Send minutes/ })
+    .first()
+    .waitFor();
+
+  run = page.url();
+  await search(page, 'Łukasz');
+  await page.goto(run);
+  const text = pdfText(await exportAs(page, 'PDF'));
+  expect(text).toContain('Łukasz → runs npm ci today in Αθήνα and Київ');
+  expect(text).toMatch(/2 Budget \d\d:\d\d/);
+  await previewOf(page).getByText('Łukasz').first().waitFor();
+  expect(await page.getByText('could not be downloaded').count()).toBe(0);
   expect(app.problems).toEqual([]);
+});
+
+test.for(FORMAT_IDS)('it saves %s', async (format) => {
+  const begins = {
+    pdf: '%PDF',
+    docx: 'PK',
+    quorum: 'PK',
+    html: '<!doctype',
+    ics: 'BEGIN:VCALENDAR',
+    json: '{',
+  };
+  const has = { ...begins, md: 'Łukasz', eml: 'application/pdf', csv: 'Name' };
+  expect((await saveExport(page, format)).toString()).toContain(has[format]);
+});
+
+test('a font that it does not have gives a warning, and the rest of the PDF', async () => {
+  await page.goto(run);
+  await appendToMinutes(page, ' 会議 ends');
+  const text = pdfText(await exportAs(page, 'PDF'));
+  expect(text).toContain('Київ □□ ends');
+  const warning = 'These characters print as □ because a font could not be downloaded: 会, 議.';
+  await previewOf(page).getByText(warning).waitFor();
+  await page.locator('[data-toasts]').getByText(warning).waitFor();
+  forgetFailedRequests(app);
 });
 
 test('a proxy that says that nobody is behind it counts as away', async () => {
   const proxy = createServer((_, response) => response.writeHead(502).end('Bad gateway'));
   await new Promise<void>((resolve) => proxy.listen(port, '127.0.0.1', resolve));
   onTestFinished(() => void proxy.close().closeAllConnections());
+  await openView(page, 'Actions');
   await page.reload();
-  await shows('Publish minutes');
+  await shows(page, 'Action items');
 });
 
 test('a new build is there at the next load, and not only at the one after', async () => {
@@ -71,5 +117,5 @@ test('a new build is there at the next load, and not only at the one after', asy
   onTestFinished(server.close);
   await page.reload();
   await page.locator('body[data-build=next]').waitFor();
-  await shows('Publish minutes');
+  await shows(page, 'Action items');
 });

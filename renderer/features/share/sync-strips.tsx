@@ -2,6 +2,7 @@
 // leaves after twelve seconds and stays in the panel's log; being offline stays in the chip.
 
 import { Check, TriangleAlert, WifiOff } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useSync } from '../../session/meeting-context.tsx';
 import { clockAt } from '../../session/people/people-words.ts';
@@ -15,12 +16,14 @@ import { useSyncStrip } from './use-sync-strip.ts';
 export interface SyncStripsProps {
   readonly onShowMerge: (id: string) => void;
   readonly onShowConnection: () => void;
+  /** Shown while there is no strip about others. */
+  readonly otherwise?: ReactNode;
 }
 
 export function SyncStrips(props: SyncStripsProps) {
   const { strip, hold, close } = useSyncStrip();
   // The row of the grid stays, so that nothing under it is placed anew.
-  if (!strip) return <div />;
+  if (!strip) return props.otherwise ?? <div />;
   return (
     <section
       aria-label={t('share.notice.label')}

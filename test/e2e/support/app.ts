@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { type BrowserContext, chromium, type Page } from 'playwright-core';
 import { type ServedApp, serveApp } from '../../../build/scripts/serve.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../../build/scripts/tools.ts';
+import { withoutOfflineDownloads } from './no-offline-downloads.ts';
 
 /** Playwright injects its init scripts into every frame, and sandboxed previews rightly refuse them. */
 const BLOCKED_INIT_SCRIPT = /^Blocked script execution in 'about:srcdoc'/;
@@ -49,6 +50,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     locale: options.locale ?? 'en-GB',
     serviceWorkers: options.keepsApp ? 'allow' : 'block',
   });
+  if (!options.keepsApp) await withoutOfflineDownloads(context);
   const problems: string[] = [];
   context.on('weberror', (error) => problems.push(String(error.error())));
   context.on('console', (message) => {

@@ -1,6 +1,8 @@
 // Steps in an open meeting that several journeys share.
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
+import { ENGLISH } from '../../../shared/i18n/message.ts';
+import type { FormatId } from '../../../shared/publish/export-formats.ts';
 
 export const minutesOf = (page: Page): Locator => page.getByRole('textbox', { name: /^Minutes/ });
 
@@ -21,12 +23,16 @@ export async function inviteLink(page: Page): Promise<string> {
   return invite;
 }
 
-export async function exportAs(page: Page, format: string): Promise<Buffer> {
+export function saveExport(page: Page, format: FormatId): Promise<Buffer> {
+  return exportAs(page, ENGLISH.format(`publish.format.${format}`), ENGLISH.format(`publish.save.${format}`));
+}
+
+export async function exportAs(page: Page, format: string, button = `Save ${format}`): Promise<Buffer> {
   // Without a file picker the browser downloads.
   await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
   await openView(page, 'Publish');
   await page.getByRole('radio', { name: new RegExp(`^${format}`) }).click();
-  const save = page.getByRole('button', { name: `Save ${format}` });
+  const save = page.getByRole('button', { name: button });
   const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
   return readFileSync(await download.path());
 }

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type BrowserContext, type BrowserContextOptions, chromium } from 'playwright-core';
 import { CHROMIUM_FLAGS, disableFeatures, findChromium } from '../../../build/scripts/tools.ts';
+import { withoutOfflineDownloads } from '../../e2e/support/no-offline-downloads.ts';
 import type { Computer } from './lab.ts';
 import { cpuSecondsOf } from './processes.ts';
 
@@ -37,12 +38,14 @@ export function createProfile(on: Computer | null): Profile {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-net-'));
   return {
     start: () =>
-      chromium.launchPersistentContext(folder, {
-        executablePath: on?.chromium ?? findChromium() ?? '',
-        args: [...CHROMIUM_FLAGS, ...NETWORK_FLAGS],
-        headless: true,
-        ...CONTEXT,
-      }),
+      chromium
+        .launchPersistentContext(folder, {
+          executablePath: on?.chromium ?? findChromium() ?? '',
+          args: [...CHROMIUM_FLAGS, ...NETWORK_FLAGS],
+          headless: true,
+          ...CONTEXT,
+        })
+        .then(withoutOfflineDownloads),
     forget: () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }),
   };
 }
@@ -63,7 +66,7 @@ export async function startSharedBrowser(): Promise<SharedBrowser> {
     args: [...CHROMIUM_FLAGS, ...NETWORK_FLAGS, mark],
   });
   return {
-    newContext: (more) => browser.newContext({ ...CONTEXT, ...more }),
+    newContext: (more) => browser.newContext({ ...CONTEXT, ...more }).then(withoutOfflineDownloads),
     cpuSeconds: () =>
       cpuSecondsOf(mark, ['--type=renderer', '--utility-sub-type=network.mojom.NetworkService']),
     close: () => browser.close(),

@@ -1,9 +1,9 @@
-// Stands between a browser's pages and the server they came from, so that the app also opens while that is away. Built by
-// itself (build/vite.offline.config.ts); keep-app.ts puts it in its place.
+// The service worker of release c126677e, which browsers still have installed. Frozen.
 
 import { matchPrecache, type PrecacheEntry, precacheAndRoute } from 'workbox-precaching';
 import { NavigationRoute, registerRoute } from 'workbox-routing';
-import { ON_DEMAND_ASSET } from './on-demand-assets.ts';
+
+const ON_DEMAND_ASSET = /assets\/typst[^/]*/;
 
 /** Every file of this build, from the build. */
 const files: PrecacheEntry[] = import.meta.env.QUORUM_FILES;

@@ -1,0 +1,35 @@
+import type { Plugin } from 'vite';
+import { type OfflineFiles, offlineFilesPath } from '../renderer/platform/offline/offline-files.ts';
+import { commonFontPaths } from './pdf-fonts.ts';
+
+/** Lists what a browser downloads ahead to work offline. */
+export function offlineFiles(): Plugin {
+  return {
+    name: 'quorum:offline-files',
+    enforce: 'post',
+    generateBundle(_, bundle) {
+      const outputs = Object.values(bundle)
+        .map((file) => ({
+          path: file.fileName,
+          size: (file.type === 'chunk' ? file.code : file.source).length,
+        }))
+        .sort((a, b) => a.size - b.size)
+        .map(({ path }) => path);
+      const named = (pattern: RegExp): string =>
+        outputs.find((path) => pattern.test(path)) ?? this.error(`The build has no file like ${pattern}`);
+      const files: OfflineFiles = {
+        code: outputs.filter((path) => /^assets\/.*\.(?:m?js|woff2)$/.test(path)),
+        sample: named(/^assets\/pdf-worker-.*\.js$/),
+        pdfEngine: named(/^assets\/typst.*\.wasm$/),
+        pdfFonts: commonFontPaths(),
+      };
+      const entry = Object.values(bundle).find((file) => file.type === 'chunk' && file.isEntry);
+      if (!entry) this.error('The build has no entry script');
+      this.emitFile({
+        type: 'asset',
+        fileName: offlineFilesPath(entry.fileName),
+        source: JSON.stringify(files),
+      });
+    },
+  };
+}

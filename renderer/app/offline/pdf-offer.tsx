@@ -1,0 +1,54 @@
+// On a slow or metered connection, the PDF tools are downloaded only if the user wants them.
+import { Download } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { t } from '../../../shared/i18n/translate.ts';
+import { useServices } from '../../session/services.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Strip } from '../../ui/strip.tsx';
+import { useToasts } from '../../ui/toast.tsx';
+import { downloadPdfTools, type PdfTools, pdfToolsStore } from './offline-store.ts';
+
+const DECLINED = 'offline.pdfDeclined';
+
+/** Takes the row of the strips, also while it is empty. */
+export function PdfOffer() {
+  const state = useStore(pdfToolsStore);
+  return state === 'unknown' || state === 'cached' ? <div /> : <Offer state={state} />;
+}
+
+function Offer({ state }: { readonly state: Exclude<PdfTools, 'unknown' | 'cached'> }) {
+  const { settings } = useServices().library;
+  const { show } = useToasts();
+  const [isHidden, setHidden] = useState(true);
+  useEffect(() => settings.watch(DECLINED, (value) => setHidden(value === true)), [settings]);
+  if (isHidden) return <div />;
+  const accept = async (): Promise<void> => {
+    if (await downloadPdfTools()) show({ text: t('publish.offline.done'), tone: 'ok' });
+  };
+  const decline = (): void => {
+    setHidden(true);
+    settings.put(DECLINED, true).catch(console.warn);
+  };
+  return (
+    <section aria-label={t('app.notice')}>
+      <Strip
+        tone={state === 'failed' ? 'warn' : 'neutral'}
+        role="status"
+        icon={state === 'failed' ? undefined : <Download />}
+        actions={
+          <>
+            <Button size="sm" isPending={state === 'downloading'} onPress={() => void accept()}>
+              {t(state === 'failed' ? 'common.tryAgain' : 'publish.offline.accept')}
+            </Button>
+            <Button size="sm" variant="quiet" onPress={decline}>
+              {t(state === 'downloading' ? 'common.close' : 'publish.offline.decline')}
+            </Button>
+          </>
+        }
+      >
+        {t(`publish.offline.${state}`)}
+      </Strip>
+    </section>
+  );
+}

@@ -1,0 +1,63 @@
+// Keeps the app's code in the browser, so that it works while its server is away: with a service worker, or on plain HTTP,
+// where there is none, in the HTTP cache.
+import { download, drain, entryScript, isServed, pinnedPage, readOfflineFiles } from './this-build.ts';
+
+export type AppCache = 'service-worker' | 'http';
+
+/**
+ * Makes this build the one that opens offline. Until its own service worker has downloaded everything, the previous one
+ * answers, and would open a release that cannot read what this one has written. So its copy of the page is replaced; the
+ * HTTP cache has the scripts.
+ */
+export async function replaceOfflinePage(): Promise<void> {
+  if (!isServed() || !('caches' in window)) return;
+  const isThisBuild = async (page?: Response) => (await page?.clone().text())?.includes(entryScript());
+  for (const name of await caches.keys()) {
+    if (!name.startsWith('workbox-precache')) continue;
+    const cache = await caches.open(name);
+    for (const key of await cache.keys('index.html', { ignoreSearch: true })) {
+      if (await isThisBuild(await cache.match(key))) continue;
+      const page = await download(pinnedPage(), { cache: 'reload', redirect: 'error', priority: 'high' });
+      // Otherwise this page is the outdated one.
+      if (await isThisBuild(page)) await cache.put(key, page);
+    }
+  }
+}
+
+let installing: Promise<boolean> | null = null;
+
+/** False where the browser allows none. Rejects when the download fails; the next call tries again. */
+export function installServiceWorker(): Promise<boolean> {
+  installing ??= install().catch((error: unknown) => {
+    // An untrusted certificate, or blocked storage.
+    if (error instanceof DOMException && error.name === 'SecurityError') return false;
+    installing = null;
+    throw error;
+  });
+  return installing;
+}
+
+async function install(): Promise<boolean> {
+  if (!isServed() || !('serviceWorker' in navigator)) return false;
+  const registration = await navigator.serviceWorker.register('service-worker.js');
+  if (!registration.installing && !(await caches.match(entryScript()))) await registration.update();
+  const worker = registration.installing;
+  if (worker) {
+    await new Promise((resolve) => worker.addEventListener('statechange', resolve, { once: true }));
+    if (worker.state === 'redundant') throw new Error('The service worker could not be installed');
+  }
+  return true;
+}
+
+/** Resolves when all code is cached. Rejects while the server is away. */
+export async function cacheCode(): Promise<AppCache> {
+  if (await installServiceWorker()) return 'service-worker';
+  for (const path of [pinnedPage(), ...(await readOfflineFiles()).code]) await drain(await download(path));
+  return 'http';
+}
+
+/** Where a further window of the app opens, also while the server is away. */
+export function windowAddress(route: string): string {
+  const needsPin = isServed() && !navigator.serviceWorker?.controller;
+  return `${needsPin ? pinnedPage() : ''}#${route}`;
+}

@@ -1,0 +1,11 @@
+/** What a browser downloads ahead, by path. The build writes it beside the entry script (build/offline-files.ts). */
+export interface OfflineFiles {
+  /** All scripts and the interface's fonts, smallest first. */
+  readonly code: readonly string[];
+  /** One of them, about 400 kB compressed, for measuring the connection. */
+  readonly sample: string;
+  readonly pdfEngine: string;
+  readonly pdfFonts: readonly string[];
+}
+
+export const offlineFilesPath = (entryScript: string): string => entryScript.replace(/\.js$/, '.json');

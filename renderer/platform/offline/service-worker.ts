@@ -1,0 +1,59 @@
+// Stands between a browser's pages and the server they came from, so that the app also opens while that is away. Built by
+// itself (build/vite.offline.config.ts); keep-app.ts puts it in its place.
+
+import { matchPrecache, type PrecacheEntry, precacheAndRoute } from 'workbox-precaching';
+import { NavigationRoute, registerRoute } from 'workbox-routing';
+import { ON_DEMAND_ASSET } from './on-demand-assets.ts';
+
+declare function skipWaiting(): Promise<void>;
+declare const clients: { claim(): Promise<void> };
+
+/** Every file of this build, from the build. */
+const files: PrecacheEntry[] = import.meta.env.QUORUM_FILES;
+const PAGE = 'index.html';
+const PATIENCE_MS = 3_000;
+
+/**
+ * The server's page goes first, so that a new build is seen at once. A new build also puts itself in place of the kept page
+ * (keep-app.ts), so that falling back never goes to an older one.
+ */
+async function answerWithPage({ request }: { request: Request }): Promise<Response> {
+  const tooLong = new Promise<null>((resolve) => {
+    setTimeout(resolve, PATIENCE_MS, null);
+  });
+  const answer = await Promise.race([fetch(request).catch(() => null), tooLong]);
+  // A proxy whose server is away says so itself. What it asks for else, a login for instance, is for the user to see.
+  if (answer && answer.status < 500) return answer;
+  return (await matchPrecache(PAGE)) ?? answer ?? Response.error();
+}
+
+interface RouteRequest {
+  readonly request: Request;
+  readonly event: { waitUntil(work: Promise<unknown>): void };
+}
+
+/** One cache for each on-demand file or folder of this build. Their names change with their content. */
+const onDemand: readonly string[] = import.meta.env.QUORUM_ON_DEMAND;
+
+async function cacheFirst({ request, event }: RouteRequest): Promise<Response> {
+  const cache = await caches.open(ON_DEMAND_ASSET.exec(request.url)?.[0] ?? '');
+  const kept = await cache.match(request);
+  if (kept) return kept;
+  const response = await fetch(request);
+  // A full disk must not fail the export.
+  if (response.ok) event.waitUntil(cache.put(request, response.clone()).catch(console.warn));
+  return response;
+}
+
+// A reload does not release the previous worker, so waiting for that would keep the old release for as long as a tab is open.
+addEventListener('install', () => void skipWaiting());
+addEventListener('activate', async () => {
+  await clients.claim();
+  for (const name of await caches.keys()) {
+    if (ON_DEMAND_ASSET.test(name) && !onDemand.includes(name)) await caches.delete(name);
+  }
+});
+registerRoute(({ request }) => ON_DEMAND_ASSET.test(request.url) && request.cache !== 'reload', cacheFirst);
+// First, or the kept page would be taken for the address of the folder.
+registerRoute(new NavigationRoute(answerWithPage, { allowlist: [/\/(?:index\.html)?(?:\?|$)/] }));
+precacheAndRoute(files);

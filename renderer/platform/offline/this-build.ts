@@ -1,0 +1,29 @@
+// Which build this page is, and where its files are.
+import { type OfflineFiles, offlineFilesPath } from './offline-files.ts';
+
+/** False in the desktop app, which has its files on disk, and in development. */
+export const isServed = (): boolean => import.meta.env.PROD && location.protocol.startsWith('http');
+
+/** `assets/index-HASH.js`. The hash changes with any of the code. */
+export function entryScript(): string {
+  return document.querySelector('script[type=module]')?.getAttribute('src')?.replace(/^\.\//, '') ?? '';
+}
+
+/** The page at an address that the relay lets a browser cache for as long as it serves this build. */
+export const pinnedPage = (): string => `./?build=${entryScript()}`;
+
+/** Behind everything else on the connection. Rejects unless the server has the file. */
+export async function download(path: string, init?: RequestInit): Promise<Response> {
+  const response = await fetch(path, { priority: 'low', ...init });
+  if (!response.ok) throw new Error(`${path} answered ${response.status}`);
+  return response;
+}
+
+export async function readOfflineFiles(): Promise<OfflineFiles> {
+  return (await download(offlineFilesPath(entryScript()))).json();
+}
+
+/** A browser caches a response only once it has been read to its end. */
+export async function drain(response: Response): Promise<void> {
+  await response.body?.pipeTo(new WritableStream());
+}
