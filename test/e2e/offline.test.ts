@@ -50,9 +50,10 @@ async function startServer(folder: string) {
 
 async function startBrowser(options: AppOptions) {
   const app = await startApp(options);
-  onTestFinished(() => {
+  onTestFinished(async () => {
+    await app.context.close();
     forgetFailedRequests(app);
-    return app.close();
+    await app.close();
   });
   return app;
 }
@@ -142,7 +143,7 @@ test('a guest on plain HTTP keeps every view when the host leaves', { timeout: 1
   const server = await startServer(BUILD);
   const served = { ...server, url: server.url.replace('127.0.0.1', 'host.test') };
   const flags = ['--host-resolver-rules=MAP host.test 127.0.0.1', '--no-proxy-server', ...PEER_FLAGS];
-  const hostApp = await startApp({ served, flags });
+  const hostApp = await startBrowser({ served, flags });
   const host = await hostApp.open();
   await startNow(host);
   await appendToMinutes(host, 'Łukasz has the budget');
@@ -158,7 +159,7 @@ test('a guest on plain HTTP keeps every view when the host leaves', { timeout: 1
   await minutesOf(page).getByText('budget').waitFor();
   const run = page.url();
   await (await engine).finished();
-  await hostApp.close();
+  await hostApp.context.close();
   await server.close();
 
   for (const [hash, title] of [
