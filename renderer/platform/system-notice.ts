@@ -20,7 +20,21 @@ export async function allowNotices(): Promise<boolean> {
 /** Shows it when it is allowed and nobody looks at this window. A press on it comes back here. */
 export function showNotice({ title, text, name, route }: SystemNotice): void {
   if (!('Notification' in globalThis) || Notification.permission !== 'granted' || document.hasFocus()) return;
-  const notice = new Notification(title, { body: text, tag: name });
+  // Without `renotify`, a notice that replaces another comes without sound or banner.
+  const options = { body: text, tag: name, renotify: true };
+  try {
+    followClick(new Notification(title, options), route);
+  } catch {
+    // On Android only a service worker may show one; it handles the click too.
+    const data = { address: new URL(`#${route}`, location.href).href };
+    navigator.serviceWorker
+      ?.getRegistration()
+      .then((worker) => worker?.showNotification(title, { ...options, data }))
+      .catch(console.warn);
+  }
+}
+
+function followClick(notice: Notification, route: string): void {
   notice.addEventListener('click', () => {
     location.hash = route;
     window.focus();

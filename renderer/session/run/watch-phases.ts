@@ -12,6 +12,8 @@ import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
 
 /** Timers may fire a moment early; milliseconds. */
 const JUST_AFTER = 20;
+/** Timers stand still while the computer sleeps, so none is set for longer. */
+const LONGEST_WAIT = 10_000;
 
 export function watchPhases(
   meeting: StoreApi<Meeting>,
@@ -31,11 +33,14 @@ export function watchPhases(
     const clock = clockAt(state, itemEstimate(item)?.low ?? null, item.kind, at);
     const phase = `${state.startEvent} ${clock.phase}`;
     // What is so when the meeting is opened is on the screen; only what begins is told.
-    if (seen !== null && seen !== phase) onPhase(clock, item);
+    const isNew = seen !== null && seen !== phase;
     seen = phase;
     const wait = untilNext(clock);
     // The clock shows whole seconds; this one has begun already.
-    if (wait !== null) timer = setTimeout(look, wait - (elapsedAt(state, at) - clock.elapsed) + JUST_AFTER);
+    const begun = elapsedAt(state, at) - clock.elapsed;
+    if (wait !== null) timer = setTimeout(look, Math.min(wait - begun + JUST_AFTER, LONGEST_WAIT));
+    // Last, so that a listener that throws does not stop the later phases.
+    if (isNew) onPhase(clock, item);
   }
 
   look();

@@ -50,3 +50,10 @@ test('nothing is told of what was so before, nor after it is disposed', () => {
   expect(told).toEqual([]);
   expect(vi.getTimerCount()).toBe(0);
 });
+
+test('a phase that began during a sleep is told soon after it', () => {
+  const { told } = watch();
+  vi.setSystemTime(at(31));
+  vi.advanceTimersByTime(10_000);
+  expect(told).toEqual(['31 over']);
+});

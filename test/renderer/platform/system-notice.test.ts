@@ -1,0 +1,41 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { showNotice } from '../../../renderer/platform/system-notice.ts';
+
+const NOTICE = { title: 'Budget', text: 'Time is up', name: 'quorum:phase:m', route: '/m/m/run/a' };
+const OPTIONS = { body: 'Time is up', tag: 'quorum:phase:m', renotify: true };
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+function browser(construct: (title: string, options: unknown) => void) {
+  const showNotification = vi.fn();
+  class Notification extends EventTarget {
+    static permission = 'granted';
+    constructor(title: string, options: unknown) {
+      super();
+      construct(title, options);
+    }
+  }
+  vi.stubGlobal('Notification', Notification);
+  vi.stubGlobal('document', { hasFocus: () => false });
+  vi.stubGlobal('location', { href: 'https://quorum.example/app/#/' });
+  vi.stubGlobal('navigator', { serviceWorker: { getRegistration: async () => ({ showNotification }) } });
+  return showNotification;
+}
+
+test('a notice that replaces an earlier one is announced again', () => {
+  const construct = vi.fn();
+  browser(construct);
+  showNotice(NOTICE);
+  expect(construct).toHaveBeenCalledWith('Budget', OPTIONS);
+});
+
+test('where the constructor throws, as on Android, the service worker shows it', async () => {
+  const showNotification = browser(() => {
+    throw new TypeError('Illegal constructor');
+  });
+  showNotice(NOTICE);
+  const data = { address: 'https://quorum.example/app/#/m/m/run/a' };
+  await vi.waitFor(() => expect(showNotification).toHaveBeenCalledWith('Budget', { ...OPTIONS, data }));
+});
