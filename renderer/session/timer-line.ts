@@ -6,6 +6,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { ItemId, MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
+import { clockMemory } from './run/timer-memory.ts';
 
 const ASK_EVERY = 2_000;
 /** Without an answer for so long there is no such window. */
@@ -49,7 +50,7 @@ export function openTimerLine(id: MeetingId, wall: () => Instant): TimerLine {
   const line = lineOf(id);
   const heard = createStore<{ readonly heard: boolean | null }>(() => ({ heard: null }));
   const wish = (what: Wish) => line.postMessage(what);
-  let offset = 0;
+  let offset = clockMemory(id).read()?.offset ?? 0;
   let silence: ReturnType<typeof setTimeout> | undefined;
   const listen = () => {
     clearTimeout(silence);

@@ -2,7 +2,7 @@
 
 import type { ItemId, MeetingId } from '../../shared/domain/ids.ts';
 import type { AgendaItem, Day, ItemKind, MeetingRecord } from '../../shared/domain/meeting.ts';
-import { agendaItems } from '../../shared/domain/plan/find-item.ts';
+import { agendaItems, findItem } from '../../shared/domain/plan/find-item.ts';
 import { itemEstimate, planDay } from '../../shared/domain/plan/plan-times.ts';
 import { collectRegisters, plainText } from '../../shared/domain/registers/registers.ts';
 import { announcedPlan } from '../../shared/domain/run/announced-plan.ts';
@@ -119,7 +119,10 @@ function findLive({ days, meta }: MeetingRecord, run: RunState): LiveItem | null
     const item = items.flatMap(withSlots).find(({ id }) => id === run.item);
     if (item) return describeLive(day, item, items, run, meta.timeZone);
   }
-  return null;
+  // The item was deleted while it ran, and the meeting goes on.
+  const day = run.stays.flatMap(({ item }) => findItem(days, item)?.day ?? []).at(-1) ?? days[0];
+  const untimed = { item: '', kind: 'topic', planned: null, plannedStart: null, line: [] } as const;
+  return day ? { ...untimed, itemId: run.item, date: day.date, run } : null;
 }
 
 function describeLive(

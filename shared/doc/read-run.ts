@@ -42,7 +42,7 @@ const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>>
   replan: { after: isReferenceOrNull, changes: areChanges },
   'hand-over': { role: isRole, person: isReference },
   backdate: { event: isReference, to: isInstant },
-  undo: { event: isReference },
+  undo: { event: isReference, reset: (value) => value === undefined || value === true },
 };
 
 export function readRun(run: Y.Array<unknown>): readonly RunEvent[] {

@@ -7,6 +7,7 @@ import type { Language } from '../domain/language.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
 import { collectRegisters, itemNumbers } from '../domain/registers/registers.ts';
+import { type HeldTimes, heldTimes } from '../domain/run/held-times.ts';
 import { deriveRun, type RunState } from '../domain/run/run-state.ts';
 import type { TimeZone } from '../domain/time.ts';
 import type { RichBlock } from '../text/rich-text.ts';
@@ -41,6 +42,8 @@ export interface Copy {
   readonly recipients: readonly string[];
   /** Ids and times only. It tells who was present and what was reached, also where actual times are not printed. */
   readonly run: RunState;
+  /** When the days took place, whichever items this copy shows. Empty where actual times are not printed. */
+  readonly held: ReadonlyMap<DayId, HeldTimes>;
   /** Number and planned hours of each day of the whole meeting. */
   readonly days: ReadonlyMap<DayId, { readonly number: number; readonly plan: DayPlan }>;
   /** Numbers are those on screen, so a copy may have gaps. */
@@ -65,6 +68,7 @@ export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
   ]);
   const decisionNumbers = new Map(decisions.map(({ decision, number }) => [decision.attrs.id, number]));
   const zone = meeting.meta.timeZone ?? options.ownZone ?? null;
+  const run = deriveRun(hasMinutes(options.what) ? meeting.run : []);
   const isAddressed = ({ id, kind }: MeetingRecord['people'][number]): boolean =>
     options.what === 'actions' && options.person
       ? id === options.person
@@ -82,7 +86,8 @@ export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
     hasAllItems: open === whole && record.days.length === whole.days.length,
     pictures: open.attachments.filter(({ id }) => shown.has(id)),
     recipients: record.people.filter(isAddressed).map(({ email }) => email.trim()),
-    run: deriveRun(hasMinutes(options.what) ? meeting.run : []),
+    run,
+    held: zone && options.actualTimes ? heldTimes(meeting.days, run, zone) : new Map(),
     days: new Map(
       meeting.days.map((day, index) => [day.id, { number: index + 1, plan: planDay(day, zone) }]),
     ),

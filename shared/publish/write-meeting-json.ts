@@ -141,6 +141,7 @@ const RUN_EVENT: FieldOrder<RunEvent> = {
   role: 1,
   person: 1,
   event: 1,
+  reset: 1,
 };
 const ATTACHMENT: FieldOrder<Attachment> = {
   id: 1,

@@ -257,6 +257,21 @@ describe('moving on', () => {
     await page.getByRole('link', { name: /Search index trial.*as planned/ }).waitFor();
   });
 
+  test('Pause before Next does not hide the night', async () => {
+    await open();
+    await page.clock.setSystemTime('2026-03-12T17:34:00Z');
+    await button('Pause').click();
+    await button(/^Next:/).click();
+    expect(await page.getByLabel('Ended at').inputValue()).toBe('11:34');
+  });
+
+  test('Ctrl Shift Space, the non-breaking space of Word, pauses nothing', async () => {
+    await open();
+    const before = await log();
+    await minutes().press('ControlOrMeta+Shift+Space');
+    expect(await log()).toEqual(before);
+  });
+
   test('to an item out of turn, from its page', async () => {
     await open();
     await page.getByRole('link', { name: /Summer hours/ }).click();
@@ -553,6 +568,56 @@ describe('accessibility', () => {
 });
 
 describe('in the app', () => {
+  test('a rehearsal is reset, and the real day survives a clock step, a reload and a deleted item', async () => {
+    const app = await startApp({ timezoneId: 'America/Phoenix' });
+    ({ context, problems } = app);
+    await context.clock.install({ time: '2026-03-10T16:00:00Z' });
+    page = await app.open();
+    const go = (name: string) => page.getByRole('link', { name, exact: true }).click();
+    const more = async (name: string) => {
+      await button('More controls').click();
+      await page.getByRole('menuitem', { name }).click();
+    };
+    await button(/sample meeting/).click();
+    await go('Run');
+    await page.clock.setSystemTime('2026-03-09T20:00:00Z');
+    await button(/^Start: Welcome/).click();
+    await button('Start today').click();
+    await more('Reset timer');
+    await button(/^Start: Welcome/).waitFor();
+    await button('Undo').click();
+    await page.clock.fastForward('02:00');
+    await more('End day');
+
+    await page.clock.setSystemTime('2026-03-10T16:00:00Z');
+    await go('Plan');
+    await button(/^Start day 1/).click();
+    await page.getByRole('alertdialog', { name: 'Reset the timer first?' }).waitFor();
+    await button('Reset and start').click();
+    await page.getByText('Started 09:00').waitFor();
+    await page.clock.fastForward('02:00');
+    await page.clock.setSystemTime('2026-03-10T15:02:00Z');
+    await page.clock.fastForward('01:00');
+    await page.locator('[data-saving="saved"]').waitFor();
+    await page.reload();
+    await page.getByText(/^3:\d\d elapsed$/).waitFor();
+
+    await go('Plan');
+    await button(/^Actions for Welcome/).click();
+    await page.getByRole('menuitem', { name: 'Delete' }).click();
+    await go('Run');
+    await button('Restore item').waitFor();
+    await page.getByText(/^3:\d\d elapsed$/).waitFor();
+    await button(/^Next:/).click();
+    await go('Planned vs. actual');
+    await page.getByRole('row', { name: /^Deleted or cancelled items 0 [34]/ }).waitFor();
+
+    await page.clock.setSystemTime((await page.evaluate(() => Date.now())) + 600_000);
+    await page.clock.fastForward(15_000);
+    await page.getByText('The timer added 10 min because').first().waitFor();
+    await app.close();
+  });
+
   test('what was written and pressed is there after the window was closed and opened again', async () => {
     const app = await startApp();
     ({ context, problems } = app);

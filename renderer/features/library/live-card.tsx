@@ -15,7 +15,7 @@ import { behindPlan } from './arrange-meetings.ts';
 import styles from './live-card.module.css';
 import type { LiveItem, MeetingSummary } from './meeting-summary.ts';
 import { SyncBadge } from './sync-badge.tsx';
-import { useClock } from './use-clock.ts';
+import { useTimerTime } from './use-clock.ts';
 
 const ANOTHER_DAY = 12 * 60 * MINUTE;
 
@@ -26,7 +26,7 @@ export function LiveCard(props: {
 }) {
   const { meeting, live } = props;
   const { ownZone } = useServices();
-  const now = useClock(1000);
+  const now = useTimerTime(meeting.id, live.run);
   const clock = clockAt(live.run, live.planned, live.kind, now);
   const day = meeting.firstDay ? daysBetween(meeting.firstDay, live.date) + 1 : 1;
   const planned = live.plannedStart;

@@ -8,7 +8,7 @@ import { momentOf } from '../../../shared/domain/calendar/day-clock.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { DayId, EventId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Day, Meeting } from '../../../shared/domain/meeting.ts';
-import { isOtherDate } from '../../../shared/domain/run/off-plan.ts';
+import { isOtherDate, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
 import { pressTime } from '../../../shared/domain/run/run-log.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
@@ -16,7 +16,7 @@ import { DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../../../share
 import { t } from '../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../session/agenda/day-plan.ts';
 import { useMeeting, useSync } from '../../session/meeting-context.tsx';
-import { toWrite } from '../../session/run/to-write.ts';
+import { toStart, toWrite } from '../../session/run/to-write.ts';
 import { useServices } from '../../session/services.tsx';
 import { InBar } from '../../ui/bar-slot.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -37,7 +37,11 @@ export function useStartDay(): (day: DayId) => { readonly label: string; readonl
     return {
       label,
       act: () => {
-        const press = { id: newId() as EventId, at: pressTime(read().run, now()), by: me.name };
+        const { days, meta, run } = read();
+        const rehearsed = rehearsedDay(days, deriveRun(run), meta.timeZone ?? ownZone, now());
+        // Run asks what becomes of the rehearsal's times.
+        if (rehearsed?.id === day) return navigate(itemPath(item), { state: toStart(item) });
+        const press = { id: newId() as EventId, at: pressTime(run, now()), by: me.name };
         appendRunEvent(doc, { ...press, type: 'start', item });
         navigate(itemPath(item), { state: toWrite(item) });
       },
@@ -57,7 +61,7 @@ function firstPress(
   const state = deriveRun(run);
   if (meta.template || !first || state.item !== null) return null;
   const { id } = first.item;
-  const isOther = isOtherDate(first.day, id, state, meta.timeZone ?? ownZone, now);
+  const isOther = isOtherDate(first.day, state, meta.timeZone ?? ownZone, now);
   const values = { days: days.length, number: index + 1, date: formatDate(first.day.date, 'short') };
   return { item: id, label: t(isOther ? 'plan.start.today' : 'plan.start.asPlanned', values) };
 }

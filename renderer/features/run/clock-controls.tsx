@@ -58,19 +58,21 @@ export function ClockControls() {
           <Button isDisabled={readOnly || !isTimed} onPress={() => presses.extend(5)}>
             {t('run.minutes', { count: '+5' })}
           </Button>
-          <MenuButton
-            label={t('run.moreControls')}
-            icon={<Ellipsis {...ICON} />}
-            variant="secondary"
-            isDisabled={readOnly}
-            items={acts.map(({ id, label, keys, run }) => ({
-              id,
-              label,
-              shortcut: keys,
-              onAction: () => run(),
-            }))}
-          />
         </>
+      )}
+      {state.phase !== 'before' && (
+        <MenuButton
+          label={t('run.moreControls')}
+          icon={<Ellipsis {...ICON} />}
+          variant="secondary"
+          isDisabled={readOnly}
+          items={acts.map(({ id, label, keys, run }) => ({
+            id,
+            label,
+            shortcut: keys,
+            onAction: () => run(),
+          }))}
+        />
       )}
     </div>
   );

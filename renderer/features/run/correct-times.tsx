@@ -1,14 +1,14 @@
-// Presses that were made late, put right afterwards: when an item really began, when the day really ended.
+// Presses that were made early or late, put right afterwards: when an item really began, when the day really ended.
 
 import { useState } from 'react';
+import { readItemFate } from '../../../shared/doc/item-fate.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { EventId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { type Turn, turnsOf } from '../../../shared/domain/run/off-plan.ts';
-import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { type Correctable, turnsOf } from '../../../shared/domain/run/corrections.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../../shared/domain/time.ts';
+import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { itemTitle } from '../../session/agenda/item-title.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { appendPress } from '../../session/run/press.ts';
 import { useServices } from '../../session/services.tsx';
@@ -50,14 +50,15 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
   const open = useOpenMeeting();
   const services = useServices();
   const tell = useTell();
-  const events = useMeeting((meeting) => meeting.run);
-  const turns = turnsOf(day, deriveRun(events), events);
+  const run = useMeeting((meeting) => meeting.run);
+  const days = useMeeting((meeting) => meeting.days);
+  const turns = turnsOf(day, { days, run }, zone, open.sync.clock.now());
   const [chosen, choose] = useState<EventId | null>(null);
   const turn = turns.find(({ press }) => press === chosen) ?? turns.at(-1);
   if (!turn) return null;
-  const wordsOf = ({ item, isEnd }: Turn, at: Instant): string =>
+  const wordsOf = ({ item, isEnd }: Correctable, at: Instant): string =>
     t(isEnd ? 'run.correct.ended' : 'run.correct.started', {
-      title: itemTitle([day], item) ?? '',
+      title: shownTitle(readItemFate(open.doc, item) ?? { title: '', kind: 'topic' }),
       when: momentWord(at, zone),
     });
   return (
@@ -75,7 +76,7 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
         <MomentForm
           key={turn.press}
           {...{ label: t('run.correct.actual'), act: t('common.save'), zone }}
-          {...{ at: turn.at, from: turn.from, until: turn.until }}
+          range={turn}
           onAct={(to) => {
             onClose();
             appendPress(open, services, { type: 'backdate', event: turn.press, to });

@@ -7,7 +7,7 @@ import { itemText } from '../../../shared/doc/texts.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { FoundItem } from '../../../shared/domain/plan/find-item.ts';
-import { heldOn } from '../../../shared/domain/run/project-day.ts';
+import { heldOn } from '../../../shared/domain/run/held-times.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react';
 import { formatDate, parseTypedClock } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
-import { momentAfter } from '../../../shared/domain/run/off-plan.ts';
+import { type TimeRange, typedMoment } from '../../../shared/domain/run/corrections.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { clockOf } from '../../session/run/pace-words.ts';
@@ -13,11 +13,8 @@ import styles from './length-dialog.module.css';
 
 export function MomentForm(props: {
   readonly label: string;
-  /** What is in the field at first. */
-  readonly at: Instant;
-  /** It was between these. */
-  readonly from: Instant;
-  readonly until: Instant;
+  /** Its `at` is in the field at first. */
+  readonly range: TimeRange;
   readonly zone: TimeZone;
   /** The button's name. */
   readonly act: string;
@@ -25,12 +22,12 @@ export function MomentForm(props: {
   /** Other ways out, before the button. */
   readonly children?: ReactNode;
 }) {
-  const { from, until, zone } = props;
-  const [text, setText] = useState(() => clockOf(props.at, zone));
+  const { range, zone } = props;
+  const { from, until } = range;
+  const [text, setText] = useState(() => clockOf(range.at, zone));
   const [isWrong, setWrong] = useState(false);
   const time = parseTypedClock(text);
-  const typed = time === null ? null : momentAfter(from, time, zone);
-  const moment = typed !== null && typed <= until ? typed : null;
+  const moment = time === null ? null : typedMoment(time, range, zone);
   return (
     <form
       className={styles.form}

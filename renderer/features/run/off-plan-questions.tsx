@@ -1,27 +1,24 @@
 // Presses that are asked about: they may be one press too many, or hours late, and would spoil what is known of a day.
 
 import { useState } from 'react';
+import { readItemFate } from '../../../shared/doc/item-fate.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import type { Day } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
-import { dueEnd } from '../../../shared/domain/run/off-plan.ts';
-import { lengthInRun } from '../../../shared/domain/run/run-length.ts';
-import type { RunItem } from '../../../shared/domain/run/run-order.ts';
+import type { Gap, Move } from '../../../shared/domain/run/off-plan.ts';
+import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { MINUTE } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useSync } from '../../session/meeting-context.tsx';
+import { useOpenMeeting, useSync } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import form from './length-dialog.module.css';
 import { MomentForm, momentWord } from './moment-form.tsx';
 import { useRun } from './run-context.tsx';
-
-/** Suggested for an item without a planned length. */
-const USUAL_LENGTH = 30 * MINUTE;
 
 export function StartQuestion({ item, onClose }: { readonly item: ItemId; readonly onClose: () => void }) {
   const { days, zone, presses } = useRun();
@@ -60,85 +57,80 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
   );
 }
 
-export function EndQuestion({ live, onClose }: { readonly live: RunItem; readonly onClose: () => void }) {
-  const { state, days, plans, zone, presses } = useRun();
-  const { clock } = useSync();
-  // Once, at the opening: the offers do not change under anybody's hands.
-  const [now] = useState(clock.now);
-  const plan = plans.get(live.day.id);
-  const due = plan ? dueEnd(live, plan, state, zone) : null;
-  const start = state.startedAt ?? now;
-  const end = (at: Instant) => {
+/** Asked at the start of a day whose timer was tried before its date. */
+export function RehearsalQuestion(props: {
+  readonly day: Day;
+  readonly item: ItemId;
+  readonly onClose: () => void;
+}) {
+  const { day, item, onClose } = props;
+  const { state, zone, next, presses, ask } = useRun();
+  const close = (act: () => void) => () => {
     onClose();
-    presses.endDay(at);
+    act();
   };
+  // What would come next is what comes after the rehearsal; an item that somebody picked is meant as it is.
+  const first = item === next?.item.id ? (runOrder([day])[0]?.item.id ?? item) : item;
+  const keep = () =>
+    findItem([day], item) ? presses.start(item, true) : ask({ start: item, rehearsed: null });
+  const last = state.stays.at(-1);
   return (
     <Dialog
-      title={t('run.leftRunning.title', { unit: runUnit(days) })}
+      title={t('run.rehearsal.title')}
+      role="alertdialog"
       isOpen
       onOpenChange={(isOpen) => !isOpen && onClose()}
       size="sm"
+      footer={
+        <>
+          <Button onPress={close(keep)}>{t('run.rehearsal.keep')}</Button>
+          <Button variant="primary" onPress={close(() => presses.reset(first))}>
+            {t('run.rehearsal.reset')}
+          </Button>
+        </>
+      }
     >
-      <div className={form.form}>
-        <p>{t('run.leftRunning.text', { title: shownTitle(live.item), when: momentWord(start, zone) })}</p>
-        <MomentForm
-          {...{
-            label: t('run.leftRunning.endedAt'),
-            act: t('run.end', { unit: runUnit(days) }),
-            zone,
-            from: start,
-            until: now,
-            onAct: end,
-          }}
-          at={Math.min(due ?? start + USUAL_LENGTH, now) as Instant}
-        >
-          <Button onPress={() => end(now)}>{t('run.leftRunning.justNow')}</Button>
-        </MomentForm>
-      </div>
+      {last && t('run.rehearsal.text', { when: momentWord(last.start, zone) })}
     </Dialog>
   );
 }
 
-/** Asked before moving on from an item whose timer was left running. */
-export function ItemEndQuestion(props: {
-  readonly live: RunItem;
-  readonly next: ItemId;
-  readonly onClose: () => void;
-}) {
-  const { live, next, onClose } = props;
-  const { state, zone, presses } = useRun();
-  const [now] = useState(useSync().clock.now);
-  const start = state.startedAt ?? now;
-  const planned = start + state.pausedFor + (lengthInRun(live.item, state).low || USUAL_LENGTH);
+/** Asked before moving on from an item whose timer was left running or paused. */
+export function GapQuestion(props: { readonly move: Move; readonly gap: Gap; readonly onClose: () => void }) {
+  const { move, gap, onClose } = props;
+  const { state, days, zone, presses } = useRun();
+  const { doc, sync } = useOpenMeeting();
+  // Once, at the opening: the range does not change under anybody's hands.
+  const [now] = useState(sync.clock.now);
+  const item = findItem(days, state.item)?.item ?? (state.item && readItemFate(doc, state.item));
+  const title = item ? shownTitle(item) : '';
+  const isPaused = state.pausedAt === gap.suggested;
+  const [isEnd, unit] = [move.type === 'end', runUnit(days)];
+  const answer = (endedAt?: Instant) => {
+    onClose();
+    presses.answer(move, endedAt);
+  };
   return (
     <Dialog
-      title={t('run.leftRunning.itemTitle')}
+      title={isEnd ? t('run.leftRunning.title', { unit }) : t('run.leftRunning.itemTitle')}
       isOpen
       onOpenChange={(isOpen) => !isOpen && onClose()}
       size="sm"
     >
       <div className={form.form}>
-        <p>{t('run.leftRunning.text', { title: shownTitle(live.item), when: momentWord(start, zone) })}</p>
+        <p>
+          {isPaused
+            ? t('run.leftRunning.paused', { title, when: momentWord(gap.suggested, zone) })
+            : t('run.leftRunning.text', { title, when: momentWord(gap.since, zone) })}
+        </p>
         <MomentForm
           label={t('run.leftRunning.endedAt')}
-          act={t('run.leftRunning.continue')}
+          act={isEnd ? t('run.end', { unit }) : t('run.leftRunning.continue')}
           zone={zone}
-          from={start}
-          until={now}
-          at={planned as Instant}
-          onAct={(at) => {
-            onClose();
-            presses.continueAfter(at, next);
-          }}
+          range={{ from: gap.since, until: now, near: gap.suggested, at: gap.suggested }}
+          onAct={answer}
         >
-          <Button
-            onPress={() => {
-              onClose();
-              presses.start(next, true);
-            }}
-          >
-            {t('run.leftRunning.justNow')}
-          </Button>
+          <Button onPress={() => answer()}>{t('run.leftRunning.justNow')}</Button>
         </MomentForm>
       </div>
     </Dialog>

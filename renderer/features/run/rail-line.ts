@@ -104,6 +104,13 @@ function projectedOf(
   date: CalendarDate,
   presenters: string,
 ): Partial<RailLine> {
+  if (projected.overdue !== null) {
+    return {
+      about: t('run.agenda.fixedOverdue', { count: projected.overdue }),
+      aboutTone: 'over',
+      second: presenters,
+    };
+  }
   if (projected.kept) {
     if (projected.short === 0) return projected.absorbs ? { second: t('run.agenda.fixed') } : {};
     return { about: t('run.agenda.fixedShort', { count: projected.short }), aboutTone: 'over' };

@@ -112,7 +112,7 @@ function RailFoot({ day }: { readonly day: Day }) {
           {t('run.goToCurrent')}
         </Button>
       )}
-      {agendaItems([day]).some(({ id }) => state.done.has(id)) && (
+      {state.done.size > 0 && (
         <Link href={`/m/${open.id}/run/${TIMES}`} className={styles.times}>
           {t('run.times.title')}
         </Link>

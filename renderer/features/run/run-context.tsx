@@ -9,6 +9,7 @@ import { type FoundItem, findItem } from '../../../shared/domain/plan/find-item.
 import { passedOver, previousItem } from '../../../shared/domain/run/next-item.ts';
 import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
+import { takeToStart } from '../../session/run/to-write.ts';
 import { type RunFacts, useRunFacts } from '../../session/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/run/use-run-ticker.ts';
 import { TickerContext } from '../../session/run/use-tick.ts';
@@ -65,10 +66,11 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   const asked = useMemo(() => findItem(days, props.item ?? null), [days, props.item]);
   // Whoever writes in an item that somebody removes would go on writing in another one.
   const gone = useMemo(() => {
-    const fate = asked || !props.item ? null : readItemFate(doc, props.item);
+    const wanted = props.item ?? state.item;
+    const fate = wanted && !findItem(days, wanted) ? readItemFate(doc, wanted) : null;
     return fate?.removed ? fate : null;
-  }, [asked, props.item, doc]);
-  const first = state.item ?? next?.item.id ?? order.at(-1)?.item.id ?? null;
+  }, [days, props.item, state.item, doc]);
+  const first = findItem(days, state.item)?.item.id ?? next?.item.id ?? order.at(-1)?.item.id ?? null;
   const shownId = gone ? null : (asked?.item.id ?? first);
   // Still the same when the address has come to hold it: nothing is rendered again.
   const shown = useMemo(() => findItem(days, shownId), [days, shownId]);
@@ -80,6 +82,9 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   useFollowLive(state.item, shownId, show);
   const focusMinutes = useTypingFocus();
   const presses = usePresses({ facts, previous, show, ask, focusMinutes });
+  useEffect(() => {
+    if (props.item && takeToStart(props.item) && state.item === null) presses.start(props.item);
+  }, [props.item, state.item, presses]);
 
   const run = useMemo<Run>(
     () => ({

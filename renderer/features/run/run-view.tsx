@@ -43,7 +43,7 @@ export function RunView({ item }: { readonly item?: ItemId }) {
 const LAYOUT = <RunLayout />;
 
 function RunLayout() {
-  const { shown, gone } = useRun();
+  const { shown, gone, state } = useRun();
   const page = useRef<HTMLElement>(null);
   const columns = useColumns();
   const { closeDrawers, width } = columns;
@@ -55,7 +55,7 @@ function RunLayout() {
   useRunKeys(columns);
   useRunMenu();
   useOffered(useRunActs());
-  if (!shown && !gone) return <NoAgenda />;
+  if (!shown && !gone && state.item === null) return <NoAgenda />;
   return (
     <RoomProvider columns={columns}>
       <div

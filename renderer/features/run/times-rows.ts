@@ -27,7 +27,9 @@ export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonl
   const rows = redactReport(report).flatMap(({ day, date, blocks, sums }) => [
     ...blocks.flatMap(({ block, lines }) =>
       lines.map((line): readonly Cell[] => [
-        ...[date, block.title, itemTitle([day], line.item), clock(line.plannedStart), clock(line.start)],
+        // A day can go on at another date.
+        line.start === null ? date : wallTime(line.start, zone).date,
+        ...[block.title, itemTitle([day], line.item), clock(line.plannedStart), clock(line.start)],
         ...[minutes(line.planned), minutes(line.spent), minutes(line.over)],
       ]),
     ),
@@ -47,10 +49,10 @@ export function timesWord(
     plannedStart &&
     plannedEnd &&
     t('run.times.plannedRange', { start: clock(plannedStart), end: clock(plannedEnd) });
-  const actual =
-    held &&
-    (held.end === null
-      ? t('run.startedAt', { start: clock(held.start) })
-      : t('run.times.actualRange', { start: clock(held.start), end: clock(held.end) }));
-  return [planned, actual].filter(Boolean).join(' · ');
+  const actual = (held?.sittings ?? []).map(({ start, end }) =>
+    end === null
+      ? t('run.startedAt', { start: clock(start) })
+      : t('run.times.actualRange', { start: clock(start), end: clock(end) }),
+  );
+  return [planned, ...actual].filter(Boolean).join(' · ');
 }

@@ -16,7 +16,7 @@ import {
   reportRun,
 } from '../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
-import type { TimeZone } from '../../../shared/domain/time.ts';
+import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { HostError } from '../../platform/host.ts';
@@ -145,7 +145,7 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
             <td aria-hidden />
           </tr>
           {own.map((line) => (
-            <Line key={line.item} day={report.day} line={line} zone={zone} longest={longest} />
+            <Line key={line.item} day={report.day} date={date} line={line} zone={zone} longest={longest} />
           ))}
         </tbody>
       ))}
@@ -167,6 +167,7 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
 
 function Line(props: {
   readonly day: Day;
+  readonly date: CalendarDate;
   readonly line: ReportLine;
   readonly zone: TimeZone;
   readonly longest: number;
@@ -177,7 +178,9 @@ function Line(props: {
   const isOver = over !== null && over > 0;
   return (
     <tr className={cx(spent === null && styles.open)}>
-      <td>{start === null ? plannedStart && clockOf(plannedStart, zone) : clockOf(start, zone)}</td>
+      <td>
+        {start === null ? plannedStart && clockOf(plannedStart, zone) : clockOf(start, zone, props.date)}
+      </td>
       <th scope="row">{itemTitle([props.day], line.item)}</th>
       <td>{planned === null ? '' : minutesOf(planned)}</td>
       <td>

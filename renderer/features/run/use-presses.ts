@@ -5,8 +5,16 @@
 import { useMemo } from 'react';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import type { EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
+import type { Day } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
-import { isForgotten, isLeftRunning, isOtherDate } from '../../../shared/domain/run/off-plan.ts';
+import { pressesToReset } from '../../../shared/domain/run/corrections.ts';
+import {
+  type Gap,
+  gapBefore,
+  isOtherDate,
+  type Move,
+  rehearsedDay,
+} from '../../../shared/domain/run/off-plan.ts';
 import type { LengthChange, RunRole } from '../../../shared/domain/run/run-event.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
@@ -14,7 +22,8 @@ import type { Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { itemTitle } from '../../session/agenda/item-title.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
-import { appendPress, hasJustMoved, type Press } from '../../session/run/press.ts';
+import { appendPress, hasJustMoved, makeMove, type Press, resetPresses } from '../../session/run/press.ts';
+import { editTimes } from '../../session/run/timer-memory.ts';
 import type { RunFacts } from '../../session/run/use-run-facts.ts';
 import { useServices } from '../../session/services.tsx';
 import { useTell } from './use-tell.ts';
@@ -24,8 +33,8 @@ export interface Presses {
   /** Starts `item`, or asks first where its day is another; with something live, moves on to it. */
   readonly start: (item: ItemId, isAsked?: boolean) => void;
   readonly next: () => void;
-  /** Ends the live item at an earlier time and starts `item` now; the gap counts for neither. */
-  readonly continueAfter: (endedAt: Instant, item: ItemId) => void;
+  /** Makes a move whose gap was asked about: the live item ended at `endedAt`, or without it just now. */
+  readonly answer: (move: Move, endedAt?: Instant) => void;
   /** Returns to the item that was left last. */
   readonly back: () => void;
   /** Passes over an item that had no time, or brings back one that was passed over. */
@@ -36,17 +45,17 @@ export interface Presses {
   /** New lengths, and what else `act` does to the agenda, as one thing to undo. */
   readonly replan: (changes: readonly LengthChange[], act: (() => void) | null) => void;
   readonly handOver: (role: RunRole, person: PersonId, name: string) => void;
-  /** Ends the day, or asks first when it did; `at` is the answer. */
-  readonly endDay: (at?: Instant) => void;
+  readonly endDay: () => void;
+  /** Clears the times of the day that was timed last, and starts `item` if one is given. */
+  readonly reset: (item?: ItemId) => void;
 }
 
-/** `end`: when the day ended; `start`: whether an item of another date is meant; `moveTo`: when the live item ended. */
+/** `start`: whether an item is meant that is of another date, or of a day that was rehearsed. `move`: when the live item ended. */
 export type RunQuestion =
   | 'length'
   | 'replan'
-  | 'end'
-  | { readonly start: ItemId }
-  | { readonly moveTo: ItemId };
+  | { readonly start: ItemId; readonly rehearsed: Day | null }
+  | { readonly move: Move; readonly gap: Gap; readonly turn: EventId | null };
 
 export function usePresses(deps: {
   readonly facts: RunFacts;
@@ -61,10 +70,10 @@ export function usePresses(deps: {
   const { facts, previous, show, ask, focusMinutes } = deps;
 
   return useMemo(() => {
-    const { state, live, next, days, plans, zone } = facts;
+    const { state, live, next, days, zone } = facts;
     const { doc, meeting, access, sync, undo } = open;
     const append = (press: Press): EventId => {
-      focusMinutes(['start', 'next', 'back', 'end'].includes(press.type));
+      focusMinutes(press.type === 'start');
       return appendPress(open, services, press);
     };
     const blocked = () => access.getState().kind !== 'edit';
@@ -74,50 +83,57 @@ export function usePresses(deps: {
     /** For the way back, which leads to what was live. */
     const toLive = () => state.item && show(state.item);
 
+    const make = (move: Move, endedAt?: Instant) => {
+      if (blocked() || state.item === null) return;
+      focusMinutes(move.type !== 'resume');
+      makeMove(open, services, state.item, move, endedAt);
+      if (move.type === 'end') tell(t('run.toast.ended', { unit: runUnit(days) }), toLive);
+      else if ('to' in move) {
+        tell(
+          t(move.type === 'next' ? 'run.toast.movedOn' : 'run.backTo', { title: titleOf(move.to) }),
+          toLive,
+        );
+        show(move.to);
+      } else if (endedAt) tell(t('run.toast.started', { title: titleOf(state.item) }));
+    };
+    const move = (wanted: Move) => {
+      if (blocked()) return;
+      const gap = gapBefore(
+        wanted,
+        meeting.getState(),
+        zone,
+        sync.clock.now(),
+        editTimes(open.id).read() ?? [],
+      );
+      if (gap) ask({ move: wanted, gap, turn: state.startEvent });
+      else make(wanted);
+    };
     const start = (item: ItemId, isAsked = false) => {
       if (blocked() || item === state.item) return;
-      if (state.item === null) {
-        const day = findItem(days, item)?.day;
-        if (!isAsked && day && isOtherDate(day, item, state, zone, sync.clock.now())) {
-          ask({ start: item });
-          return;
-        }
-        append({ type: 'start', item });
-        tell(t('run.toast.started', { title: titleOf(item) }));
-      } else if (!isAsked && live && isLeftRunning(live, state, sync.clock.now())) {
-        ask({ moveTo: item });
-        return;
-      } else {
-        append({ type: 'next', from: state.item, to: item });
-        tell(t('run.toast.movedOn', { title: titleOf(item) }), toLive);
-      }
+      if (state.item !== null) return move({ type: 'next', to: item });
+      const [day, now] = [findItem(days, item)?.day, sync.clock.now()];
+      const rehearsed = rehearsedDay(days, state, zone, now);
+      if (!isAsked && (rehearsed || (day && isOtherDate(day, state, zone, now))))
+        return ask({ start: item, rehearsed });
+      append({ type: 'start', item });
+      tell(t('run.toast.started', { title: titleOf(item) }));
       show(item);
     };
-    const endDay = (at?: Instant) => {
-      if (blocked() || state.item === null) return;
-      const plan = live && plans.get(live.day.id);
-      if (!at && plan && isForgotten(live, plan, state, zone, sync.clock.now())) {
-        ask('end');
-        return;
-      }
-      doc.transact(() => {
-        const event = append({ type: 'end', from: state.item });
-        if (at) append({ type: 'backdate', event, to: at });
-      }, LOCAL);
-      tell(t('run.toast.ended', { unit: runUnit(days) }), toLive);
-    };
+    const endDay = () => move({ type: 'end' });
     return {
       start,
       endDay,
-      continueAfter: (endedAt, item) => {
-        if (blocked() || state.item === null) return;
+      // Resuming "just now" begins a new turn too, so that the same gap is not asked about again.
+      answer: (asked, endedAt) =>
+        make(asked, endedAt ?? (asked.type === 'resume' ? sync.clock.now() : undefined)),
+      reset: (item) => {
+        if (blocked()) return;
         doc.transact(() => {
-          const event = append({ type: 'end', from: state.item });
-          append({ type: 'backdate', event, to: endedAt });
-          append({ type: 'start', item });
+          resetPresses(open, services, pressesToReset(meeting.getState(), zone));
+          if (item) append({ type: 'start', item });
         }, LOCAL);
-        tell(t('run.toast.movedOn', { title: titleOf(item) }), toLive);
-        show(item);
+        tell(t('run.toast.reset'));
+        if (item) show(item);
       },
       next: () => {
         if (justMoved()) return;
@@ -127,19 +143,11 @@ export function usePresses(deps: {
       pauseOrResume: () => {
         if (blocked()) return;
         if (state.phase === 'running') append({ type: 'pause', from: state.item });
-        else if (state.phase === 'paused') append({ type: 'resume', from: state.item });
+        else if (state.phase === 'paused') move({ type: 'resume' });
         else if (next) start(next.item.id);
       },
       back: () => {
-        if (blocked() || justMoved() || state.item === null || !previous) return;
-        const to = previous.item.id;
-        if (live && isLeftRunning(live, state, sync.clock.now())) {
-          ask({ moveTo: to });
-          return;
-        }
-        append({ type: 'back', from: state.item, to });
-        tell(t('run.backTo', { title: titleOf(to) }), toLive);
-        show(to);
+        if (!justMoved() && previous) move({ type: 'back', to: previous.item.id });
       },
       skip: (item) => {
         if (blocked()) return;

@@ -13,7 +13,9 @@ export function useRunActs(): readonly ViewCommand[] {
   const { state, days, live, next, previous, readOnly, presses, ask, show } = useRun();
   return useMemo(() => {
     const times = { id: 'run-times', label: t('run.times.title'), run: () => show(TIMES) };
-    if (readOnly || state.item === null) return [times];
+    if (readOnly || state.phase === 'before') return [times];
+    const reset = { id: 'run-reset', label: t('run.reset'), run: () => presses.reset() };
+    if (state.phase === 'ended') return [times, reset];
     return [
       previous && {
         id: 'run-back',
@@ -36,6 +38,7 @@ export function useRunActs(): readonly ViewCommand[] {
       live && { id: 'run-replan', label: t('run.replan.open'), run: () => ask('replan') },
       next && { id: 'run-end', label: t('run.end', { unit: runUnit(days) }), run: presses.endDay },
       times,
+      reset,
     ].filter((act) => act !== null);
-  }, [state.item, days, live, next, previous, readOnly, presses, ask, show]);
+  }, [state.phase, days, live, next, previous, readOnly, presses, ask, show]);
 }

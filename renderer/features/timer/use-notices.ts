@@ -5,7 +5,11 @@ import { useEffect, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
+import { formatDuration } from '../../../shared/domain/plan/estimate.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { MINUTE, minutes } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { showNotice } from '../../platform/system-notice.ts';
 import { playTone } from '../../platform/tone.ts';
 import { itemTitle } from '../../session/agenda/item-title.ts';
@@ -66,6 +70,26 @@ export function useNotices(wishes: NoticeWishes): void {
     const timer = setInterval(look, LOOK_EVERY);
     return () => clearInterval(timer);
   }, [open, me.name, ownZone, toasts]);
+
+  // A clock that is set forward cannot be told from a sleep, so the person at it gets to know.
+  useEffect(() => {
+    const lead = () => open.sync.clock.now() - performance.now();
+    let before = lead();
+    const timer = setInterval(() => {
+      const count = Math.round((lead() - before) / MINUTE);
+      before = lead();
+      if (count < 2) return;
+      const { phase, startedAt } = deriveRun(open.meeting.getState().run);
+      const wasRunning =
+        phase === 'running' && open.sync.clock.now() - (startedAt ?? 0) >= (count - 1) * MINUTE;
+      if (wasRunning)
+        toasts.show({
+          text: t('timer.jumped', { duration: formatDuration(minutes(count)) }),
+          subject: 'jump',
+        });
+    }, LOOK_EVERY);
+    return () => clearInterval(timer);
+  }, [open, toasts]);
 }
 
 /** Whether the person of this name presents the item or is its guest. */

@@ -6,8 +6,8 @@ import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { nextItem } from '../../../shared/domain/run/next-item.ts';
-import { isLeftRunning, isOtherDate } from '../../../shared/domain/run/off-plan.ts';
-import { placeOf, runOrder } from '../../../shared/domain/run/run-order.ts';
+import { gapBefore, isOtherDate, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
+import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -33,7 +33,11 @@ export function useTimersAnswered(): void {
       const turn = nextItem(runOrder(days), state, wallTime(now, zone).date);
       if (!turn) return;
       const to = turn.item.id;
-      if (from === null && isOtherDate(turn.day, to, state, zone, now)) {
+      if (rehearsedDay(days, state, zone, now)) {
+        toasts.show({ text: t('timer.rehearsed'), subject: 'meeting' });
+        return;
+      }
+      if (from === null && isOtherDate(turn.day, state, zone, now)) {
         const date = formatDate(turn.day.date, 'short');
         toasts.show({
           text: t('timer.otherDate', { title: shownTitle(turn.item), date }),
@@ -41,8 +45,7 @@ export function useTimersAnswered(): void {
         });
         return;
       }
-      const live = from && placeOf(runOrder(days), from);
-      if (live && isLeftRunning(live, state, now)) {
+      if (gapBefore({ type: 'next', to }, { days, run }, zone, now)) {
         toasts.show({
           text: t('timer.leftRunning'),
           subject: 'meeting',

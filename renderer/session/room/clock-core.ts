@@ -8,16 +8,20 @@
 // C3  Once taken over, room time is moved by at most 5 ms a second and never goes back; only over 250 ms it jumps. In its
 //     first ten seconds it is moved by up to 50 ms a second, and does not count for others while it is.
 // C4  The best of the last probes counts: the shortest way there and back, aged by what clocks drift.
-// C5  After a sleep a member measures again before it counts.
-// C6  Until there are others room time is this computer's clock.
+// C5  A sleep counts as time that has passed (steady-clock.ts). After it a member measures again before it counts.
+// C6  Until there are others room time is this computer's clock; again once that is set, unless the timer runs.
+// C7  While the timer runs, the clock that started it counts before all others; room time is never before its latest press.
 
 import {
   type ClockPeer,
+  candidates,
   chooseReference,
   chooseWay,
   hopsThrough,
   isSettled,
+  isTimerSource,
   maySettle,
+  worstFollower,
 } from './clock-election.ts';
 import {
   bestSample,
@@ -32,17 +36,14 @@ import {
   takeAnswer,
 } from './clock-samples.ts';
 import { type ClockWord, decodeClock, encodeClock } from './clock-wire.ts';
+import { createSteadyClock, JUMP, type SteadyClock, type SteadyClockOptions } from './steady-clock.ts';
 
-export interface ClockCoreOptions {
+export interface ClockCoreOptions extends SteadyClockOptions {
   readonly name: string;
-  /** Milliseconds that only go on: `performance.now()`. */
-  readonly mono: () => number;
-  /** This computer's clock. */
-  readonly wall: () => number;
   readonly send: (session: string, bytes: Uint8Array) => void;
 }
 
-export interface ClockCore {
+export interface ClockCore extends Pick<SteadyClock, 'setTimer'> {
   now(): number;
   /** What room time is ahead of this computer's clock, milliseconds; exactly 0 while room time is that clock. */
   offset(): number;
@@ -66,11 +67,12 @@ const YOUNG_SLEW = 50 / 1000;
 const PATIENCE = 3_000;
 /** While it is not settled it looks this often. */
 const LOOK_EVERY = 250;
-/** A clock that stood still for longer, or ticks that did, were a sleep. */
-const SLEPT = 1_000;
+/** Ticks that stood still for longer were a sleep. */
 const FROZEN = 3 * PROBE_EVERY;
 
-export function createClockCore({ name, mono, wall, send }: ClockCoreOptions): ClockCore {
+export function createClockCore({ name, send, ...clocks }: ClockCoreOptions): ClockCore {
+  const own = createSteadyClock(clocks);
+  const mono = own.elapsed;
   /** Room time minus monotonic time; `null`: room time is the computer's clock. */
   let base: number | null = null;
   let target = 0;
@@ -83,16 +85,34 @@ export function createClockCore({ name, mono, wall, send }: ClockCoreOptions): C
   let following: string | null = null;
   let peersSince = mono();
   let tickedAt = mono();
-  let skew = wall() - mono();
+  let jumps = 0;
   const peers = new Map<string, Measured>();
 
   function now(): number {
-    if (base === null) return wall();
+    noticeJump();
+    if (base === null) return own.now();
     const at = mono();
     const most = Math.max(0, at - movedAt) * (isYoung() ? YOUNG_SLEW : SLEW);
     base += Math.max(-most, Math.min(most, target - base));
     movedAt = at;
+    if (following === null && own.floor() - (at + base) > JUMP) {
+      moveTo(own.floor() - at);
+      epoch += 1;
+    }
+    own.set(at + base);
     return at + base;
+  }
+
+  function noticeJump(): void {
+    if (jumps === own.jumps()) return;
+    jumps = own.jumps();
+    if (own.isIdle() && peers.size === 0) base = null;
+    measureAgain(true);
+  }
+
+  function measureAgain(hasSlept: boolean): void {
+    if (hasSlept && all().some(isSettled)) settled = false;
+    peers.forEach(startBurst);
   }
 
   const isYoung = () => mono() - takenAt < YOUNG;
@@ -106,11 +126,11 @@ export function createClockCore({ name, mono, wall, send }: ClockCoreOptions): C
 
   /** From here on room time goes on by itself, whatever is done to the computer's clock. */
   function holdOn(): number {
-    if (base === null) moveTo(wall() - mono());
+    if (base === null) moveTo(own.now() - mono());
     return base ?? 0;
   }
 
-  const all = () => [...peers.values()];
+  const all = () => candidates([...peers.values()], own.isSource());
   const reference = () => chooseReference(settled ? name : null, all());
 
   function way(): Measured | null {
@@ -124,6 +144,7 @@ export function createClockCore({ name, mono, wall, send }: ClockCoreOptions): C
     return {
       settled: settled && !(isYoung() && isMoving()),
       slewing: isMoving(),
+      source: own.isSource(),
       epoch,
       hops: through ? hopsThrough(through, first) + 1 : 0,
       uncertainty: through && base !== null ? error + Math.abs(target - base) : 0,
@@ -135,6 +156,7 @@ export function createClockCore({ name, mono, wall, send }: ClockCoreOptions): C
     const peer = peers.get(session);
     const message = decodeClock(bytes);
     if (!peer || !message) return;
+    noticeJump();
     if (peer.word && message.word.epoch !== peer.word.epoch) startBurst(peer);
     peer.word = message.word;
     if (message.kind === 'answer') takeAnswer(peer, message, mono());
@@ -148,12 +170,13 @@ export function createClockCore({ name, mono, wall, send }: ClockCoreOptions): C
   }
 
   function follow(): void {
+    if (!own.isSource() && !own.isIdle() && all().some(isTimerSource)) settled = false;
     const through = way();
     if (through && through.session !== following) startBurst(through);
     following = through?.session ?? null;
     if (through) adjust(through);
     else if (settled) target = base ?? target;
-    else settled = maySettle(name, all(), alone, mono() - peersSince > PATIENCE);
+    else settled = maySettle(name, all(), alone || peers.size > all().length, mono() - peersSince > PATIENCE);
   }
 
   function adjust(through: Measured): void {
@@ -168,24 +191,23 @@ export function createClockCore({ name, mono, wall, send }: ClockCoreOptions): C
       moveTo(best.base);
       takenAt = mono();
       // Who follows this clock starts to measure again.
-      if (settled) epoch = (epoch + 1) & 0xff;
+      if (settled) epoch += 1;
     }
     settled = true;
+    if (through.word.source) own.markSource();
   }
 
   return {
     now,
+    setTimer: own.setTimer,
     // Two readings of one clock may have a millisecond between them.
-    offset: () => (base === null ? 0 : now() - wall()),
+    offset: () => (base === null ? own.offset() : now() - clocks.wall()),
     get settled() {
       return settled;
     },
     uncertainty: () => {
       if (!settled || base === null) return null;
-      if (way()) return word().uncertainty;
-      const followers = all().filter((peer) => isSettled(peer) && peer.word?.reference === name);
-      if (followers.length === 0) return null;
-      return Math.max(...followers.map((peer) => peer.word?.uncertainty ?? 0));
+      return way() ? word().uncertainty : worstFollower(name, [...peers.values()]);
     },
     setPeers: (list, isAlone) => {
       alone = isAlone;
@@ -202,7 +224,6 @@ export function createClockCore({ name, mono, wall, send }: ClockCoreOptions): C
     tick: () => {
       const at = mono();
       tickedAt = at;
-      skew = wall() - at;
       now();
       let next = at + (settled ? PROBE_EVERY : LOOK_EVERY);
       for (const peer of peers.values()) {
@@ -219,15 +240,8 @@ export function createClockCore({ name, mono, wall, send }: ClockCoreOptions): C
       return Math.max(10, next - at);
     },
     resume: () => {
-      const slept = wall() - mono() - skew;
-      if (base !== null && slept > SLEPT) {
-        // The monotonic clock of some systems stands still in a sleep.
-        base += slept;
-        target += slept;
-      }
-      if ((slept > SLEPT || mono() - tickedAt > FROZEN) && all().some(isSettled)) settled = false;
-      skew += slept;
-      for (const peer of peers.values()) startBurst(peer);
+      noticeJump();
+      measureAgain(mono() - tickedAt > FROZEN);
       follow();
     },
   };

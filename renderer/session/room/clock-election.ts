@@ -22,6 +22,16 @@ export function isSettled({ linked, word }: HeardPeer): boolean {
   return linked && word?.settled === true;
 }
 
+/** The peers whose time may count. Beside a clock that the running timer goes by, no other does (C7). */
+export function candidates<P extends HeardPeer>(peers: readonly P[], isSource: boolean): readonly P[] {
+  if (!isSource && !peers.some(isTimerSource)) return peers;
+  return peers.filter(({ word }) => word === null || word.source);
+}
+
+export function isTimerSource(peer: HeardPeer): boolean {
+  return isSettled(peer) && peer.word?.source === true;
+}
+
 /** The first by name of all settled members, also of those that only neighbours hear. `own`: this one, if settled. */
 export function chooseReference(own: string | null, peers: readonly HeardPeer[]): string | null {
   const present = new Set(peers.map(({ name }) => name));
@@ -57,4 +67,10 @@ export function maySettle(
   const linked = peers.filter((peer) => peer.linked);
   if (linked.length === 0 || linked.some(({ word }) => word === null || word.settled)) return false;
   return (waited ? linked : peers).every(({ name }) => own < name);
+}
+
+/** By how much those who follow `reference` may be off at most; `null` without any. */
+export function worstFollower(reference: string, peers: readonly HeardPeer[]): number | null {
+  const followers = peers.filter((peer) => isSettled(peer) && peer.word?.reference === reference);
+  return followers.length === 0 ? null : Math.max(...followers.map((peer) => peer.word?.uncertainty ?? 0));
 }

@@ -6,6 +6,8 @@ export interface ClockWord {
   readonly settled: boolean;
   /** It is being moved slowly: what was measured of it ages faster. */
   readonly slewing: boolean;
+  /** The running timer goes by it. */
+  readonly source: boolean;
   /** Changes when its room time jumps. */
   readonly epoch: number;
   /** Steps to the reference: 0 for the reference itself. */
@@ -47,7 +49,7 @@ export function encodeClock(message: ClockMessage): Uint8Array {
   const bytes = new Uint8Array(HEAD + times + name.length);
   const view = new DataView(bytes.buffer);
   view.setUint8(0, VERSION);
-  view.setUint8(1, (times ? 1 : 0) | (word.settled ? 2 : 0) | (word.slewing ? 4 : 0));
+  view.setUint8(1, (times ? 1 : 0) | (word.settled ? 2 : 0) | (word.slewing ? 4 : 0) | (word.source ? 8 : 0));
   view.setUint8(2, word.epoch & 0xff);
   view.setUint8(3, Math.min(255, word.hops));
   view.setFloat64(4, word.uncertainty);
@@ -75,6 +77,7 @@ export function decodeClock(bytes: Uint8Array): ClockMessage | null {
   const word: ClockWord = {
     settled: (flags & 2) !== 0,
     slewing: (flags & 4) !== 0,
+    source: (flags & 8) !== 0,
     epoch: view.getUint8(2),
     hops: view.getUint8(3),
     uncertainty,

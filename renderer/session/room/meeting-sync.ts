@@ -60,7 +60,8 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   const room = createStore<{ readonly room: Room | null }>(() => ({ room: memory.room }));
   const merges = createStore<{ readonly merges: readonly Merge[] }>(() => ({ merges: [] }));
   const keeper = keepMemory(library.settings, id);
-  const clock = createRoomClock({ user: me.user, device: me.device, session }, now);
+  const clock = createRoomClock({ user: me.user, device: me.device, session }, now, stored);
+  off.add(clock.dispose);
   const log = createSyncLog(clock.shared.now);
 
   const files = followFiles({ shelf: library.shelf(id), meeting, memory, keeper });

@@ -1,10 +1,14 @@
 // The room's clock of one open meeting (clock-core.ts) on real time and a real transport. It outlives connections: what was
 // taken over is carried on while offline.
 
+import type * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { Hello } from '../../sync/link/link-types.ts';
 import type { Transport, TransportState } from '../../sync/transport.ts';
+import { followTimer } from '../run/follow-timer.ts';
+import { clockMemory, editTimes } from '../run/timer-memory.ts';
 import type { SharedClock } from '../sync-types.ts';
 import { createClockCore } from './clock-core.ts';
 
@@ -13,16 +17,24 @@ export interface RoomClock {
   /** Measures over this transport until it is disposed. */
   connect(transport: Pick<Transport, 'state' | 'sendDatagram' | 'onDatagram'>): Dispose;
   resume(): void;
+  readonly dispose: Dispose;
 }
 
 export type ClockMember = Pick<Hello, 'user' | 'device' | 'session'>;
 
-export function createRoomClock(self: ClockMember, wall: () => Instant): RoomClock {
+export function createRoomClock(
+  self: ClockMember,
+  wall: () => Instant,
+  { id, doc }: { readonly id: MeetingId; readonly doc: Y.Doc },
+): RoomClock {
+  const memory = clockMemory(id);
+  const isNew = memory.read() === null;
   let send: ((session: string, bytes: Uint8Array) => void) | null = null;
   const core = createClockCore({
     name: nameOf(self),
     mono: () => performance.now(),
     wall,
+    memory,
     send: (session, bytes) => send?.(session, bytes),
   });
 
@@ -67,6 +79,7 @@ export function createRoomClock(self: ClockMember, wall: () => Instant): RoomClo
       };
     },
     resume: core.resume,
+    dispose: followTimer(doc, core, editTimes(id), isNew),
   };
 }
 

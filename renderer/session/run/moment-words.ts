@@ -4,9 +4,9 @@ import { momentOf } from '../../../shared/domain/calendar/day-clock.ts';
 import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
 import { instantOf, zoneLetters } from '../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
-import { heldTimes } from '../../../shared/domain/run/held-times.ts';
+import { heldOn, heldTimes } from '../../../shared/domain/run/held-times.ts';
 import { isOnTime } from '../../../shared/domain/run/on-time.ts';
-import { type Expected, heldOn } from '../../../shared/domain/run/project-day.ts';
+import type { Expected } from '../../../shared/domain/run/project-day.ts';
 import type { Clock } from '../../../shared/domain/run/run-clock.ts';
 import { type Duration, type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -50,14 +50,15 @@ export function startWord(facts: RunFacts, now: Instant): string | null {
 
 /** When a day ends, or did: with the planned time beside it where that is another one. */
 export function endOfDay(
-  { plans, state, zone }: Pick<RunFacts, 'plans' | 'state' | 'zone'>,
+  { days, plans, state, zone }: Pick<RunFacts, 'days' | 'plans' | 'state' | 'zone'>,
   day: Day,
   expected: Expected | null,
 ): { readonly verb: string; readonly time: string; readonly planned: string | null } | null {
-  const date = heldOn(day, state, zone);
+  const held = heldTimes(days, state, zone).get(day.id);
+  const ended = held?.sittings.at(-1)?.end ? held.end : null;
+  const date = held && ended ? held.date : heldOn(day, state, zone);
   const { end = null, to = null } = plans.get(day.id) ?? {};
   const planned = end === null ? null : formatClock(end);
-  const ended = heldTimes(day, state, zone)?.end ?? null;
   const at = ended === null ? expected : { low: ended, likely: ended, high: ended };
   const time = at && expectedWord(at, to === null ? null : momentOf(date, to, zone), zone, date);
   const verb = ended !== null ? t('timer.ended') : time === null ? t('timer.ends') : t('timer.endsAbout');

@@ -12,3 +12,15 @@ export function isToWrite(item: ItemId): boolean {
   const state: unknown = history.state;
   return typeof state === 'object' && state !== null && 'write' in state && state.write === item;
 }
+
+/** Opens an item to be started by Run, which can ask first. */
+export function toStart(item: ItemId): { readonly start: ItemId } {
+  return { start: item };
+}
+
+/** True once: a reload or the way back starts nothing. */
+export function takeToStart(item: ItemId): boolean {
+  const isWanted = history.state?.start === item;
+  if (isWanted) history.replaceState(null, '');
+  return isWanted;
+}

@@ -6,8 +6,14 @@ import { runOf } from '../schema.ts';
 
 /** Adds a press to the log. The log only grows: to take a press back is an event (`undo`) of its own. */
 export function appendRunEvent(doc: Y.Doc, event: RunEvent): boolean {
+  return appendRunEvents(doc, [event]);
+}
+
+/** In one command; false when all of them are in the log already. */
+export function appendRunEvents(doc: Y.Doc, events: readonly RunEvent[]): boolean {
   const run = runOf(doc);
-  if (readRun(run).some(({ id }) => id === event.id)) return false;
-  command(doc, () => run.push([{ ...event }]));
-  return true;
+  const known = new Set(readRun(run).map(({ id }) => id));
+  const added = events.filter(({ id }) => !known.has(id)).map((event) => ({ ...event }));
+  if (added.length > 0) command(doc, () => run.push(added));
+  return added.length > 0;
 }

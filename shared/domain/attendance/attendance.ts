@@ -10,6 +10,7 @@
 import type { AttendanceId, ItemId, PersonId } from '../ids.ts';
 import type { AttendanceSpan, Meeting } from '../meeting.ts';
 import type { Stay } from '../run/run-state.ts';
+import { reportedSittings } from '../run/sittings.ts';
 import { type Instant, MINUTE } from '../time.ts';
 
 export interface Stretch {
@@ -62,7 +63,10 @@ export function readAttendance(
 
 /** When the meeting sat, from the stretches in which its items were live. */
 export function sittingsOf(stays: readonly Live[]): readonly Stretch[] {
-  return joined(stays.map(stretchOf), ONE_SITTING);
+  return joined(
+    reportedSittings(stays).flatMap((sitting) => sitting.stays.map(stretchOf)),
+    ONE_SITTING,
+  );
 }
 
 function stretchOf({ start, end }: Live): Stretch {

@@ -107,7 +107,7 @@ function makeDayClock(date: CalendarDate, zone: TimeZone): DayClock {
 }
 
 /** One moment; two where clocks are put back over that time. */
-function momentsShowing(date: CalendarDate, minutes: number, zone: TimeZone): readonly Instant[] {
+export function momentsShowing(date: CalendarDate, minutes: number, zone: TimeZone): readonly Instant[] {
   const wall = Temporal.PlainDate.from(date).toPlainDateTime().add({ minutes });
   const [first, last] = (['earlier', 'later'] as const).map((disambiguation) =>
     wall.toZonedDateTime(zone, { disambiguation }),

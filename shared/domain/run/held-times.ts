@@ -1,42 +1,126 @@
-// When a day was really held, from its first start to its last end, and how much of that was no item's time.
+// When the days of a meeting really took place. Sittings are assigned to days as a whole, so deleting, cancelling or moving
+// an item afterwards does not change when a day began or ended.
 
-import { momentOf } from '../calendar/day-clock.ts';
+import { daysBetween, wallTime } from '../calendar/zones.ts';
+import type { DayId, ItemId } from '../ids.ts';
 import type { Day } from '../meeting.ts';
-import { type Duration, type Instant, MINUTE, type TimeZone } from '../time.ts';
-import { EARLY, heldOn } from './project-day.ts';
-import { placeOf, runOrder } from './run-order.ts';
+import { agendaItems } from '../plan/find-item.ts';
+import { planDay } from '../plan/plan-times.ts';
+import {
+  type CalendarDate,
+  DAY_MINUTES,
+  type Duration,
+  type Instant,
+  MINUTE,
+  type TimeZone,
+} from '../time.ts';
+import { runOrder } from './run-order.ts';
 import type { RunState } from './run-state.ts';
+import { realSittings, type Sitting, splitStays } from './sittings.ts';
 
 export interface HeldTimes {
-  /** Both as clocks show them, without seconds: they are read beside planned times. */
+  /** The planned date if the day met then, else that of its first sitting. */
+  readonly date: CalendarDate;
+  /** First start and last end on that date, without seconds: they are read beside planned times. */
   readonly start: Instant;
-  /** `null` while an item of the day is live. */
+  /** `null` while that sitting goes on. */
   readonly end: Instant | null;
-  /** Pauses and time between items, up to the last item that is over. */
+  /** On whichever date. */
+  readonly sittings: readonly Sitting[];
+  /** Pauses and time between items, up to the last item that is over. The time between sittings is none. */
   readonly paused: Duration;
+  /** What items took that have been deleted or cancelled since. */
+  readonly removed: Duration;
 }
 
-/** `null` for a day that has had no time. */
-export function heldTimes(
-  day: Day,
-  run: Pick<RunState, 'item' | 'startedAt' | 'done' | 'stays'>,
+type Run = Pick<RunState, 'stays'>;
+
+/** Minutes before its time from which on a day is started. */
+const EARLY = 60;
+/** When a day begins that has no planned times, in minutes of the day. */
+const MORNING = 8 * 60;
+
+/**
+ * The date of a sitting of `day` that starts at `start`. After midnight that is the evening before, until it is time for the
+ * day to begin once more; right before midnight, a day that begins at midnight: in UTC that is a morning in Japan.
+ */
+export function sittingDate(day: Day, start: Instant, zone: TimeZone): CalendarDate {
+  const { date, minutes: clock } = wallTime(start, zone);
+  if (date === day.date) return date;
+  const late = daysBetween(day.date, date);
+  const isEarly = late === -1 && clock >= DAY_MINUTES - EARLY;
+  const isNight = late === 1 && clock < (planDay(day, zone).start ?? MORNING) - EARLY;
+  return isEarly || isNight ? day.date : date;
+}
+
+/** The date that a day's planned times are read on while it runs: that of its latest sitting. */
+export function heldOn(day: Day, { stays }: Run, zone: TimeZone): CalendarDate {
+  const own = new Set(agendaItems([day]).map(({ id }) => id));
+  const latest = splitStays(stays.filter(({ item }) => own.has(item))).at(-1);
+  return latest ? sittingDate(day, latest.start, zone) : day.date;
+}
+
+/** All sittings in order, each with its day: that of an item in it, preferably the one planned for its date. */
+export function sittingsByDay(
+  days: readonly Day[],
+  { stays }: Run,
   zone: TimeZone,
-): HeldTimes | null {
-  const order = runOrder([day]);
-  // What was left of a day can be taken up on a later one: the nights between them are no pause.
-  const from = momentOf(heldOn(day, run, zone), -EARLY, zone);
-  const stays = run.stays.filter(({ item, start }) => start >= from && placeOf(order, item) !== null);
-  const [first, last] = [stays[0], stays.at(-1)];
-  if (!first || !last) return null;
-  let paused = 0;
-  let until = first.start;
-  for (const stay of stays) {
-    paused += stay.start - until + (stay.end === null ? 0 : stay.paused);
-    until = stay.end ?? stay.start;
-  }
-  return { start: minuteOf(first.start), end: last.end && minuteOf(last.end), paused: paused as Duration };
+): readonly (Sitting & { readonly day: Day })[] {
+  const dayOf = new Map<ItemId, Day>(
+    days.flatMap((day) => agendaItems([day]).map(({ id }) => [id, day] as const)),
+  );
+  const isDue = (day: Day, at: Instant) => sittingDate(day, at, zone) === day.date;
+  const sittings = splitStays(stays, (before, stay) => {
+    const [from, to] = [dayOf.get(before.item), dayOf.get(stay.item)];
+    return (
+      from !== undefined &&
+      to !== undefined &&
+      from !== to &&
+      isDue(to, stay.start) &&
+      !isDue(to, before.start)
+    );
+  });
+  return sittings.flatMap((sitting) => {
+    const own = sitting.stays.flatMap(({ item }) => dayOf.get(item) ?? []);
+    const due = own.find((day) => isDue(day, sitting.start));
+    // All its items may have been deleted.
+    const day =
+      due ??
+      own[0] ??
+      days.findLast((each) => sittingDate(each, sitting.start, zone) >= each.date) ??
+      days[0];
+    return day ? { ...sitting, day } : [];
+  });
 }
 
-function minuteOf(at: Instant): Instant {
+/** Of the days that have had time. */
+export function heldTimes(days: readonly Day[], run: Run, zone: TimeZone): ReadonlyMap<DayId, HeldTimes> {
+  const onAgenda = new Set(runOrder(days).flatMap(({ item, round }) => [item.id, round]));
+  const held = new Map<DayId, HeldTimes>();
+  const byDay = sittingsByDay(days, run, zone);
+  for (const day of days) {
+    const all = byDay.filter((sitting) => sitting.day === day);
+    const sittings = realSittings(all);
+    const dates = sittings.map(({ start }) => sittingDate(day, start, zone));
+    const date = dates.includes(day.date) ? day.date : dates[0];
+    const onDate = sittings.filter((_, index) => dates[index] === date);
+    const [first, last] = [onDate[0], onDate.at(-1)];
+    if (!date || !first || !last) continue;
+    let [paused, removed] = [0, 0];
+    for (const { stays } of all) {
+      for (const [index, { item, start, end, paused: pauses }] of stays.entries()) {
+        paused += start - (stays[index - 1]?.end ?? start) + (end === null ? 0 : pauses);
+        if (end !== null && !onAgenda.has(item)) removed += end - start - pauses;
+      }
+    }
+    held.set(day.id, {
+      ...{ date, sittings, start: minuteOf(first.start), end: last.end && minuteOf(last.end) },
+      ...{ paused: paused as Duration, removed: removed as Duration },
+    });
+  }
+  return held;
+}
+
+export function minuteOf(at: Instant): Instant {
   return (Math.floor(at / MINUTE) * MINUTE) as Instant;
 }

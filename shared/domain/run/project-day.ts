@@ -2,18 +2,11 @@
 // reached. A range, because lengths are guesses; a pinned start holds and absorbs what is late before it. Knows no clock.
 
 import { momentOf } from '../calendar/day-clock.ts';
-import { daysBetween, wallTime } from '../calendar/zones.ts';
 import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
-import { type DayPlan, itemEstimate, planDay } from '../plan/plan-times.ts';
-import {
-  type CalendarDate,
-  DAY_MINUTES,
-  type Duration,
-  type Instant,
-  MINUTE,
-  type TimeZone,
-} from '../time.ts';
+import { type DayPlan, itemEstimate } from '../plan/plan-times.ts';
+import { type Duration, type Instant, MINUTE, type TimeZone } from '../time.ts';
+import { heldOn } from './held-times.ts';
 import { passedOver, turnsToCome } from './next-item.ts';
 import { lengthInRun, restOfLive } from './run-length.ts';
 import { placeOf, type RunItem, runOrder } from './run-order.ts';
@@ -36,6 +29,8 @@ export interface ProjectedItem {
   readonly absorbs: boolean;
   /** Minutes that are missing before a kept start for all that stands before it. */
   readonly short: number;
+  /** Minutes since a pinned start that has passed. */
+  readonly overdue: number | null;
   /** Its turn would come only after a pinned start that follows it. */
   readonly reached: boolean;
 }
@@ -74,33 +69,6 @@ const NOTHING: DayProjection = {
 /** Closer ends than this are one time. */
 const ONE_TIME = 2 * MINUTE;
 
-/** Minutes before its time from which on a day is started. */
-export const EARLY = 60;
-/** When a day begins that has no planned times, in minutes of the day. */
-const MORNING = 8 * 60;
-
-/**
- * The date a day is really held on: the planned one, unless its latest start says otherwise (a day that was moved without
- * changing the plan). Starts after midnight belong to the evening before, until it is time for the day to begin once more;
- * and starts right before midnight to a day that begins at midnight: in UTC that is a morning in Japan.
- */
-export function heldOn(
-  day: Day,
-  run: Pick<RunState, 'item' | 'startedAt' | 'done'>,
-  zone: TimeZone,
-): CalendarDate {
-  const starts = runOrder([day]).flatMap(({ item }) => {
-    if (item.id === run.item && run.startedAt !== null) return run.startedAt;
-    return run.done.get(item.id)?.start ?? [];
-  });
-  if (starts.length === 0) return day.date;
-  const { date, minutes: clock } = wallTime(Math.max(...starts) as Instant, zone);
-  const late = daysBetween(day.date, date);
-  const isEarly = late === -1 && clock >= DAY_MINUTES - EARLY;
-  const isNight = late === 1 && clock < (planDay(day, zone).start ?? MORNING) - EARLY;
-  return isEarly || isNight ? day.date : date;
-}
-
 export function projectDay(
   day: Day,
   plan: DayPlan,
@@ -136,6 +104,7 @@ export function projectDay(
     const kept = pin !== null && pin >= now;
     const absorbs = kept && (Math.abs(cursor.low - pin) > MINUTE || Math.abs(cursor.high - pin) > MINUTE);
     const short = kept ? Math.max(0, Math.round((cursor.likely - pin) / MINUTE)) : 0;
+    const overdue = pin === null || kept ? null : Math.floor((now - pin) / MINUTE);
     if (pin !== null && item.kind === 'break') stop ??= { at: pin, short };
     if (kept) {
       for (const { id, start } of waiting) {
@@ -149,7 +118,7 @@ export function projectDay(
     }
     const start = joined(cursor);
     cursor = after(cursor, item, run, pace);
-    items.set(item.id, { start, end: joined(cursor), kept, absorbs, short, reached: true });
+    items.set(item.id, { start, end: joined(cursor), kept, absorbs, short, overdue, reached: true });
     isInBlock &&= block.id === current.block.id;
     if (isInBlock) blockEnd = cursor.likely;
   }

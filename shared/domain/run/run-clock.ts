@@ -45,6 +45,11 @@ export function secondsFrom(state: RunState): Instant {
   return ((startedAt ?? 0) + pausedFor - earlier) as Instant;
 }
 
+/** A moment that has certainly come, by the clock that pressed; `null` while nothing is live. */
+export function latestPress({ startedAt, pausedAt, pausedFor }: RunState): Instant | null {
+  return startedAt === null ? null : (pausedAt ?? ((startedAt + pausedFor) as Instant));
+}
+
 function lengthOf(state: RunState, planned: Duration | null): Duration | null {
   if (planned === null || planned <= 0) return null;
   const extended = state.item === null ? 0 : (state.extended.get(state.item) ?? 0);

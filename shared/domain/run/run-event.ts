@@ -33,8 +33,8 @@ export type RunEvent = {
   /** Many lengths at once. `after` is the last re-plan its author had seen: two who re-plan at once re-plan once. */
   | { readonly type: 'replan'; readonly after: EventId | null; readonly changes: readonly LengthChange[] }
   | { readonly type: 'hand-over'; readonly role: RunRole; readonly person: PersonId }
-  /** Press `event`, which began or ended a turn, was made late: it counts from the earlier moment `to`. */
+  /** Press `event`, which began or ended a turn, was made at the wrong time: it counts from `to`. */
   | { readonly type: 'backdate'; readonly event: EventId; readonly to: Instant }
-  /** Takes event `event` back, as if it had never been pressed. */
-  | { readonly type: 'undo'; readonly event: EventId }
+  /** Takes event `event` back, as if it had never been pressed. A reset of the timer is one undo for each press it clears. */
+  | { readonly type: 'undo'; readonly event: EventId; readonly reset?: true }
 );

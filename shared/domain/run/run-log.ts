@@ -1,7 +1,7 @@
-// The log of presses in order, and what its undos take back and its corrections date back (R1, R6 and R13 of run-state.ts). Knows no state of the run: which
-// presses belong together is read from the presses themselves.
+// The log of presses in order, without what was taken back and with its corrections applied (R1, R6, R13 and R15 of
+// run-state.ts).
 
-import type { EventId } from '../ids.ts';
+import type { EventId, ItemId } from '../ids.ts';
 import type { Instant } from '../time.ts';
 import type { RunEvent } from './run-event.ts';
 
@@ -12,35 +12,92 @@ export type Act = Exclude<RunEvent, Undo>;
 /** People who press the same within this time press it together. */
 const AT_ONCE = 10_000;
 
-/** The time to stamp on a new press: now, but never before a press that is already in the log (R1). */
+/** Two chairs who cannot see each other's presses mean the same turn when they press within this time. */
+const SAME_TURN = 60_000;
+
+/**
+ * The time to stamp on a new press: now, but never before a press that is already in the log (R1). What was reset holds
+ * nothing up: it may have been timed by a clock that was wrong.
+ */
 export function pressTime(events: readonly RunEvent[], now: Instant): Instant {
+  const { cleared } = takenBack(sortPresses(events));
   let time: number = now;
-  for (const event of events) if (event.at >= time) time = event.at + 1;
+  for (const event of events) {
+    const isReset = cleared.has(event.id) || (event.type === 'undo' && event.reset);
+    if (!isReset && event.at >= time) time = event.at + 1;
+  }
   return time as Instant;
 }
 
-/** The presses in order, each once and at the time it counts from, without those that were taken back. */
+/** The presses in the order they were made, each once, without those that were taken back. */
 export function standingActs(events: readonly RunEvent[]): readonly Act[] {
   const sorted = sortPresses(events);
-  const taken = takenBack(sorted);
-  return datedBack(sorted.filter((event): event is Act => event.type !== 'undo' && !taken.has(event.id)));
+  const { taken, cleared } = takenBack(sorted);
+  const acts = sorted.filter((event): event is Act => event.type !== 'undo' && !taken.has(event.id));
+  const spared = sparedByColleagues(acts, cleared);
+  return acts.filter((act) => !cleared.has(act.id) || spared.has(act));
 }
 
-/** Turns never change places: each begins no earlier than the one before it, and no later than it was pressed. */
-function datedBack(acts: readonly Act[]): readonly Act[] {
-  const moments = new Map<EventId, Instant>();
+/** The standing presses at the times they count from. Of those that begin or end a turn, only the ones that count. */
+export function timeline(events: readonly RunEvent[]): readonly Act[] {
+  const counting: Act[] = [];
+  /** From a press to the turn that it stands for: itself, or a colleague's press that came first. */
+  const turnOf = new Map<EventId, EventId>();
+  let live: ItemId | null = null;
+  let last: Act | null = null;
+  for (const act of standingActs(events)) {
+    const after = liveAfter(live, act);
+    if (after !== live) [live, last] = [after, act];
+    if (last === act || !isTurn(act)) counting.push(act);
+    const isSame = last && situationOf(last)?.[1] === situationOf(act)?.[1] && act.at - last.at <= SAME_TURN;
+    if (last && isSame && isTurn(act)) turnOf.set(act.id, last.id);
+  }
+  return corrected(counting, turnOf);
+}
+
+/** What is live after a press (R2 to R4, R9). */
+function liveAfter(live: ItemId | null, act: Act): ItemId | null {
+  if (act.type === 'start') return live ?? act.item;
+  if (act.type === 'end') return (act.from ?? live) === live ? null : live;
+  return (act.type === 'next' || act.type === 'back') && act.from === live ? act.to : live;
+}
+
+function isTurn(act: Act): boolean {
+  return situationOf(act)?.[0] === 'turn';
+}
+
+/** Turns never change places: nothing counts from before the turn that it followed. */
+function corrected(acts: readonly Act[], turnOf: ReadonlyMap<EventId, EventId>): readonly Act[] {
+  const moments = new Map<EventId | undefined, number>();
   for (const act of acts) {
-    if (act.type === 'backdate' && Number.isFinite(act.to)) moments.set(act.event, act.to);
+    if (act.type !== 'backdate' || !Number.isFinite(act.to)) continue;
+    moments.set(turnOf.get(act.event), Math.min(act.to, act.at));
   }
   if (moments.size === 0) return acts;
   let earliest = Number.NEGATIVE_INFINITY;
   const dated = acts.map((act) => {
-    if (situationOf(act)?.[0] !== 'turn') return act;
-    earliest = Math.max(earliest, Math.min(moments.get(act.id) ?? act.at, act.at));
-    return { ...act, at: earliest as Instant };
+    const at = Math.max(earliest, moments.get(act.id) ?? act.at) as Instant;
+    if (isTurn(act)) earliest = at;
+    return { ...act, at };
   });
   // What is of one time stays in its order.
   return dated.sort((a, b) => a.at - b.at);
+}
+
+/** The cleared presses, from one start to the next, that somebody who had not seen the reset went on from (R15). */
+function sparedByColleagues(acts: readonly Act[], cleared: ReadonlySet<EventId>): ReadonlySet<Act> {
+  const spared: Act[][] = [];
+  let run: Act[] = [];
+  let live: ItemId | null = null;
+  for (const act of acts) {
+    if (act.type === 'start') [run, live] = [[], null];
+    const after = liveAfter(live, act);
+    if (cleared.has(act.id)) {
+      run.push(act);
+      live = after;
+    } else if (live !== null && after !== live) spared.push(run);
+  }
+  return new Set(spared.flat());
 }
 
 function sortPresses(events: readonly RunEvent[]): readonly RunEvent[] {
@@ -62,21 +119,23 @@ function order(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function takenBack(sorted: readonly RunEvent[]): ReadonlySet<EventId> {
+/** `cleared` by a reset, `taken` by any other undo. */
+function takenBack(sorted: readonly RunEvent[]): Record<'taken' | 'cleared', ReadonlySet<EventId>> {
   const byId = new Map(sorted.map((event) => [event.id, event]));
   const rivals = groupRivals(sorted);
-  const taken = new Set<EventId>();
+  const [taken, cleared] = [new Set<EventId>(), new Set<EventId>()];
   for (const undo of sorted.toReversed()) {
     if (undo.type !== 'undo' || taken.has(undo.id)) continue;
     const target = byId.get(undo.event);
     // A later undo is already settled: only earlier ones can be undone, so no two undo each other.
     if (!target || (target.type === 'undo' && compare(target, undo) >= 0)) continue;
-    taken.add(target.id);
+    (undo.reset ? cleared : taken).add(target.id);
+    if (undo.reset) continue;
     for (const rival of rivals.get(target.id) ?? []) {
       if (rival.at >= target.at - AT_ONCE && compare(rival, undo) < 0) taken.add(rival.id);
     }
   }
-  return taken;
+  return { taken, cleared };
 }
 
 /**

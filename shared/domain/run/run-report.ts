@@ -2,7 +2,7 @@
 // that what is shown adds up. Knows no clock: what is still live counts with the stays it has finished.
 
 import { momentOf } from '../calendar/day-clock.ts';
-import type { ItemId } from '../ids.ts';
+import type { DayId, ItemId } from '../ids.ts';
 import type { AgendaItem, Block, Day } from '../meeting.ts';
 import { parseEstimate } from '../plan/estimate.ts';
 import { titleOf } from '../plan/find-item.ts';
@@ -10,7 +10,6 @@ import { itemEstimate } from '../plan/plan-times.ts';
 import { type CalendarDate, type Duration, type Instant, MINUTE, minutes, type TimeZone } from '../time.ts';
 import { announcedPlan, takenOutOf } from './announced-plan.ts';
 import { type HeldTimes, heldTimes } from './held-times.ts';
-import { heldOn } from './project-day.ts';
 import { isOpen, type RunState } from './run-state.ts';
 
 /** Of what is over; once the day is, also of what was not run. */
@@ -42,7 +41,7 @@ export interface ReportBlock extends Totals {
 }
 
 export interface ReportSum extends Totals {
-  readonly kind: 'postponed' | 'unused' | 'soFar' | 'total';
+  readonly kind: 'postponed' | 'removed' | 'unused' | 'soFar' | 'total';
 }
 
 export interface ReportDay {
@@ -60,19 +59,26 @@ export interface ReportDay {
   readonly late: Duration | null;
 }
 
-export function reportRun(days: readonly Day[], run: RunState, zone: TimeZone): readonly ReportDay[] {
+/** `heldByDay` is given where `days` are only a part of the meeting. */
+export function reportRun(
+  days: readonly Day[],
+  run: RunState,
+  zone: TimeZone,
+  heldByDay: ReadonlyMap<DayId, HeldTimes> = heldTimes(days, run, zone),
+): readonly ReportDay[] {
   return days.map((day) => {
-    const date = heldOn(day, run, zone);
+    const held = heldByDay.get(day.id) ?? null;
+    const date = held?.date ?? day.date;
     const plan = announcedPlan(day, run, zone);
     const at = (elapsed: number | null | undefined) =>
       elapsed === null || elapsed === undefined ? null : momentOf(date, elapsed, zone);
-    const held = heldTimes(day, run, zone);
     const end = held?.end ?? null;
+    const isOver = held !== null && held.sittings.at(-1)?.end !== null;
     const blocks = day.blocks.map((block) => {
       const lines = plannedAsOne(block.items, run).map((item): ReportLine => {
         const planned = itemEstimate(item)?.low ?? null;
         const had = timeOf(item, run);
-        const counts = (end !== null || !mayGoOn(item, run)) && (had.spent ?? planned) !== null;
+        const counts = (isOver || !mayGoOn(item, run)) && (had.spent ?? planned) !== null;
         return {
           ...{ item: item.id, title: titleOf(item), planned, ...had },
           plannedStart: at(plan.slots.get(item.id)?.from),
@@ -85,15 +91,16 @@ export function reportRun(days: readonly Day[], run: RunState, zone: TimeZone): 
     const gone = minutes(takenOutOf(day, run).reduce((total, each) => total - each.minutes, 0));
     // With what was no item's time, all of it together is as long as the day was to be, and was.
     const window = minutes((plan.to ?? 0) - (plan.from ?? 0));
-    const free = end === null ? 0 : Math.max(0, window - items.planned - gone);
+    const free = isOver ? Math.max(0, window - items.planned - gone) : 0;
     const others = [
       sumOf('postponed', gone, 0),
+      sumOf('removed', 0, wholeMinutes(held?.removed ?? (0 as Duration))),
       sumOf('unused', free, wholeMinutes(held?.paused ?? (0 as Duration))),
     ].filter(({ planned, spent }) => planned > 0 || spent > 0);
     const plannedEnd = at(plan.to);
     return {
       ...{ day, date, blocks, held, plannedStart: at(plan.from), plannedEnd },
-      sums: [...others, { kind: end === null ? 'soFar' : 'total', ...sum([items, ...others]) }],
+      sums: [...others, { kind: isOver ? 'total' : 'soFar', ...sum([items, ...others]) }],
       late: end === null || plannedEnd === null ? null : ((end - plannedEnd) as Duration),
     };
   });
@@ -139,7 +146,10 @@ function withSlots(item: AgendaItem): readonly AgendaItem[] {
 
 /** Days on which something is over already: what is still live has taken nothing yet. */
 export function heldDays(report: readonly ReportDay[]): readonly ReportDay[] {
-  return report.filter(({ blocks }) => blocks.some(({ lines }) => lines.some(({ spent }) => spent !== null)));
+  return report.filter(
+    ({ blocks, held }) =>
+      held?.removed || blocks.some(({ lines }) => lines.some(({ spent }) => spent !== null)),
+  );
 }
 
 function wholeMinutes(length: Duration): Duration {

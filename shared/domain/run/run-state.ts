@@ -18,14 +18,16 @@
 // R10 `skip` counts for an item that has had no time. The item stays open; it is skipped until it becomes live.
 // R11 `replan` counts only while no other came after the one its author had seen: two who re-plan at once re-plan once.
 // R12 `hand-over` counts whenever it is pressed: a role is with the last person it was handed to.
-// R13 `backdate` has a press that began or ended a turn count from an earlier moment, as if it had been made then, but never
-//     from before the turn that it followed. The last one for a press counts.
+// R13 `backdate` has a press that began or ended a turn count from another moment in the past, as if it had been made then,
+//     but never from before the turn that it followed. The last one for a press counts.
 // R14 What a `replan` took out of a day stays known with its time and place: the day is measured against what was announced.
+// R15 A reset takes back the presses that its author saw. Where a colleague who had not seen it went on timing, the presses
+//     since the start stay: a real meeting is never cleared unseen.
 
 import type { EventId, ItemId, PersonId } from '../ids.ts';
 import type { Duration, Instant } from '../time.ts';
 import type { LengthChange, RunEvent } from './run-event.ts';
-import { type Act, standingActs } from './run-log.ts';
+import { type Act, timeline } from './run-log.ts';
 
 /** Time an item has had: first start, last end, and what was really spent (without pauses and other items between). */
 export interface ItemRun {
@@ -111,7 +113,7 @@ export function deriveRun(events: readonly RunEvent[]): RunState {
     noteTaker: null,
     lastReplan: null,
   };
-  for (const act of standingActs(events)) press(run, act);
+  for (const act of timeline(events)) press(run, act);
   const { item, startedAt, pausedFor, startEvent } = run;
   if (item !== null && startedAt !== null && startEvent !== null) {
     run.stays.push({
@@ -122,15 +124,15 @@ export function deriveRun(events: readonly RunEvent[]): RunState {
   return run;
 }
 
+/** The timeline has only those turns that count. */
 function press(run: Draft, act: Act): void {
   const { phase } = run;
   switch (act.type) {
     case 'start':
-      if (phase === 'before' || phase === 'ended') enter(run, act.item, act);
+      enter(run, act.item, act);
       return;
     case 'next':
     case 'back':
-      if (run.item !== act.from || act.to === act.from) return;
       leave(run, act);
       if (act.type === 'back') run.waiting.add(act.from);
       enter(run, act.to, act);
@@ -147,7 +149,6 @@ function press(run: Draft, act: Act): void {
       run.pausedAt = null;
       return;
     case 'end':
-      if (run.item === null || !sawLive(run, act)) return;
       leave(run, act);
       run.phase = 'ended';
       for (const item of run.extended.keys()) if (!run.done.has(item)) run.extended.delete(item);

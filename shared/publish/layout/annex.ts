@@ -7,6 +7,7 @@ import type { NextMeeting, RecordProposal } from '../../domain/meeting.ts';
 import { agendaItems, findItem } from '../../domain/plan/find-item.ts';
 import { standsFor } from '../../domain/plan/proposal-lineage.ts';
 import { deltaWord, heldDays, minutesOf, reportRun, type Totals } from '../../domain/run/run-report.ts';
+import { reportedSittings } from '../../domain/run/sittings.ts';
 import type { Duration } from '../../domain/time.ts';
 import {
   bold,
@@ -24,10 +25,10 @@ import type { Context } from './context.ts';
 import { cancellation, titleOf as itemTitle } from './days.ts';
 import type { Block, Row, Span } from './model.ts';
 import { createTextLayout } from './rich-text.ts';
-import { dayName, dayTimes } from './times.ts';
+import { clockIn, dayName, dayTimes } from './times.ts';
 
 export function closingLine({ run, zone, options, clock, t, locale, hours }: Context): readonly Block[] {
-  const end = run.stays.at(-1)?.end;
+  const end = reportedSittings(run.stays).at(-1)?.end;
   if (!options.actualTimes || run.phase !== 'ended' || zone === null || !end) return [];
   return paragraph(
     t(
@@ -157,7 +158,7 @@ export function timesTable(context: Context): readonly Block[] {
     return sums.length === 0 ? [] : [{ cells: cells(...texts.map(bold)) }];
   };
   const titles = new Map(agendaItems(record.days).map((item) => [item.id, itemTitle(item, context)]));
-  const rows = heldDays(reportRun(record.days, run, zone)).flatMap(({ day, blocks, sums }) => [
+  const rows = heldDays(reportRun(record.days, run, zone, context.held)).flatMap(({ day, blocks, sums }) => [
     {
       shaded: true,
       cells: cells(joined(' · ', [bold(dayName(day, context, 'weekday')), dayTimes(day, context)])),
@@ -166,7 +167,7 @@ export function timesTable(context: Context): readonly Block[] {
       .flatMap(({ lines }) => lines)
       .map(({ item, start, planned, spent, over }) => ({
         cells: cells(
-          context.clock(start),
+          clockIn(day, start, context),
           joined(' ', [itemLink(item, context), titles.get(item) ?? '']),
           minutes(planned),
           minutes(spent) || t(start === null ? 'notRun' : 'notOver'),

@@ -21,7 +21,7 @@ import type { Context } from './context.ts';
 import { moderatorsOf } from './head.ts';
 import type { Block, HeadingBlock, Row, Span } from './model.ts';
 import { createTextLayout, type PlacedLines } from './rich-text.ts';
-import { actualAndPlanned, dayName, dayTimes, formatSpan } from './times.ts';
+import { dayName, dayTimes, formatSpan, itemTimes } from './times.ts';
 
 export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: PlacedLines): readonly Block[] {
   const { run, t } = context;
@@ -32,7 +32,7 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
     run.done.has(item.id) || !isEmptyText(item.minutes) || item.slots.some(wasReached);
 
   const layOut = (item: RecordItem, level: number, mayBeMissed: boolean): readonly Block[] => {
-    const times = actualAndPlanned(run.done.get(item.id), plannedTime(item, day, context), context);
+    const times = itemTimes(item.id, plannedTime(item, day, context), day, context);
     const reference = context.referTo(item.id);
     if (reference === null) {
       const line = joined(' · ', [

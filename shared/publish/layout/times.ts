@@ -3,9 +3,10 @@
 import { clockElsewhere, momentOf } from '../../domain/calendar/day-clock.ts';
 import { formatClockAs } from '../../domain/calendar/display.ts';
 import { formatDate, formatDateRange, wallTime, zoneCity, zoneLabel } from '../../domain/calendar/zones.ts';
+import type { ItemId } from '../../domain/ids.ts';
 import type { Day } from '../../domain/meeting.ts';
-import { heldTimes } from '../../domain/run/held-times.ts';
-import { DAY_MINUTES, type Instant, type TimeZone } from '../../domain/time.ts';
+import { reportedSittings, type Sitting } from '../../domain/run/sittings.ts';
+import { type CalendarDate, DAY_MINUTES, type Instant, type TimeZone } from '../../domain/time.ts';
 import { inBrackets, words } from './blocks.ts';
 import type { Context } from './context.ts';
 
@@ -35,40 +36,60 @@ export function stampWords(
   return words(' ', formatDate(date, 'long', locale), zone === null ? '' : formatClockAs(minutes, hours));
 }
 
-export function meetingDates({ record, locale }: Context): string {
-  const dates = record.days.map((day) => day.date).sort();
+/** The date on which a day took place, or is to. */
+function dateOf(day: Day, { held }: Context): CalendarDate {
+  return held.get(day.id)?.date ?? day.date;
+}
+
+export function meetingDates(context: Context): string {
+  const { record, locale } = context;
+  const dates = record.days.map((day) => dateOf(day, context)).sort();
   const [first, last] = [dates[0], dates.at(-1)];
   if (first === undefined || last === undefined) return '';
   return first === last ? formatDate(first, 'long', locale) : formatDateRange(first, last, locale);
 }
 
 /** "Day 2, Wednesday 11 March"; the date alone in a one-day meeting. */
-export function dayName(day: Day, { days, t, locale }: Context, style: 'weekday' | 'short'): string {
-  const date = formatDate(day.date, style, locale);
+export function dayName(day: Day, context: Context, style: 'weekday' | 'short'): string {
+  const { days, t, locale } = context;
+  const date = formatDate(dateOf(day, context), style, locale);
   return days.size === 1 ? date : `${t('day', days.get(day.id)?.number ?? 0)}, ${date}`;
 }
 
-/** "11:04–11:36 (planned 11:00–11:30)". */
-export function actualAndPlanned(
-  held: { readonly start: Instant; readonly end: Instant | null } | null | undefined,
-  planned: string,
-  { clock, options, t }: Context,
-): string {
-  const actual = held && options.actualTimes ? timeRange(clock(held.start), clock(held.end)) : '';
-  if (actual === '' || actual === planned) return planned;
-  return words(' ', actual, inBrackets(planned && t('planned', planned)));
+/** `time`, after its date where that is not the day's. */
+function dated(time: string, date: CalendarDate, day: Day, context: Context): string {
+  if (time === '' || date === dateOf(day, context)) return time;
+  return `${formatDate(date, 'short', context.locale)} ${time}`;
+}
+
+/** "11:04", or "Wed 11 Mar 09:10" in a day that took place on another date. */
+export function clockIn(day: Day, at: Instant | null, context: Context): string {
+  const { zone, clock } = context;
+  return at === null || zone === null ? '' : dated(clock(at), wallTime(at, zone).date, day, context);
+}
+
+/** "11:04–11:36 (planned 11:00–11:30)", or with several sittings "10:00–10:20, Wed 11 Mar 09:10–09:20 (planned …)". */
+function actualAndPlanned(sittings: readonly Sitting[], planned: string, day: Day, context: Context): string {
+  const { clock, options, zone, t } = context;
+  if (!options.actualTimes || zone === null || sittings.length === 0) return planned;
+  const actual = sittings
+    .map(({ start, end }) =>
+      dated(timeRange(clock(start), clock(end)), wallTime(start, zone).date, day, context),
+    )
+    .join(', ');
+  const announced = dated(planned, day.date, day, context);
+  return actual === announced ? actual : words(' ', actual, inBrackets(announced && t('planned', announced)));
+}
+
+export function itemTimes(item: ItemId, planned: string, day: Day, context: Context): string {
+  const stays = context.run.stays.filter((stay) => stay.item === item && stay.end !== null);
+  return actualAndPlanned(reportedSittings(stays), planned, day, context);
 }
 
 export function dayTimes(day: Day, context: Context): string {
-  const { run, zone, days } = context;
-  const plan = days.get(day.id)?.plan;
-  // A one-day meeting lasted from its first press to its last, whichever items this copy shows.
-  const [first, last] = [run.stays[0], run.stays.at(-1)];
-  const held =
-    days.size === 1 && !context.hasAllItems
-      ? first && last && { start: first.start, end: last.end }
-      : zone && heldTimes(day, run, zone);
-  return actualAndPlanned(held, formatSpan(plan?.start, plan?.end, context.hours), context);
+  const plan = context.days.get(day.id)?.plan;
+  const sittings = context.held.get(day.id)?.sittings ?? [];
+  return actualAndPlanned(sittings, formatSpan(plan?.start, plan?.end, context.hours), day, context);
 }
 
 /** The hours with their zone and, before the meeting, the reader's own hours where they differ. */
@@ -78,7 +99,8 @@ export function meetingTimes(context: Context): string {
   const zone = record.meta.timeZone;
   const times = common(record.days.map((day) => dayTimes(day, context)));
   if (zone === null || first === undefined) return times && `${times} (${t('noZone')})`;
-  const at = momentOf(first.date, context.days.get(first.id)?.plan.from ?? DAY_MINUTES / 2, zone);
+  const planned = momentOf(first.date, context.days.get(first.id)?.plan.from ?? DAY_MINUTES / 2, zone);
+  const at = context.held.get(first.id)?.start ?? planned;
   const label = zoneLabel(zone, at);
   if (times === '') return t('timesIn', label);
   const own = options.ownZone;

@@ -161,7 +161,7 @@ const runEvent = v.variant('type', [
     person: id,
   }),
   v.object({ ...press, type: v.literal('backdate'), event: id, to: whole }),
-  v.object({ ...press, type: v.literal('undo'), event: id }),
+  v.object({ ...press, type: v.literal('undo'), event: id, reset: v.optional(v.literal(true)) }),
 ]);
 
 const attachment = v.object({

@@ -170,6 +170,22 @@ describe('the clock of a room', () => {
     expect(Math.abs(anna.off())).toBeLessThan(200);
   });
 
+  test('is that of the running timer, also for who was settled elsewhere and sorts first (C7)', () => {
+    const room = clockRoom(10, DSL);
+    const anna = room.add('anna', { skew: -300_000 });
+    room.run(5_000);
+    room.move(1, 'anna');
+    const mara = room.add('mara');
+    room.move(1, 'anna');
+    const started = mara.clock.now();
+    mara.clock.setTimer(started, true);
+    room.run(600_000);
+    anna.clock.setTimer(started, false);
+    room.move(0, 'anna');
+    room.run(30_000, () => expect(Math.abs(mara.off())).toBeLessThan(10));
+    expect(Math.abs(anna.off())).toBeLessThan(10);
+  });
+
   test('stays what it was when the last other one leaves', () => {
     const room = clockRoom(8, LAN);
     const anna = room.add('anna');

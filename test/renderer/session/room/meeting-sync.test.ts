@@ -54,7 +54,15 @@ const lines = (open: OpenMeeting) => open.sync.log.getState().lines.map(({ text 
 const here = (user: string, parts: Parameters<typeof peer>[1] = {}) =>
   peer(user, { lastHeard: performance.now(), ...parts });
 
-const UNSETTLED = { settled: false, slewing: false, epoch: 0, hops: 0, uncertainty: 0, reference: '' };
+const UNSETTLED = {
+  settled: false,
+  slewing: false,
+  source: false,
+  epoch: 0,
+  hops: 0,
+  uncertainty: 0,
+  reference: '',
+};
 
 /** What somebody else wrote, as it comes in over a link. */
 function comeIn(doc: Y.Doc, user: string, write: (doc: Y.Doc) => void): void {

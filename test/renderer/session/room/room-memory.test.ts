@@ -88,7 +88,15 @@ describe('the words of clocks', () => {
   });
 
   test('gives no time that cannot be shown', () => {
-    const word = { settled: true, slewing: false, epoch: 0, hops: 0, uncertainty: 0, reference: 'a' };
+    const word = {
+      settled: true,
+      slewing: false,
+      source: false,
+      epoch: 0,
+      hops: 0,
+      uncertainty: 0,
+      reference: 'a',
+    };
     const answer = (came: number) =>
       decodeClock(encodeClock({ kind: 'answer', word, asked: 1, came, left: came }));
     expect(answer(Date.UTC(2026, 2, 10))?.kind).toBe('answer');

@@ -3,7 +3,8 @@ import { instantOf, wallTime } from '../../../../shared/domain/calendar/zones.ts
 import type { BlockId, DayId, EventId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
 import { parseClock, planDay } from '../../../../shared/domain/plan/plan-times.ts';
-import { heldOn, projectDay } from '../../../../shared/domain/run/project-day.ts';
+import { heldOn } from '../../../../shared/domain/run/held-times.ts';
+import { projectDay } from '../../../../shared/domain/run/project-day.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { deriveRun, type RunState } from '../../../../shared/domain/run/run-state.ts';
@@ -111,14 +112,14 @@ describe('where a day is heading', () => {
     expect(notReached).toBe(1);
   });
 
-  test('a pin that has passed holds nothing', () => {
+  test('a pin that has passed holds nothing, and is overdue', () => {
     const pinned = day(
       item('a', '30', { start: '11:00' }),
       item('break', '15', { kind: 'break', start: '11:30' }),
     );
     const { items, starts } = project(pinned, 'a', '11:00', '11:40');
     expect(starts).toEqual(['break 11:40']);
-    expect(items.get('break' as ItemId)?.kept).toBe(false);
+    expect(items.get('break' as ItemId)).toMatchObject({ kept: false, overdue: 10 });
   });
 
   test('the next pinned break says when to stop for it, also when its time has passed', () => {

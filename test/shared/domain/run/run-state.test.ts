@@ -273,7 +273,7 @@ describe('the run of a meeting', () => {
     expect(deriveRun([...again, undo('8', at(902), '7')])).toEqual(ended);
   });
 
-  test('R13: turns that are dated back never change places, nor to a time after they were pressed', () => {
+  test('R13: corrected turns never change places, nor count from after the correction', () => {
     const day = [start('1', at(10), A), next('2', at(30), A, B), next('3', at(31), B, C)];
     const dated = (...corrections: RunEvent[]) =>
       deriveRun([...day, ...corrections]).stays.map(({ item, start: from }) => [item, from]);
@@ -287,7 +287,35 @@ describe('the run of a meeting', () => {
       [B, at(20)],
       [C, at(28)],
     ]);
-    expect(dated(backdate('4', at(40), '2', at(35)))).toEqual(dated());
+    expect(dated(backdate('4', at(40), '1', at(15)), backdate('5', at(41), '3', at(50)))).toEqual([
+      [A, at(15)],
+      [B, at(30)],
+      [C, at(41)],
+    ]);
+  });
+
+  test('R13: the second of two presses at once holds up no correction, and takes one for the first', () => {
+    const day = [
+      start('1', at(0), A),
+      next('2', at(30), A, B),
+      next('2b', at(30, 1), A, B),
+      plain('3', at(40), 'end'),
+    ];
+    const corrected = [...day, backdate('4', at(50), '2b', at(10)), backdate('5', at(51), '3', at(20))];
+    expect(deriveRun(corrected).done.get(B)).toEqual({ start: at(10), end: at(20), spent: minutes(10) });
+  });
+
+  test('R15: a reset clears what its author saw, unless a colleague went on from it', () => {
+    const reset = (...events: string[]) =>
+      events.map((id) => ({ ...undo(`u${id}`, at(5), id), reset: true as const }));
+    const running = [start('1', at(0), A), extend('2', at(1), A, 5)];
+    const cleared = [...running, ...reset('1', '2')];
+    expect(deriveRun(cleared)).toEqual(deriveRun([]));
+    const anew = [start('3', at(6), A), next('4', at(9), A, B)];
+    expect(deriveRun([...cleared, ...anew])).toEqual(deriveRun(anew));
+    for (const unseen of [next('3', at(4), A, B), plain('3', at(30), 'end', A)])
+      expect(deriveRun([...cleared, unseen])).toEqual(deriveRun([...running, unseen]));
+    expect(pressTime(cleared, at(-60)), 'a clock that was put right since').toBe(at(-60));
   });
 
   test('keeps every stretch in which an item was live, with its pauses', () => {
