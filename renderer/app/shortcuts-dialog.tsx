@@ -59,6 +59,8 @@ const viewShortcuts = (): readonly ShortcutGroup[] => [
       { label: t('app.keys.suggestion'), keys: ['Alt ↵', 'Esc'] },
       { label: t('app.keys.indent'), keys: ['Tab', 'Shift Tab'] },
       { label: t('app.keys.format'), keys: ['Ctrl B', 'Ctrl I', 'Ctrl Shift X'] },
+      { label: t('app.keys.marks'), keys: ['Ctrl U', 'Ctrl Shift Y'] },
+      { label: t('app.keys.scripts'), keys: ['Ctrl .', 'Ctrl Shift ,'] },
       { label: t('app.keys.link'), keys: ['Ctrl Shift K'] },
       { label: t('app.keys.find'), keys: [KEYS.find, KEYS.replace] },
       { label: t('app.keys.leave'), keys: ['Esc', 'Tab'] },

@@ -53,7 +53,12 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
     CaretKeys,
     UndoSteps,
     MoveLines,
-    PasteAsText.configure({ newId: host.newId, people: host.people.get, addPerson: host.addPerson }),
+    PasteAsText.configure({
+      newId: host.newId,
+      people: host.people.get,
+      addPerson: host.addPerson,
+      images: host.images ?? null,
+    }),
     Placeholder.configure({ placeholder: host.placeholder }),
     Correction,
     TypedChoices.configure({

@@ -1,25 +1,27 @@
-// What the toolbar has no button for: the other kinds of line, a table, and in a table what can be done to it.
+// What the toolbar has no button for: the other kinds of line, a table, in a table what can be done to it, and the rarer marks.
 
 import type { Editor } from '@tiptap/core';
-import { Image as ImageIcon, Table } from 'lucide-react';
+import { Highlighter, Image as ImageIcon, Subscript, Superscript, Table, Underline } from 'lucide-react';
 import type { ReactNode, RefObject } from 'react';
-import { Keyboard, Menu, MenuItem } from 'react-aria-components/Menu';
+import { Keyboard, Menu, MenuItem, MenuSection } from 'react-aria-components/Menu';
 import { Popover } from 'react-aria-components/Popover';
 import { Separator } from 'react-aria-components/Separator';
 import { Text } from 'react-aria-components/Text';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { REMARK_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
+import { keyNames } from '../ui/kbd.tsx';
 import { REMARK_ICONS } from '../ui/line-icons.ts';
 import list from '../ui/list-box.module.css';
 import styles from './editor.module.css';
+import { toggleStyle } from './nodes/marks.ts';
 import { cellAt } from './table/place.ts';
 import { TABLE_ACTS } from './table/tables.ts';
 
 interface Entry {
   readonly id: string;
   readonly label: MessageKey;
-  /** What does the same when it is typed at the start of a line. */
+  /** What does the same: its keys, or what is typed at the start of a line. */
   readonly typed: string;
   readonly icon: ReactNode;
   readonly run: (editor: Editor) => void;
@@ -46,6 +48,14 @@ const ENTRIES: readonly Entry[] = [
     run: (e) => e.chain().focus().chooseImages().run(),
   },
 ];
+
+// i18n-ignore: key bindings, which keyNames translates
+const MARKS = [
+  ['underline', 'Ctrl U', Underline],
+  ['highlight', 'Ctrl Shift Y', Highlighter],
+  ['superscript', 'Ctrl .', Superscript],
+  ['subscript', 'Ctrl Shift ,', Subscript],
+] as const;
 
 const TABLE: Omit<Entry, 'typed'> = {
   id: 'table',
@@ -98,6 +108,23 @@ export function InsertMenu(props: {
         {isInTable && TABLE_ACTS.map((act) => item({ ...act, typed: '', icon: null }))}
         {isInTable && <Separator className={list.separator ?? ''} />}
         {(isInTable ? ENTRIES : [...ENTRIES, { ...TABLE, typed: t('editor.insert.tableCommand') }]).map(item)}
+        <Separator className={list.separator ?? ''} />
+        <MenuSection
+          aria-label={t('editor.toolbar.marks')}
+          selectionMode="multiple"
+          selectedKeys={MARKS.map(([mark]) => mark).filter((mark) => editor.isActive(mark))}
+          shouldCloseOnSelect
+        >
+          {MARKS.map(([mark, keys, Icon]) =>
+            item({
+              id: mark,
+              label: `editor.toolbar.${mark}`,
+              typed: keyNames(keys),
+              icon: <Icon {...ICON} />,
+              run: (e) => toggleStyle(e, mark),
+            }),
+          )}
+        </MenuSection>
       </Menu>
     </Popover>
   );

@@ -5,38 +5,74 @@ import { Extension } from '@tiptap/core';
 import { Fragment, type Node, Slice } from '@tiptap/pm/model';
 import { Plugin, Selection, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
-import type { NewId } from '../../shared/domain/ids.ts';
+import type { AttachmentId, NewId } from '../../shared/domain/ids.ts';
 import { NODES_WITH_ID } from '../../shared/text/nodes-with-id.ts';
 import { nodeRule } from '../../shared/text/rich-text-check.ts';
+import type { TextImages } from '../ui/text-images.tsx';
 import { CopiedHtml } from './copy/copied-html.ts';
 import { copiedText } from './copy/copied-text.ts';
+import { withShownNumbers } from './copy/numbers.ts';
 import { withNames, withPeople } from './copy/people.ts';
 import { buildLine, lineAt, onlyWords } from './line-nodes.ts';
 import { isMoved, noteCut, wholeLines } from './moved-lines.ts';
+import { imagesIn, pastedImages } from './nodes/image.ts';
+import { pasteIntoList } from './paste/into-list.ts';
+import { storeThenPaste, warnOfMissing } from './paste/paste-pictures.ts';
+import type { Pictures } from './paste/pictures.ts';
 import { plainHtml } from './paste/plain-html.ts';
 import { textBlocks } from './paste/text-blocks.ts';
 import { pasteCells } from './table/paste-cells.ts';
 import type { PeopleHost } from './typed/people-choices.ts';
 
-export const PasteAsText = Extension.create<Omit<PeopleHost, 'here'> & { readonly newId: NewId }>({
+interface PasteHost extends Omit<PeopleHost, 'here'> {
+  readonly newId: NewId;
+  readonly images: TextImages | null;
+}
+
+export const PasteAsText = Extension.create<PasteHost>({
   name: 'pasteAsText',
   addOptions: () => {
     const missing = () => {
       throw new Error('PasteAsText needs newId and addPerson');
     };
-    return { people: () => [], newId: missing, addPerson: missing };
+    return { people: () => [], newId: missing, addPerson: missing, images: null };
   },
   addProseMirrorPlugins() {
-    const { newId, people, addPerson } = this.options;
+    const { newId, people, addPerson, images } = this.options;
     const html = new CopiedHtml(this.editor.schema);
     /** Copied in another app. */
     let isForeign = false;
+    /** The HTML that is being pasted or dropped. */
+    let arriving: { readonly html: string; readonly pictures: Pictures } | null = null;
+    /** Set while a paste is repeated with its pictures stored. */
+    let kept: ReadonlyMap<string, AttachmentId> | null = null;
+    /** True where the paste has to wait. */
+    const waitsForPictures = (mayWait: boolean): boolean => {
+      if (!arriving || !images) return false;
+      const { html, pictures } = arriving;
+      if (!mayWait || kept || pictures.embedded.size === 0) {
+        warnOfMissing(images, pictures);
+        return false;
+      }
+      storeThenPaste(this.editor, images, pictures, (stored) => {
+        kept = stored;
+        this.editor.view.pasteHTML(html);
+        kept = null;
+      }).catch(console.error);
+      return true;
+    };
     return [
       new Plugin({
         props: {
           transformPastedHTML: (html) => {
             isForeign = !html.includes('data-pm-slice');
-            return plainHtml(html, people());
+            const { plain, pictures } = plainHtml(html, people(), kept ?? new Map());
+            arriving = { html, pictures };
+            return plain;
+          },
+          transformPastedText: (text) => {
+            arriving = null;
+            return text;
           },
           clipboardTextParser: (text, _context, isPlain, { state: { schema } }) => {
             isForeign = true;
@@ -46,7 +82,10 @@ export const PasteAsText = Extension.create<Omit<PeopleHost, 'here'> & { readonl
             return (nodes ? Slice.maxOpen(Fragment.from(nodes)) : null) as Slice;
           },
           transformCopied: (selected, view) => {
-            const { content, openStart, openEnd } = wholeLines(selected, view);
+            const { content, openStart, openEnd } = withShownNumbers(
+              wholeLines(selected, view),
+              view.state.selection.$from,
+            );
             html.slice = new Slice(withNames(content, people()), openStart, openEnd);
             return html.slice;
           },
@@ -59,11 +98,18 @@ export const PasteAsText = Extension.create<Omit<PeopleHost, 'here'> & { readonl
             const pasted = new Slice(content, slice.openStart, slice.openEnd);
             return isForeign ? withWholeLines(pasted) : pasted;
           },
-          handlePaste: (view, _event, slice) => {
+          handlePaste: (view, event, slice) => {
+            if (pastedImages(event.clipboardData).length === 0 && waitsForPictures(true)) return true;
+            arriving = null;
             clearLines(view);
-            if (pasteCells(view, slice)) return true;
+            if (pasteCells(view, slice) || (isForeign && pasteIntoList(view, slice))) return true;
             const placed = withLineBelow(slice);
             return pasteAtLine(view, placed) || (placed !== slice && put(view, placed));
+          },
+          handleDrop: (view, event) => {
+            if (!view.dragging && imagesIn(event.dataTransfer).length === 0) waitsForPictures(false);
+            arriving = null;
+            return false;
           },
           handleDOMEvents: {
             cut: (view) => {
@@ -138,10 +184,10 @@ function put(view: EditorView, slice: Slice): boolean {
   return true;
 }
 
-/** Words of a task or table at an edge would be poured into the line where they are pasted, and be none any more. */
+/** Words of a task, table or numbered list at an edge would be poured into the line where they are pasted, and be none any more. */
 function withWholeLines({ content, openStart, openEnd }: Slice): Slice {
   const isLine = (node: Node | null) =>
-    node !== null && (NODES_WITH_ID.includes(node.type.name) || node.type.name === 'table');
+    node !== null && [...NODES_WITH_ID, 'table', 'orderedList'].includes(node.type.name);
   const [first, last] = [isLine(content.firstChild), isLine(content.lastChild)];
   const nodes = content.content.map((node) => (isLine(node) ? complete(node) : node));
   return new Slice(Fragment.from(nodes), first ? 0 : openStart, last ? 0 : openEnd);

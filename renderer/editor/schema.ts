@@ -2,13 +2,12 @@
 // more and no less (a test holds both against each other).
 
 import type { AnyExtension } from '@tiptap/core';
-import { Blockquote } from '@tiptap/extension-blockquote';
 import { CodeBlock } from '@tiptap/extension-code-block';
 import { Document } from '@tiptap/extension-document';
 import { HardBreak } from '@tiptap/extension-hard-break';
 import { Heading } from '@tiptap/extension-heading';
 import { HorizontalRule } from '@tiptap/extension-horizontal-rule';
-import { BulletList, ListItem, OrderedList } from '@tiptap/extension-list';
+import { ListItem } from '@tiptap/extension-list';
 import { Paragraph } from '@tiptap/extension-paragraph';
 import { Text } from '@tiptap/extension-text';
 import type { TextImages } from '../ui/text-images.tsx';
@@ -18,10 +17,12 @@ import type { ActionHost } from './nodes/action-view.ts';
 import { Decision } from './nodes/decision.ts';
 import { ImageNode } from './nodes/image.ts';
 import { safeLink } from './nodes/link.ts';
+import { Bullets, Numbers, Quote } from './nodes/lists.ts';
 import { STYLE_EXTENSIONS } from './nodes/marks.ts';
 import { Remark } from './nodes/remark.ts';
 import { Table, TableCell, TableRow } from './nodes/table.ts';
 import { DisputedMark } from './review/disputed-mark.ts';
+import { Delimiters } from './typed/delimiters.ts';
 
 export interface SchemaHost {
   readonly actions: ActionHost | null;
@@ -47,20 +48,12 @@ export function schemaExtensions(host: SchemaHost): readonly AnyExtension[] {
       parseHTML: () =>
         [1, 2, 3, 4, 5, 6].map((level) => ({ tag: `h${level}`, attrs: { level: fromHtml(level) } })),
     }).configure({ levels: [1, 2, 3] }),
-    BulletList,
-    OrderedList.extend({
-      addAttributes: () => ({
-        start: {
-          default: 1,
-          parseHTML: (element) => Math.max(0, Number.parseInt(element.getAttribute('start') ?? '1', 10) || 0),
-        },
-      }),
-      renderHTML: ({ HTMLAttributes }) => ['ol', HTMLAttributes.start === 1 ? {} : HTMLAttributes, 0],
-    }),
+    Bullets,
+    Numbers,
     // Each line runs the way of its own words, and its bullet or bar stands where they begin.
     ListItem.configure({ HTMLAttributes: { dir: 'auto' } }),
     ListKeys,
-    Blockquote.configure({ HTMLAttributes: { dir: 'auto' } }),
+    Quote,
     CodeBlock.extend({ marks: DisputedMark.name }),
     Table,
     TableRow,
@@ -74,6 +67,7 @@ export function schemaExtensions(host: SchemaHost): readonly AnyExtension[] {
     safeLink(host.openLink),
     ...STYLE_EXTENSIONS,
     DisputedMark,
+    Delimiters,
   ];
 }
 

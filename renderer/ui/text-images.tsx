@@ -24,6 +24,8 @@ export interface TextImages {
   open(id: AttachmentId): void;
   /** Keeps images with the item to which `place` belongs. What could not be kept is said to the user, and left out. */
   keep(files: readonly File[], place: Element): Promise<readonly AttachmentId[]>;
+  /** Tells the user of images that did not reach the text. */
+  warn(text: string): void;
 }
 
 export const NO_IMAGE: TextImage = {
@@ -42,6 +44,7 @@ const NONE: TextImages = {
   fetch: () => {},
   open: () => {},
   keep: async () => [],
+  warn: () => {},
 };
 
 const TextImagesContext = createContext(NONE);

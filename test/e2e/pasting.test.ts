@@ -10,6 +10,9 @@ import { plainText } from '../../shared/domain/registers/registers.ts';
 import { readRichText } from '../../shared/text/crdt/read/read-rich-text.ts';
 import type { RichDoc } from '../../shared/text/rich-text.ts';
 import { checkRichDoc } from '../../shared/text/rich-text-check.ts';
+import { expectInExports } from '../shared/publish/expect-figures.ts';
+import { minuted } from '../shared/publish/export-samples.ts';
+import { anyLines, asHtml, asText, asWordClipboard, meant, SEED } from '../shared/text/figures.ts';
 import { type BundledPage, bundlePage } from './support/bundled-page.ts';
 
 let bundled: BundledPage;
@@ -63,6 +66,16 @@ async function pasted(): Promise<RichDoc> {
   expect(checkRichDoc(text)).toEqual({ ok: true, value: text });
   return text;
 }
+
+function clear(): Promise<void> {
+  return page.evaluate(() => {
+    const { text, Y } = window.peer;
+    text.delete(0, text.length);
+    text.insert(0, [new Y.XmlElement('paragraph')]);
+  });
+}
+
+const shown = async (): Promise<string> => outline((await pasted()).content as readonly Part[]);
 
 interface Part {
   readonly type: string;
@@ -200,6 +213,184 @@ paragraph:
   });
 });
 
+/** Each case in the same page: what is done, and the outline that comes of it. */
+async function expectEach(
+  act: (input: string) => Promise<void>,
+  cases: readonly (readonly [string, string])[],
+) {
+  for (const [input, result] of cases) {
+    await clear();
+    await act(input);
+    expect.soft(await shown(), input).toBe(`${result}\n`);
+  }
+}
+
+const numbered = (start: number, ...items: string[]) =>
+  [`orderedList start=${start}`, ...items.map((item) => `  listItem\n    paragraph: ${item}`)].join('\n');
+const pasteHtml = (html: string) => paste('text/html', html);
+const type = (text: string) => page.keyboard.type(text);
+
+describe('the meaning stays', () => {
+  test.each([
+    ['plain text', 'text/plain', false, asText],
+    ['a web page', 'text/html', true, asHtml],
+    ['Word', 'text/html', true, asWordClipboard],
+  ] as const)('of any lines pasted from %s, through to the exports', async (_, format, withMarks, write) => {
+    await fc.assert(
+      fc.asyncProperty(anyLines(withMarks), async (lines) => {
+        await clear();
+        await paste(format, write(lines));
+        await expectInExports(minuted(...(await pasted()).content), meant(lines));
+      }),
+      { seed: SEED, numRuns: Number(process.env.QUORUM_FIGURES ?? 12) },
+    );
+  });
+
+  const SIGNS = [
+    '5 * 6 * 7',
+    '2*3*4',
+    '2 *3*4',
+    '2 *x*3',
+    '2 **3**4',
+    'a_b_c',
+    '_a_b',
+    '__init__',
+    '~5 ~~ 6 ~~ 7',
+    'it`s Ann`s',
+    '*.md or *.*',
+    '> 50',
+    '+ 3 guests',
+    '17. März',
+    '1. März Abgabe',
+    '2026. A year',
+    '01. x',
+  ];
+  test.each([
+    ['typed', type],
+    ['pasted', (text: string) => paste('text/plain', text)],
+  ])('of signs and dates that are %s', async (_, act) => {
+    await expectEach(act, [
+      ...SIGNS.map((text) => [text, `paragraph: ${text}`] as const),
+      ['3. März Abgabe\n17. März Prüfung', 'paragraph: 3. März Abgabe\nparagraph: 17. März Prüfung'],
+      ['**40** _so_, (`a*b`)', 'paragraph: [bold: 40] [italic: so], ([code: a*b])'],
+    ]);
+  });
+
+  test('a typed number goes on with the list above', async () => {
+    await type('1. a\n\nso\n2. b');
+    expect(await shown()).toBe(`${numbered(1, 'a')}\nparagraph: so\n${numbered(2, 'b')}\n`);
+  });
+
+  test('of numbers in pasted HTML', async () => {
+    await expectEach(pasteHtml, [
+      ['<ol type="a" start="2"><li>x</li><li><p>y</p></li></ol>', 'paragraph: b. x\nparagraph: c. y'],
+      ['<ol reversed><li>x</li><li>y</li></ol>', `${numbered(2, 'x')}\n${numbered(1, 'y')}`],
+      ['<ol start="4"><li><h2>x</h2></li><li>y</li></ol>', numbered(4, 'x', 'y')],
+      [
+        '<ol><li>x</li><li>☐ y</li><li>z</li></ol>',
+        `${numbered(1, 'x')}\nactionItem status=open\n  paragraph: y\n${numbered(3, 'z')}`,
+      ],
+      ['<p style="mso-list:l0 level1"><span style="mso-list:Ignore">2.1</span>x</p>', 'paragraph: 2.1 x'],
+    ]);
+  });
+
+  test.each(['See', '1. one\n'])('of a list pasted after typing %j', async (before) => {
+    await type(before);
+    await paste('text/plain', '7. x L0\n8. y L1');
+    await expectInExports(minuted(...(await pasted()).content), ['7. x L0', '8. y L1']);
+  });
+
+  test('of what is copied from the middle of a list', async () => {
+    await pasteHtml('<ol start="4"><li>a</li><li>b</li><li>10<sup>6</sup></li></ol>');
+    const copied = await field().evaluate(async (element) => {
+      const [, second, third] = element.querySelectorAll('li p');
+      const selected = new Promise((done) =>
+        document.addEventListener('selectionchange', done, { once: true }),
+      );
+      if (second && third) getSelection()?.setBaseAndExtent(second, 0, third, 2);
+      await selected;
+      const clipboardData = new DataTransfer();
+      element.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }));
+      return [clipboardData.getData('text/plain'), clipboardData.getData('text/html')];
+    });
+    expect(copied).toEqual(['5. b\n6. 10⁶', expect.stringMatching(/start="5".*10<sup>6<\/sup>/)]);
+  });
+
+  test('of marks, emoji and lines in pasted HTML', async () => {
+    await expectEach(pasteHtml, [
+      [
+        '<span style="background-color:#ffff00;vertical-align:baseline">a</span><span style="background-color: rgb(255, 255, 255)">b</span>',
+        'paragraph: [highlight: a]b',
+      ],
+      [
+        '<a href="https://a.example/"><span style="text-decoration:underline">a</span></a>',
+        'paragraph: [link https://a.example/: a]',
+      ],
+      [
+        '<math><msup><mn>10</mn><mn>6</mn></msup><mo>+</mo><mfrac><mn>1</mn><mn>2</mn></mfrac></math>',
+        'paragraph: 10⁶+(1/2)',
+      ],
+      [
+        '<table><tr><td><table><tr><td>10<sup>6</sup></td><td>t</td></tr></table></td></tr></table>',
+        'paragraph: 10[superscript: 6] | t',
+      ],
+      [
+        'Plan <img alt=":x:" src="https://remote.example/274c@2x.png"> <img alt=":shipit:"><img alt="👍">',
+        'paragraph: Plan ❌ :shipit:👍',
+      ],
+      [
+        '<div>no<span class="c-mrkdwn__br" data-stringify-type="paragraph-break"></span>40</div>',
+        'paragraph: no\\40',
+      ],
+      ['<span style="white-space: pre-wrap">10\n20</span>', 'paragraph: 10\\20'],
+      [
+        '<span style="display:block">10</span><span style="display:block">20</span>',
+        'paragraph: 10\nparagraph: 20',
+      ],
+      [
+        '1<div>2</div>3<dl><dt>4</dt><dt>5</dt></dl><details><summary>6</summary>7</details>',
+        [1, 2, 3, 4, 5, 6, 7].map((n) => `paragraph: ${n}`).join('\n'),
+      ],
+      [
+        '<ul><li><div>1</div><div>2</div></li></ul>',
+        'bulletList\n  listItem\n    paragraph: 1\n    paragraph: 2',
+      ],
+      ['<h2><div>1</div><div>2</div></h2>', 'heading level=2: 1\nparagraph: 2'],
+      ['<div data-task-state="TODO">1<p>2</p></div>', 'actionItem status=open\n  paragraph: 1 2'],
+    ]);
+    expect(await page.evaluate(() => window.peer.warnings)).toEqual([]);
+  });
+
+  test('embedded pictures are kept, the others are named, and one undo takes it all back', async () => {
+    await pasteHtml(
+      '<p>10<img alt="Chart" src="data:image/png;base64,AAAA/on4AAA=">20</p><p>30<img src="https://remote.example/plan.png?x">40<img src="file:///C:/clip.png" alt="Logo"><img src="https://remote.example/p.gif" width=1 height=1></p>',
+    );
+    await expect
+      .poll(shown)
+      .toBe('paragraph: 10\nimage file=file1 alt=Chart: \nparagraph: 20\nparagraph: 30 40 [Logo]\n');
+    expect(await page.evaluate(() => [window.peer.stored, window.peer.warnings])).toEqual([
+      [[...Buffer.from('AAAA/on4AAA=', 'base64')]],
+      [expect.stringMatching(/^2 images .*: plan\.png, Logo\./)],
+    ]);
+    await page.keyboard.press('ControlOrMeta+z');
+    expect(await shown()).toBe('paragraph: \n');
+  });
+
+  test('the four marks have keys and menu entries', async () => {
+    for (const key of ['u', 'Shift+Y', '.', 'Shift+Comma']) {
+      await page.keyboard.press(`ControlOrMeta+${key}`);
+      await type('x');
+    }
+    await page.getByRole('button', { name: 'Insert' }).click();
+    await page.getByRole('menuitemcheckbox', { name: 'Subscript', checked: true }).click();
+    await expect.poll(() => field().evaluate((element) => element === document.activeElement)).toBe(true);
+    await type('y');
+    expect(await shown()).toBe(
+      'paragraph: [underline: x][underline, highlight: x][underline, highlight, superscript: x][underline, highlight, subscript: x][underline, highlight: y]\n',
+    );
+  });
+});
+
 /** The vectors of the design's page on documents, section 4, and relatives. */
 const VECTORS = [
   '<script>alert(1)</script>',
@@ -286,11 +477,7 @@ test('any HTML gives a text as the schema wants it, with every word', async () =
     fc.asyncProperty(fc.array(anyHtml, { minLength: 1, maxLength: 5 }), async (nodes) => {
       let count = 0;
       const html = nodes.join('').replace(/(?<=[ ])w(?=[ ])/g, () => `word${++count}.`);
-      await page.evaluate(() => {
-        const { text, Y } = window.peer;
-        text.delete(0, text.length);
-        text.insert(0, [new Y.XmlElement('paragraph')]);
-      });
+      await clear();
       await paste('text/html', html);
       const words = plainText(await pasted());
       for (let i = 1; i <= count; i++) expect(words).toContain(`word${i}.`);

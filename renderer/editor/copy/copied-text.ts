@@ -2,6 +2,8 @@
 // own lines with what they are. Pasted here again, lists are lists (paste/text-blocks.ts).
 
 import type { Fragment, Node, Slice } from '@tiptap/pm/model';
+import { plainText } from '../../../shared/domain/registers/registers.ts';
+import type { RichInline } from '../../../shared/text/rich-text.ts';
 import { onlyWords } from '../line-nodes.ts';
 import { enteredNodes, labelOf } from './labels.ts';
 
@@ -34,7 +36,7 @@ export function copiedText(slice: Slice): string {
 }
 
 function textOf(words: Fragment): string {
-  return words.textBetween(0, words.size, '', ({ type }) => (type.name === 'hardBreak' ? '\n' : ''));
+  return plainText((words.toJSON() ?? []) as RichInline[]);
 }
 
 /** What follows the first line stands below its words. */

@@ -75,9 +75,8 @@ function takeImages(editor: Editor, images: TextImages): Plugin {
   return new Plugin({
     props: {
       handlePaste: (view, event) => {
-        const files = imagesIn(event.clipboardData);
-        // Word and sheets put an image of the words beside the words.
-        if (files.length === 0 || event.clipboardData?.types.includes('text/plain')) return false;
+        const files = pastedImages(event.clipboardData);
+        if (files.length === 0) return false;
         insertImages(editor, images, files, { pos: view.state.selection.to, goOn: true }).catch(
           console.error,
         );
@@ -95,10 +94,17 @@ function takeImages(editor: Editor, images: TextImages): Plugin {
 }
 
 /** What every browser draws, and what runs nothing. */
-const IMAGE_TYPES = ['png', 'jpeg', 'gif', 'webp', 'avif', 'bmp'].map((type) => `image/${type}`);
+export const IMAGE_TYPES: readonly string[] = ['png', 'jpeg', 'gif', 'webp', 'avif', 'bmp'].map(
+  (type) => `image/${type}`,
+);
+
+/** Word and sheets put an image of the words beside the words. */
+export function pastedImages(data: DataTransfer | null): readonly File[] {
+  return data?.types.includes('text/plain') ? [] : imagesIn(data);
+}
 
 /** All that is given, where it is nothing but images; other files belong below the text. */
-function imagesIn(data: DataTransfer | null): readonly File[] {
+export function imagesIn(data: DataTransfer | null): readonly File[] {
   const files = [...(data?.files ?? [])];
   return files.every(({ type }) => IMAGE_TYPES.includes(type)) ? files : [];
 }

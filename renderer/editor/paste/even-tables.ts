@@ -11,13 +11,15 @@ export function evenTables(page: Document): void {
       caption.remove();
     }
     spread(page, [...table.rows]);
-    const rows = [...table.rows].filter((row) => row.textContent?.trim() !== '');
+    const rows = [...table.rows].filter(
+      (row) => row.textContent?.trim() !== '' || row.querySelector('figure'),
+    );
     for (const row of [...table.rows]) if (!rows.includes(row)) row.remove();
     const isFrame = rows.every((row) => row.cells.length <= 1);
     if (isFrame)
       table.replaceWith(...rows.flatMap((row) => [...row.cells].flatMap((cell) => asParagraphs(page, cell))));
     else if (table.parentElement?.closest('td, th'))
-      table.replaceWith(...rows.map((row) => lineOf(page, row)));
+      table.replaceWith(...rows.flatMap((row) => linesOf(page, row)));
   }
 }
 
@@ -55,13 +57,16 @@ function asParagraphs(page: Document, cell: Element): ChildNode[] {
   return [line];
 }
 
-/** "cell | cell". Paragraphs and items of a cell are words of their own also where no space stands between their tags. */
-function lineOf(page: Document, row: HTMLTableRowElement): Element {
+/** "cell | cell", with their marks and pictures. Cells that hold more than a line stay blocks. */
+function linesOf(page: Document, row: HTMLTableRowElement): ChildNode[] {
+  const cells = [...row.cells].filter(
+    (cell) => cell.textContent?.trim() !== '' || cell.querySelector('figure'),
+  );
+  if (row.querySelector('ul, ol, pre, blockquote, figure, [data-action-item], [data-decision]'))
+    return cells.flatMap((cell) => asParagraphs(page, cell));
+  for (const part of row.querySelectorAll('p, div, br, hr, h1, h2, h3, h4, h5, h6'))
+    part.replaceWith(' ', ...part.childNodes, ' ');
   const line = page.createElement('p');
-  const cells = [...row.cells].map((cell) => {
-    for (const part of cell.querySelectorAll('p, div, li, br')) part.before(' ');
-    return cell.textContent?.replace(/\s+/g, ' ').trim() ?? '';
-  });
-  line.textContent = cells.filter(Boolean).join(' | ');
-  return line;
+  for (const [index, cell] of cells.entries()) line.append(index === 0 ? '' : ' | ', ...cell.childNodes);
+  return [line];
 }

@@ -1,33 +1,56 @@
 // HTML of the clipboard, from whatever app, made into HTML that the schema reads as what was meant: lists, tables, tasks and
 // marks. Nothing in it runs, loads or styles anything, not even while it is read. Works on a document that is never shown.
 
+import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
+import { marksOfCss, STYLE_TAGS } from '../../../shared/text/marks.ts';
+import { scriptText } from '../../../shared/text/scripts.ts';
 import { LABEL } from '../copy/copied-html.ts';
+import { styleOf } from './elements.ts';
 import { evenTables } from './even-tables.ts';
+import { keepLinesApart } from './line-breaks.ts';
+import { labelItems, listsByLabel } from './numbered-lists.ts';
+import { type Pictures, placePictures } from './pictures.ts';
 import { tasksAsActions } from './tasks.ts';
 import { wordLists } from './word-lists.ts';
 
 // i18n-ignore: a selector
-const GONE =
-  'script, style, template, noscript, img, picture, video, audio, canvas, svg, object, embed, iframe, br.Apple-interchange-newline';
+const GONE = 'script, style, template, noscript, source, annotation, br.Apple-interchange-newline';
 
-/** `people`: those of the meeting, whom a task may name. */
-export function plainHtml(html: string, people: readonly Person[]): string {
+/** `people`: those of the meeting, whom a task may name. `kept`: the embedded pictures that are files by now. */
+export function plainHtml(
+  html: string,
+  people: readonly Person[],
+  kept: ReadonlyMap<string, AttachmentId>,
+): { readonly plain: string; readonly pictures: Pictures } {
   const page = new DOMParser().parseFromString(disarmed(html), 'text/html');
-  for (const image of page.querySelectorAll('img')) image.replaceWith(emojiOf(image));
   for (const element of page.querySelectorAll(`${GONE}, [${LABEL}]`)) element.remove();
-  for (const element of [...page.getElementsByTagName('o:p')]) element.remove();
+  for (const element of [...page.getElementsByTagName('o:p')])
+    if (element.textContent?.trim() === '') element.remove();
   for (const element of page.querySelectorAll('[style]')) element.removeAttribute('style');
   for (const element of page.querySelectorAll('[data-style]')) if (isHidden(element)) element.remove();
   // What comes from an editor like ours is as it is meant.
-  if (!page.querySelector('[data-pm-slice]')) {
+  const isForeign = !page.querySelector('[data-pm-slice]');
+  for (const styled of page.querySelectorAll('[data-style]')) marksOfStyle(page, styled);
+  // Word processors underline every link.
+  if (isForeign) for (const line of page.querySelectorAll('a[href] u')) line.replaceWith(...line.childNodes);
+  formulasAsText(page);
+  if (isForeign) {
+    labelItems(page);
     wordLists(page);
+    keepLinesApart(page);
+  }
+  const pictures = placePictures(page, kept);
+  if (isForeign) {
     tasksAsActions(page, people);
+    listsByLabel(page);
     evenTables(page);
   }
-  for (const styled of page.querySelectorAll('[data-style]')) marksOfStyle(page, styled);
-  return page.body.innerHTML;
+  return { plain: page.body.innerHTML, pictures };
 }
+
+/** The bytes of an embedded picture are matched first, because they can end in "/onA=". */
+const ACTIVE_ATTRIBUTE = /"data:image\/\w+;base64,[\w+/]*=*"|(?<=[\s"'/])(style|on\w+)(?=\s*=)/gi;
 
 /**
  * Without what the content policy would refuse, and report, already while it is parsed: styles, handlers, other addresses for
@@ -38,40 +61,43 @@ function disarmed(html: string): string {
     .replace(/<style[\s\S]*?<\/style\s*>/gi, '')
     .replace(/<(?:base|meta|link)\b(?:[^>"']|"[^"]*"|'[^']*')*>?/gi, '')
     .replace(/<[a-z](?:[^>"']|"[^"]*"|'[^']*')*/gi, (tag) =>
-      tag
-        .replace(/([\s"'/])style(\s*=)/gi, '$1data-style$2')
-        .replace(/([\s"'/])on\w+(\s*=)/gi, '$1data-off$2'),
+      tag.replace(ACTIVE_ATTRIBUTE, (all, name?: string) => (name ? `data-${name}` : all)),
     );
 }
 
-/** Chats and wikis show emoji as pictures; other pictures are no text. */
-function emojiOf(image: Element): string {
-  const text = image.getAttribute('alt') ?? '';
-  return /^[\p{Extended_Pictographic}\p{Emoji_Component}]+$/u.test(text) ? text : '';
-}
-
 function isHidden(element: Element): boolean {
-  return /(?:^|;)\s*(?:display:\s*none|mso-hide:\s*all)/i.test(element.getAttribute('data-style') ?? '');
+  return /(?:^|;)\s*(?:display:\s*none|mso-hide:\s*all)/i.test(styleOf(element));
 }
 
-const MARKS: readonly (readonly [RegExp, string])[] = [
-  [/font-weight:\s*(?:bold|[6-9]00)/i, 'strong'],
-  [/font-style:\s*italic/i, 'em'],
-  [/text-decoration[^;]*:[^;]*line-through/i, 's'],
-];
-
-/** Pages that write bold as a style (Google's, for one), and wrap all of it in a `b` that is not. */
+/** Pages that write marks as styles (Google's, for one), and wrap all of it in a `b` that is not bold. */
 function marksOfStyle(page: Document, element: Element): void {
-  const style = element.getAttribute('data-style') ?? '';
+  const style = styleOf(element);
   if (element.tagName === 'B' && /font-weight:\s*(?:normal|400)/i.test(style)) {
     element.replaceWith(...element.childNodes);
     return;
   }
-  if (element.tagName !== 'SPAN') return;
-  for (const [pattern, tag] of MARKS) {
-    if (!pattern.test(style)) continue;
-    const mark = page.createElement(tag);
+  if (element.tagName !== 'SPAN' && element.tagName !== 'FONT') return;
+  for (const name of marksOfCss(style)) {
+    const mark = page.createElement(STYLE_TAGS[name]);
     mark.append(...element.childNodes);
     element.append(mark);
+  }
+}
+
+/** MathML keeps only its characters in the editor: 10⁶ would be 106, and ½ would be 12. */
+function formulasAsText(page: Document): void {
+  for (const part of [...page.querySelectorAll('msup, msub, msubsup, mfrac, msqrt')].reverse()) {
+    const [first = '', second = '', third = ''] = [...part.children].map((child) =>
+      child.textContent?.trim(),
+    );
+    const group = (text: string) => (/^[\p{L}\p{N}.,]+$/u.test(text) ? text : `(${text})`);
+    part.replaceWith(
+      {
+        msup: first + scriptText(second, 'superscript'),
+        msub: first + scriptText(second, 'subscript'),
+        msubsup: first + scriptText(second, 'subscript') + scriptText(third, 'superscript'),
+        mfrac: `(${group(first)}/${group(second)})`,
+      }[part.localName] ?? `√${group(part.textContent?.trim() ?? '')}`,
+    );
   }
 }

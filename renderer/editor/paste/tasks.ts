@@ -71,7 +71,7 @@ function firstText(line: Element): Text | null {
 }
 
 // i18n-ignore: a selector
-const BLOCKS = 'ul, ol, table, pre, blockquote, hr, [data-action-item]';
+const BLOCKS = 'ul, ol, table, pre, blockquote, hr, figure, [data-action-item]';
 
 /** Its words as a line of their own; what is nested below it follows. */
 function makeLine(page: Document, line: Element, attributes: Readonly<Record<string, string>>): void {
@@ -80,7 +80,10 @@ function makeLine(page: Document, line: Element, attributes: Readonly<Record<str
     return !around || !line.contains(around);
   });
   for (const part of below) part.remove();
-  for (const part of line.querySelectorAll('p, div')) part.append(' ');
+  for (const part of line.querySelectorAll('p, div')) {
+    part.prepend(' ');
+    part.append(' ');
+  }
   const made = page.createElement('div');
   for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
   made.append(...inline(line));

@@ -1,6 +1,8 @@
 // Plain text of the clipboard as what it stands for: bullets and numbers (nested by their indent), tasks, and rows between tabs.
 // Pure. Words of a line stay as they are; the editor finds the addresses in them.
 
+import { findDates } from '../../../shared/text/list-numbers.ts';
+
 export interface PastedNode {
   readonly type: string;
   readonly attrs?: Readonly<Record<string, unknown>>;
@@ -8,7 +10,7 @@ export interface PastedNode {
   readonly text?: string;
 }
 
-const BULLET = /^([ \t]*)(?:([-*•◦▪‣·–])|(\d{1,4})[.)])[ \t]+(?=\S)/;
+const BULLET = /^([ \t]*)(?:([-*•◦▪‣·–])|(0|[1-9]\d{0,3})[.)])[ \t]+(?=\S)/;
 const TASK = /^\[([ xX]?)\][ \t]+/;
 
 /** `null`: plain lines, as they are pasted anyway. */
@@ -20,9 +22,15 @@ export function textBlocks(text: string): PastedNode[] | null {
   if (!lines.some((line) => BULLET.test(line) || TASK.test(line))) return null;
   const blocks: PastedNode[] = [];
   /** Lists that are open, the outermost first, by the indent of their items. */
-  let open: { readonly indent: number; readonly list: PastedNode[]; readonly type: string }[] = [];
-  for (const line of lines) {
-    const [head = '', indent = '', bullet, number] = BULLET.exec(line) ?? [];
+  let open: {
+    readonly indent: number;
+    readonly list: PastedNode[];
+    readonly type: string;
+    readonly start: number;
+  }[] = [];
+  const dates = dateLines(lines);
+  for (const [index, line] of lines.entries()) {
+    const [head = '', indent = '', bullet, number] = (!dates.has(index) && BULLET.exec(line)) || [];
     const words = line.slice(head.length).trim();
     const task = TASK.exec(words);
     if (task || (bullet === undefined && number === undefined)) {
@@ -34,16 +42,27 @@ export function textBlocks(text: string): PastedNode[] | null {
     const type = number === undefined ? 'bulletList' : 'orderedList';
     while (open.length > 0 && depth < (open.at(-1)?.indent ?? 0)) open.pop();
     const last = open.at(-1);
-    if (!last || depth > last.indent || last.type !== type) {
+    const skips = last && number !== undefined && last.start + last.list.length !== Number(number);
+    if (!last || depth > last.indent || last.type !== type || skips) {
       if (last && depth <= last.indent) open.pop();
       const list: PastedNode[] = [];
       const attrs = number === undefined ? {} : { attrs: { start: Number(number) } };
       (open.at(-1)?.list.at(-1)?.content ?? blocks).push({ type, ...attrs, content: list });
-      open.push({ indent: depth, list, type });
+      open.push({ indent: depth, list, type, start: Number(number) });
     }
     open.at(-1)?.list.push({ type: 'listItem', content: [paragraph(words)] });
   }
   return blocks;
+}
+
+/** The indexes of the lines that begin with a date such as "3. März". */
+function dateLines(lines: readonly string[]): ReadonlySet<number> {
+  const numbered = lines.flatMap((line, index) => {
+    const [, number, words = ''] = /^\s*(\d+)\.\s+(.*)/.exec(line) ?? [];
+    return number === undefined ? [] : { index, number: Number(number), words };
+  });
+  const dates = findDates(numbered);
+  return new Set(numbered.filter((_, at) => dates[at]).map(({ index }) => index));
 }
 
 function paragraph(text: string): PastedNode {

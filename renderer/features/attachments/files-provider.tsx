@@ -8,6 +8,7 @@ import { type FileDesk, FileDeskProvider } from '../../session/file-desk.tsx';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { TextImagesProvider } from '../../ui/text-images.tsx';
+import { useToasts } from '../../ui/toast.tsx';
 import { DropFiles } from './drop-files.tsx';
 import { ItemFiles } from './item-files.tsx';
 import { createTextImages } from './text-images.ts';
@@ -31,6 +32,7 @@ export function preloadFiles(): void {
 export function FilesProvider({ children }: { readonly children: ReactNode }) {
   const open = useOpenMeeting();
   const { forText } = useAttach();
+  const { show: showToast } = useToasts();
   const acts = useFileActs();
   const [showsAll, setShowsAll] = useState(false);
   const [transcript, setTranscript] = useState<AttachmentId | null>(null);
@@ -64,9 +66,10 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
       createTextImages({
         open,
         show: setShown,
+        warn: (text) => showToast({ text, tone: 'warn' }),
         attach: (files, item) => attach.current(files, item),
       }),
-    [open],
+    [open, showToast],
   );
   useEffect(() => images.dispose, [images]);
   return (

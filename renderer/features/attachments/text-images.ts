@@ -14,6 +14,7 @@ import { whereabouts, whereWords } from './file-words.ts';
 export interface TextImagesHost {
   readonly open: Pick<OpenMeeting, 'meeting' | 'files'>;
   readonly show: (id: AttachmentId) => void;
+  readonly warn: TextImages['warn'];
   readonly attach: (files: readonly File[], item: ItemId | null) => Promise<readonly AttachmentId[]>;
 }
 
@@ -63,6 +64,7 @@ export function createTextImages(host: TextImagesHost): TextImages & { readonly 
       if (sha256) files.fetch(sha256);
     },
     open: host.show,
+    warn: host.warn,
     keep: (given, place) => {
       const item = place.closest<HTMLElement>('[data-files-of]')?.dataset.filesOf;
       return host.attach(given, (item || null) as ItemId | null);

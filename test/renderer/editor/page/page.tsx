@@ -6,7 +6,8 @@ import { StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import * as Y from 'yjs';
 import { TextEditor } from '../../../../renderer/editor/text-editor.tsx';
-import type { PersonId } from '../../../../shared/domain/ids.ts';
+import { NO_IMAGE, type TextImages, TextImagesProvider } from '../../../../renderer/ui/text-images.tsx';
+import type { AttachmentId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
@@ -16,6 +17,23 @@ const text = doc.getXmlFragment('minutes');
 const other = doc.getXmlFragment('other');
 const opened: string[] = [];
 let count = 0;
+const stored: number[][] = [];
+const warnings: string[] = [];
+const IMAGES: TextImages = {
+  watch: (_id, onChange) => {
+    onChange(NO_IMAGE);
+    return () => {};
+  },
+  fetch: () => {},
+  open: () => {},
+  keep: (files) =>
+    Promise.all(
+      files.map(
+        async (file) => `file${stored.push([...new Uint8Array(await file.arrayBuffer())])}` as AttachmentId,
+      ),
+    ),
+  warn: (warning) => warnings.push(warning),
+};
 
 declare global {
   interface Window {
@@ -25,6 +43,9 @@ declare global {
       Y: typeof Y;
       toXml: typeof toXml;
       opened: string[];
+      /** The bytes of the stored images, and what was said of the others. */
+      stored: number[][];
+      warnings: string[];
       show: (which: Shown) => void;
     };
   }
@@ -42,7 +63,7 @@ const PEOPLE = [person('p1', 'Mara Okafor'), person('p2', 'Jonas Lindqvist')];
 function Page() {
   const [shown, setShown] = useState<Shown>('minutes');
   const [people, setPeople] = useState(PEOPLE);
-  window.peer = { doc, text, Y, toXml, opened, show: setShown };
+  window.peer = { doc, text, Y, toXml, opened, stored, warnings, show: setShown };
   if (shown === 'nothing') return null;
   return (
     <TextEditor
@@ -73,6 +94,8 @@ const root = document.getElementById('root');
 if (root)
   createRoot(root).render(
     <StrictMode>
-      <Page />
+      <TextImagesProvider images={IMAGES}>
+        <Page />
+      </TextImagesProvider>
     </StrictMode>,
   );

@@ -1,0 +1,90 @@
+// Lists and quotations, and what typed at the start of a line begins one. Typing never changes a number or drops a sign.
+
+import { type AnyExtension, InputRule, wrappingInputRule } from '@tiptap/core';
+import { Blockquote } from '@tiptap/extension-blockquote';
+import { BulletList, OrderedList } from '@tiptap/extension-list';
+import type { Node, NodeType } from '@tiptap/pm/model';
+import { TextSelection } from '@tiptap/pm/state';
+import { isDayBefore } from '../../../shared/text/list-numbers.ts';
+
+/** Not "+": in "+ 3 guests" it says something. */
+export const Bullets: AnyExtension = BulletList.extend({
+  addInputRules() {
+    return [wrappingInputRule({ find: /^\s*[-*]\s$/, type: this.type })];
+  },
+});
+
+const nextNumber = (list: Node): number => Number(list.attrs.start) + list.childCount;
+
+export const Numbers: AnyExtension = OrderedList.extend({
+  addAttributes: () => ({
+    start: {
+      default: 1,
+      parseHTML: (element) => Math.max(0, Number.parseInt(element.getAttribute('start') ?? '1', 10) || 0),
+    },
+  }),
+  renderHTML: ({ HTMLAttributes }) => ['ol', HTMLAttributes.start === 1 ? {} : HTMLAttributes, 0],
+  // Tiptap's own paste handler renumbers plain text.
+  addProseMirrorPlugins: () => [],
+  addInputRules() {
+    const { find, handler } = wrappingInputRule({
+      find: /^([1-9]\d{0,8})\.\s$/,
+      type: this.type,
+      getAttributes: ([, number]) => ({ start: Number(number) }),
+      joinPredicate: ([, number], list) => nextNumber(list) === Number(number),
+    });
+    // Any other number than 1, or the next of a list above, may be a date or a year.
+    const begin = new InputRule({
+      find,
+      handler: (props) => {
+        const $at = props.state.doc.resolve(props.range.from);
+        const above = $at
+          .node(-1)
+          .children.slice(0, $at.index(-1))
+          .findLast(({ type }) => type === this.type);
+        const number = Number(props.match[1]);
+        return number === 1 || (above && nextNumber(above) === number) ? handler(props) : null;
+      },
+    });
+    return [
+      begin,
+      unwrapRule(this.type, /^\p{L}+\.? $/u, ({ attrs: { start } }, typed) =>
+        isDayBefore(start, typed) ? `${start}. ` : null,
+      ),
+    ];
+  },
+});
+
+// Each line runs the way of its own words, and its bar stands where they begin.
+export const Quote: AnyExtension = Blockquote.extend({
+  addInputRules() {
+    return [...(this.parent?.() ?? []), unwrapRule(this.type, /^[\d\p{Sc}]$/u, () => '> ')];
+  },
+}).configure({ HTMLAttributes: { dir: 'auto' } });
+
+/** Takes back a list or quotation of one line when its first word shows that it was none: "1. März", "> 50". */
+function unwrapRule(
+  type: NodeType,
+  find: RegExp,
+  prefixOf: (node: Node, typed: string) => string | null,
+): InputRule {
+  return new InputRule({
+    find,
+    handler: ({ state: { doc, tr }, range, match: [typed] }) => {
+      const $at = doc.resolve(range.to);
+      const depth = $at.depth - (type.name === 'blockquote' ? 1 : 2);
+      const node = depth > 0 ? $at.node(depth) : null;
+      const isOneLine = node?.nodeSize === range.to - range.from + 2 * ($at.depth - depth + 1);
+      const prefix = node?.type === type && isOneLine ? prefixOf(node, typed) : null;
+      if (prefix === null) return null;
+      const [from, text] = [$at.before(depth), prefix + typed];
+      tr.replaceWith(
+        from,
+        $at.after(depth),
+        $at.parent.type.create($at.parent.attrs, type.schema.text(text)),
+      );
+      tr.setSelection(TextSelection.create(tr.doc, from + 1 + text.length));
+      return undefined;
+    },
+  });
+}

@@ -1,0 +1,66 @@
+// Pasted lists keep the numbers that they showed: a list that skips is split, and letters or "2.1" stay in the text.
+
+import { LIST_LABEL, listLabels, numberOfLabel } from '../../../shared/text/list-numbers.ts';
+import { attributesOf, rename } from './elements.ts';
+
+/** Before anything is taken out of a list. */
+export function labelItems(page: Document): void {
+  for (const list of page.querySelectorAll('ol')) {
+    const items = [...list.children].filter(({ tagName }) => tagName === 'LI');
+    const labels = listLabels(attributesOf(list), items.map(attributesOf));
+    for (const [index, item] of items.entries()) item.setAttribute(LIST_LABEL, labels[index] ?? '');
+  }
+}
+
+export function listsByLabel(page: Document): void {
+  for (const list of [...page.querySelectorAll('ol, ul[data-word-list]')].reverse()) {
+    const parts: Element[] = [];
+    let item: Element | null = null;
+    for (const child of [...list.childNodes]) {
+      if (child instanceof HTMLLIElement) item = addItem(page, parts, child);
+      // Google Docs puts a nested list beside its item.
+      else if (item) item.append(child);
+      else list.before(child);
+    }
+    list.replaceWith(...parts);
+  }
+}
+
+/** Gives the element that holds the item's content. */
+function addItem(page: Document, parts: Element[], item: Element): Element {
+  const label = item.getAttribute(LIST_LABEL) ?? '';
+  const number = numberOfLabel(label);
+  const line = firstLine(page, item);
+  if (label !== '' && number === null) {
+    line.prepend(`${label} `);
+    const block = rename(item, 'div');
+    parts.push(block);
+    return block;
+  }
+  let list = parts.at(-1);
+  const continues =
+    number === null
+      ? list instanceof HTMLUListElement
+      : list instanceof HTMLOListElement && list.start + list.childElementCount === number;
+  if (!list || !continues) {
+    list = page.createElement(number === null ? 'ul' : 'ol');
+    if (number !== null) list.setAttribute('start', String(number));
+    parts.push(list);
+  }
+  list.append(item);
+  return item;
+}
+
+/** An item has to begin with a paragraph; the editor would end the list at anything else, and lose the numbers after it. */
+function firstLine(page: Document, parent: Element): Element {
+  const first = [...parent.childNodes].find(
+    (node) => node instanceof Element || (node instanceof Text && node.data.trim() !== ''),
+  );
+  if (!(first instanceof Element)) return parent;
+  if (/^(?:P|H[1-6])$/.test(first.tagName)) return rename(first, 'p');
+  if (first.tagName === 'DIV' && !first.matches('[data-action-item], [data-decision], [data-remark]'))
+    return firstLine(page, first);
+  if (/^(?:DIV|UL|OL|TABLE|PRE|BLOCKQUOTE|HR|FIGURE)$/.test(first.tagName))
+    return parent.insertBefore(page.createElement('p'), first);
+  return first.querySelector('p, div, figure') ? firstLine(page, first) : parent;
+}

@@ -1,0 +1,82 @@
+// Pictures in pasted HTML. Emoji become text, embedded pictures become files of the meeting, and the rest is named to the
+// user. Nothing is ever fetched: that would tell a server who pasted what.
+
+import type { AttachmentId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { emojiOfImage } from '../../../shared/text/emoji-image.ts';
+import { IMAGE_TYPES } from '../nodes/image.ts';
+import { attributesOf, rename } from './elements.ts';
+
+export interface Pictures {
+  /** Embedded pictures that are no files of the meeting yet, by their `data:` address. */
+  readonly embedded: ReadonlyMap<string, File>;
+  /** The names of all that is not in the text, those included. */
+  readonly missing: readonly string[];
+}
+
+// i18n-ignore: a selector
+const MEDIA = 'img, svg, video, audio, canvas, object, embed, iframe';
+/** In pixels. Icons, avatars and tracking pixels are not worth a warning. */
+const LARGEST_ICON = 32;
+
+export function placePictures(page: Document, kept: ReadonlyMap<string, AttachmentId>): Pictures {
+  const embedded = new Map<string, File>();
+  const missing: string[] = [];
+  for (const element of page.querySelectorAll(MEDIA)) {
+    if (!element.isConnected) continue;
+    const attrs = attributesOf(element);
+    const { src = '', alt = '' } = attrs;
+    const isImage = element.localName === 'img';
+    const emoji = isImage ? emojiOfImage(attrs) : null;
+    const id = kept.get(src);
+    const size = sizeOf(attrs) ?? (element.localName === 'svg' ? 0 : Number.POSITIVE_INFINITY);
+    if (emoji !== null) element.replaceWith(emoji);
+    // Google Docs draws the box of a task.
+    else if (attrs['aria-roledescription'] === 'checkbox') element.remove();
+    else if (id !== undefined) {
+      // A paragraph cannot hold it.
+      const line = element.closest('p');
+      if (line) rename(line, 'div');
+      element.replaceWith(figure(page, id, alt));
+    } else {
+      const file = isImage && size > 1 ? fileOf(src) : null;
+      if (file) embedded.set(src, file);
+      if (file || size > LARGEST_ICON)
+        missing.push(nameOf(alt || (attrs['aria-label'] ?? attrs.title ?? ''), src));
+      // What it says stays, and the words on either side stay apart.
+      element.replaceWith(alt.trim() === '' ? ' ' : ` [${alt.trim()}] `);
+    }
+  }
+  return { embedded, missing };
+}
+
+function figure(page: Document, id: AttachmentId, alt: string): Element {
+  const made = page.createElement('figure');
+  Object.assign(made.dataset, { image: '', file: id, alt: alt.trim() });
+  return made;
+}
+
+/** The longer side in pixels; `null` unless both are given. */
+function sizeOf({ width = '', height = '' }: Readonly<Record<string, string>>): number | null {
+  const isGiven = [width, height].every((side) => /^[\d.]+(?:px)?$/.test(side));
+  return isGiven ? Math.max(Number.parseFloat(width), Number.parseFloat(height)) : null;
+}
+
+function fileOf(src: string): File | null {
+  const [head, type = ''] = /^data:([\w/]+);base64,/.exec(src) ?? [];
+  if (head === undefined || !IMAGE_TYPES.includes(type)) return null;
+  try {
+    const bytes = Uint8Array.from(atob(src.slice(head.length)), (character) => character.charCodeAt(0));
+    return bytes.length === 0 ? null : new File([bytes], type.replace('/', '.'), { type });
+  } catch {
+    // Damaged, and so named as missing.
+    return null;
+  }
+}
+
+function nameOf(alt: string, src: string): string {
+  const fileName = src.startsWith('data:')
+    ? ''
+    : /[^/\\]*$/.exec(src.slice(0, 2000).replace(/\/?(?:[?#].*)?$/, ''))?.[0];
+  return (alt.trim() || fileName || t('common.image')).slice(0, 40);
+}
