@@ -8,6 +8,7 @@ import { which } from '../../build/scripts/tools.ts';
 import { readEmbeddedMeeting } from '../../shared/domain/files/embedded-meeting.ts';
 import type { Attachment } from '../../shared/domain/meeting.ts';
 import { dataAddress } from '../../shared/publish/images.ts';
+import type { RichBlock, StyleMark } from '../../shared/text/rich-text.ts';
 import { richDoc } from '../shared/doc/rich-docs.ts';
 import { exported, minuted, reopen, SAMPLES, sample, withMeta } from '../shared/publish/export-samples.ts';
 import { attendedRecord, bullets, emptyRecord, para, point, table } from '../shared/publish/sample-record.ts';
@@ -34,6 +35,37 @@ const letterhead = {
 
 test.each(['A4', 'Letter'] as const)('weekly minutes take one %s page', async (paper) => {
   expect(pagesOf((await print(sample('weekly.json'), { paper })).path)).toHaveLength(1);
+});
+
+test('superscript is raised, subscript is lowered, and lists keep their numbers', async () => {
+  const line = (base: string, text: string, type: StyleMark): RichBlock => ({
+    type: 'paragraph',
+    content: [
+      { type: 'text', text: `${base} ` },
+      { type: 'text', text, marks: [{ type }] },
+    ],
+  });
+  const list = (start: number, text: string): RichBlock => ({
+    type: 'orderedList',
+    attrs: { start },
+    content: [point(text)],
+  });
+  const { path, text } = await print(
+    minuted(
+      line('ten', 'up', 'superscript'),
+      line('water', 'down', 'subscript'),
+      line('a', 'lined', 'underline'),
+      line('b', 'yellow', 'highlight'),
+      list(3, 'Abgabe'),
+      list(17, 'Prüfung'),
+    ),
+  );
+  const boxes = poppler('pdftotext', '-bbox', path, '-');
+  const top = (word: string) => Number(new RegExp(`yMin="([^"]*)"[^>]*>${word}<`).exec(boxes)?.[1]);
+  const bottom = (word: string) => Number(new RegExp(`yMax="([^"]*)">${word}<`).exec(boxes)?.[1]);
+  expect(bottom('ten') - bottom('up')).toBeGreaterThan(2);
+  expect(top('down') - top('water')).toBeGreaterThan(3);
+  expect(text).toMatch(/3\.\s*Abgabe\s+17\.\s*Prüfung/);
 });
 
 test('German minutes are labelled and tagged in German, with logo, footer and signatures', async () => {

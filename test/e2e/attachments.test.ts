@@ -174,6 +174,26 @@ test('an image pasted into the minutes is a file of the item, in print, and in t
   expect(app.problems).toEqual([]);
 });
 
+test('pasted HTML brings its embedded picture, and a linked one is named', async () => {
+  await page.getByRole('link', { name: 'Run', exact: true }).click();
+  const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+  await minutes.getByText('The whiteboard:').click();
+  await page.keyboard.press('End');
+  const bytes = Buffer.concat([await readFile(PICTURE), Buffer.from('embedded')]).toString('base64');
+  await minutes.evaluate((field, html) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/html', html);
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, `<p> 10<sup>6</sup> t CO<sub>2</sub> <mark>at most</mark></p><img alt="Chart" src="data:image/png;base64,${bytes}"><img src="https://remote.example/plan.png">`);
+  const chart = minutes.getByRole('img', { name: 'Chart' });
+  await expect.poll(() => chart.evaluate((img: HTMLImageElement) => img.naturalWidth)).toBeGreaterThan(100);
+  await page
+    .getByText(/wasn’t pasted: plan\.png/)
+    .first()
+    .waitFor();
+  expect(app.problems).toEqual([]);
+});
+
 async function expectWidth(slider: Locator, words: string): Promise<void> {
   await expect.poll(() => slider.getAttribute('aria-valuetext')).toBe(words);
 }

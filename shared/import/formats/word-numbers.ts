@@ -8,6 +8,7 @@ const TYPES: Readonly<Record<string, string>> = {
   lowerRoman: 'i',
   upperRoman: 'I',
 };
+const LONGEST_LABEL = 100;
 /** Noncharacters, which carry a label through mammoth as text. */
 const [OPEN, CLOSE] = ['\ufdd0', '\ufdd1'];
 
@@ -38,7 +39,7 @@ export function withLabels(document: string, numbering: string, styles: string):
     const label = isDeleted
       ? ''
       : labelOf(readValue(inherited, 'numId'), Number(readValue(inherited, 'ilvl') ?? 0));
-    if (label === '' || !/<w:t[ >]/.test(paragraph)) return paragraph;
+    if (label === '' || label.length > LONGEST_LABEL || !/<w:t[ >]/.test(paragraph)) return paragraph;
     const at = end + '</w:pPr>'.length;
     return `${paragraph.slice(0, at)}<w:r><w:t>${OPEN}${label}${CLOSE}</w:t></w:r>${paragraph.slice(at)}`;
   });

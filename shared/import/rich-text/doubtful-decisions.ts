@@ -26,6 +26,7 @@ export function withoutDoubtfulDecisions(content: readonly RichBlock[], context:
   const { title = '', later = [] } = context;
   const blocks: RichBlock[] = [];
   mapBlocks({ type: 'doc', content }, (block) => blocks[blocks.push(block) - 1] ?? block);
+  if (!blocks.some(({ type }) => type === 'decision')) return [...content];
   const isFormal = (block?: RichBlock): boolean => {
     const text = block && sourceOf.get(block)?.text;
     return text !== undefined && FORMAL.test(plainText(text));
@@ -43,7 +44,8 @@ export function withoutDoubtfulDecisions(content: readonly RichBlock[], context:
     const end = below.findIndex(({ type }) => type === 'decision' || type === 'heading');
     const lines = (end < 0 ? below : below.slice(0, end)).flatMap((part) => plainText(part).split('\n'));
     // The line that introduces the next decision says nothing of this one.
-    if (end > 0 && lines.at(-1)?.endsWith(':')) lines.push(lines.pop()?.replace(/[^.!]*:$/, '') ?? '');
+    if (end > 0 && lines.at(-1)?.endsWith(':'))
+      lines.push(lines.pop()?.replace(/(?<![^.!])[^.!]*:$/, '') ?? '');
     const after = (end < 0 ? [...lines, ...later] : lines).slice(0, isFormal(block) ? NEAR : 2);
     const isStruck = block.content?.every(
       (node) => node.type !== 'text' || node.marks?.some(({ type }) => type === 'strike'),

@@ -36,9 +36,9 @@ const PROPOSAL = words(
 const NEXT_MOTION = words('moved|moves|^(?:a |second |another )?motion(?: to| by|(?=:))|^antrag');
 const AMENDMENT = /^\P{L}*(?:(?:the|an|this|der) )?(?:amendment|änderungsantrag|amendement|enmienda)/iu;
 const FOR =
-  /(\d+) (?:votes? )?(?:for|in favou?r|ayes?|yeas?|yes|ja|dafür|pour|a favor)\b|\b(?:for|in favou?r|ayes?|yeas?|yes|ja|dafür|pour|a favor) ?:? (\d+)/iu;
+  /\b(\d{1,6}) (?:votes? )?(?:for|in favou?r|ayes?|yeas?|yes|ja|dafür|pour|a favor)\b|\b(?:for|in favou?r|ayes?|yeas?|yes|ja|dafür|pour|a favor) ?:? (\d+)/iu;
 const AGAINST =
-  /(\d+) (?:votes? )?(?:against|opposed|nays?|noes|no|nein|dagegen|contre|en contra)\b|\b(?:against|opposed|nays?|noes|no|nein|dagegen|contre|en contra) ?:? (\d+)/iu;
+  /\b(\d{1,6}) (?:votes? )?(?:against|opposed|nays?|noes|no|nein|dagegen|contre|en contra)\b|\b(?:against|opposed|nays?|noes|no|nein|dagegen|contre|en contra) ?:? (\d+)/iu;
 
 export interface Surroundings {
   /** The titles that it stands under. */
