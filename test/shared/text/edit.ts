@@ -1,8 +1,8 @@
 // Edits a shared text without an editor.
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
-import { replaceInLine } from '../../../shared/text/crdt/write/reconcile.ts';
 import { addStrand } from '../../../shared/text/crdt/write/strands.ts';
+import { replaceInLine } from '../../../shared/text/crdt/write/typing.ts';
 import { draftsOf } from '../../../shared/text/crdt/write/write-rich-text.ts';
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import { type Formats, textOf } from '../../../shared/text/runs.ts';
