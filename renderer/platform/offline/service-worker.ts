@@ -3,6 +3,7 @@
 
 import { matchPrecache, type PrecacheEntry, precacheAndRoute } from 'workbox-precaching';
 import { NavigationRoute, registerRoute } from 'workbox-routing';
+import { onNoticeClick } from './notice-click.ts';
 import { ON_DEMAND_ASSET } from './on-demand-assets.ts';
 
 declare function skipWaiting(): Promise<void>;
@@ -47,6 +48,7 @@ async function cacheFirst({ request, event }: RouteRequest): Promise<Response> {
 
 // A reload does not release the previous worker, so waiting for that would keep the old release for as long as a tab is open.
 addEventListener('install', () => void skipWaiting());
+addEventListener('notificationclick', onNoticeClick);
 addEventListener('activate', async () => {
   await clients.claim();
   for (const name of await caches.keys()) {

@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { onNoticeClick } from '../../../renderer/platform/offline/notice-click.ts';
 import { showNotice } from '../../../renderer/platform/system-notice.ts';
 
 const NOTICE = { title: 'Budget', text: 'Time is up', name: 'quorum:phase:m', route: '/m/m/run/a' };
@@ -38,4 +39,15 @@ test('where the constructor throws, as on Android, the service worker shows it',
   showNotice(NOTICE);
   const data = { address: 'https://quorum.example/app/#/m/m/run/a' };
   await vi.waitFor(() => expect(showNotification).toHaveBeenCalledWith('Budget', { ...OPTIONS, data }));
+});
+
+test('a click on that one brings the page to the front, at the item', async () => {
+  const page: Record<string, unknown> = { focus: vi.fn(async () => page), navigate: vi.fn() };
+  vi.stubGlobal('clients', { matchAll: async () => [page] });
+  const notification = { close: vi.fn(), data: { address: '#/m/m/run/a' } };
+  await new Promise((waitUntil) => {
+    onNoticeClick(Object.assign(new Event('notificationclick'), { notification, waitUntil }));
+  });
+  expect(page.focus).toHaveBeenCalled();
+  expect(page.navigate).toHaveBeenCalledWith('#/m/m/run/a');
 });
