@@ -190,6 +190,10 @@ function withWholeLines({ content, openStart, openEnd }: Slice): Slice {
     node !== null && [...NODES_WITH_ID, 'table', 'orderedList'].includes(node.type.name);
   const [first, last] = [isLine(content.firstChild), isLine(content.lastChild)];
   const nodes = content.content.map((node) => (isLine(node) ? complete(node) : node));
+  const end = content.lastChild;
+  // The paste would end with a picture selected, and the next key would replace it.
+  if (end?.type.name === 'image')
+    return new Slice(Fragment.from([...nodes, end.type.schema.node('paragraph')]), first ? 0 : openStart, 1);
   return new Slice(Fragment.from(nodes), first ? 0 : openStart, last ? 0 : openEnd);
 }
 

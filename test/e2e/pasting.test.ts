@@ -376,6 +376,13 @@ describe('the meaning stays', () => {
     expect(await shown()).toBe('paragraph: \n');
   });
 
+  test('typing after a paste that ends in a picture keeps the picture', async () => {
+    await pasteHtml('<p>a</p><img src="data:image/png;base64,AAAA">');
+    await expect.poll(shown).toContain('image');
+    await type('b');
+    expect(await shown()).toBe('paragraph: a\nimage file=file1: \nparagraph: b\n');
+  });
+
   test('the four marks have keys and menu entries', async () => {
     for (const key of ['u', 'Shift+Y', '.', 'Shift+Comma']) {
       await page.keyboard.press(`ControlOrMeta+${key}`);
