@@ -27,7 +27,8 @@ export default defineConfig({
     pdfData(`${root}node_modules/pdfjs-dist`),
     pdfFonts(),
     compiledAhead(),
-    offlineFiles(),
+    // Tests bundle pages of their own with this configuration, and those have no PDF engine to list.
+    { ...offlineFiles(), apply: (config) => config.root === `${root}renderer` },
     browserCheck(),
   ],
   // Bundled ahead of time it would not pass through the plugin above.
