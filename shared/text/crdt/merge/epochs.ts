@@ -45,7 +45,7 @@ export function findEpochs(writes: Writes): Epoch[] {
     };
     let last = -1;
     for (const { by, missed } of evidence) {
-      if (by.client !== client || missed.clock >= (seen.get(missed.client) ?? 0)) continue;
+      if (by.client !== client || missed.client === client || missed.clock >= (seen.get(missed.client) ?? 0)) continue;
       if (by.clock !== last) close(by.clock + 1, seen);
       [seen, last] = [new Map(seen).set(missed.client, missed.clock), by.clock];
     }
@@ -66,6 +66,7 @@ function* fromDeletions({ doc, spans, edits }: Writes, old: readonly number[]): 
       return origin !== null && indexInRanges(edit.ranges, origin) >= 0;
     });
     const seen = new Map(edit.seen);
+    for (const [client, clock] of seen) yield { by: { client, clock: clock - 1 }, missed: edit };
     for (const client of old)
       yield { by: typed ? lastOf(typed) : edit, missed: { client, clock: seen.get(client) ?? 0 } };
   }
@@ -81,6 +82,7 @@ function* fromPlaces({ doc, spans, edits }: Writes): Generator<Evidence> {
     if (!item || originalId(item.parent, item.id) !== item.id) continue;
     const by = lastOf(span);
     const origin = originOf(doc, span);
+    if (origin) yield { by: origin, missed: span };
     for (const edit of origin ? edits : [])
       if (origin && edit.client !== span.client && indexInRanges(edit.ranges, origin) >= 0)
         yield { by, missed: edit };

@@ -135,7 +135,11 @@ export class History {
       for (const undo of chain) if (scope.sees(undo)) note(undo, this.viewOf(op), true);
     }
     const all = [...latest.values()].sort((a, b) => a.op.client - b.op.client);
-    return all.filter((head) => !all.some((other) => other !== head && other.view.sees(head.op)));
+    const follows = (a: Head, b: Head): boolean => a.view.sees(b.op) && !b.view.sees(a.op);
+    const last = all.filter((head) => !all.some((other) => follows(other, head)));
+    // Writers on older releases may each count as having seen the other.
+    const rivals = last.filter((head) => last.some((other) => !head.view.sees(other.op) && !other.view.sees(head.op)));
+    return rivals.length > 0 ? rivals : last.slice(0, 1);
   }
 
   #undosOf(edit: Edit): readonly Edit[] {

@@ -113,7 +113,7 @@ function place(sequence: Sequence, range: Range, { shown, versions }: Omit<Overl
 }
 
 /** The heads, and one for an erasure that none of them knew of. */
-function headsOf({ history, chars, scope }: Sequence, range: Range): Head[] {
+function headsOf({ history, chars, scope, depth }: Sequence, range: Range): Head[] {
   const stretch = chars.slice(...range);
   const heads = history.heads(stretch, scope);
   const missed = (char: Char, { view }: Head): boolean =>
@@ -121,7 +121,7 @@ function headsOf({ history, chars, scope }: Sequence, range: Range): Head[] {
     (view.has(char) || char.edits?.some((edit) => history.viewOf(edit) === view) === true);
   const erased = stretch.find(
     (char) =>
-      isVanished(char) && !scope.has(char) && heads.length > 0 && heads.every((head) => missed(char, head)),
+      isVanished(char) && depth === 0 && heads.length > 0 && heads.every((head) => missed(char, head)),
   );
   return erased ? [...heads, { op: erased, view: history.viewOf(erased), isUndo: false }] : heads;
 }
@@ -168,7 +168,8 @@ function wholeChanges({ history, chars }: Sequence, [from, to]: Range, heads: re
     for (let at = start; chars[at]; at += step) {
       const char = chars[at] as Char;
       const shown = heads.filter(({ view }) => history.shows(char, view)).length;
-      if (shown === heads.length || (char.marker && shown > 0)) break;
+      const isLater = history.opsOn(char).some((op) => heads.every((head) => history.viewOf(op).sees(head.op)));
+      if (shown === heads.length || (shown > 0 && (char.marker || isLater))) break;
       if (shown > 0) last = at;
     }
     return last;

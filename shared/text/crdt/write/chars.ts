@@ -45,6 +45,15 @@ export function insertAfter(index: TextIndex, point: InsertionPoint, runs: reado
   return Y.createRelativePositionFromTypeIndex(text, at, -1).item as CharId;
 }
 
+/** Inserts a space in front of a word, in the word's own overlay: the word before it may still be growing. */
+export function spaceBefore(index: TextIndex, char: Char): void {
+  noteContext(index, char.strand, { chars: [char] });
+  const placeIn = (text: Y.Text): number => indexInText(text, storedId(text, char));
+  const text = index.source(char.strand).texts.findLast((one) => placeIn(one) >= 0) ?? addOverlay(index, char.strand);
+  text.insert(placeIn(text), ' ', { ...char.formats });
+  index.invalidate(char.strand);
+}
+
 export function splitBefore(index: TextIndex, char: Char): void {
   noteContext(index, char.strand, { chars: [char] });
   const { segment, offset } = resolve(index, char);

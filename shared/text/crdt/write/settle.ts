@@ -5,6 +5,7 @@ import { textOf } from '../../runs.ts';
 import { keyOf, toRanges } from '../char-ids.ts';
 import { isVanished } from '../merge/history.ts';
 import { wordAcross } from '../merge/seams.ts';
+import { virtual } from '../merge/versions.ts';
 import { wordsOf } from '../merge/words.ts';
 import {
   type Char,
@@ -21,7 +22,7 @@ import {
   unitsOf,
 } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
-import { type InsertionPoint, insertRuns } from './chars.ts';
+import { type InsertionPoint, insertRuns, spaceBefore } from './chars.ts';
 import { hideChars, restoreChars, settleChars } from './deletions.ts';
 import { setFields } from './fields.ts';
 
@@ -82,8 +83,8 @@ export function storeGhosts(index: TextIndex, lines: readonly Line[]): boolean {
     haunted.flatMap(({ spans }) => spans.flatMap(({ ghost, strand }) => (ghost ? strand : []))),
   )) {
     const strand = index.strand(id);
-    settling(index, [strand], () => {
-      const overlaps = strand.overlaps.filter(({ shown }) => shown.some(({ ghost }) => ghost));
+    const overlaps = strand.overlaps.filter(({ shown }) => shown.some(({ ghost }) => ghost));
+    settling(index, [{ ...strand, overlaps: strand.overlaps.filter((one) => !overlaps.includes(one)) }], () => {
       for (const overlap of overlaps) settle(index, strand, overlap, overlap.shown);
       const now = index.strand(id);
       const restored = charsOf(now.spans).filter((char) => char.ghost === 'erased' && isVisible(char));
@@ -104,6 +105,11 @@ function storedBefore(index: TextIndex, span: Char): InsertionPoint {
 function retype(index: TextIndex, strand: Strand, chars: readonly Char[]): void {
   const runs = new Map<string, { readonly point: InsertionPoint; readonly chars: Char[] }>();
   for (const char of chars.filter(({ ghost, text }) => ghost && text !== LOST)) {
+    const next = chars[chars.indexOf(char) + 1];
+    if (char.ghost === 'virtual' && next && keyOf(virtual(next)) === keyOf(char)) {
+      spaceBefore(index, next);
+      continue;
+    }
     const point = pointBefore(strand, char);
     const key = 'spans' in point ? point.id : keyOf(point);
     if (!runs.get(key)?.chars.push(char)) runs.set(key, { point, chars: [char] });

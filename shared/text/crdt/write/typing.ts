@@ -8,7 +8,7 @@ import type { TextIndex } from '../read/text-index.ts';
 import { eraseChars, type InsertionPoint, insertAfter, insertRuns } from './chars.ts';
 import { arePrivate } from './context.ts';
 import { hideChars } from './deletions.ts';
-import { writing } from './settle.ts';
+import { storeGhosts, writing } from './settle.ts';
 
 export interface Typist {
   /** Whether removed characters are a slip of the finger, which is erased at once instead of being hidden. */
@@ -47,7 +47,12 @@ export function replaceInLine(
   );
   const overlaps = strands.flatMap((strand) => strand.overlaps);
   const interrupted = from === to && typist.last && typeOn(index, overlaps, typist.last, runs);
-  if (interrupted) return { last: interrupted, isMerged: true };
+  if (interrupted) {
+    // What began alike may have become two words.
+    const { lines, lineOf } = index.layout();
+    storeGhosts(index, lines.slice(lineOf.get(line.segments[0]?.id ?? '')).slice(0, 1));
+    return { last: interrupted, isMerged: true };
+  }
   const last = writing(index, strands, () => {
     removeChars(index, charsOf(line.spans, from, to).filter(exists), typist.isTypo);
     const isBeyond = from === to && isSeparator(textOf(runs).charAt(0));
