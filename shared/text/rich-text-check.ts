@@ -30,9 +30,7 @@ export interface RichNodeRule {
   readonly attrs: Readonly<Record<string, RichAttr>>;
 }
 
-export interface RichMarkRule {
-  readonly attrs: Readonly<Record<string, RichAttr>>;
-}
+export type RichMarkRule = Pick<RichNodeRule, 'attrs'>;
 
 const block = { group: 'block', marks: true, attrs: {} } as const;
 const inline = { content: '', group: 'inline', marks: true, attrs: {} } as const;
