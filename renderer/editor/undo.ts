@@ -2,7 +2,7 @@ import type { EditorState } from '@tiptap/pm/state';
 import * as Y from 'yjs';
 import { endUndoAtPurge } from '../../shared/doc/purge.ts';
 import type { SharedText } from '../../shared/text/crdt/model.ts';
-import { type UndoStep, undoInsertion } from '../../shared/text/crdt/write/undo.ts';
+import { registerUndo, type UndoStep, undoInsertion } from '../../shared/text/crdt/write/undo.ts';
 import { sharedTextOf, syncKey } from './binding/sync-state.ts';
 
 // Undo lives as long as its text, not as its editor: to look at another item and come back forgets nothing.
@@ -23,6 +23,7 @@ export function undoManagerOf(text: SharedText): Y.UndoManager {
     if (origin === made) step = (made.undoing ? made.undoStack : made.redoStack).at(-1);
   });
   endUndoAtPurge(made);
+  registerUndo(made);
   managers.set(text, made);
   return made;
 }

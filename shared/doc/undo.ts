@@ -4,7 +4,7 @@
 
 import * as Y from 'yjs';
 import type { EventId } from '../domain/ids.ts';
-import { undoInsertion } from '../text/crdt/write/undo.ts';
+import { registerUndo, undoInsertion } from '../text/crdt/write/undo.ts';
 import { LOCAL } from './origins.ts';
 import { endUndoAtPurge } from './purge.ts';
 import { markTakenBack, renewMark } from './removal.ts';
@@ -49,6 +49,7 @@ export function createUndoManager(
   };
   doc.on('beforeTransaction', onStart);
   endUndoAtPurge(undo);
+  registerUndo(undo);
   const destroy = undo.destroy.bind(undo);
   undo.destroy = () => {
     doc.off('beforeTransaction', onStart);

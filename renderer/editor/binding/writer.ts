@@ -73,7 +73,7 @@ export class EditWriter {
     const drafts = toDrafts(before, doc, edits, edits.some(isPaste) ? this.#takeCut() : []);
     if (isCut) lastCut.set(this.#text, findRemoved(before.layout.lines, drafts));
     this.#last = null;
-    reconcile(index, drafts, { isTypo: this.#isTypo, isCut });
+    reconcile(index, drafts, this.#isTypo, isCut ? 'cut' : 'edit');
     return { isAsTyped: false, caret: null };
   }
 
@@ -102,8 +102,8 @@ export class EditWriter {
     const end = place.offset + to - from + isInPair(place.offset + to - from);
     const { parent } = doc.resolve(from);
     const added = parent.content.cut(start, end + doc.content.size - before.doc.content.size);
-    const typist = { isTypo: this.#isTypo, last: this.#last };
-    const typed = replaceInLine(indexOf(this.#text), line, [start, end], runsOf(added, parent), typist);
+    const runs = runsOf(added, parent);
+    const typed = replaceInLine(indexOf(this.#text), line, [start, end], runs, this.#isTypo, this.#last);
     this.#last = typed?.last ?? null;
     return typed;
   }

@@ -45,7 +45,8 @@ export function findEpochs(writes: Writes): Epoch[] {
     };
     let last = -1;
     for (const { by, missed } of evidence) {
-      if (by.client !== client || missed.client === client || missed.clock >= (seen.get(missed.client) ?? 0)) continue;
+      if (by.client !== client || missed.client === client || missed.clock >= (seen.get(missed.client) ?? 0))
+        continue;
       if (by.clock !== last) close(by.clock + 1, seen);
       [seen, last] = [new Map(seen).set(missed.client, missed.clock), by.clock];
     }

@@ -138,7 +138,9 @@ export class History {
     const follows = (a: Head, b: Head): boolean => a.view.sees(b.op) && !b.view.sees(a.op);
     const last = all.filter((head) => !all.some((other) => follows(other, head)));
     // Writers on older releases may each count as having seen the other.
-    const rivals = last.filter((head) => last.some((other) => !head.view.sees(other.op) && !other.view.sees(head.op)));
+    const rivals = last.filter((head) =>
+      last.some((other) => !head.view.sees(other.op) && !other.view.sees(head.op)),
+    );
     return rivals.length > 0 ? rivals : last.slice(0, 1);
   }
 

@@ -100,7 +100,18 @@ function mergeWords(sequence: Sequence, [start, end]: Range, cuts: ReadonlySet<n
 }
 
 function decide(sequence: Sequence, range: Range, rivals: readonly Candidate[]): Placed[] {
-  const shown = extending(sequence, rivals) ?? arranged(sequence, range, rivals);
+  const shown =
+    extending(sequence, rivals) ??
+    arranged(
+      sequence,
+      range,
+      rivals,
+      baseOf(
+        sequence,
+        range,
+        rivals.map(({ head }) => head),
+      ),
+    );
   const versions = shown ? [] : rivals.map(({ client, chars }) => ({ client, chars }));
   return place(sequence, range, { shown: shown ?? versions[0]?.chars ?? [], versions });
 }
@@ -116,12 +127,13 @@ function place(sequence: Sequence, range: Range, { shown, versions }: Omit<Overl
 function headsOf({ history, chars, scope, depth }: Sequence, range: Range): Head[] {
   const stretch = chars.slice(...range);
   const heads = history.heads(stretch, scope);
-  const missed = (char: Char, { view }: Head): boolean =>
-    view.context !== null &&
-    (view.has(char) || char.edits?.some((edit) => history.viewOf(edit) === view) === true);
+  if (depth > 0)
+    return heads.map((head) => ({
+      ...head,
+      view: { ...head.view, sees: commonView([scope, head.view]).sees },
+    }));
   const erased = stretch.find(
-    (char) =>
-      isVanished(char) && depth === 0 && heads.length > 0 && heads.every((head) => missed(char, head)),
+    (char) => isVanished(char) && heads.length > 0 && heads.every(({ view }) => view.has(char)),
   );
   return erased ? [...heads, { op: erased, view: history.viewOf(erased), isUndo: false }] : heads;
 }
@@ -134,8 +146,17 @@ function candidatesOf(sequence: Sequence, range: Range, heads: readonly Head[]):
 }
 
 function rivalsIn(sequence: Sequence, range: Range, heads: readonly Head[]): Candidate[] {
-  const base = versionIn(sequence, range, commonView(heads.map(({ view }) => view)));
-  return rivalsAmong(sequence, range, candidatesOf(sequence, range, heads), say(base));
+  return rivalsAmong(
+    sequence,
+    range,
+    candidatesOf(sequence, range, heads),
+    say(baseOf(sequence, range, heads)),
+  );
+}
+
+/** What all heads had before they parted. */
+function baseOf(sequence: Sequence, range: Range, heads: readonly Head[]): Char[] {
+  return versionIn(sequence, range, commonView(heads.map(({ view }) => view)));
 }
 
 function versionIn(sequence: Sequence, range: Range, view: View): Char[] {
@@ -144,7 +165,7 @@ function versionIn(sequence: Sequence, range: Range, view: View): Char[] {
   return withOverlaps(past, range, past.depth > MAX_DEPTH ? [] : merge(past, range));
 }
 
-/** Out to where each head saw its words end. */
+/** Out to where each head saw its words end, also before they parted. */
 function wholeWords(sequence: Sequence, [from, to]: Range, heads: readonly Head[]): Range {
   const { history, chars } = sequence;
   const next = (start: number, step: 1 | -1, view: View): number => {
@@ -153,7 +174,8 @@ function wholeWords(sequence: Sequence, [from, to]: Range, heads: readonly Head[
     return at;
   };
   let [left, right] = [from, to];
-  for (const { view } of heads) {
+  const views: View[] = heads.map(({ view }) => view);
+  for (const view of views.length > 1 ? [...views, commonView(views)] : views) {
     if (sumOf(sequence, [from, to], view).length === 0 && heads.length === 1) continue;
     if (splitsWord(sequence, from, view)) left = Math.min(left, next(from - 1, -1, view));
     if (splitsWord(sequence, to, view)) right = Math.max(right, next(to, 1, view) + 1);
@@ -168,7 +190,9 @@ function wholeChanges({ history, chars }: Sequence, [from, to]: Range, heads: re
     for (let at = start; chars[at]; at += step) {
       const char = chars[at] as Char;
       const shown = heads.filter(({ view }) => history.shows(char, view)).length;
-      const isLater = history.opsOn(char).some((op) => heads.every((head) => history.viewOf(op).sees(head.op)));
+      const isLater = history
+        .opsOn(char)
+        .some((op) => heads.every((head) => history.viewOf(op).sees(head.op)));
       if (shown === heads.length || (shown > 0 && (char.marker || isLater))) break;
       if (shown > 0) last = at;
     }

@@ -115,6 +115,7 @@ function withoutRivals(
     for (const { id } of second) if (!unseen.get(id)?.push(first)) unseen.set(id, [first]);
   return parents.map((parent, i) => {
     const [head] = lines[i]?.segments ?? [];
+    if (head?.fields.parent) return parent;
     const [runs, indent, typed] = [unseen.get(head?.id ?? ''), head?.writers.in, head?.spans[0]];
     const isUnseen = (line: Line | undefined): boolean =>
       runs?.some((run) => run.some(({ id }) => id === line?.segments[0]?.strand)) === true;

@@ -60,14 +60,18 @@ export function startsWithWords(text: string, start: string): boolean {
  * Two insertions at one place that ran into each other, arranged so that the words of both stay whole: the other way
  * round, or with a space between them. Two single words are rival answers instead, unless one was only just begun.
  */
-export function arranged(sequence: Sequence, range: Range, rivals: readonly Candidate[]): Shown | null {
+export function arranged(
+  sequence: Sequence,
+  range: Range,
+  rivals: readonly Candidate[],
+  base: Shown,
+): Shown | null {
   const sum = sumOf(sequence, range, sequence.scope);
   const owners = sum.map((char) => rivals.map(({ chars }) => Number(chars.includes(char))).join(''));
   const order = owners.filter((owner, i) => owner !== owners[i - 1]).join(' ');
-  const isInsertion = rivals.every(
-    ({ chars, head }) => !head.isUndo && chars.every((char) => sum.includes(char)),
-  );
-  if (!isInsertion || !/^(?:11 )?(?:10 01|01 10)(?: 11)?$/.test(order)) return null;
+  const areReplacements = base.some((char) => rivals.every(({ chars }) => !chars.includes(char)));
+  const isUndo = rivals.some(({ head }) => head.isUndo);
+  if (areReplacements || isUndo || !/^(?:11 )?(?:10 01|01 10)(?: 11)?$/.test(order)) return null;
   const start = owners.findIndex((owner) => owner !== '11');
   const middle = owners.lastIndexOf(owners[start] ?? '') + 1;
   const end = owners.findLastIndex((owner) => owner !== '11') + 1;
@@ -81,7 +85,7 @@ export function arranged(sequence: Sequence, range: Range, rivals: readonly Cand
     beside(sequence, range[1], 1, sequence.scope),
   ];
   const wordsIn = (chars: readonly Char[]): string[] => wordsOf(left + say(chars) + right);
-  const old = new Set(wordsIn([...before, ...after]));
+  const old = new Set(wordsIn(base));
   const written = new Set(rivals.flatMap(({ chars }) => wordsIn(chars)));
   const keepsWords = (chars: readonly Char[]): boolean => {
     const words = wordsIn(chars);

@@ -231,5 +231,5 @@ function toSegments(
 /** A segment's id is also the end of the one before it, which it continues where the merge hides its marker. */
 function joinOf(id: string, fields: Fields, isSplit: boolean): Fields {
   if (isSplit) return fields.join === id ? { ...fields, join: null } : fields;
-  return fields.join ? fields : { ...fields, join: id };
+  return { ...fields, join: id };
 }

@@ -34,8 +34,15 @@ export function insertAfter(index: TextIndex, point: InsertionPoint, runs: reado
   // A replacement goes inside what it replaces, so that what others add on either side stays on that side.
   const [deletion, ...others] = next?.hiddenBy ?? [];
   const first = deletion && segment.spans.find(({ hiddenBy }) => hiddenBy.includes(deletion));
+  const isInside =
+    !('spans' in point) && deletion && point.client === deletion.client && point.clock > deletion.clock;
   const replaces =
-    next && first && sameId(first, next) && others.length === 0 && deletion.client === index.doc.clientID;
+    !isInside &&
+    next &&
+    first &&
+    sameId(first, next) &&
+    others.length === 0 &&
+    deletion.client === index.doc.clientID;
   const skipped = replaces ? (/[\uD800-\uDBFF]/.test(next.text) ? 2 : 1) : 0;
   let { text, at } = locate(index, segment, offset + skipped);
   for (const run of runs) {
@@ -49,7 +56,8 @@ export function insertAfter(index: TextIndex, point: InsertionPoint, runs: reado
 export function spaceBefore(index: TextIndex, char: Char): void {
   noteContext(index, char.strand, { chars: [char] });
   const placeIn = (text: Y.Text): number => indexInText(text, storedId(text, char));
-  const text = index.source(char.strand).texts.findLast((one) => placeIn(one) >= 0) ?? addOverlay(index, char.strand);
+  const text =
+    index.source(char.strand).texts.findLast((one) => placeIn(one) >= 0) ?? addOverlay(index, char.strand);
   text.insert(placeIn(text), ' ', { ...char.formats });
   index.invalidate(char.strand);
 }

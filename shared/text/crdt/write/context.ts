@@ -7,6 +7,9 @@ import { type Char, CONTEXT, type Context, isVisible, type Strand, unitsOf } fro
 import type { TextIndex } from '../read/text-index.ts';
 import { nextId, writableText } from './strands.ts';
 
+/** Of a longer deletion, only what is left of the words at its ends is copied. */
+const MAX_COPIED = 64;
+
 export interface Touch {
   /** The characters that the edit changes, or after which it inserts. */
   readonly chars?: readonly CharId[];
@@ -27,10 +30,14 @@ export function noteContext(
   if (others.length === 0) return;
   const view = currentView(index, strand);
   const near = wordsAround(strand, chars);
-  const deleted = new Set(isDeletion ? chars.map(keyOf) : []);
+  const deleted = new Set(isDeletion && chars.length > MAX_COPIED ? chars.map(keyOf) : []);
   const kept = near.filter(
     (char) =>
-      char.client !== clientID && isVisible(char) && !char.marker && !char.ghost && !deleted.has(keyOf(char)),
+      (char.client !== clientID || isDeletion) &&
+      isVisible(char) &&
+      !char.marker &&
+      !char.ghost &&
+      !deleted.has(keyOf(char)),
   );
   const ops = isLocal
     ? near.flatMap((char) => [...(char.ghost ? [] : [char]), ...(char.edits ?? [])])
@@ -41,13 +48,18 @@ export function noteContext(
     !wasUndone &&
     ops.every(view.sees) &&
     kept.every(view.has) &&
-    !near.some(
-      (char) => isVanished(char) && (view.has(char) || char.edits?.some((edit) => isIn(view, edit))),
-    );
+    !near.some((char) => isVanished(char) && view.has(char));
   if (holds) return;
   const text = writableText(index, id);
   const seen = others.map(([client]) => [client, Y.getState(store, client)]);
   text.setAttribute(CONTEXT + keyOf(nextId(index)), [seen, toCopies(kept)]);
+}
+
+/** Copies characters that an undo brings back, in case somebody is purging them. What was seen stays as it is. */
+export function keepCopies(index: TextIndex, id: string, chars: readonly Char[]): void {
+  const { context } = currentView(index, index.strand(id));
+  const copies = [...(context?.copies ?? []), ...toCopies(chars)];
+  writableText(index, id).setAttribute(CONTEXT + keyOf(nextId(index)), [context?.seen ?? [], copies]);
 }
 
 /** Whether nobody else can be building on these characters, as far as is known here. */
@@ -85,10 +97,6 @@ function currentView(index: TextIndex, { contexts }: Strand): Epoch {
   );
   const seen = new Map(context?.seen);
   return toEpoch(context ?? nextId(index), context, (client) => seen.get(client) ?? 0);
-}
-
-function isIn(epoch: Epoch, { client, clock }: CharId): boolean {
-  return client === epoch.client && clock > epoch.clock;
 }
 
 /** The characters, hidden ones included, from the space before each of `ids` to the space after it. */

@@ -25,22 +25,24 @@ import { reorder, type Wanted } from './moves.ts';
 import { nameCells } from './name-cells.ts';
 import { writing } from './settle.ts';
 import { addStrand, nextId } from './strands.ts';
-import { removeChars, type Typist } from './typing.ts';
+import { type IsTypo, removeChars } from './typing.ts';
 
-export interface Intent {
-  readonly isTypo?: Typist['isTypo'];
-  /** What is removed goes to the clipboard. */
-  readonly isCut?: boolean;
-  /** New lines come with all of their text. */
-  readonly isWhole?: boolean;
-}
+export { replaceInLine } from './typing.ts';
+
+/** `cut`: what is removed goes to the clipboard. `rewrite`: new lines come with all of their text. */
+type Intent = 'edit' | 'cut' | 'rewrite';
 
 /** The lines that change must have no ghosts: see `storeGhosts`. */
-export function reconcile(index: TextIndex, drafts: readonly Draft[], intent: Intent = {}): void {
-  writing(index, index.strands(), () => writeDrafts(index, drafts, intent));
+export function reconcile(
+  index: TextIndex,
+  drafts: readonly Draft[],
+  isTypo: IsTypo = () => false,
+  intent: Intent = 'edit',
+): void {
+  writing(index, index.strands(), () => writeDrafts(index, drafts, isTypo, intent));
 }
 
-function writeDrafts(index: TextIndex, drafts: readonly Draft[], intent: Intent): void {
+function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo, intent: Intent): void {
   const { lines, parents } = index.layout();
   const pasted = findHidden(index, drafts.flatMap(keptChars));
   const pastedFrom = new Set(pasted.map(({ strand }) => strand));
@@ -59,7 +61,7 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], intent: Intent)
   nameCells(drafts, nextId(index));
   // What somebody else deleted too stays deleted.
   restoreChars(index, pasted, ({ client }) => client === index.doc.clientID);
-  removeChars(index, removed, intent.isTypo ?? (() => false), intent.isCut);
+  removeChars(index, removed, isTypo, intent === 'cut');
   for (const { segment, line } of dropped)
     setFields(index, segment, {
       state: line.spans.length > 0 || lineId(line.fields) ? index.doc.clientID : 'blank',
@@ -74,7 +76,7 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], intent: Intent)
       segments.get(draft) ?? draft.origin?.segments.map((segment) => current(index, segment)) ?? [];
     const [head] = parts;
     if (!head) {
-      const fields = { ...draft.fields, parent: item?.id ?? null, whole: intent.isWhole || null };
+      const fields = { ...draft.fields, parent: item?.id ?? null, whole: intent === 'rewrite' || null };
       heads[i] = addStrand(index, wanted.at(-1)?.segment ?? null, fields, draft.runs);
       wanted.push({ segment: heads[i], yields: true });
       continue;

@@ -84,13 +84,17 @@ export function storeGhosts(index: TextIndex, lines: readonly Line[]): boolean {
   )) {
     const strand = index.strand(id);
     const overlaps = strand.overlaps.filter(({ shown }) => shown.some(({ ghost }) => ghost));
-    settling(index, [{ ...strand, overlaps: strand.overlaps.filter((one) => !overlaps.includes(one)) }], () => {
-      for (const overlap of overlaps) settle(index, strand, overlap, overlap.shown);
-      const now = index.strand(id);
-      const restored = charsOf(now.spans).filter((char) => char.ghost === 'erased' && isVisible(char));
-      hideChars(index, restored);
-      retype(index, now, restored);
-    });
+    settling(
+      index,
+      [{ ...strand, overlaps: strand.overlaps.filter((one) => !overlaps.includes(one)) }],
+      () => {
+        for (const overlap of overlaps) settle(index, strand, overlap, overlap.shown);
+        const now = index.strand(id);
+        const restored = charsOf(now.spans).filter((char) => char.ghost === 'erased' && isVisible(char));
+        hideChars(index, restored);
+        retype(index, now, restored);
+      },
+    );
   }
   return haunted.length > 0;
 }

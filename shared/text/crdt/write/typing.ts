@@ -10,12 +10,8 @@ import { arePrivate } from './context.ts';
 import { hideChars } from './deletions.ts';
 import { storeGhosts, writing } from './settle.ts';
 
-export interface Typist {
-  /** Whether removed characters are a slip of the finger, which is erased at once instead of being hidden. */
-  isTypo(chars: readonly Char[]): boolean;
-  /** What was typed last, if the caret has not moved since. */
-  readonly last: CharId | null;
-}
+/** Whether removed characters are a slip of the finger, which is erased at once instead of being hidden. */
+export type IsTypo = (chars: readonly Char[]) => boolean;
 
 export interface Typed {
   /** The last character that was inserted. */
@@ -24,13 +20,17 @@ export interface Typed {
   readonly isMerged: boolean;
 }
 
-/** `line` may be from an earlier layout. Gives `null`, with nothing written, if the characters around the stretch are gone. */
+/**
+ * `line` may be from an earlier layout. `typed` is the character typed last, if the caret has not moved since. Gives `null`,
+ * with nothing written, if the characters around the stretch are gone.
+ */
 export function replaceInLine(
   index: TextIndex,
   line: Line,
   [from, to]: readonly [number, number],
   runs: readonly Run[],
-  typist: Typist,
+  isTypo: IsTypo,
+  typed: CharId | null = null,
 ): Typed | null {
   const exists = (char: Char): boolean =>
     !char.ghost && index.find(char.strand)?.segments.some(({ spans }) => offsetOf(spans, char) >= 0) === true;
@@ -46,7 +46,7 @@ export function replaceInLine(
     (id) => index.find(id) ?? [],
   );
   const overlaps = strands.flatMap((strand) => strand.overlaps);
-  const interrupted = from === to && typist.last && typeOn(index, overlaps, typist.last, runs);
+  const interrupted = from === to && typed && typeOn(index, overlaps, typed, runs);
   if (interrupted) {
     // What began alike may have become two words.
     const { lines, lineOf } = index.layout();
@@ -54,19 +54,14 @@ export function replaceInLine(
     return { last: interrupted, isMerged: true };
   }
   const last = writing(index, strands, () => {
-    removeChars(index, charsOf(line.spans, from, to).filter(exists), typist.isTypo);
+    removeChars(index, charsOf(line.spans, from, to).filter(exists), isTypo);
     const isBeyond = from === to && isSeparator(textOf(runs).charAt(0));
     return insertRuns(index, isBeyond ? pastOverlap(index.strand(point.strand), point) : point, runs, true);
   });
   return { last, isMerged: overlaps.length > 0 };
 }
 
-export function removeChars(
-  index: TextIndex,
-  chars: readonly Char[],
-  isTypo: Typist['isTypo'],
-  isCut = false,
-): void {
+export function removeChars(index: TextIndex, chars: readonly Char[], isTypo: IsTypo, isCut = false): void {
   if (chars.length === 0) return;
   if (isTypo(chars) && arePrivate(index, chars)) eraseChars(index, chars);
   else hideChars(index, chars, isCut ? 'cut' : 'delete');

@@ -3,12 +3,15 @@
 
 import * as Y from 'yjs';
 import { isPartOfCopy, overlayOf } from '../legacy/overlay.ts';
-import { CONTEXT, DELETION, RESTORATION, type SharedText } from '../model.ts';
+import { CONTEXT, charsOf, DELETION, RESTORATION, type SharedText } from '../model.ts';
 import { cachedIndexOf, isStrandText, strandIdOf } from '../read/text-index.ts';
+import { keepCopies } from './context.ts';
 import { writeDeletion } from './deletions.ts';
 import { writableText } from './strands.ts';
 
 export type UndoStep = Y.UndoManager['undoStack'][number];
+
+const managers = new WeakMap<Y.Doc, readonly Y.UndoManager[]>();
 
 /** A Y.UndoManager's `deleteFilter`: takes back one inserted item of a text, and says whether Yjs may delete it. */
 export function undoInsertion(item: Y.Item, step: UndoStep): boolean {
@@ -26,9 +29,35 @@ export function undoInsertion(item: Y.Item, step: UndoStep): boolean {
   const index = cachedIndexOf(type.parent as SharedText);
   const strand = strandIdOf(type);
   index.find(strand);
+  if (isChangedSince(type, step)) return false;
+  if (key?.[0] === DELETION) {
+    const named = index
+      .strand(strand)
+      .spans.filter(({ edits, ghost }) => !ghost && edits?.some((edit) => edit.key === key));
+    if (named.length > 0) keepCopies(index, strand, charsOf(named));
+  }
   if (item === type._item) writableText(index, strand).setAttribute('state', 'blank');
   else writeDeletion(index, strand, [[item.id.client, item.id.clock, item.length]], 'undo');
   return false;
+}
+
+/** A text has its editor's undo and the meeting's, which takes back a restore. */
+export function registerUndo(manager: Y.UndoManager): void {
+  managers.set(manager.doc, [...(managers.get(manager.doc) ?? []), manager]);
+}
+
+/** Whether a later step of another undo stack changed the words of a strand. Going back past it would mix the two. */
+function isChangedSince(type: Y.Text, step: UndoStep): boolean {
+  const { clientID } = type.doc as Y.Doc;
+  const startOf = ({ insertions }: UndoStep): number => insertions.clients.get(clientID)?.[0]?.clock ?? -1;
+  const later = (managers.get(type.doc as Y.Doc) ?? [])
+    .filter(({ undoing, redoing }) => !undoing && !redoing)
+    .flatMap(({ undoStack }) => undoStack.filter((other) => startOf(other) > startOf(step)));
+  if (later.length === 0) return false;
+  const items = [...type._map].flatMap(([key, item]) => (key[0] === DELETION ? item : []));
+  for (let item = type._start; item; item = item.right)
+    if (item.content instanceof Y.ContentString) items.push(item);
+  return items.some(({ lastId }) => later.some(({ insertions }) => Y.isDeleted(insertions, lastId)));
 }
 
 /**

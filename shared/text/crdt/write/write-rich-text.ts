@@ -42,7 +42,7 @@ export function replaceText(text: SharedText, content: RichDoc): void {
     true,
   );
   matchByPlace(lines, drafts);
-  reconcile(index, drafts, { isWhole: !isFirst });
+  reconcile(index, drafts, () => false, isFirst ? 'edit' : 'rewrite');
 }
 
 /** A line that was rewritten completely is still the one between its neighbours. */

@@ -28,11 +28,29 @@ const versionsOf = ({ text }: Peer) =>
 const AGREED: readonly [name: string, start: string, a: Act, b: Act, merged: string][] = [
   ['the same zero', 'Pay 4000', add('4000', '0'), add('4000', '0'), 'Pay 40000'],
   ['a zero in different places', 'Pay 4000', add('4', '0'), add('4000', '0'), 'Pay 40000'],
-  ['the same figure, typed differently', 'Pay 1,500', replace('1', '2'), replace('1,500', '2,500'), 'Pay 2,500'],
+  [
+    'the same figure, typed differently',
+    'Pay 1,500',
+    replace('1', '2'),
+    replace('1,500', '2,500'),
+    'Pay 2,500',
+  ],
   ['the same word', 'was approved', add('was', ' not'), add('was ', 'not '), 'was not approved'],
-  ['either of two equal words', 'on the the roof', remove(' the'), (b) => erase(b.before('roof'), 4), 'on the roof'],
+  [
+    'either of two equal words',
+    'on the the roof',
+    remove(' the'),
+    (b) => erase(b.before('roof'), 4),
+    'on the roof',
+  ],
   ['the same fix, and more', 'Pay 4000', add('4000', '0 euros'), add('4000', '0'), 'Pay 40000 euros'],
-  ['the same word, and more', 'It was so', add('was ', 'not quite '), add('was ', 'not '), 'It was not quite so'],
+  [
+    'the same word, and more',
+    'It was so',
+    add('was ', 'not quite '),
+    add('was ', 'not '),
+    'It was not quite so',
+  ],
   ['a digit and a word at one place', 'Pay 4000', add('4000', '0'), add('4000', ' euros'), 'Pay 40000 euros'],
   ['the same comma', 'Yes we do', add('Yes', ','), add('Yes', ','), 'Yes, we do'],
   ['the same fix, one purged', 'Pay 1,500', purged(replace('1', '2')), replace('1', '2'), 'Pay 2,500'],
@@ -49,8 +67,18 @@ const RIVALS: readonly [name: string, start: string, a: Act, b: Act][] = [
   ['a Japanese word', '予算は承認された', replace('承', '否'), replace('認', '諾')],
   ['a purged figure', 'Pay 40000', purged(replace('40000', '25000')), replace('4', '3')],
   ['both purged', 'Pay 1,500', purged(replace('1', '2')), purged(replace('5', '8'))],
-  ['a deletion in a line that is cut', 'was not approved', remove('not '), (b) => b.select('was not approved').clip('cut')],
-  ['a figure in a line that is deleted', 'Pay 1,500', replace('5', '8'), (b) => b.select('Pay 1,500').press('Backspace')],
+  [
+    'a deletion in a line that is cut',
+    'was not approved',
+    remove('not '),
+    (b) => b.select('was not approved').clip('cut'),
+  ],
+  [
+    'a figure in a line that is deleted',
+    'Pay 1,500',
+    replace('5', '8'),
+    (b) => b.select('Pay 1,500').press('Backspace'),
+  ],
 ];
 
 describe.each([
@@ -86,22 +114,25 @@ describe.each([
     expect(meet(a, b)).toEqual([`${merged.slice(0, -2)}X${merged.slice(-1)}`]);
   });
 
-  test.each(RIVALS)('%s: one version is shown, each can be chosen, and that can be undone', (_, line, first, second) => {
-    const [a, b] = two(line);
-    first(a);
-    second(b);
-    const own = [...a.outline, ...b.outline];
-    const disputed = meet(a, b);
-    expect(disputed[0]).toContain('«');
-    expect(own).toContain(a.outline[0]);
-    expect(versionsOf(a)).toEqual(own.toSorted());
-    for (const words of own) {
-      expect(choose(a, words)).toEqual([words]);
-      expect(meet(a, b)).toEqual([words]);
-      a.editor.commands.undo();
-      expect(meet(a, b)).toEqual(disputed);
-    }
-  });
+  test.each(RIVALS)(
+    '%s: one version is shown, each can be chosen, and that can be undone',
+    (_, line, first, second) => {
+      const [a, b] = two(line);
+      first(a);
+      second(b);
+      const own = [...a.outline, ...b.outline];
+      const disputed = meet(a, b);
+      expect(disputed[0]).toContain('«');
+      expect(own).toContain(a.outline[0]);
+      expect(versionsOf(a)).toEqual(own.toSorted());
+      for (const words of own) {
+        expect(choose(a, words)).toEqual([words]);
+        expect(meet(a, b)).toEqual([words]);
+        a.editor.commands.undo();
+        expect(meet(a, b)).toEqual(disputed);
+      }
+    },
+  );
 
   test('sentences added at one place both stay', () => {
     const [a, b] = two('Done. ');
@@ -145,7 +176,10 @@ describe.each([
     sync(a, b);
     a.type('000 euros');
     meet(a, b);
-    expect(versionsOf(a)).toEqual([expect.stringMatching(/^Pay 25000 euros$/), expect.stringMatching(/^Pay 3\b/)]);
+    expect(versionsOf(a)).toEqual([
+      expect.stringMatching(/^Pay 25000 euros$/),
+      expect.stringMatching(/^Pay 3\b/),
+    ]);
   });
 
   test('fixing the text by hand settles a conflict, and writing beside it does not', () => {

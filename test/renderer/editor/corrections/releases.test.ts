@@ -26,15 +26,23 @@ function upgraded(client: number) {
 }
 
 describe.each([0, 1])('D69: edits of c126677e, order %i', (order) => {
-  const both = (first: Recorded, second: Recorded) => receive(receive(upgraded(15), first, order), second, 1 - order);
+  const both = (first: Recorded, second: Recorded) =>
+    receive(receive(upgraded(15), first, order), second, 1 - order);
 
   test('two of them', () => {
     expect(both('adds a zero', 'adds a zero').marked[0]).toBe('Pay 40000 or 1,500');
     expect(both('changes 1 to 2', 'changes 1 to 2').marked[0]).toBe('Pay 4000 or 2,500');
     expect(both('adds a zero', 'changes 1 to 2').marked[0]).toBe('Pay 40000 or 2,500');
     expect(both('changes 1 to 2', 'changes 5 to 8').offered.sort()).toEqual(['1,800', '2,500']);
-    expect(both('adds a sub-bullet', 'adds a bullet').marked.slice(2, 5)).toEqual(['- Budget', '  - rejected', '- Canteen']);
-    expect(both('restores two lines', 'restores two lines').marked.slice(4)).toEqual(['Roof leaks', 'Door too']);
+    expect(both('adds a sub-bullet', 'adds a bullet').marked.slice(2, 5)).toEqual([
+      '- Budget',
+      '  - rejected',
+      '- Canteen',
+    ]);
+    expect(both('restores two lines', 'restores two lines').marked.slice(4)).toEqual([
+      'Roof leaks',
+      'Door too',
+    ]);
   });
 
   test('one of them, and one made here', () => {
@@ -44,14 +52,27 @@ describe.each([0, 1])('D69: edits of c126677e, order %i', (order) => {
       return receive(peer, name, order);
     };
     expect(against('adds a zero', (peer) => peer.after('4').type('0')).marked[0]).toBe('Pay 40000 or 1,500');
-    expect(against('adds a zero', (peer) => peer.before('4').type('1')).offered.sort()).toEqual(['14000', '40000']);
+    expect(against('adds a zero', (peer) => peer.before('4').type('1')).offered.sort()).toEqual([
+      '14000',
+      '40000',
+    ]);
     const change = (peer: Peer) => peer.select('5').type('8');
     expect(against('changes 1 to 2', change).offered.sort()).toEqual(['1,800', '2,500']);
     expect(against('replaces 1,500 by 990 and purges', change).offered.sort()).toEqual(['1,800', '990']);
-    expect(against('cuts a line', (peer) => peer.select('not ').press('Backspace')).marked[1]).toBe('«was approved»');
+    expect(against('cuts a line', (peer) => peer.select('not ').press('Backspace')).marked[1]).toBe(
+      '«was approved»',
+    );
     const nested = ['- Budget', '  - rejected', '- Canteen'];
-    expect(against('adds a sub-bullet', (peer) => peer.after('Budget').press('Enter').type('Canteen')).marked.slice(2, 5)).toEqual(nested);
-    expect(against('adds a bullet', (peer) => peer.after('Budget').press('Enter', 'Tab').type('rejected')).marked.slice(2, 5)).toEqual(nested);
+    expect(
+      against('adds a sub-bullet', (peer) =>
+        peer.after('Budget').press('Enter').type('Canteen'),
+      ).marked.slice(2, 5),
+    ).toEqual(nested);
+    expect(
+      against('adds a bullet', (peer) =>
+        peer.after('Budget').press('Enter', 'Tab').type('rejected'),
+      ).marked.slice(2, 5),
+    ).toEqual(nested);
     const version = receive(upgraded(3), 'restores two lines', 0).doc;
     const restored = against('restores two lines', ({ doc }) => restoreVersion(doc, version, () => 'new'));
     expect(restored.marked.slice(4)).toEqual(['Roof leaks', 'Door too']);
@@ -79,8 +100,13 @@ describe.each([
   };
 
   test('two of them', () => {
-    expect(merged(old(one, 'Pay 40000 or 1,500'), old(other, 'Pay 40000 or 1,500')).marked).toEqual(['Pay 40000 or 1,500']);
-    expect(merged(old(one, 'Pay 4000 or 2,500'), old(other, 'Pay 4000 or 3,500')).offered.sort()).toEqual(['2,500', '3,500']);
+    expect(merged(old(one, 'Pay 40000 or 1,500'), old(other, 'Pay 40000 or 1,500')).marked).toEqual([
+      'Pay 40000 or 1,500',
+    ]);
+    expect(merged(old(one, 'Pay 4000 or 2,500'), old(other, 'Pay 4000 or 3,500')).offered.sort()).toEqual([
+      '2,500',
+      '3,500',
+    ]);
   });
 
   test.each([

@@ -8,6 +8,8 @@ import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { restoreVersion } from '../../../../shared/doc/restore-version.ts';
+import { createUndoManager } from '../../../../shared/doc/undo.ts';
+import { takeStep } from '../../../../shared/text/crdt/write/undo.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 import { picker } from '../at-random/hands.ts';
 import { Peer, startWith } from '../merge/peer.ts';
@@ -26,7 +28,9 @@ function gather(meeting: Meeting, lines: readonly string[], size: number) {
   const viewers = Array.from({ length: 3 }, (_, i) => new Peer(start, 1 + i));
   const any = <T>(list: readonly T[]) => list[pick(list.length)] as T;
   const note = (peer: Peer, what: string) =>
-    log.push(`${[...peers, ...viewers].indexOf(peer)} ${what}: ${peer.marked.join('¶')}`);
+    log.push(
+      `${[...peers, ...viewers].indexOf(peer)} ${what}: ${[peer.marked.join('¶'), ...peer.offered].join(' | ')}`,
+    );
   const deliver = (to: Peer, from: Peer, check = (_: Peer) => {}) => {
     if (to === from || !to.receive(from)) return false;
     meeting.merges += 1;
@@ -75,7 +79,8 @@ test('D69: a word takes one correction, the same one once, and rivals are disput
           const word = wordsOf(peer)[place + Number(own(4) === 0)];
           await act(peer, `${name}`, () => word && run?.(peer, word, own));
         }
-        if (pick(6) === 0) await act(peer, 'undo', () => peer.editor.commands.undo());
+        const hasEdited = `${wordsIn(peer.outline)}` !== `${before}`;
+        if (pick(6) === 0 && hasEdited) await act(peer, 'undo', () => peer.editor.commands.undo());
         if (pick(12) === 0) await act(peer, 'purge', () => purgeDeletedText(peer.doc));
       }
       const left = peers.map((peer) => peer.outline[0]?.split(' ') ?? []);
@@ -107,6 +112,7 @@ test('D69: every word shown is one that somebody left standing', LIMITS, () =>
     const { start, peers, any, newClient, gossip, meet, act } = gather(meeting, lines, 2 + pick(3));
     const standing = new Set(wordsIn(lines));
     const versions = [start];
+    const commands = new Map<Peer, ReturnType<typeof createUndoManager>>();
     const check = (peer: Peer) => {
       const invented = wordsIn(peer.outline).filter((word) => !standing.has(word));
       expect(invented, 'words that nobody wrote').toEqual([]);
@@ -118,8 +124,16 @@ test('D69: every word shown is one that somebody left standing', LIMITS, () =>
     };
     const others = Object.entries<(peer: Peer) => unknown>({
       undo: (peer) => peer.editor.commands.undo(),
-      'undo twice, redo': ({ editor: { commands } }) => commands.undo() && commands.undo() && commands.redo(),
-      restore: (peer) => restoreVersion(peer.doc, new Peer(any(versions), 9).doc, () => 'new'),
+      'undo twice, redo': ({ editor }) =>
+        editor.commands.undo() && editor.commands.undo() && editor.commands.redo(),
+      restore: (peer) => {
+        commands.set(peer, commands.get(peer) ?? createUndoManager(peer.doc));
+        restoreVersion(peer.doc, new Peer(any(versions), 9).doc, () => 'new');
+      },
+      'undo a restore': (peer) => {
+        const [manager, step] = [commands.get(peer), commands.get(peer)?.undoStack.at(-1)];
+        if (manager && step) takeStep(manager, 'undo', step);
+      },
       purge: (peer) => purgeDeletedText(peer.doc),
       choose,
     });
