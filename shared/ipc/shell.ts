@@ -28,17 +28,18 @@ export const SHELL_PREFERENCES = v.strictObject({
 });
 
 const credential = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_CREDENTIAL_LENGTH));
+const proxyAddress = v.pipe(v.string(), v.regex(/^[\w.:[\]-]{1,255}:\d{1,5}$/));
 
 /** `address` is the proxy that the user was shown. */
 const PROXY_ANSWER = v.variant('action', [
   v.strictObject({
     action: v.literal('sign-in'),
-    address: credential,
+    address: proxyAddress,
     username: credential,
     password: credential,
     remember: v.boolean(),
   }),
-  v.strictObject({ action: v.picklist(['sign-out', 'ask']), address: credential }),
+  v.strictObject({ action: v.picklist(['sign-out', 'ask']), address: proxyAddress }),
 ]);
 
 export const SHELL_CHECKS = {

@@ -33,8 +33,8 @@ export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'proxy:answer': {
     action: 'sign-in',
     address: 'proxy.test:3128',
-    username: 'ana',
-    password: 'x',
+    username: TEXT,
+    password: TEXT,
     remember: false,
   },
   'lan:start': null,
