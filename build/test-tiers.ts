@@ -24,5 +24,22 @@ export const CORE_TESTS: readonly string[] = [
   'test/net/agenda.test.ts',
 ];
 
+/**
+ * Slow tests that run two at a time, before the rest. A file belongs here only if it has passed on a busy machine, and has
+ * no peers, no fixed port, no deadline to meet and no program to install.
+ */
+export const PARALLEL_TESTS: readonly string[] = [
+  'test/cli/{import,pdf,pdf-samples,redaction}.test.ts',
+  'test/e2e/{frame,habits,history,import,library,lines-at-random,plan,proposals,zoom-and-contrast}.test.ts',
+  'test/e2e/languages/{attachments,checks,history,home,import-publish,language-setting,plan,storage-errors}.test.ts',
+];
+
+/** Slow tests that prove nothing on the Electron stand-in that they do not prove on a real Electron. */
+export const SHELL_TESTS: readonly string[] = [
+  'test/electron/{backups,closing,crashes,door,files,integration,ipc-fuzz}.test.ts',
+  'test/electron/{network,package,system,timer,updates}.test.ts',
+  'test/net/hosting.test.ts',
+];
+
 /** Fast tests of code without global state. They share workers, so each library is loaded once. */
 export const PURE_TESTS: readonly string[] = ['test/{shared,convergence}/**/*.test.ts'];

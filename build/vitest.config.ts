@@ -1,11 +1,18 @@
 import { defineConfig } from 'vitest/config';
 import { ROOT } from './scripts/project.ts';
-import { CORE_TESTS, PURE_TESTS, SYSTEM_TESTS } from './test-tiers.ts';
+import { CORE_TESTS, PARALLEL_TESTS, PURE_TESTS, SHELL_TESTS, SYSTEM_TESTS } from './test-tiers.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
 // Timeouts are there to catch hangs; a busy machine must not fail a test.
 const unit = { testTimeout: 60_000, expect: { poll: { timeout: 20_000 } } };
 const system = { ...unit, fileParallelism: false, hookTimeout: 120_000 };
+const parallel = {
+  ...unit,
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
+  maxWorkers: 2,
+  sequence: { groupOrder: 1 },
+};
 
 export default defineConfig({
   root: ROOT,
@@ -23,7 +30,14 @@ export default defineConfig({
         exclude: [...PURE_TESTS, ...SYSTEM_TESTS],
       },
       { ...system, name: 'core', include: [...CORE_TESTS] },
-      { ...system, name: 'slow', include: [...SYSTEM_TESTS], exclude: [...CORE_TESTS] },
+      { ...parallel, name: 'parallel', include: [...PARALLEL_TESTS] },
+      { ...system, name: 'shell', include: [...SHELL_TESTS] },
+      {
+        ...system,
+        name: 'slow',
+        include: [...SYSTEM_TESTS],
+        exclude: [...CORE_TESTS, ...PARALLEL_TESTS, ...SHELL_TESTS],
+      },
     ].map((test) => ({ extends: true, test })),
   },
 });

@@ -15,6 +15,7 @@ process.exitCode = await run(bin('vitest'), [
   '--config',
   'build/vitest.config.ts',
   '--project=core',
+  '--project=shell',
   '--project=slow',
   ...files,
   ...wanted,

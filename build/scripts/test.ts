@@ -6,7 +6,7 @@ import { join, relative } from 'node:path';
 import { ensureBuild } from './build-app.ts';
 import { CHECK_STEPS, runSteps } from './check-steps.ts';
 import { bin, type Command, ROOT, run } from './project.ts';
-import { testsOnSpareElectron } from './spare-electron.ts';
+import { type OnElectron, testsOnSpareElectron } from './spare-electron.ts';
 import { ensureTestTools } from './tools.ts';
 
 interface Report {
@@ -22,12 +22,11 @@ interface Report {
 const TIERS: Readonly<Record<string, readonly string[]>> = {
   fast: ['pure', 'fast'],
   default: ['pure', 'fast', 'core'],
-  slow: ['slow'],
+  slow: ['parallel', 'shell', 'slow'],
 };
 
 const [tier = 'default', ...filters] = process.argv.slice(2);
 const isWholeTier = filters.length === 0;
-const projects = tier === 'default' && !isWholeTier ? [] : (TIERS[tier] ?? [tier]);
 try {
   if (tier !== 'fast') {
     ensureTestTools();
@@ -41,8 +40,13 @@ try {
 
 const steps = tier === 'default' && isWholeTier ? CHECK_STEPS : [];
 const failedSteps = await runSteps(steps);
+const electron = tier === 'slow' && isWholeTier ? testsOnSpareElectron() : null;
+const hasSpare = electron !== null && !('missing' in electron);
+const projects = (tier === 'default' && !isWholeTier ? [] : (TIERS[tier] ?? [tier])).filter(
+  (name) => !(hasSpare && name === 'shell'),
+);
 const reports = [await runTests(bin('vitest'), [...projects.map((name) => `--project=${name}`), ...filters])];
-if (tier === 'slow' && isWholeTier) reports.push(...(await runShellOnElectron()));
+if (electron) reports.push(...(await runShellOnElectron(electron)));
 if (isWholeTier) printSlowestFiles(reports);
 const sum = (count: (report: Report) => number) => reports.reduce((all, report) => all + count(report), 0);
 const passed = steps.length - failedSteps + sum((report) => report.numPassedTests);
@@ -63,9 +67,8 @@ function printSlowestFiles(runs: readonly Report[]): void {
     console.log(`${String(seconds).padStart(5)} s  ${relative(ROOT, name)}`);
 }
 
-/** The shell's tests once more, on a real Electron, where the first run had none and one can be had. */
-async function runShellOnElectron(): Promise<readonly Report[]> {
-  const electron = testsOnSpareElectron();
+/** The shell's tests on a real Electron, where the first run had none and one can be had. */
+async function runShellOnElectron(electron: OnElectron): Promise<readonly Report[]> {
   if ('missing' in electron) {
     console.log(`The shell's tests did not run on a spare Electron, because ${electron.reason}.`);
     return [];

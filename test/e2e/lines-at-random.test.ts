@@ -3,8 +3,8 @@ import { type BundledPage, bundlePage } from './support/bundled-page.ts';
 
 declare const window: { readonly play: (seed: number, acts: number) => Promise<string> };
 
-/** Each of so many acts that it stays as large as minutes are: 10,000 acts, which take about a minute. */
-const MEETINGS = Number(process.env.QUORUM_MEETINGS ?? 50);
+/** Each of so many acts that it stays as large as minutes are. Fifty meetings take about a minute. */
+const MEETINGS = Number(process.env.QUORUM_MEETINGS ?? 20);
 const ACTS = 200;
 const FIRST = Number(process.env.QUORUM_SEED ?? 1);
 

@@ -13,10 +13,8 @@ const ROUNDS = FULL
       { size: 5, rounds: 20 },
       { size: 10, rounds: 5 },
     ]
-  : [
-      { size: 2, rounds: 8 },
-      { size: 5, rounds: 2 },
-    ];
+  : // test/e2e/mesh.test.ts starts five and ten at once, without the app around them.
+    [{ size: 2, rounds: 8 }];
 
 const open = closedAfterEach(openMeeting);
 
