@@ -63,7 +63,8 @@ test('a title without Enter survives a reload and the closing of the tab', async
   await typeTitle('Closed');
   const { hash } = new URL(page.url());
   const next = await app.context.newPage();
-  await page.close();
+  // As a user closes it. Without a listener, Playwright accepts the browser's question.
+  await Promise.all([page.waitForEvent('close'), page.close({ runBeforeUnload: true })]);
   page = next;
   await page.goto(app.url + hash);
   await heading('Closed').waitFor();
