@@ -36,6 +36,7 @@ export function EarlierTalkProvider({ children }: { readonly children: ReactNode
   const { search } = useServices().library;
   const isBuilt = useIsBuilt();
   const [talks, setTalks] = useState<EarlierTalks>(new Map());
+  const [openedOn] = useState(meeting.getState().days[0]?.date);
   useEffect(() => {
     if (!isBuilt) return;
     let [asked, asking] = ['', new AbortController()];
@@ -58,12 +59,19 @@ export function EarlierTalkProvider({ children }: { readonly children: ReactNode
       clearTimeout(timer);
       timer = setTimeout(look, SETTLE);
     });
+    // "Before" goes by the date that the index has, which follows a change of date a moment later.
+    const offIndex = search.watch(() => {
+      if (meeting.getState().days[0]?.date === openedOn) return;
+      asked = '';
+      look();
+    });
     return () => {
       off();
+      offIndex();
       clearTimeout(timer);
       asking.abort();
     };
-  }, [search, id, meeting, isBuilt]);
+  }, [search, id, meeting, isBuilt, openedOn]);
   return <EarlierTalkContext value={talks}>{children}</EarlierTalkContext>;
 }
 
