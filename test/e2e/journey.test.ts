@@ -1,16 +1,17 @@
-// The whole job of a meeting, done by one person through the app's own window: import, plan, run, minute, close, open
-// again, publish. On the project's own page, and on the real one where ../shared is there.
+// The whole job of a meeting, through the app's own window: import, plan, run, minute, close, open again, correct figures
+// with a guest through a cut, publish. On the project's own page, and on the real one where ../shared is there.
 
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
-import { exportAs } from './support/meeting.ts';
+import { select, toggleOffline } from './support/apart.ts';
+import { appendToMinutes, exportAs, inviteLink, minutesOf } from './support/meeting.ts';
 import { pdfText } from './support/publish.ts';
 
 const OWN = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
@@ -67,10 +68,43 @@ describe.each(pages)('a meeting from $name', ({ file, name }) => {
     await again.getByText('Ærøskøbing votes for 3 × 5 and “quotes” it').waitFor();
     expect(await page.getByRole('button', { name: /^Next/ }).isVisible()).toBe(true);
 
-    expect(pdfText(await exportAs(page, 'PDF'))).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
+    await correctApart(page);
+
+    const printed = pdfText(await exportAs(page, 'PDF'));
+    expect(printed).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
+    expect(printed).toMatch(/Pay 40000 now and (?:2,600|1,800) \[disputed\] later/);
     expect(app.problems).toEqual([]);
   });
 });
+
+/** Both add the same missing zero, and each changes another digit of a second figure. */
+async function correctApart(host: Page): Promise<void> {
+  await appendToMinutes(host, '\nPay 4000 now and 1,600 later');
+  const other = await startApp({ served });
+  onTestFinished(() => other.close());
+  const guest = await other.open('#/join');
+  await guest.getByRole('textbox', { name: 'Invite' }).fill(await inviteLink(host));
+  await guest.getByRole('textbox', { name: 'Your name' }).fill('Ines');
+  await guest.getByRole('button', { name: 'Join' }).click();
+  await minutesOf(guest).getByText('Pay 4000 now and 1,600 later').waitFor();
+  await toggleOffline(guest);
+  for (const [page, before, digit] of [
+    [host, 'now and ', '2'],
+    [guest, 'now and 1,', '8'],
+  ] as const) {
+    await select(page, 'Pay 4000', 'end');
+    await page.keyboard.type('0');
+    await select(page, before, 'end');
+    await page.keyboard.press('Delete');
+    await page.keyboard.type(digit);
+  }
+  await toggleOffline(guest);
+  for (const page of [host, guest]) {
+    const conflict = page.getByRole('group', { name: 'Conflicting edits to the same words' });
+    for (const figure of ['2,600', '1,800']) await conflict.getByText(`Pay 40000 now and ${figure} later`).waitFor();
+  }
+  if (process.env.SHOT) await host.screenshot({ path: process.env.SHOT });
+}
 
 async function view(page: Page, name: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();

@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { toOutline } from '../shared/text/outline.ts';
+import { select, toggleOffline } from './support/apart.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
 import { inviteLink, minutesOf, openView } from './support/meeting.ts';
@@ -37,32 +38,6 @@ afterAll(async () => {
   await Promise.all(apps.map((app) => app.close()));
   await served.close();
 });
-
-async function toggleOffline(page: Page) {
-  await page.locator('[data-connection-chip]').click();
-  const panel = page.getByRole('dialog', { name: 'Connection' });
-  await panel.getByRole('switch', { name: 'Work offline' }).locator('xpath=ancestor::label').click();
-  await page.keyboard.press('Escape');
-  await panel.waitFor({ state: 'detached' });
-}
-
-/** Selects words, or puts the caret at their start or end. */
-const select = (page: Page, words: string, edge?: 'start' | 'end') =>
-  minutesOf(page).evaluate(
-    (field: TiptapEditorHTMLElement, [words = '', edge]) => {
-      field.editor?.view.focus();
-      field.editor?.state.doc.descendants(({ text }, pos) => {
-        if (!text?.includes(words)) return;
-        const from = pos + text.indexOf(words);
-        const to = from + words.length;
-        field.editor?.commands.setTextSelection({
-          from: edge === 'end' ? to : from,
-          to: edge === 'start' ? from : to,
-        });
-      });
-    },
-    [words, edge],
-  );
 
 async function type(page: Page, at: string, edge: 'start' | 'end' | undefined, words: string) {
   await select(page, at, edge);

@@ -12,6 +12,7 @@ import { type AppOptions, startApp } from './support/app.ts';
 import { exportAs, minutesOf, openView } from './support/meeting.ts';
 
 const FROZEN = join(ROOT, 'test', 'fixtures', 'released-4f8ff74');
+const SECOND = join(ROOT, 'test', 'fixtures', 'released-c126677e');
 const MINUTES = 'Frozen minutes: Ærøskøbing, Größe, 予算.';
 
 test('meeting JSON 1 opens whole', async () => {
@@ -35,6 +36,16 @@ test('database 6 with document schema 1 opens whole, with its attachment and his
   await version.getByRole('heading', { name: /^Before the freeze/ }).waitFor();
   await version.getByText(MINUTES).waitFor();
   expect(await version.textContent()).not.toContain('Written after the named version.');
+});
+
+test.each(['meeting.json', 'meeting.quorum', 'indexeddb.tar.gz'])('%s of c126677e opens whole', async (name) => {
+  const isStored = name.startsWith('indexeddb');
+  const page = isStored ? await openProfile(await unpackDatabase(SECOND, 5190)) : await importFile(name, SECOND);
+  if (isStored) await page.evaluate(() => location.assign('#/m/BvMZLfIRb4VQfVl6ZAL1Lw/publish'));
+  await openView(page, 'Publish');
+  await page.getByText('Version 1', { exact: true }).waitFor();
+  const { version: _, ...frozen } = JSON.parse(readFileSync(join(SECOND, 'meeting.json'), 'utf8'));
+  expect(JSON.parse(String(await exportAs(page, 'JSON')))).toMatchObject(frozen);
 });
 
 test.each([
@@ -86,7 +97,7 @@ async function killWhileWriting(page: Page, table: string): Promise<void> {
   await closed;
 }
 
-async function importFile(name: string): Promise<Page> {
+async function importFile(name: string, folder = FROZEN): Promise<Page> {
   const app = await startApp();
   onTestFinished(() => app.close());
   const page = await app.open('#/meetings');
@@ -95,19 +106,19 @@ async function importFile(name: string): Promise<Page> {
     .getByRole('button', { name: /^Import/ })
     .first()
     .click();
-  await (await chooser).setFiles(join(FROZEN, name));
+  await (await chooser).setFiles(join(folder, name));
   await page.getByRole('button', { name: 'Import this meeting' }).click();
   return page;
 }
 
-async function unpackDatabase(): Promise<AppOptions> {
+async function unpackDatabase(folder = FROZEN, port = 4799): Promise<AppOptions> {
   const profile = mkdtempSync(join(tmpdir(), 'quorum-released-'));
   onTestFinished(() => rmSync(profile, { recursive: true, force: true }));
   const cwd = join(profile, 'Default');
   mkdirSync(cwd);
-  execFileSync('tar', ['-xzf', '-'], { cwd, input: readFileSync(join(FROZEN, 'indexeddb.tar.gz')) });
+  execFileSync('tar', ['-xzf', '-'], { cwd, input: readFileSync(join(folder, 'indexeddb.tar.gz')) });
   // The port is part of the origin that the stored database belongs to.
-  const served = await serveApp(4799);
+  const served = await serveApp(port);
   onTestFinished(() => served.close());
   return { served, profile };
 }

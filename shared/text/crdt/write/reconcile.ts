@@ -27,6 +27,7 @@ import { writing } from './settle.ts';
 import { addStrand, nextId } from './strands.ts';
 import { type IsTypo, removeChars } from './typing.ts';
 
+// biome-ignore lint/performance/noBarrelFile: a release offered it at this path
 export { replaceInLine } from './typing.ts';
 
 /** `cut`: what is removed goes to the clipboard. `rewrite`: new lines come with all of their text. */

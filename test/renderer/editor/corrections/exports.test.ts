@@ -1,0 +1,51 @@
+// @vitest-environment happy-dom
+// Nobody reads a mixture, or one version without being told.
+import { strFromU8, unzipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { renderOutput } from '../../../../electron/cli/render-output.ts';
+import { readRecord } from '../../../../shared/doc/record.ts';
+import { checkRichDoc } from '../../../../shared/text/rich-text-check.ts';
+import { Peer, startWith, sync } from '../merge/peer.ts';
+
+function disputed(line: string, isCode = false) {
+  const first = new Peer(startWith([line]), 3);
+  if (isCode) first.editor.commands.setCodeBlock();
+  const [a, b] = [new Peer(first.saved, 1), new Peer(first.saved, 2)];
+  sync(a.select('40000').type('25000'), b.select('40000').type('30000'));
+  return a;
+}
+
+async function convert(peer: Peer, format: string, what = 'minutes') {
+  const warnings: string[] = [];
+  const command = { format, what, paper: 'A4', status: null, days: null } as never;
+  const meeting = { record: readRecord(peer.doc), attachments: new Map() };
+  const result = await renderOutput(meeting, command, 0 as never, (warning) => warnings.push(warning));
+  if (!result.ok) throw new Error(result.error);
+  const bytes = format === 'docx' ? (unzipSync(result.value)['word/document.xml'] as Uint8Array) : result.value;
+  return { warnings, text: strFromU8(bytes).replace(/<[^>]*>|\\/g, '') };
+}
+
+test.each([
+  ['md', 'minutes'],
+  ['html', 'minutes'],
+  ['docx', 'minutes'],
+  ['csv', 'actions'],
+  ['md', 'actions'],
+])('%s of the %s has one version, marked, and the command line warns', async (format, what) => {
+  const { text, warnings } = await convert(disputed('@ pay 40000 euros'), format, what);
+  expect(text).toMatch(/pay (?:25000|30000) \[disputed\] euros/);
+  expect(warnings).toEqual([expect.stringMatching(/^Conflicting edits are unresolved in '/)]);
+});
+
+test('so has a code block', async () => {
+  const peer = disputed('pay 40000 euros', true);
+  expect(checkRichDoc(peer.content).ok).toBe(true);
+  expect((await convert(peer, 'md')).text).toMatch(/```\npay (?:25000|30000) \[disputed\] euros/);
+});
+
+test('JSON keeps the mark, in a version that the releases refuse', async () => {
+  const { text, warnings } = await convert(disputed('pay 40000 euros'), 'json');
+  expect(JSON.parse(text).version).toBe(2);
+  expect(text).toContain('"disputed"');
+  expect(warnings).toHaveLength(1);
+});
