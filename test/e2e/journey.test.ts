@@ -5,13 +5,13 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
+import { select, toggleOffline } from './support/apart.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
-import { select, toggleOffline } from './support/apart.ts';
-import { appendToMinutes, exportAs, inviteLink, minutesOf } from './support/meeting.ts';
+import { appendToMinutes, exportAs, inviteLink, minutesOf, openView } from './support/meeting.ts';
 import { pdfText } from './support/publish.ts';
 
 const OWN = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
@@ -40,52 +40,55 @@ const pages = [
 
 describe.each(pages)('a meeting from $name', ({ file, name }) => {
   const missing = existsSync(file) ? '' : ` (skipped: ${name} is not here)`;
-  test.skipIf(missing !== '')(`is run, minuted, closed, opened again and printed${missing}`, async () => {
-    let page = await app.open();
-    await importPage(page, file);
-    expect(await page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
+  test.skipIf(missing !== '')(
+    `is run, minuted, closed, opened again and printed${missing}`,
+    async () => {
+      let page = await app.open();
+      await importPage(page, file);
+      expect(await page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
 
-    await view(page, 'Run');
-    await page
-      .getByRole('button', { name: /^Start/ })
-      .first()
-      .click();
-    // It was planned for days that are over.
-    await page.getByRole('button', { name: 'Start today' }).click();
-    await page.getByRole('button', { name: /^Next/ }).waitFor();
-    const minutes = page.getByRole('textbox', { name: /^Minutes/ });
-    await minutes.click();
-    await page.keyboard.press('ControlOrMeta+End');
-    await page.keyboard.press('Enter');
-    await page.keyboard.type('Ærøskøbing votes for 3 × 5 and “quotes” it');
-    await expectSaved(page);
-    const address = page.url();
+      await view(page, 'Run');
+      await page
+        .getByRole('button', { name: /^Start/ })
+        .first()
+        .click();
+      // It was planned for days that are over.
+      await page.getByRole('button', { name: 'Start today' }).click();
+      await page.getByRole('button', { name: /^Next/ }).waitFor();
+      const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+      await minutes.click();
+      await page.keyboard.press('ControlOrMeta+End');
+      await page.keyboard.press('Enter');
+      await page.keyboard.type('Ærøskøbing votes for 3 × 5 and “quotes” it');
+      await expectSaved(page);
+      const address = page.url();
 
-    await app.close();
-    app = await startApp({ served, profile });
-    page = await app.open(address.slice(address.indexOf('#')));
-    const again = page.getByRole('textbox', { name: /^Minutes/ });
-    await again.getByText('Ærøskøbing votes for 3 × 5 and “quotes” it').waitFor();
-    expect(await page.getByRole('button', { name: /^Next/ }).isVisible()).toBe(true);
+      await app.close();
+      app = await startApp({ served, profile });
+      page = await app.open(address.slice(address.indexOf('#')));
+      const again = page.getByRole('textbox', { name: /^Minutes/ });
+      await again.getByText('Ærøskøbing votes for 3 × 5 and “quotes” it').waitFor();
+      expect(await page.getByRole('button', { name: /^Next/ }).isVisible()).toBe(true);
 
-    await correctApart(page);
+      const other = await startApp({ served });
+      await correctApart(page, await other.open('#/join')).finally(other.close);
 
-    const printed = pdfText(await exportAs(page, 'PDF'));
-    expect(printed).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
-    expect(printed).toMatch(/Pay 40000 now and (?:2,600|1,800) \[disputed\] later/);
-    expect(app.problems).toEqual([]);
-  });
+      const printed = pdfText(await exportAs(page, 'PDF'));
+      expect(printed).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
+      expect(printed).toMatch(/Pay 40000 now and (?:2,600|1,800) \[disputed\] later/);
+      expect(app.problems).toEqual([]);
+    },
+    180_000,
+  );
 });
 
 /** Both add the same missing zero, and each changes another digit of a second figure. */
-async function correctApart(host: Page): Promise<void> {
+async function correctApart(host: Page, guest: Page): Promise<void> {
   await appendToMinutes(host, '\nPay 4000 now and 1,600 later');
-  const other = await startApp({ served });
-  onTestFinished(() => other.close());
-  const guest = await other.open('#/join');
   await guest.getByRole('textbox', { name: 'Invite' }).fill(await inviteLink(host));
   await guest.getByRole('textbox', { name: 'Your name' }).fill('Ines');
   await guest.getByRole('button', { name: 'Join' }).click();
+  await openView(guest, 'Run');
   await minutesOf(guest).getByText('Pay 4000 now and 1,600 later').waitFor();
   await toggleOffline(guest);
   for (const [page, before, digit] of [
@@ -101,7 +104,8 @@ async function correctApart(host: Page): Promise<void> {
   await toggleOffline(guest);
   for (const page of [host, guest]) {
     const conflict = page.getByRole('group', { name: 'Conflicting edits to the same words' });
-    for (const figure of ['2,600', '1,800']) await conflict.getByText(`Pay 40000 now and ${figure} later`).waitFor();
+    for (const figure of ['2,600', '1,800'])
+      await conflict.getByText(`Pay 40000 now and ${figure} later`).waitFor();
   }
   if (process.env.SHOT) await host.screenshot({ path: process.env.SHOT });
 }

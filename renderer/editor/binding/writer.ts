@@ -4,13 +4,14 @@ import type { Node } from '@tiptap/pm/model';
 import type { Transaction } from '@tiptap/pm/state';
 import { ReplaceStep } from '@tiptap/pm/transform';
 import { type CharId, keyOf } from '../../../shared/text/crdt/char-ids.ts';
-import { type Char, charsOf, type SharedText } from '../../../shared/text/crdt/model.ts';
+import { type Char, charsOf, type Line, type SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { findRemoved, type Removed } from '../../../shared/text/crdt/write/match.ts';
 import { reconcile } from '../../../shared/text/crdt/write/reconcile.ts';
 import { storeGhosts } from '../../../shared/text/crdt/write/settle.ts';
 import { addStrand, nextId } from '../../../shared/text/crdt/write/strands.ts';
 import { replaceInLine, type Typed } from '../../../shared/text/crdt/write/typing.ts';
+import { withoutGhosts } from '../../../shared/text/crdt/write/write-rich-text.ts';
 import { isPaste, runsOf, toDrafts } from './drafts.ts';
 import { findChange } from './render.ts';
 import { type Shown, toPlace } from './shown.ts';
@@ -59,19 +60,28 @@ export class EditWriter {
     const [step, ...others] = edits.flatMap((tr) => tr.steps);
     const isPlain =
       step instanceof ReplaceStep && others.length === 0 && !isClipboard && edits.every(isInline);
-    const { lines } = shown.layout;
+    // Storing a ghost changes no text, so the editor's document still fits the layout.
+    let before = shown;
+    const store = (lines: readonly Line[]): void => {
+      if (storeGhosts(index, lines)) this.endTyping();
+      before = { ...shown, layout: index.layout() };
+    };
     const at = isPlain ? (toPlace(shown, step.from)?.line ?? 0) : 0;
-    const hadGhosts = storeGhosts(index, isPlain ? lines.slice(at, at + 1) : lines);
-    const before = hadGhosts ? { ...shown, layout: index.layout() } : shown;
-    if (hadGhosts || isClipboard) this.endTyping();
-    if (!isClipboard) this.#typingSince ??= nextId(index).clock;
+    if (isPlain) store(shown.layout.lines.slice(at, at + 1));
+    if (isClipboard) this.endTyping();
+    else this.#typingSince ??= nextId(index).clock;
     if (isPlain && step.to - step.from < before.doc.resolve(step.from).parent.content.size) {
       const typed = this.#replace(before, doc, step.from, step.to);
-      if (typed)
-        return { isAsTyped: !typed.isMerged && !hadGhosts, caret: typed.isMerged ? typed.last : null };
+      const isAsTyped = !typed?.isMerged && before.layout === shown.layout;
+      if (typed) return { isAsTyped, caret: typed.isMerged ? typed.last : null };
     }
-    const drafts = toDrafts(before, doc, edits, edits.some(isPaste) ? this.#takeCut() : []);
-    if (isCut) lastCut.set(this.#text, findRemoved(before.layout.lines, drafts));
+    const cut = edits.some(isPaste) ? this.#takeCut() : [];
+    const sources = new Set(cut.flatMap(({ chars }) => chars.map(({ strand }) => strand)));
+    store(before.layout.lines.filter(({ segments }) => segments.some(({ strand }) => sources.has(strand))));
+    const drafts = withoutGhosts(index, () =>
+      toDrafts({ ...shown, layout: index.layout() }, doc, edits, cut),
+    );
+    if (isCut) lastCut.set(this.#text, findRemoved(index.layout().lines, drafts));
     this.#last = null;
     reconcile(index, drafts, this.#isTypo, isCut ? 'cut' : 'edit');
     return { isAsTyped: false, caret: null };

@@ -39,6 +39,7 @@ export interface Choice {
 
 export interface Version {
   readonly name: string;
+  readonly client: number;
   /** The line: before, in and after the part that differs. */
   readonly parts: readonly [string, string, string];
   readonly choice?: Choice;
@@ -110,6 +111,7 @@ function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: Na
     isConflict: true,
     versions: conflict.readings.map((reading) => ({
       name: nameOf(reading.client),
+      client: reading.client,
       parts: partsOf(reading),
       choice: { label: t('editor.review.use'), apply: () => resolveConflict(text, conflict, reading) },
     })),
@@ -134,6 +136,7 @@ function ofDuplicate(duplicate: Duplicate, nameOf: NameOf): Omit<Finding, 'line'
     isConflict: false,
     versions: lines.map(({ line, client }) => ({
       name: nameOf(client),
+      client,
       parts: [textOf(line.spans), '', ''],
     })),
     choices: [

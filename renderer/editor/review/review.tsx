@@ -2,6 +2,7 @@
 
 import type { Editor } from '@tiptap/core';
 import { type ReactNode, useEffect, useState } from 'react';
+import { ownClients } from '../../../shared/doc/own-clients.ts';
 import { writersOf } from '../../../shared/doc/schema.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
@@ -33,13 +34,14 @@ export function Review({ editor, text }: { readonly editor: Editor; readonly tex
     const shown = { layout: layoutOf(text), doc: editor.state.doc };
     if (finding) editor.commands.focus(toPosition(shown, { line: finding.line, offset: 0 }));
   };
+  const own = ownClients(indexOf(text).doc);
   return findings.map((finding) => (
     <fieldset key={finding.key} className={cx(styles.finding, finding.isConflict && styles.conflict)}>
       <legend>{finding.title}</legend>
-      {finding.versions.map(({ name, parts, choice }, i) => (
+      {finding.versions.map(({ name, client, parts, choice }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two versions can have the same name and text
         <div key={i} className={styles.version}>
-          <b>{name}</b>
+          <b>{name === t('common.somebody') && own.includes(client) ? t('editor.review.you') : name}</b>
           <span dir="auto">
             {parts[0]}
             {parts[1] && <mark>{parts[1]}</mark>}

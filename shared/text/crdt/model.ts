@@ -177,6 +177,9 @@ export const RESTORATION = '+';
 export const CONTEXT = '^';
 export const MOVE = '>';
 
+/** The `seam` of a segment whose split was taken back. It is derived, never stored. */
+export const REJOINED = 'rejoined';
+
 /** Stands for an erased character whose text nobody kept. */
 export const LOST = '\uFFFD';
 

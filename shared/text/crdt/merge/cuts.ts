@@ -32,16 +32,18 @@ export function findChunks(sequence: Sequence): Range[] {
 }
 
 /** Says whether an operation is concurrent with any other in the strand. */
-function contestedOps({ history, chars }: Sequence, ops: readonly CharId[][]): (op: CharId) => boolean {
+function contestedOps({ history }: Sequence, ops: readonly CharId[][]): (op: CharId) => boolean {
   const last = new Map<Epoch, CharId>();
-  const undos = new Set<CharId>();
-  for (const [i, own] of ops.entries()) {
+  for (const own of ops) {
     for (const op of own) {
-      // An undo has the view of what it takes back, which is at most that of the character's first operation.
-      const isUndo = 'kind' in op && op.kind === 'undo';
-      const view = history.viewOf(isUndo ? (own.find(({ client }) => client === op.client) ?? op) : op);
-      if (op.clock > (last.get(view)?.clock ?? -1)) last.set(view, op);
-      if (isUndo && chars[i]) undos.add(op);
+      // An undo has the view of what it takes back, which is at least that of its owner's first edit here.
+      const owner = history.ownerOf(op);
+      const view = history.viewOf(
+        owner === undefined ? op : (own.find(({ client }) => client === owner) ?? op),
+      );
+      const known = last.get(view);
+      if (!known || op.client !== view.client || (known.client === op.client && op.clock > known.clock))
+        last.set(view, op);
     }
   }
   const since = new Map<Epoch, number>();
@@ -53,7 +55,7 @@ function contestedOps({ history, chars }: Sequence, ops: readonly CharId[][]): (
     since.set(view, clock);
     return clock;
   };
-  return (op) => undos.has(op) || op.clock >= sinceOf(history.viewOf(op));
+  return (op) => history.ownerOf(op) !== undefined || op.clock >= sinceOf(history.viewOf(op));
 }
 
 /** Whether a place is outside words, hidden ones included. */

@@ -28,7 +28,7 @@ export function readFieldWrite(key: string, value: unknown, { lastId }: Y.Item):
   if (sign === ':' && SETS.includes(name))
     return { client, clock, name, value, member: rest, isPlain: false };
   if (sign === '@' && MULTI_VALUE.includes(name) && Array.isArray(value) && isCount(value[0]))
-    return { client, clock: Math.min(clock, value[0]), name, value: value[1], isPlain: false };
+    return { client: Number.parseInt(rest, 36) || 0, clock: value[0], name, value: value[1], isPlain: false };
   return { client, clock, name: key, value, isPlain: true };
 }
 

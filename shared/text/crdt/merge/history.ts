@@ -1,7 +1,7 @@
 // The causal order of a strand's edits: what each writer had seen, and so what the strand said to them.
 // An operation is a character, a split marker, a record or a field's value; its id says who wrote it, and when.
 
-import { type CharId, indexInRanges } from '../char-ids.ts';
+import { type CharId, indexInRanges, keyOf } from '../char-ids.ts';
 import type { Char, Context, Edit, Span } from '../model.ts';
 
 /** A set of operations that somebody knew. */
@@ -56,15 +56,42 @@ export function isVanished({ ghost, edits }: Span): boolean {
 export class History {
   /** By client, in order. */
   readonly #epochs = new Map<number, Epoch[]>();
-  /** Newest first. */
-  readonly #undos = new Map<number, Edit[]>();
-  readonly #undone = new Map<Edit, Edit[]>();
+  /** The undo of each record that has one. */
+  readonly #undos = new Map<Edit, Edit>();
+  /** For each undo, the client whose edit it goes back to. A document takes a new client id when it is opened again. */
+  readonly #owners = new Map<CharId, number>();
 
   constructor(epochs: readonly Epoch[], edits: readonly Edit[]) {
-    for (const epoch of epochs.toSorted((a, b) => a.clock - b.clock))
-      if (!this.#epochs.get(epoch.client)?.push(epoch)) this.#epochs.set(epoch.client, [epoch]);
-    for (const undo of edits.filter(({ kind }) => kind === 'undo'))
-      if (!this.#undos.get(undo.client)?.push(undo)) this.#undos.set(undo.client, [undo]);
+    for (const epoch of epochs.toSorted((a, b) => a.clock - b.clock)) {
+      const own = this.#withUndos(epoch);
+      if (!this.#epochs.get(epoch.client)?.push(own)) this.#epochs.set(epoch.client, [own]);
+    }
+    const undos = edits.filter(({ kind }) => kind === 'undo');
+    const byId = new Map(undos.length > 0 ? edits.map((edit) => [keyOf(edit), edit]) : []);
+    const targetOf = ({ ranges: [first] }: Edit): CharId => ({
+      client: first?.[0] ?? 0,
+      clock: first?.[1] ?? 0,
+    });
+    const undone = new Map<Edit, Edit>();
+    for (const undo of undos) {
+      const edit = byId.get(keyOf(targetOf(undo)));
+      if (edit && !undone.has(edit)) undone.set(edit, undo);
+    }
+    // From the roots only, so that a circle from a broken peer is never entered.
+    for (const root of edits) {
+      if (root.kind === 'undo' && byId.has(keyOf(targetOf(root)))) continue;
+      const owner = root.kind === 'undo' ? targetOf(root).client : root.client;
+      for (let edit: Edit | undefined = root; edit; edit = undone.get(edit)) {
+        const undo = undone.get(edit);
+        if (undo) this.#undos.set(edit, undo);
+        if (edit.kind === 'undo') this.#owners.set(edit, owner);
+      }
+    }
+  }
+
+  /** The client whose edit an undo goes back to; `undefined` for any other operation. */
+  ownerOf(op: CharId): number | undefined {
+    return this.#owners.get(op);
   }
 
   /** What the writer of an operation had seen. */
@@ -76,7 +103,8 @@ export class History {
       if ((epochs[middle] as Epoch).clock <= clock) low = middle + 1;
       else high = middle;
     }
-    if (low === 0) this.#epochs.set(client, [toEpoch({ client, clock: -1 }, null, () => 0), ...epochs]);
+    if (low === 0)
+      this.#epochs.set(client, [this.#withUndos(toEpoch({ client, clock: -1 }, null, () => 0)), ...epochs]);
     return this.#epochs.get(client)?.[Math.max(0, low - 1)] as Epoch;
   }
 
@@ -144,14 +172,13 @@ export class History {
     return rivals.length > 0 ? rivals : last.slice(0, 1);
   }
 
+  #withUndos(epoch: Epoch): Epoch {
+    return { ...epoch, sees: (op) => epoch.sees(op) || this.#owners.get(op) === epoch.client };
+  }
+
   #undosOf(edit: Edit): readonly Edit[] {
-    const undos = this.#undos.get(edit.client);
-    if (!undos) return [];
-    const found =
-      this.#undone.get(edit) ??
-      undos.filter(({ clock, ranges }) => clock > edit.clock && indexInRanges(ranges, edit) >= 0).slice(0, 1);
-    this.#undone.set(edit, found);
-    return found;
+    const undo = this.#undos.get(edit);
+    return undo ? [undo] : [];
   }
 
   #anyLive(undos: readonly Edit[], view: View): boolean {

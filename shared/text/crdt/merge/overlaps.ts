@@ -204,7 +204,9 @@ function wholeChanges({ history, chars }: Sequence, [from, to]: Range, heads: re
 /** Deleting a part of what somebody else deleted altogether is no conflict, unless they may have moved it elsewhere. */
 function isDeletedAnyway(sequence: Sequence, range: Range, rivals: readonly Candidate[]): boolean {
   const isBlank = (text: string): boolean => wordsOf(text).length === 0;
-  if (!isBlank(say(sumOf(sequence, range, sequence.scope))) || !rivals.some(({ text }) => isBlank(text)))
+  const isLeft = (char: Char): boolean =>
+    !char.marker && (!isBlank(char.text) || rivals.some(({ head }) => !head.view.sees(char)));
+  if (sumOf(sequence, range, sequence.scope).some(isLeft) || !rivals.some(({ text }) => isBlank(text)))
     return false;
   if (rivals.some(({ head, text }) => head.isUndo && !isBlank(text))) return false;
   const hiders = sequence.chars.slice(...range).map((char) => sequence.history.hiders(char, sequence.scope));

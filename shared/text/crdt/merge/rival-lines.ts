@@ -6,13 +6,14 @@ import { containersOf, typeOf } from '../../flatten.ts';
 import { textOf } from '../../runs.ts';
 import { type CharId, keyOf } from '../char-ids.ts';
 import { isDeleted, isVisible, type Segment, type Strand } from '../model.ts';
+import { wordsOf } from './words.ts';
 
 /** Two runs of new lines, in the order in which they stand. */
 export type RivalRuns = readonly [first: readonly Strand[], second: readonly Strand[]];
 
 /** Each run is compared with this many before it. */
 const MAX_RIVALS = 16;
-/** Typed lines are twins only from this length on: two people who start to type may well begin alike. */
+/** Typed lines are twins only from this length or a second word on: two people who start to type may well begin alike. */
 const MIN_TYPED = 8;
 
 export function findRivalRuns(strands: readonly Strand[]): RivalRuns[] {
@@ -58,7 +59,8 @@ export function findTwins(pairs: readonly RivalRuns[]): Map<string, string> {
       const kept = twins.has(line.id) ? undefined : waiting.get(describe(line))?.pop();
       return kept ? { line, kept } : [];
     });
-    const isLong = textOf(found.flatMap(({ line }) => line.spans.filter(isVisible))).length >= MIN_TYPED;
+    const typed = found.map(({ line }) => textOf(line.spans.filter(isVisible))).join(' ');
+    const isLong = typed.trim().length >= MIN_TYPED || wordsOf(typed).length > 1;
     for (const { line, kept } of found)
       if (isLong || line.fields.whole || kept.fields.whole) twins.set(line.id, kept.id);
   }

@@ -4,7 +4,7 @@
 import { sameValue } from '../../flatten.ts';
 import { textOf } from '../../runs.ts';
 import { toRanges } from '../char-ids.ts';
-import { type Char, charsOf, isVisible, type Segment, type Span } from '../model.ts';
+import { type Char, charsOf, isVisible, REJOINED, type Segment, type Span } from '../model.ts';
 import { virtual } from './versions.ts';
 import { isInWord, REACH } from './words.ts';
 
@@ -14,7 +14,10 @@ export function spansAcrossSeams(segments: readonly Segment[]): Span[] {
   let last: Segment | undefined;
   for (const segment of segments) {
     const own = segment.spans.filter(isVisible);
-    const isSeam = last && (last.fields.seam || segment.fields.seam) && last.end !== segment.id;
+    const isSeam =
+      last &&
+      [last, segment].some(({ fields }) => fields.seam && fields.seam !== REJOINED) &&
+      !isRejoined(last, segment);
     const word = isSeam ? wordAcross(spans, own).flat() : [];
     if (own[0] && word.length > 0 && !sameValue(toRanges(word), segment.fields.seam))
       spans.push({ ...virtual(own[0]), text: ' ', ghost: 'seam' });
@@ -22,6 +25,10 @@ export function spansAcrossSeams(segments: readonly Segment[]): Span[] {
     if (own.length > 0) last = segment;
   }
   return spans;
+}
+
+function isRejoined(last: Segment, { id, fields }: Segment): boolean {
+  return last.end === id && (!fields.seam || fields.seam === REJOINED);
 }
 
 /** The two parts of the word that runs from `left` into `right`; both empty if there is none. */

@@ -35,7 +35,19 @@ export function rivalsAmong(
   // Undoing what somebody else has replaced since changes nothing.
   const isMoot = ({ head }: Candidate): boolean =>
     head.isUndo && all.some((other) => !other.head.isUndo && other.text === sum);
-  const changed = ranked.filter((one) => one.text !== base && !isMoot(one));
+  // Choosing the version that was shown is a decision too.
+  const hasChosen = ({ head }: Candidate): boolean =>
+    sequence.chars
+      .slice(...range)
+      .some(({ edits }) =>
+        edits?.some(
+          (edit) =>
+            edit.kind === 'settle' &&
+            sequence.history.isLive(edit, head.view) &&
+            all.some((other) => !other.head.view.sees(edit)),
+        ),
+      );
+  const changed = ranked.filter((one) => (one.text !== base || hasChosen(one)) && !isMoot(one));
   const rivals = changed.length > 0 ? changed : ranked.filter((one) => !isMoot(one));
   return rivals.filter((one, i) => rivals.findIndex(({ text }) => text === one.text) === i);
 }

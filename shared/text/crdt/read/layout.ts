@@ -5,7 +5,15 @@ import { type Fields, isLeaf, lineId, sameValue } from '../../flatten.ts';
 import { nest } from '../merge/parents.ts';
 import { findRivalRuns, findTwins } from '../merge/rival-lines.ts';
 import { spansAcrossSeams } from '../merge/seams.ts';
-import { hidesWhenEmpty, isDeleted, type Layout, type Line, type Segment, type Strand } from '../model.ts';
+import {
+  hidesWhenEmpty,
+  isDeleted,
+  type Layout,
+  type Line,
+  REJOINED,
+  type Segment,
+  type Strand,
+} from '../model.ts';
 import { baseOrder, depthFirst, replayMoves } from './order.ts';
 
 interface Entry {
@@ -121,7 +129,9 @@ function joinSegments(order: readonly Segment[]): (readonly Segment[])[] {
   // Text moved into the middle of a line comes before the rest of that line.
   for (const [end, siblings] of children) {
     const strand = byEnd.get(end)?.strand;
-    siblings.sort((a, b) => Number(a.strand === strand) - Number(b.strand === strand));
+    const rank = (one: Segment): number =>
+      one.fields.seam === REJOINED ? -1 : Number(one.strand === strand);
+    siblings.sort((a, b) => rank(a) - rank(b));
   }
   const visited = new Set<Segment>();
   const lines = new Map(heads.map((head) => [head, depthFirst([head], children, visited)]));

@@ -1,7 +1,7 @@
 import type { Fields } from '../../flatten.ts';
 import type { RichDoc, RichInline } from '../../rich-text.ts';
 import { DISPUTED, textOf, toInline } from '../../runs.ts';
-import { isDeleted, type Layout, type Line, type SharedText } from '../model.ts';
+import { isDeleted, type Layout, type Line, type Segment, type SharedText } from '../model.ts';
 import { layoutOf } from './text-index.ts';
 
 const known = new WeakMap<Layout, RichDoc>();
@@ -16,16 +16,20 @@ export function readRichText(text: SharedText): { doc: RichDoc; unknown: readonl
 
 /** What is disputed gets the mark `disputed`: the words of one version, or all where it is the line itself or a field. */
 export function inlineOf({ spans, fields, segments }: Line): RichInline[] {
-  const isWhole =
-    segments.some((segment) => isDeleted(segment) && !segment.isEmpty) ||
-    (segments[0]?.conflicts.length ?? 0) > 0 ||
-    segments.some(({ overlaps }) =>
-      overlaps.some(({ shown, versions }) => versions.length > 0 && textOf(shown).trim() === ''),
-    );
+  const isWhole = segments.some(isDisputedWhole);
   const runs = spans.map((span) =>
     isWhole || span.isDisputed ? { ...span, formats: { ...span.formats, [DISPUTED]: {} } } : span,
   );
   return toInline(runs, fields.type === 'codeBlock');
+}
+
+function isDisputedWhole(segment: Segment, i: number): boolean {
+  const rivals = segment.overlaps.filter(({ versions }) => versions.length > 0);
+  return (
+    (i === 0 && segment.conflicts.length > 0) ||
+    (isDeleted(segment) && !segment.isEmpty && !segment.spans.some(({ isDisputed }) => isDisputed)) ||
+    rivals.some(({ shown }) => textOf(shown).trim() === '')
+  );
 }
 
 function toNode({ type, attrs, children, line }: Layout['tree'], layout: Layout): object {

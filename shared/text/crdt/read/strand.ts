@@ -20,6 +20,7 @@ import {
   type Move,
   type Overlap,
   offsetOf,
+  REJOINED,
   RESTORATION,
   type Segment,
   type Span,
@@ -143,11 +144,12 @@ function addLegacyWrites({ legacy }: StrandSource, fields: Attributes['fields'])
   }
 }
 
-/** Joining a split up again deletes its marker. */
+/** Schema 2 joined a split up again by a field, which is read as a deletion of its marker. */
 function withJoins(strand: string, spans: readonly Span[], fields: Attributes['fields']): Span[] {
   return spans.map((span) => {
-    const join = span.marker && fields.get(span.marker)?.find(({ name }) => name === 'join');
-    if (!join || join.value !== `${strand}/${span.marker}`) return span;
+    const own = (span.marker && fields.get(span.marker)) || [];
+    const join = own.find(({ name, value }) => name === 'join' && value === `${strand}/${span.marker}`);
+    if (!join || own.some(({ name, value }) => name === 'seam' && value)) return span;
     const { client, clock } = join;
     const edit: Edit = {
       key: 'join',
@@ -181,7 +183,9 @@ function toSegments(
   fieldsOf: (marker: string) => Pick<Segment, 'fields' | 'writers' | 'conflicts'>,
 ): Segment[] {
   const segments: Segment[] = [];
-  let names: Set<string> | undefined;
+  const markers = new Map<string, Span[]>();
+  for (const span of spans)
+    if (span.marker && !markers.get(span.marker)?.push(span)) markers.set(span.marker, [span]);
   let marker: Span | null = null;
   let own: Span[] = [];
   const close = (next: string): void => {
@@ -195,13 +199,7 @@ function toSegments(
       return first && offsetOf(own, first) >= 0;
     });
     const isEmpty = !own.some(isVisible);
-    const joined = marker
-      ? joinOf(
-          id,
-          fields,
-          spans.some((span) => span.marker === name && isVisible(span)),
-        )
-      : fields;
+    const joined = marker ? joinOf(id, fields, markers.get(name) ?? []) : fields;
     segments.push({
       id,
       end: `${strand}/${next}`,
@@ -218,8 +216,7 @@ function toSegments(
   for (const span of spans) {
     if (!span.marker) {
       if (!span.ghost || isVisible(span)) own.push(span);
-    } else if (!names?.has(span.marker)) {
-      names = (names ?? new Set<string>()).add(span.marker);
+    } else if (markers.get(span.marker)?.[0] === span) {
       close(span.marker);
       [marker, own] = [span, []];
     }
@@ -228,8 +225,9 @@ function toSegments(
   return segments;
 }
 
-/** A segment's id is also the end of the one before it, which it continues where the merge hides its marker. */
-function joinOf(id: string, fields: Fields, isSplit: boolean): Fields {
-  if (isSplit) return fields.join === id ? { ...fields, join: null } : fields;
-  return { ...fields, join: id };
+/** A segment's id is also the end of the one before it, which it continues where its marker is hidden. */
+function joinOf(id: string, fields: Fields, markers: readonly Span[]): Fields {
+  if (markers.some(isVisible)) return fields.join === id && !fields.seam ? { ...fields, join: null } : fields;
+  const isOld = markers.some(({ hiddenBy }) => hiddenBy.some(({ key }) => key === 'join'));
+  return { ...fields, join: id, seam: isOld ? null : REJOINED };
 }

@@ -1,6 +1,6 @@
 // Decides which segments make up each draft, and splits those whose characters are going to different places.
 
-import { isLeaf, lineId } from '../../flatten.ts';
+import { containersOf, isLeaf, lineId } from '../../flatten.ts';
 import { keyOf } from '../char-ids.ts';
 import { type Char, charsOf, type Line, type Segment } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
@@ -129,10 +129,14 @@ function claimHeads(
   return heads;
 }
 
-/** Two people who start typing in one empty line get a line each: only its creator writes into the line itself. */
+/**
+ * Two people who start typing in one empty line get a line each: only its creator writes into the line itself.
+ * A table cell holds one answer, so what they type there meets.
+ */
 function startsOwnLine(index: TextIndex, { segments, fields }: Line, draft: Draft): boolean {
   const [head] = segments;
   if (!head || draft.runs.length === 0 || lineId(fields) !== null) return false;
+  if (Array.isArray(containersOf(fields).at(-1))) return false;
   const { clientID } = index.doc;
   const isOwn = segments.some(({ spans }) =>
     spans.some(({ hiddenBy }) => hiddenBy.length === 0 || hiddenBy.some(({ client }) => client === clientID)),

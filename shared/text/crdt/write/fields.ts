@@ -2,7 +2,7 @@
 
 import { type Fields, sameValue } from '../../flatten.ts';
 import { MULTI_VALUE, SETS } from '../merge/fields.ts';
-import { fieldKey, isVisible, type Segment } from '../model.ts';
+import { fieldKey, isVisible, REJOINED, type Segment } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
 import { noteContext } from './context.ts';
 import { hideChars, restoreChars } from './deletions.ts';
@@ -50,11 +50,15 @@ function nextPlace(index: TextIndex, segment: Segment, name: string): number {
   return Math.max(0, ...places.filter(Number.isSafeInteger)) + 1;
 }
 
-/** Joining a split up again deletes its marker, like any character between two words. */
-function writeJoin(index: TextIndex, segment: Segment, join: unknown): void {
+/**
+ * Makes a segment continue the one that ends in `join`, or with `null` begin a line. Joining a split up again, with nothing
+ * in between, deletes its marker like any character between two words.
+ */
+export function writeJoin(index: TextIndex, segment: Segment, join: unknown, isRejoined = false): void {
+  const wasRejoined = segment.fields.seam === REJOINED;
+  if (isRejoined ? wasRejoined : !wasRejoined && sameValue(join, segment.fields.join)) return;
   const name = segment.marker?.marker;
   const markers = index.strand(segment.strand).spans.filter(({ marker }) => name && marker === name);
-  const isRejoined = join === segment.id;
   if (isRejoined) hideChars(index, markers);
   else if (!markers.some(isVisible)) restoreChars(index, markers);
   const stored = isRejoined ? null : join;
@@ -62,5 +66,5 @@ function writeJoin(index: TextIndex, segment: Segment, join: unknown): void {
   if (stored === null && index.source(segment.strand).texts.every((text) => !text.getAttribute(key))) return;
   noteContext(index, segment.strand);
   writableText(index, segment.strand).setAttribute(key, stored);
-  if (stored !== null) setFields(index, segment, { seam: true });
+  if (stored !== null) writeField(index, segment, 'seam', true);
 }

@@ -20,7 +20,7 @@ import { assignSegments, keptChars } from './assign-segments.ts';
 import { formatChars, insertRuns } from './chars.ts';
 import { restoreChars } from './deletions.ts';
 import { type Draft, rangesWhere } from './draft.ts';
-import { setFields } from './fields.ts';
+import { setFields, writeJoin } from './fields.ts';
 import { reorder, type Wanted } from './moves.ts';
 import { nameCells } from './name-cells.ts';
 import { writing } from './settle.ts';
@@ -33,7 +33,13 @@ export { replaceInLine } from './typing.ts';
 /** `cut`: what is removed goes to the clipboard. `rewrite`: new lines come with all of their text. */
 type Intent = 'edit' | 'cut' | 'rewrite';
 
-/** The lines that change must have no ghosts: see `storeGhosts`. */
+/**
+ * Backspace makes an emptied decision a paragraph on the way to deleting it. It is deleted as what it was, in case
+ * somebody's edit brings it back.
+ */
+const emptiedKinds = new WeakMap<TextIndex, Map<string, unknown>>();
+
+/** The lines that change must have no ghosts: see `withoutGhosts`. */
 export function reconcile(
   index: TextIndex,
   drafts: readonly Draft[],
@@ -45,6 +51,8 @@ export function reconcile(
 
 function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo, intent: Intent): void {
   const { lines, parents } = index.layout();
+  const kinds = emptiedKinds.get(index) ?? new Map<string, unknown>();
+  emptiedKinds.set(index, kinds);
   const pasted = findHidden(index, drafts.flatMap(keptChars));
   const pastedFrom = new Set(pasted.map(({ strand }) => strand));
   // The line that text was cut from is split when the text is pasted.
@@ -66,6 +74,7 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
   for (const { segment, line } of dropped)
     setFields(index, segment, {
       state: line.spans.length > 0 || lineId(line.fields) ? index.doc.clientID : 'blank',
+      type: kinds.get(segment.id) ?? segment.fields.type,
     });
 
   const wanted: Wanted[] = [];
@@ -83,6 +92,8 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
       continue;
     }
     heads[i] = head;
+    if (draft.runs.length > 0) kinds.delete(head.id);
+    else if (lineId(head.fields) !== null) kinds.set(head.id, head.fields.type);
     const parent = parentOf(head, item, parents);
     // A line of a kind that only a newer version knows reads as a paragraph, and must not become one.
     if (LINE_TYPES.has(head.fields.type ?? 'paragraph'))
@@ -147,12 +158,12 @@ function writeText(index: TextIndex, head: Segment, { runs, kept, fields }: Draf
 /** The rest of a line hangs on its own first part, not on text pasted in between, which someone may move elsewhere. */
 function writeJoins(index: TextIndex, parts: readonly Segment[]): void {
   const open: Segment[] = [];
-  for (const segment of parts) {
+  for (const [i, segment] of parts.entries()) {
     const own = open.findLastIndex(({ strand }) => strand === segment.strand);
     if (own >= 0) open.length = own + 1;
     const parent = open.at(-1);
-    if (parent)
-      setFields(index, segment, { join: parent.end, ...(lineId(segment.fields) !== null && { type: null }) });
+    if (parent) writeJoin(index, segment, parent.end, parts[i - 1]?.end === segment.id);
+    if (parent && lineId(segment.fields) !== null) setFields(index, segment, { type: null });
     open.push(segment);
   }
 }

@@ -43,6 +43,7 @@ export function writing<T>(index: TextIndex, strands: readonly Strand[], edit: (
   const before = index.layout();
   const result = settling(index, strands, edit);
   closeSeams(index, before);
+  for (const strand of strands) keepEditedLines(index, strand);
   return result;
 }
 
@@ -76,9 +77,12 @@ export function settle(
 /** Stores the characters of `lines` that are only shown, so that they can be edited. Says whether there were any. */
 export function storeGhosts(index: TextIndex, lines: readonly Line[]): boolean {
   const haunted = lines.filter(({ spans }) => spans.some(({ ghost }) => ghost));
-  for (const { spans } of haunted)
-    for (const [i, span] of spans.entries())
-      if (span.ghost === 'seam') insertRuns(index, storedBefore(index, spans[i - 1] as Char), [span]);
+  for (const { spans } of haunted) {
+    for (const [i, span] of spans.entries()) {
+      const point = span.ghost === 'seam' && storedBefore(index, spans[i - 1] as Char);
+      if (point) settling(index, [index.strand(point.strand)], () => insertRuns(index, point, [span]));
+    }
+  }
   for (const id of new Set(
     haunted.flatMap(({ spans }) => spans.flatMap(({ ghost, strand }) => (ghost ? strand : []))),
   )) {
@@ -159,6 +163,17 @@ function asWritten({ doc }: TextIndex, before: Strand, { chars }: Overlap): Char
     const was = known.get(keyOf(char));
     return !char.ghost && (last ? last.kind === 'restore' : !was || isVisible(was));
   });
+}
+
+/** Editing a line that somebody else deleted decides that it stays. `before` is its strand before the edit. */
+function keepEditedLines(index: TextIndex, before: Strand): void {
+  for (const old of before.segments.filter((segment) => isDeleted(segment) && !segment.isEmpty)) {
+    const now = index.strand(before.id).segments.find(({ id }) => id === old.id);
+    const shown = now?.spans.filter(isVisible) ?? [];
+    const isEdited = shown.length > 0 && textOf(shown) !== textOf(old.spans.filter(isVisible));
+    if (now && isEdited && !shown.some(({ isDisputed }) => isDisputed))
+      setFields(index, now, { state: 'line' });
+  }
 }
 
 /** A line that was left out as a twin goes for good once the shown one differs, and no line is left out for an own edit. */

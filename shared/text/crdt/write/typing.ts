@@ -3,7 +3,16 @@
 import { type Run, textOf } from '../../runs.ts';
 import { type CharId, sameId } from '../char-ids.ts';
 import { isSeparator } from '../merge/words.ts';
-import { type Char, charsOf, isVisible, type Line, type Overlap, offsetOf, type Strand } from '../model.ts';
+import {
+  type Char,
+  charsOf,
+  isDeleted,
+  isVisible,
+  type Line,
+  type Overlap,
+  offsetOf,
+  type Strand,
+} from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
 import { eraseChars, type InsertionPoint, insertAfter, insertRuns } from './chars.ts';
 import { arePrivate } from './context.ts';
@@ -56,9 +65,17 @@ export function replaceInLine(
   const last = writing(index, strands, () => {
     removeChars(index, charsOf(line.spans, from, to).filter(exists), isTypo);
     const isBeyond = from === to && isSeparator(textOf(runs).charAt(0));
-    return insertRuns(index, isBeyond ? pastOverlap(index.strand(point.strand), point) : point, runs, true);
+    return insertRuns(
+      index,
+      isBeyond ? pastOverlap(index.strand(point.strand), point) : point,
+      runs,
+      overlaps.length === 0,
+    );
   });
-  return { last, isMerged: overlaps.length > 0 };
+  return {
+    last,
+    isMerged: overlaps.length > 0 || line.segments.some((one) => isDeleted(one) || one.conflicts.length > 0),
+  };
 }
 
 export function removeChars(index: TextIndex, chars: readonly Char[], isTypo: IsTypo, isCut = false): void {

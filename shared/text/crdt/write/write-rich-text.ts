@@ -1,10 +1,10 @@
 import { type Fields, flatten, sameValue, type TreeReader } from '../../flatten.ts';
 import type { RichBlock, RichDoc, RichInline } from '../../rich-text.ts';
 import { EMPTY_RICH_DOC } from '../../rich-text.ts';
-import { toRuns } from '../../runs.ts';
+import { textOf, toRuns } from '../../runs.ts';
 import type { Line, SharedText } from '../model.ts';
 import { readRichText } from '../read/read-rich-text.ts';
-import { indexOf } from '../read/text-index.ts';
+import { indexOf, type TextIndex } from '../read/text-index.ts';
 import { type Draft, newDraft } from './draft.ts';
 import { findRemoved, matchRemoved } from './match.ts';
 import { reconcile } from './reconcile.ts';
@@ -33,8 +33,11 @@ export function replaceText(text: SharedText, content: RichDoc): void {
   if (sameValue(text.length > 0 ? readRichText(text).doc : EMPTY_RICH_DOC, content)) return;
   const index = indexOf(text);
   const isFirst = text.length === 0;
-  storeGhosts(index, index.layout().lines);
-  const { lines } = index.layout();
+  const draft = (): Draft[] => matchedDrafts(index.layout().lines, content);
+  reconcile(index, withoutGhosts(index, draft), () => false, isFirst ? 'edit' : 'rewrite');
+}
+
+function matchedDrafts(lines: readonly Line[], content: RichDoc): Draft[] {
   const drafts = draftsOf(content.content);
   matchRemoved(
     findRemoved(lines, drafts).filter(({ line }) => line.segments.length > 0),
@@ -42,7 +45,19 @@ export function replaceText(text: SharedText, content: RichDoc): void {
     true,
   );
   matchByPlace(lines, drafts);
-  reconcile(index, drafts, () => false, isFirst ? 'edit' : 'rewrite');
+  for (const draft of drafts) {
+    const { spans = [] } = draft.origin ?? {};
+    if (spans.some(({ ghost }) => ghost) && textOf(spans) === textOf(draft.runs)) draft.kept = null;
+  }
+  return drafts;
+}
+
+/** Drafts whose changed lines hold stored characters only. `draft` is called again if some had to be stored first. */
+export function withoutGhosts(index: TextIndex, draft: () => Draft[]): Draft[] {
+  const drafts = draft();
+  const unchanged = new Set(drafts.flatMap(({ kept, origin }) => (kept ? [] : [origin])));
+  const changed = index.layout().lines.filter((line) => !unchanged.has(line));
+  return storeGhosts(index, changed) ? draft() : drafts;
 }
 
 /** A line that was rewritten completely is still the one between its neighbours. */

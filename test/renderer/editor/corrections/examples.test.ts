@@ -134,6 +134,43 @@ describe.each([
     },
   );
 
+  test('opposite choices made apart are still a conflict, and the same choice is none', () => {
+    const [a, b] = two('Pay 1,500');
+    replace('1', '2')(a);
+    replace('5', '8')(b);
+    meet(a, b);
+    choose(a, 'Pay 2,500');
+    choose(b, 'Pay 1,800');
+    meet(a, b);
+    expect(versionsOf(a)).toEqual(['Pay 1,800', 'Pay 2,500']);
+    for (const peer of [a, b]) choose(peer, 'Pay 2,500');
+    expect(meet(a, b)).toEqual(['Pay 2,500']);
+  });
+
+  test('two figures for one empty cell are a conflict', () => {
+    const [a, b] = two('');
+    a.editor.commands.insertTable();
+    sync(a.type('Door'), b);
+    a.press('Tab').type('250');
+    b.after('Door').press('Tab').type('300');
+    meet(a, b);
+    expect(versionsOf(a)).toEqual(['250', '300']);
+  });
+
+  test('a decision that is backspaced away while it is corrected comes back as a decision', () => {
+    const [a, b] = two('Keep', '! Pay 4000', 'End');
+    erase(a.select('Pay 4000'), 3);
+    expect(a.outline).toEqual(['Keep', 'End']);
+    replace('4000', '4500')(b);
+    expect(meet(a, b)).toEqual(['Keep', '! «Pay 4500»', 'End']);
+  });
+
+  test('the same new line counts once', () => {
+    const [a, b] = two('Start');
+    for (const peer of [a, b]) peer.after('Start').press('Enter').type('Pay 300');
+    expect(meet(a, b)).toEqual(['Start', 'Pay 300']);
+  });
+
   test('sentences added at one place both stay', () => {
     const [a, b] = two('Done. ');
     add('Done. ', 'We pay now')(a);

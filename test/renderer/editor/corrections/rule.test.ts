@@ -6,6 +6,7 @@ import { deleteLines } from '../../../../renderer/editor/move/line-acts.ts';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
+import { renewClient } from '../../../../shared/doc/own-clients.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { restoreVersion } from '../../../../shared/doc/restore-version.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
@@ -136,6 +137,7 @@ test('D69: every word shown is one that somebody left standing', LIMITS, () =>
       },
       purge: (peer) => purgeDeletedText(peer.doc),
       choose,
+      'leave and come back': (peer) => renewClient(peer.doc, newClient()),
     });
     for (let round = 0; round < 3; round += 1) {
       const place = pick(4);
