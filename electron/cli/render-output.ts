@@ -1,10 +1,10 @@
 // A meeting in the format asked for.
 
 import { fail, ok, type Result } from '../../shared/base/result.ts';
+import { disputedTitles } from '../../shared/domain/disputes.ts';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';
-import { disputedTitles } from '../../shared/publish/disputes.ts';
 import { type CompleteFormat, isRedacted } from '../../shared/publish/export-formats.ts';
 import { describeWarnings, ExportError } from '../../shared/publish/exported.ts';
 import { dataAddress, readPicture } from '../../shared/publish/images.ts';

@@ -1,6 +1,7 @@
 // What is kept of a meeting beside its document, so that lists, registers and search across meetings need not read every
 // document: caches, made of the meeting alone, thrown away and made anew at any time.
 
+import { labelDisputes } from '../../shared/domain/disputes.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { type RegisterLines, registerLines } from '../../shared/domain/registers/register-lines.ts';
@@ -18,12 +19,12 @@ export interface Derived {
 }
 
 /** Goes up when what is derived changes its form: everything that was kept in another form is made anew. */
-export const DERIVED_FORM = 7;
+export const DERIVED_FORM = 8;
 
 export function derive(id: MeetingId, record: MeetingRecord, updatedAt: Instant): Derived {
   return {
     summary: buildFacts(id, record, updatedAt),
-    register: registerLines(record),
+    register: registerLines(labelDisputes(record)),
     passages: passagesOf(record),
     files: filesOf(record),
   };

@@ -1,6 +1,7 @@
 // The one redaction step. Every writer except JSON and `.quorum` is given a `Copy` and never sees the whole meeting.
 
 import type { Region } from '../domain/calendar/region.ts';
+import { labelDisputes } from '../domain/disputes.ts';
 import { filesInTexts } from '../domain/files/text-files.ts';
 import type { DayId, DecisionId, ItemId } from '../domain/ids.ts';
 import type { Language } from '../domain/language.ts';
@@ -12,7 +13,6 @@ import { deriveRun, type RunState } from '../domain/run/run-state.ts';
 import type { TimeZone } from '../domain/time.ts';
 import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
-import { labelDisputes } from './disputes.ts';
 import { LOCALES, type Translate, translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
 import { hasMinutes, type PublishOptions, type PublishWhat } from './publish-options.ts';
@@ -55,7 +55,7 @@ export interface Copy {
 export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
   const language = meetingLanguage(meeting, options.fallbackLanguage);
   const t = translator(language);
-  const labelled = labelDisputes(meeting, t('disputed'));
+  const labelled = labelDisputes(meeting, language);
   const whole = options.dialIn ? labelled : withoutAccess(labelled);
   const open = options.confidential ? whole : withoutConfidential(whole);
   const { record, leftOut } = cutRecord(open, options, t);

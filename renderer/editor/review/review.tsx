@@ -85,6 +85,7 @@ function useFindings(editor: Editor, text: SharedText): readonly Finding[] {
       const found = findFindings(text);
       const conflicts = found.filter(({ isConflict }) => isConflict).length;
       if (conflicts > known) announce(t('editor.review.hint'));
+      else if (conflicts < known) announce(t('editor.review.resolved'));
       known = conflicts;
       setFindings((old) => (old.length + found.length === 0 ? old : found));
     };

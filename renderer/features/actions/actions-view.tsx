@@ -4,6 +4,7 @@
 import { ArrowRight, Diamond, MessageCircleQuestionMark, SquareCheck } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { type MeetingRegister, registerLines } from '../../../shared/domain/registers/register-lines.ts';
@@ -50,7 +51,13 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
   const { id } = useOpenMeeting();
   const readOnly = useReadOnly();
   const today = wallTime(now(), ownZone).date;
-  const register = useMemo((): MeetingRegister => ({ ...registerLines(record), meeting: id }), [record, id]);
+  const register = useMemo(
+    (): MeetingRegister => ({
+      ...registerLines(labelDisputes(record)),
+      meeting: id,
+    }),
+    [record, id],
+  );
   const registers = useMemo(() => [register], [register]);
   const all = useRegisters();
   const others = useMemo(() => all?.registers.filter(({ meeting }) => meeting !== id) ?? [], [all, id]);

@@ -7,6 +7,7 @@ import { rich } from '../../ui/rich-message.ts';
 export function RestoreDialog(props: {
   /** "Tue 10 Mar, 11:04, Meeting started". */
   readonly version: string;
+  readonly hasDisputes: boolean;
   readonly isBusy: boolean;
   readonly onRestore: () => void;
   readonly onClose: () => void;
@@ -28,6 +29,7 @@ export function RestoreDialog(props: {
       }
     >
       <p>{rich('history.restore.warning', { version: props.version, b: (text) => <b>{text}</b> })}</p>
+      {props.hasDisputes && <p>{t('history.restore.disputed')}</p>}
     </Dialog>
   );
 }

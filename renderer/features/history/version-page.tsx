@@ -2,6 +2,7 @@
 
 import { Copy, RotateCcw } from 'lucide-react';
 import { useState } from 'react';
+import { disputedTitles } from '../../../shared/domain/disputes.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
@@ -132,6 +133,9 @@ export function VersionPage(props: VersionPageProps) {
       {isAsking && version && (
         <RestoreDialog
           version={versionLabel(version, ownZone)}
+          hasDisputes={
+            comparison.kind === 'ready' && to !== NOW && disputedTitles(comparison.record).length > 0
+          }
           isBusy={isBusy}
           onClose={() => setAsking(false)}
           onRestore={async () => {

@@ -3,6 +3,7 @@
 
 import { ArrowDownToLine } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { disputedTitles } from '../../../shared/domain/disputes.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
@@ -94,6 +95,11 @@ export function ImportReview(props: {
                 }
               >
                 {t('import.alreadyHave')}
+              </Strip>
+            )}
+            {disputedTitles(record).length > 0 && (
+              <Strip tone="warn" boxed role="status" className={styles.notice}>
+                {t('import.disputed', { titles: disputedTitles(record).join(', ') })}
               </Strip>
             )}
             <h2>{record.meta.title || t('common.untitledMeeting')}</h2>

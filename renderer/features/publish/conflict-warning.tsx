@@ -6,6 +6,7 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Strip } from '../../ui/strip.tsx';
+import styles from './publish-view.module.css';
 
 /** Names the items with unresolved conflicts, whose copies show one version, marked as disputed. */
 export function ConflictWarning(props: {
@@ -17,7 +18,7 @@ export function ConflictWarning(props: {
   const items = useMemo(() => itemsOf(record).filter(({ id }) => countConflicts(doc, id) > 0), [doc, record]);
   if (items.length === 0) return null;
   return (
-    <Strip tone="warn" boxed role="status">
+    <Strip tone="warn" boxed role="status" className={styles.conflicts}>
       {t('publish.conflicts')}
       {items.map(({ id, title }) => {
         const name = title || t('common.untitledItem');

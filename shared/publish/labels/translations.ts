@@ -28,7 +28,6 @@ export const TRANSLATIONS = {
     'Proposition sans titre',
     'Propuesta sin título',
   ],
-  disputed: ['disputed', 'strittig', 'contesté', 'en disputa'],
   somebody: ['Somebody', 'Jemand', 'Quelqu’un', 'Alguien'],
   attendance: ['Attendance', 'Anwesenheit', 'Présences', 'Asistencia'],
   page: ['Page', 'Seite', 'Page', 'Página'],

@@ -14,17 +14,9 @@ import {
   keyOf,
   toRanges,
 } from '../char-ids.ts';
-import {
-  charsOf,
-  type Edit,
-  type LegacyLine,
-  LOST,
-  type Span,
-  type StrandSource,
-  spansOf,
-  unitsOf,
-} from '../model.ts';
+import { charsOf, type Edit, type LegacyLine, LOST, type Span, type StrandSource } from '../model.ts';
 import { readSpans } from '../read/spans.ts';
+import { spansOf, unitsOf } from '../units.ts';
 
 export const OVERLAY = 'overlay';
 

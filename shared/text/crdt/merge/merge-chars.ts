@@ -1,6 +1,7 @@
 // Decides which characters of a strand are shown.
 
-import { type Char, type Edit, LOST, type Overlap, type Span, spansOf, unitsOf, VISIBLE } from '../model.ts';
+import { type Char, type Edit, LOST, type Overlap, type Span, VISIBLE } from '../model.ts';
+import { spansOf, unitsOf } from '../units.ts';
 import { type History, NOW } from './history.ts';
 import { findOverlaps } from './overlaps.ts';
 

@@ -4,17 +4,9 @@
 import { type Char, LOST, type Overlap } from '../model.ts';
 import { contestedDeletions, findChunks, isLostInMove, mayCut, rivalChoices } from './cuts.ts';
 import { commonView, type Head, type History, isVanished, NOW, type View } from './history.ts';
-import {
-  beside,
-  type Placed,
-  type Range,
-  type Sequence,
-  say,
-  splitsWord,
-  sumOf,
-  withOverlaps,
-} from './sequence.ts';
-import { arranged, type Candidate, extending, rivalsAmong, startsWithWords } from './versions.ts';
+import { withRivalInsertions } from './insertions.ts';
+import { type Placed, type Range, type Sequence, say, splitsWord, sumOf, withOverlaps } from './sequence.ts';
+import { arranged, type Candidate, extending, rivalsAmong } from './versions.ts';
 import { isInWord, wordsOf } from './words.ts';
 
 /** A version is what its writer's screen showed, with the overlaps that they knew. This bounds that nesting. */
@@ -43,7 +35,7 @@ function mergeParts(sequence: Sequence, range: Range): Placed[] {
   for (const [start, end] of [...contestedDeletions(sequence, range), ...rivalChoices(sequence, range)])
     for (let at = start + 1; at < end; at += 1) cuts.delete(at);
   for (;;) {
-    const placed = withRepeats(sequence, range, cuts, mergeWords(sequence, range, cuts));
+    const placed = withRivalInsertions(sequence, range, cuts, mergeWords(sequence, range, cuts));
     // Showing a version can join it to a neighbour that somebody else changed.
     const joined = placed
       .flatMap(({ range: edges }) => edges)
@@ -212,40 +204,4 @@ function isDeletedAnyway(sequence: Sequence, range: Range, rivals: readonly Cand
   const hiders = sequence.chars.slice(...range).map((char) => sequence.history.hiders(char, sequence.scope));
   const isMoved = hiders.some((edits) => edits.some((a) => edits.some((b) => isLostInMove(sequence, a, b))));
   return !isMoved || rivals.every(({ text }) => isBlank(text) || text.includes(LOST));
-}
-
-/** Adds the words that two people both inserted at one place: the shorter insertion is left out. */
-function withRepeats(
-  sequence: Sequence,
-  [from, to]: Range,
-  cuts: ReadonlySet<number>,
-  placed: readonly Placed[],
-): Placed[] {
-  const { history, chars, scope } = sequence;
-  const runs: { from: number; to: number; first: Char }[] = [];
-  for (let at = from; at < to; at += 1) {
-    const [char, last] = [chars[at] as Char, runs.at(-1)];
-    if (!history.shows(char, scope)) continue;
-    if (last?.first.client === char.client && !char.marker && !last.first.marker) last.to = at + 1;
-    else runs.push({ from: at, to: at + 1, first: char });
-  }
-  const all = [...placed];
-  const textOf = (run: (typeof runs)[number]): string => say(sumOf(sequence, [run.from, run.to], scope));
-  for (const [i, second] of runs.entries()) {
-    const first = runs[i - 1];
-    if (!first || all.some(({ range }) => range[0] < second.to && range[1] > first.from)) continue;
-    const [short, long] = textOf(first).length < textOf(second).length ? [first, second] : [second, first];
-    const range: Range = [short.from, short.to];
-    const isRepeat =
-      startsWithWords(textOf(long).trim(), textOf(short).trim()) &&
-      range.every((at) => cuts.has(at) || at === from || at === to) &&
-      [range, [long.from, long.to] as const].every((one, n) =>
-        sumOf(sequence, one, scope).every((char) =>
-          history.areConcurrent(char, n ? short.first : long.first),
-        ),
-      ) &&
-      !isInWord(beside(sequence, short.from, -1, scope), beside(sequence, short.to, 1, scope));
-    if (isRepeat) all.push(...place(sequence, range, { shown: [], versions: [] }));
-  }
-  return all.sort((a, b) => a.range[0] - b.range[0]);
 }

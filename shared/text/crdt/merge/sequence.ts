@@ -1,5 +1,7 @@
 // A strand as a row of characters and split markers, which can be read as anybody saw it.
 
+import type { Formats } from '../../runs.ts';
+import { type Script, scriptText } from '../../scripts.ts';
 import type { Char, Overlap } from '../model.ts';
 import type { History, View } from './history.ts';
 import { isInWord, REACH } from './words.ts';
@@ -19,10 +21,18 @@ export interface Placed extends Overlap {
   readonly range: Range;
 }
 
+/** Raising or lowering a character changes what it says, unlike other formats. */
+export function scriptOf({ superscript, subscript }: Formats): Script | null {
+  return superscript ? 'superscript' : subscript ? 'subscript' : null;
+}
+
 /** A split marker reads as a line break. */
 export function say(chars: readonly Char[]): string {
   let text = '';
-  for (const char of chars) text += char.marker ? '\n' : char.text;
+  for (const { marker, formats, text: own } of chars) {
+    const script = scriptOf(formats);
+    text += marker ? '\n' : script ? scriptText(own, script) : own;
+  }
   return text;
 }
 

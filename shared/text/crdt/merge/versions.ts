@@ -112,6 +112,7 @@ export function arranged(
   const areAnswers =
     [first, second].every((run) => !/\s/.test(say(run).trim())) &&
     ([first, second].every(({ length }) => length > 1) || /\d/.test(say(first) + say(second)));
+  if ([first, second].every((run) => /^ \S+$/.test(say(run)) && /\d/.test(say(run)))) return null;
   const tries = areAnswers ? [swapped] : [swapped, [...first, space, ...second]];
   return tries.map((run) => [...before, ...run, ...after]).find(keepsWords) ?? null;
 }

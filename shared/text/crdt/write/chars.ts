@@ -4,9 +4,10 @@ import * as Y from 'yjs';
 import type { Formats, Run } from '../../runs.ts';
 import { type CharId, keyOf, sameId, toRanges } from '../char-ids.ts';
 import { storedId } from '../legacy/overlay.ts';
-import { type Char, charsOf, offsetOf, type Segment, unitsOf } from '../model.ts';
+import { type Char, charsOf, offsetOf, type Segment } from '../model.ts';
 import { findItem, indexInText } from '../read/spans.ts';
 import type { TextIndex } from '../read/text-index.ts';
+import { unitsOf } from '../units.ts';
 import { noteContext } from './context.ts';
 import { addOverlay, writableText } from './strands.ts';
 

@@ -3,8 +3,9 @@
 import * as Y from 'yjs';
 import { type CharId, indexInRanges, keyOf, toRanges } from '../char-ids.ts';
 import { type Epoch, isVanished, toEpoch } from '../merge/history.ts';
-import { type Char, CONTEXT, type Context, isVisible, type Strand, unitsOf } from '../model.ts';
+import { type Char, CONTEXT, type Context, isVisible, type Strand } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
+import { unitsOf } from '../units.ts';
 import { nextId, writableText } from './strands.ts';
 
 /** Of a longer deletion, only what is left of the words at its ends is copied. */

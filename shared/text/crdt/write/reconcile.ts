@@ -6,6 +6,7 @@ import { nodeRule } from '../../rich-text-check.ts';
 import { sliceRuns, textOf } from '../../runs.ts';
 import { keyOf } from '../char-ids.ts';
 import { parentsByPlace } from '../merge/parents.ts';
+import { scriptOf } from '../merge/sequence.ts';
 import {
   type Char,
   charsOf,
@@ -53,6 +54,7 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
   const { lines, parents } = index.layout();
   const kinds = emptiedKinds.get(index) ?? new Map<string, unknown>();
   emptiedKinds.set(index, kinds);
+  for (const draft of drafts) retypeScripts(draft);
   const pasted = findHidden(index, drafts.flatMap(keptChars));
   const pastedFrom = new Set(pasted.map(({ strand }) => strand));
   // The line that text was cut from is split when the text is pasted.
@@ -74,7 +76,7 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
   for (const { segment, line } of dropped)
     setFields(index, segment, {
       state: line.spans.length > 0 || lineId(line.fields) ? index.doc.clientID : 'blank',
-      type: kinds.get(segment.id) ?? segment.fields.type,
+      type: (segment.fields.id && kinds.get(segment.id)) || segment.fields.type,
     });
 
   const wanted: Wanted[] = [];
@@ -113,6 +115,15 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
 function parentOf(head: Segment, above: Segment | undefined, known: Layout['parents']): string | null {
   const isAsBefore = !head.fields.parent && known.get(head.id) === above?.id;
   return isAsBefore ? null : (above?.id ?? null);
+}
+
+/** A character that is raised or lowered is typed anew, so that a concurrent edit to its figure is a conflict. */
+function retypeScripts({ runs, kept, fields }: Draft): void {
+  let at = 0;
+  for (const { text, formats } of kept && fields.type !== 'codeBlock' ? runs : []) {
+    for (const end = at + text.length; at < end; at += 1)
+      if (kept?.[at] && scriptOf(kept[at]?.formats ?? {}) !== scriptOf(formats)) kept[at] = undefined;
+  }
 }
 
 function findHidden(index: TextIndex, chars: readonly Char[]): Char[] {

@@ -18,10 +18,9 @@ import {
   type Overlap,
   type Segment,
   type Strand,
-  spansOf,
-  unitsOf,
 } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
+import { spansOf, unitsOf } from '../units.ts';
 import { type InsertionPoint, insertRuns, spaceBefore } from './chars.ts';
 import { hideChars, restoreChars, settleChars } from './deletions.ts';
 import { setFields } from './fields.ts';
@@ -71,7 +70,7 @@ export function settle(
   retype(index, strand, chosen);
   for (const segment of index.strand(strand.id).segments)
     if (isDeleted(segment) && charsOf(segment.spans).some((char) => isVisible(char) && kept.has(keyOf(char))))
-      setFields(index, segment, { state: 'line' });
+      keepLine(index, segment);
 }
 
 /** Stores the characters of `lines` that are only shown, so that they can be edited. Says whether there were any. */
@@ -165,14 +164,21 @@ function asWritten({ doc }: TextIndex, before: Strand, { chars }: Overlap): Char
   });
 }
 
+/** Takes back the deletion of the line that a segment is shown in. */
+function keepLine(index: TextIndex, segment: Segment): void {
+  const { lines, lineOf } = index.layout();
+  const [head] = lines[lineOf.get(segment.id) ?? -1]?.segments ?? [];
+  for (const one of new Set([head?.id === segment.id ? segment : head, segment]))
+    if (one && isDeleted(one)) setFields(index, one, { state: 'line' });
+}
+
 /** Editing a line that somebody else deleted decides that it stays. `before` is its strand before the edit. */
 function keepEditedLines(index: TextIndex, before: Strand): void {
   for (const old of before.segments.filter((segment) => isDeleted(segment) && !segment.isEmpty)) {
     const now = index.strand(before.id).segments.find(({ id }) => id === old.id);
     const shown = now?.spans.filter(isVisible) ?? [];
     const isEdited = shown.length > 0 && textOf(shown) !== textOf(old.spans.filter(isVisible));
-    if (now && isEdited && !shown.some(({ isDisputed }) => isDisputed))
-      setFields(index, now, { state: 'line' });
+    if (now && isEdited && !shown.some(({ isDisputed }) => isDisputed)) keepLine(index, now);
   }
 }
 

@@ -64,6 +64,8 @@ const RIVALS: readonly [name: string, start: string, a: Act, b: Act][] = [
   ['a currency and an amount', 'Pay $500', replace('$', '€'), replace('5', '8')],
   ['two figures at one place', 'Pay  euros', add('Pay ', '100'), add('Pay ', '200')],
   ['two answers at one place', 'Due ', add('Due ', 'Monday'), add('Due ', 'Friday')],
+  ['two figures after a word', 'Total here', add('Total', ' 12'), add('Total', ' 130')],
+  ['two answers at the end', 'Chair:', add(':', ' Ann'), add(':', ' Bob')],
   ['a Japanese word', '予算は承認された', replace('承', '否'), replace('認', '諾')],
   ['a purged figure', 'Pay 40000', purged(replace('40000', '25000')), replace('4', '3')],
   ['both purged', 'Pay 1,500', purged(replace('1', '2')), purged(replace('5', '8'))],
@@ -163,6 +165,14 @@ describe.each([
     expect(a.outline).toEqual(['Keep', 'End']);
     replace('4000', '4500')(b);
     expect(meet(a, b)).toEqual(['Keep', '! «Pay 4500»', 'End']);
+  });
+
+  test('a raised digit and an added one are a conflict', () => {
+    const [a, b] = two('Area 106 m');
+    a.select('6').editor.commands.toggleMark('superscript');
+    add('106', '0')(b);
+    meet(a, b);
+    expect(versionsOf(a)).toEqual(['Area 1060 m', 'Area 10⁶ m']);
   });
 
   test('the same new line counts once', () => {

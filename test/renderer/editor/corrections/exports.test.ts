@@ -3,6 +3,7 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { renderOutput } from '../../../../electron/cli/render-output.ts';
+import { derive } from '../../../../renderer/storage/derived.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { checkRichDoc } from '../../../../shared/text/rich-text-check.ts';
 import { Peer, startWith, sync } from '../merge/peer.ts';
@@ -21,7 +22,8 @@ async function convert(peer: Peer, format: string, what = 'minutes') {
   const meeting = { record: readRecord(peer.doc), attachments: new Map() };
   const result = await renderOutput(meeting, command, 0 as never, (warning) => warnings.push(warning));
   if (!result.ok) throw new Error(result.error);
-  const bytes = format === 'docx' ? (unzipSync(result.value)['word/document.xml'] as Uint8Array) : result.value;
+  const bytes =
+    format === 'docx' ? (unzipSync(result.value)['word/document.xml'] as Uint8Array) : result.value;
   return { warnings, text: strFromU8(bytes).replace(/<[^>]*>|\\/g, '') };
 }
 
@@ -35,6 +37,11 @@ test.each([
   const { text, warnings } = await convert(disputed('@ pay 40000 euros'), format, what);
   expect(text).toMatch(/pay (?:25000|30000) \[disputed\] euros/);
   expect(warnings).toEqual([expect.stringMatching(/^Conflicting edits are unresolved in '/)]);
+});
+
+test('so has the task report', () => {
+  const { register } = derive('m' as never, readRecord(disputed('@ pay 40000 euros').doc), 0 as never);
+  expect(register.actions[0]?.text).toMatch(/^pay (?:25000|30000) \[disputed\] euros$/);
 });
 
 test('so has a code block', async () => {

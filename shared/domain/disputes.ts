@@ -1,9 +1,17 @@
 // Text that has an open conflict. A record holds one version of it, with the mark `disputed`.
 
-import type { MeetingRecord, RecordItem } from '../domain/meeting.ts';
 import type { RichDoc, RichInline, RichMark } from '../text/rich-text.ts';
 import { orderMarks } from '../text/rich-text-check.ts';
 import { DISPUTED } from '../text/runs.ts';
+import type { Language } from './language.ts';
+import type { MeetingRecord, RecordItem } from './meeting.ts';
+
+const LABELS: Readonly<Record<Language, string>> = {
+  en: 'disputed',
+  de: 'strittig',
+  fr: 'contesté',
+  es: 'en disputa',
+};
 
 interface Node {
   readonly type: string;
@@ -21,10 +29,13 @@ export function disputedTitles({ days, proposals }: MeetingRecord): string[] {
   ].map(({ title }) => title);
 }
 
-/** Says in words what the mark does, so that it survives every format: the text is highlighted, and `label` follows it. */
-export function labelDisputes(record: MeetingRecord, label: string): MeetingRecord {
+/** Says in words what the mark does, so that it survives every format: the text is highlighted, and a label follows it. */
+export function labelDisputes(
+  record: MeetingRecord,
+  language: Language = record.meta.language ?? 'en',
+): MeetingRecord {
   if (disputedTitles(record).length === 0) return record;
-  const text = (doc: RichDoc): RichDoc => labelled(doc, ` [${label}]`) as RichDoc;
+  const text = (doc: RichDoc): RichDoc => labelled(doc, ` [${LABELS[language]}]`) as RichDoc;
   const item = (one: RecordItem): RecordItem => ({
     ...one,
     prep: text(one.prep),
