@@ -4,8 +4,10 @@ import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { redactLines } from '../../../shared/publish/redact-rows.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { cx } from '../../ui/cx.ts';
+import { useIsPrinting } from '../../ui/printing.ts';
 import type { ActionEntry } from './action-entry.ts';
 import { ActionRow } from './action-row.tsx';
 import type { ActionGroup, Column, Order } from './arrange-actions.ts';
@@ -31,7 +33,8 @@ export function ActionsTable(props: {
   readonly scroller: HTMLElement | null;
 }) {
   const { state, order, onOrder } = props;
-  const { groups, shown, selected, select, chosen, choose } = state;
+  const groups = useIsPrinting() ? redactGroups(state.groups) : state.groups;
+  const { shown, selected, select, chosen, choose } = state;
   const { isReport } = useRegister();
   const rows = useMemo<readonly Row[]>(
     () =>
@@ -113,6 +116,12 @@ export function ActionsTable(props: {
       </VirtualRows>
     </table>
   );
+}
+
+function redactGroups(groups: readonly ActionGroup[]): readonly ActionGroup[] {
+  return groups
+    .map((group) => ({ ...group, actions: redactLines(group.actions) }))
+    .filter(({ actions }) => actions.length > 0);
 }
 
 function SortedHead(props: {

@@ -1,6 +1,8 @@
 // The table of a register without groups, with only the rows in sight on the page.
 
 import { type ReactNode, useState } from 'react';
+import { redactLines } from '../../../shared/publish/redact-rows.ts';
+import { useIsPrinting } from '../../ui/printing.ts';
 import styles from './actions-view.module.css';
 import table from './register-table.module.css';
 import { VirtualRows } from './virtual-rows.tsx';
@@ -13,7 +15,7 @@ export interface Head {
   readonly isHidden?: boolean;
 }
 
-export function RegisterTable<Row extends { readonly key: string }>(props: {
+export function RegisterTable<Row extends { readonly key: string; readonly confidential?: boolean }>(props: {
   readonly heads: readonly Head[];
   readonly rows: readonly Row[];
   /** Stands here when there are no rows. */
@@ -23,7 +25,8 @@ export function RegisterTable<Row extends { readonly key: string }>(props: {
   /** Renders the cells of a row. */
   readonly children: (row: Row) => ReactNode;
 }) {
-  const { heads, rows } = props;
+  const { heads } = props;
+  const rows = useIsPrinting() ? redactLines(props.rows) : props.rows;
   const [scroller, setScroller] = useState<HTMLDivElement | null>(null);
   return (
     <div ref={setScroller} className={styles.scroller}>
