@@ -6,6 +6,7 @@ import { t } from '../../shared/i18n/translate.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
 import { Button } from '../ui/button.tsx';
 import { TextField } from '../ui/text-field.tsx';
+import { useUnsubmitted } from '../ui/use-draft.ts';
 import styles from './editor.module.css';
 
 /** Asks, below the caret, for the address of a link: of the selected text, of the link at the caret, or of a new one. */
@@ -15,6 +16,7 @@ export function LinkField(props: { readonly editor: Editor; readonly onClose: ()
   const [current] = useState(() => String(editor.getAttributes('link').href ?? ''));
   const [address, setAddress] = useState(current);
   const [error, setError] = useState('');
+  useUnsubmitted(address.trim() !== current);
 
   const close = () => {
     props.onClose();

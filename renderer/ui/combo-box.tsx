@@ -12,6 +12,7 @@ import { cx } from './cx.ts';
 import field from './field.module.css';
 import styles from './list-box.module.css';
 import { type Choice, ChoiceItem } from './select.tsx';
+import { useUnsubmitted } from './use-draft.ts';
 
 export interface ComboBoxProps<Id extends string> {
   readonly label: string;
@@ -37,6 +38,7 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
   const chosen = items.find(({ id }) => id === props.value);
   // The field shows what is chosen: that is not being looked for.
   const wanted = typed === chosen?.label ? '' : typed;
+  useUnsubmitted(onText !== undefined && wanted.trim() !== '');
   const found = useMemo(() => search?.(wanted) ?? null, [search, wanted]);
   // What is chosen stays in the list, unseen: the field has its text from there when the search is given up.
   const isOut = found && chosen && !found.some(({ id }) => id === chosen.id);
@@ -45,7 +47,8 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
     <RacComboBox
       {...(props.hideLabel && { 'aria-label': label })}
       defaultItems={found ? (isOut ? [...found, chosen] : found) : items}
-      {...(found && { defaultFilter: isFound, onInputChange: setTyped })}
+      {...(found && { defaultFilter: isFound })}
+      {...((found || onText) && { onInputChange: setTyped })}
       value={props.value}
       onChange={(key) => props.onChange(items.find((item) => item.id === key)?.id ?? null)}
       allowsCustomValue={Boolean(onText)}

@@ -10,6 +10,7 @@ import {
 } from 'react-aria-components/TextField';
 import { cx } from './cx.ts';
 import styles from './field.module.css';
+import { useUnsubmittedInDialog } from './use-draft.ts';
 
 export interface TextFieldProps
   extends Omit<
@@ -43,7 +44,9 @@ export function TextField(props: TextFieldProps) {
     onKeyDown,
     ...rest
   } = props;
+  const onInput = useUnsubmittedInDialog(props.value);
   const control = {
+    onInput,
     className: styles.control ?? '',
     ...(placeholder !== undefined && { placeholder }),
     ...(inputRef && { ref: inputRef }),

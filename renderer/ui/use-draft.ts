@@ -1,4 +1,4 @@
-import { createContext, use, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { createContext, type FormEvent, use, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { holdDraft } from '../stores/drafts.ts';
 import { createDraft, type DraftHistory, type DraftTarget, type FieldDraft } from './draft.ts';
 
@@ -24,4 +24,32 @@ export function useDraft(options: Omit<DraftTarget, 'history'>): FieldDraft {
 /** For a field whose text counts only once it is submitted: closing the window over it asks first. */
 export function useUnsubmitted(hasText: boolean): void {
   useLayoutEffect(() => (hasText ? holdDraft({}) : undefined), [hasText]);
+}
+
+/** The same for any field of a dialog's form, while it differs from what it held at first. Returns its `onInput`. */
+export function useUnsubmittedInDialog(
+  value: string | undefined,
+): (event: FormEvent<HTMLInputElement | HTMLTextAreaElement>) => void {
+  const [original, setOriginal] = useState<string>();
+  useUnsubmitted(original !== undefined && value?.trim() !== original.trim());
+  return ({ currentTarget }) => {
+    if (original === undefined && currentTarget.form?.closest('[role=dialog]')) setOriginal(value);
+  };
+}
+
+const keptEntries = new Map<string, readonly string[]>();
+
+/** Unsubmitted lines that are there again when their field is, as after a look at another view. */
+export function useKeptEntry(key: string): [readonly string[], (lines: readonly string[]) => void] {
+  const [, render] = useState<readonly string[]>();
+  const lines = keptEntries.get(key) ?? [];
+  useUnsubmitted(lines.join('').trim() !== '');
+  return [
+    lines,
+    (next) => {
+      if (next.join('') === '') keptEntries.delete(key);
+      else keptEntries.set(key, next);
+      render(next);
+    },
+  ];
 }

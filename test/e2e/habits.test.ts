@@ -89,6 +89,47 @@ test('a half-typed duration is not called saved, and reloading asks', async () =
   expect(await cell.textContent()).toBe(before);
 });
 
+test.for([
+  ['Announce…', 'Note'],
+  ['Plan the next one…', 'Title'],
+  ['Add link or location', 'Address'],
+  ['Moderator', 'Add to Moderator'],
+] as const)('text in the dialog of "%s" is not called saved, and reloading asks', async ([button, label]) => {
+  const open = async () => {
+    await page.getByRole('button', { name: button }).first().click();
+    return page.getByRole('dialog').getByLabel(label, { exact: true });
+  };
+  const field = await open();
+  const before = await field.inputValue();
+  await field.fill('Half');
+  await page.getByText('Editing…').waitFor();
+  await field.fill(before);
+  await saved();
+  await field.fill('Half');
+  const asked = page.waitForEvent('dialog').then((dialog) => dialog.accept());
+  await Promise.all([page.reload(), asked]);
+  await saved();
+});
+
+test('a dialog that is closed leaves nothing to ask about', async () => {
+  await page.getByRole('button', { name: 'Announce…' }).click();
+  await page.getByRole('textbox', { name: 'Note' }).fill('Half');
+  await page.getByText('Editing…').waitFor();
+  await page.keyboard.press('Escape');
+  await saved();
+});
+
+test('a half-typed item is still there after a look at another view', async () => {
+  const field = page.getByRole('textbox', { name: 'Add an item' });
+  await field.fill('Office mo');
+  await openView(page, 'Actions');
+  await heading('Action items').waitFor();
+  await openView(page, 'Plan');
+  expect(await field.inputValue()).toBe('Office mo');
+  await field.press('Escape');
+  await saved();
+});
+
 test('undo survives a visit to Home, also on Russian and Greek layouts', async () => {
   await typeTitle('Renamed');
   await page.keyboard.press('Enter');
@@ -165,6 +206,31 @@ test('Print has all of Actions, the task report and a version', async () => {
   await page.getByText('Full text').click();
   await page.getByText('Later30x').waitFor();
   expect((await printed([...NOTES, ...LATER])).missing).toEqual([]);
+});
+
+test('Print leaves confidential rows out of Actions and the task report', async () => {
+  await openView(page, 'Run');
+  await appendToMinutes(page, '\nAction: Secret task\nd: Secret raise\nq: Secret doubt');
+  await openView(page, 'Plan');
+  await page.getByRole('button', { name: 'Actions for Budget' }).click();
+  await page.getByRole('menuitem', { name: 'Mark as confidential' }).click();
+  await saved();
+  const actions = page.url().replace(/plan$/, 'actions');
+  for (const url of [`${app.url}#/actions`, actions]) {
+    await page.goto(url);
+    await page.getByRole('button', { name: /^A\d+ Secret task/ }).click();
+    const hidden = ['Secret', 'Budget'];
+    expect((await printed([...hidden, ...TASKS])).missing).toEqual(hidden);
+    for (const [list, row] of [
+      [/^Decisions/, 'Secret raise'],
+      [/^Questions/, 'Secret doubt'],
+    ] as const) {
+      await page.getByText(list).first().click();
+      await page.getByText(row, { exact: true }).waitFor();
+      expect((await printed(hidden)).missing).toEqual(hidden);
+      await page.getByText(row, { exact: true }).waitFor();
+    }
+  }
 });
 
 test('a failure to save follows the user to other pages', async () => {

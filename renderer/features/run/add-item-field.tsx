@@ -1,23 +1,22 @@
-import { memo, type ReactNode, useState } from 'react';
+import { memo, type ReactNode } from 'react';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { TextField } from '../../ui/text-field.tsx';
-import { useUnsubmitted } from '../../ui/use-draft.ts';
+import { useKeptEntry } from '../../ui/use-draft.ts';
 import styles from './rail.module.css';
 import { useAgendaEdits } from './use-agenda-edits.ts';
 
 /** Memoised: the agenda around it renders again as time passes. */
 export const AddItemField = memo(function AddItemField({ day }: { readonly day: DayId }): ReactNode {
   const { add } = useAgendaEdits();
-  const [text, setText] = useState('');
-  useUnsubmitted(text.trim() !== '');
+  const [[text = ''], setLines] = useKeptEntry(day);
   return (
     <form
       className={styles.add}
       onSubmit={(event) => {
         event.preventDefault();
         if (text.trim() !== '') add(day, text);
-        setText('');
+        setLines([]);
       }}
     >
       <TextField
@@ -25,7 +24,7 @@ export const AddItemField = memo(function AddItemField({ day }: { readonly day: 
         hideLabel
         placeholder={t('run.newItemHint')}
         value={text}
-        onChange={setText}
+        onChange={(typed) => setLines([typed])}
       />
     </form>
   );

@@ -36,6 +36,7 @@ export function MoveServer(): ReactNode {
     const { state } = await checkRelay(address.relay);
     if (state !== 'answers') return { problem: t(PROBLEMS[state]) };
     await sync.setRelays([address.relay]);
+    setText('');
     return { movedTo: relayName(address.relay) };
   };
 
@@ -45,8 +46,8 @@ export function MoveServer(): ReactNode {
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
-        // The button stays enabled meanwhile, so that it keeps the focus.
-        if (outcome.busy) return;
+        // The button stays enabled meanwhile and afterwards, so that it keeps the focus.
+        if (outcome.busy || text.trim() === '') return;
         setOutcome({ busy: true });
         move().then(setOutcome, (error: unknown) => setOutcome({ problem: errorText(error) }));
       }}
@@ -59,7 +60,7 @@ export function MoveServer(): ReactNode {
         value={text}
         onChange={setText}
       />
-      <Button type="submit" isDisabled={text.trim() === ''}>
+      <Button type="submit" isDisabled={text.trim() === '' && !outcome.movedTo}>
         {outcome.busy ? t('share.move.checking') : t('share.move.submit')}
       </Button>
       <p ref={result} aria-live="polite" className={outcome.problem && styles.problem}>

@@ -18,7 +18,7 @@ import { parseQuickEntry, type QuickEntry } from '../../../session/agenda/quick-
 import { Chip } from '../../../ui/chip.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { announce } from '../../../ui/live-region.tsx';
-import { useUnsubmitted } from '../../../ui/use-draft.ts';
+import { useKeptEntry } from '../../../ui/use-draft.ts';
 import { firstStart } from '../logic/first-start.ts';
 import { indexByTime } from '../logic/index-by-time.ts';
 import { formatSlot } from '../logic/slot-words.ts';
@@ -43,9 +43,8 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const addEntry = useAddEntry(props.block);
   const paste = usePasteAgenda();
   // Of several pasted lines those that are not clear yet wait behind the one in the field.
-  const [lines, setLines] = useState<readonly string[]>([]);
+  const [lines, setLines] = useKeptEntry(round ?? props.block);
   const [text = '', ...waiting] = lines;
-  useUnsubmitted(lines.join('').trim() !== '');
   const [focused, setFocused] = useState(false);
   const hintId = useId();
   const isSlot = round !== null;
