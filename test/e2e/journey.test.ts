@@ -107,7 +107,6 @@ async function correctApart(host: Page, guest: Page): Promise<void> {
     for (const figure of ['2,600', '1,800'])
       await conflict.getByText(`Pay 40000 now and ${figure} later`).waitFor();
   }
-  if (process.env.SHOT) await host.screenshot({ path: process.env.SHOT });
 }
 
 async function view(page: Page, name: string): Promise<void> {
