@@ -46,6 +46,8 @@ export interface Gap {
 
 /** Silence for this long after the planned end means that the meeting is over. */
 const OVERTIME = 60 * MINUTE;
+/** An item that is this much over, without a press or a note, was probably left running. */
+const SILENT_OVERRUN = 2 * OVERTIME;
 /** Taken for an item without a planned length. */
 const USUAL_LENGTH = 30 * MINUTE;
 
@@ -71,17 +73,20 @@ export function gapBefore(
   // Whoever ends the day may have gone through its other items without a press.
   const due = Math.max(itemEnd, dayEnd);
   const isPlanned = length > 0 || due > itemEnd;
-  const isLeftRunning = (pausedAt ?? now) - itemEnd > LONG_GAP;
-  const isLeftPaused = pausedAt !== null && now - pausedAt > LONG_GAP;
-  const isEndedLate = move.type === 'end' && isPlanned && now > due + OVERTIME;
-  if (!isLeftRunning && !isLeftPaused && !isEndedLate) return null;
-
   const presses = standingActs(events).flatMap(({ type, at }) => (type === 'backdate' ? [] : at));
   const expected = isPlanned ? due : itemEnd + USUAL_LENGTH;
   let lastSign: number = since;
   for (const sign of [...presses, ...edits].sort((a, b) => a - b)) {
     if (sign > lastSign && sign - Math.max(lastSign, expected) <= OVERTIME) lastSign = sign;
   }
+
+  const ranUntil = pausedAt ?? now;
+  const isSilent = length > 0 && ranUntil - Math.max(lastSign, expected) > SILENT_OVERRUN;
+  const isLeftRunning = isSilent || ranUntil - itemEnd > LONG_GAP;
+  const isLeftPaused = pausedAt !== null && now - pausedAt > LONG_GAP;
+  const isEndedLate = move.type === 'end' && isPlanned && now > due + OVERTIME;
+  if (!isLeftRunning && !isLeftPaused && !isEndedLate) return null;
+
   const stopped = pausedAt !== null && !isLeftRunning ? pausedAt : null;
   const likely = isPlanned || lastSign === since ? Math.max(lastSign, expected) : lastSign;
   return { since, suggested: Math.min(stopped ?? likely, now) as Instant };

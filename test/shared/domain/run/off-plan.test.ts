@@ -61,13 +61,18 @@ describe('a gap', () => {
     gapBefore(present(move), { days: [tuesday], run: [...log, ...more] }, ZONE, now, edits)?.suggested ??
     null;
 
-  test('is asked about at the end when that is more than an hour late, else after four hours', () => {
+  test('is asked about at the end when that is more than an hour late, else after two silent hours', () => {
     expect([at('17:00'), at('17:30'), at('9:00', 1)].map((now) => suggested(END, now))).toEqual([
       null,
       at('16:10'),
       at('16:10'),
     ]);
-    expect([at('20:00'), at('20:30')].map((now) => suggested(BACK, now))).toEqual([null, at('16:10')]);
+    expect([at('18:00'), at('18:30')].map((now) => suggested(BACK, now))).toEqual([null, at('16:10')]);
+  });
+
+  test('is not an overrun in which people write, nor a lunch break on pause', () => {
+    expect(suggested(BACK, at('19:00'), [], [at('16:50'), at('17:40')])).toBeNull();
+    expect(suggested(BACK, at('19:00'), [plain('3', at('16:00'), 'pause')])).toBeNull();
   });
 
   test('ends at the pause that began it, and not at one that was pressed after it', () => {
