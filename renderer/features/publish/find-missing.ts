@@ -2,8 +2,10 @@
 
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters, itemNumbers } from '../../../shared/domain/registers/registers.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { PublishWhat } from '../../../shared/publish/publish-options.ts';
@@ -22,7 +24,7 @@ export function findMissing(record: MeetingRecord, what: PublishWhat): readonly 
     ids.map((item) => ({
       item,
       label:
-        `${numbers.get(item) ?? ''} ${items.find(({ id }) => id === item)?.title || t('common.untitledItem')}`.trim(),
+        `${numbers.get(item) ?? ''} ${findItem(record.days, item)?.item.title || t('common.untitledItem')}`.trim(),
     }));
   const missing = (ids: readonly ItemId[], key: MessageKey): readonly Missing[] =>
     ids.length === 0 ? [] : [{ text: t(key, { count: ids.length }), places: placesOf(ids) }];
@@ -43,7 +45,9 @@ export function findMissing(record: MeetingRecord, what: PublishWhat): readonly 
   const unowned = open.filter(({ action }) => action.attrs.assignees.length === 0).map(({ item }) => item);
   const undated = open.filter(({ action }) => action.attrs.due === null).map(({ item }) => item);
   const silent = items.filter((item) => !isMinuted(item)).map(({ id }) => id);
+  const { item: live } = deriveRun(record.run);
   return [
+    ...missing(live === null ? [] : [live], 'publish.missing.end'),
     ...missing(silent, 'publish.missing.minutes'),
     ...missing(unowned, 'publish.missing.assignee'),
     ...missing(undated, 'publish.missing.due'),

@@ -3,6 +3,7 @@ import { findMissing } from '../../../../renderer/features/publish/find-missing.
 import { fileName } from '../../../../shared/domain/files/file-name.ts';
 import type { RecordItem } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { A, at, plain, start } from '../../../shared/domain/presses.ts';
 import { action, day, doc, emptyRecord, ids, item, para } from '../../../shared/publish/sample-record.ts';
 
 const meeting = (...items: RecordItem[]) => emptyRecord({ days: [day('d1', '2026-03-11', items)] });
@@ -33,6 +34,18 @@ describe('what the minutes lack', () => {
     );
     expect(words(record, 'minutes')).not.toContain('2 items have no minutes');
     expect(words(record, 'minutes')).not.toContain('3 items have no minutes');
+  });
+
+  test('is their end, while the timer runs or is paused', () => {
+    const record = meeting(item('a', { title: 'Budget', minutes: said }));
+    const pressed = (type: 'pause' | 'end') => ({
+      ...record,
+      run: [start('1', at(0), A), plain('2', at(1), type)],
+    });
+    expect(findMissing(pressed('pause'), 'minutes')).toEqual([
+      { text: 'No end time yet: the meeting has not been ended', places: [{ item: 'a', label: '1 Budget' }] },
+    ]);
+    expect(words(pressed('end'), 'minutes')).toEqual([]);
   });
 
   test('are open actions without somebody or a date', () => {
