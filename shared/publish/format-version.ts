@@ -15,6 +15,17 @@ export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
   return hasNewMark([days, proposals]) ? 2 : 1;
 }
 
+/** JSON also holds the run log. Readers of version 1 take a reset for an undo, and ignore a correction to a later time. */
+export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
+  const pressedAt = new Map(record.run.map(({ id, at }) => [id, at]));
+  const hasNewEvent = record.run.some((event) =>
+    event.type === 'backdate'
+      ? event.to > (pressedAt.get(event.event) ?? event.to)
+      : event.type === 'undo' && event.reset,
+  );
+  return hasNewEvent ? 2 : textFormatVersion(record);
+}
+
 function hasNewMark(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
   return ('type' in value && MARKS_SINCE_2.has(value.type)) || Object.values(value).some(hasNewMark);

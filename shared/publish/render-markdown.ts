@@ -17,7 +17,7 @@ import { textFormatVersion } from './format-version.ts';
 import { timesTable } from './layout/annex.ts';
 import { textOf } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
-import { stampWords } from './layout/times.ts';
+import { dateOf, dayTimes, itemTimes, stampWords } from './layout/times.ts';
 import {
   fieldList,
   joinParts,
@@ -52,6 +52,8 @@ export function writeMarkdown(copy: Copy): string {
     lineNumber: copy.lineNumber,
     decisionNumberOf: copy.decisionNumber,
     fileNameOf: (id) => copy.pictures.find((file) => file.id === id)?.name ?? '',
+    dateOf: (day) => dateOf(day, context),
+    actualTimesOf: (item, day) => itemTimes(item.id, '', day, context),
     isOneDay: copy.days.size === 1,
     numberOf: (item) => numbers.get(item.id) ?? '',
     numberOfItem: (id) => (id === null ? '' : (context.referTo(id)?.number ?? '')),
@@ -59,7 +61,7 @@ export function writeMarkdown(copy: Copy): string {
   const parts = [
     `${markOf(textFormatVersion(record))}\n# ${fieldText(record.meta.title) || 'Untitled meeting'}`,
     `*${fieldText(copy.status)}, ${stampWords(options.now, copy.zone, copy.locale)}*`,
-    renderFacts(record, scene),
+    renderFacts(context, scene),
     titled('## Ways to join', record.logistics.map(renderWay)),
     renderPeople(record, scene),
     ...record.days.map((day) => renderDayMarkdown(day, copy.days.get(day.id)?.number ?? 0, scene)),
@@ -81,14 +83,19 @@ function titled(heading: string, lines: readonly string[]): string {
   return lines.length === 0 ? '' : `${heading}\n\n${lines.join('\n')}`;
 }
 
-function renderFacts({ meta, days }: MeetingRecord, { isOneDay }: Scene): string {
-  const dates = days.map((day) => day.date).sort();
+function renderFacts(context: Context, { isOneDay, dateOf }: Scene): string {
+  const { meta, days } = context.record;
+  const dates = days.map(dateOf).sort();
   const [first = ''] = dates;
   const last = dates.at(-1) ?? '';
   return fieldList([
     ['Series', fieldText(meta.series)],
     ['Subtitle', isOneDay ? fieldText(days[0]?.title ?? '') : ''],
     [isOneDay ? 'Date' : 'Dates', first === last ? first : `${first} to ${last}`],
+    ...days.map((day): [string, string] => [
+      isOneDay ? 'Held' : `Day ${context.days.get(day.id)?.number} held`,
+      context.held.has(day.id) ? dayTimes(day, context) : '',
+    ]),
     ['Time zone', meta.timeZone ?? ''],
     ['Language', meta.language ?? ''],
   ]);

@@ -20,7 +20,7 @@ import type {
 import { formatClock, type PlannedSlot, planDay } from '../domain/plan/plan-times.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
 import type { TimeZone } from '../domain/time.ts';
-import { textFormatVersion } from './format-version.ts';
+import { jsonFormatVersion } from './format-version.ts';
 import { orderRichDoc } from './order-rich-doc.ts';
 import { type FieldOrder, ordered } from './ordered-fields.ts';
 
@@ -31,7 +31,7 @@ export const MEETING_JSON_VERSION = 2;
 export function writeMeetingJson(record: MeetingRecord): string {
   const file = {
     format: MEETING_JSON_FORMAT,
-    version: textFormatVersion(record),
+    version: jsonFormatVersion(record),
     meta: ordered(record.meta, META),
     logistics: record.logistics.map((way) => ordered(way, JOIN_WAY)),
     people: record.people.map((person) => ordered(person, PERSON)),

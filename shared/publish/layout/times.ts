@@ -6,7 +6,7 @@ import { formatDate, formatDateRange, wallTime, zoneCity, zoneLabel } from '../.
 import type { ItemId } from '../../domain/ids.ts';
 import type { Day } from '../../domain/meeting.ts';
 import { reportedSittings, type Sitting } from '../../domain/run/sittings.ts';
-import { type CalendarDate, DAY_MINUTES, type Instant, type TimeZone } from '../../domain/time.ts';
+import { type CalendarDate, DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../../domain/time.ts';
 import { inBrackets, words } from './blocks.ts';
 import type { Context } from './context.ts';
 
@@ -37,7 +37,7 @@ export function stampWords(
 }
 
 /** The date on which a day took place, or is to. */
-function dateOf(day: Day, { held }: Context): CalendarDate {
+export function dateOf(day: Day, { held }: Context): CalendarDate {
   return held.get(day.id)?.date ?? day.date;
 }
 
@@ -68,13 +68,25 @@ export function clockIn(day: Day, at: Instant | null, context: Context): string 
   return at === null || zone === null ? '' : dated(clock(at), wallTime(at, zone).date, day, context);
 }
 
+/** An end on a later date needs no date within this time: "23:45–00:20" is one night. */
+const ONE_NIGHT = 12 * 60 * MINUTE;
+
+/** "11:04–11:36", or "from 11:04" while the timer runs. */
+function sittingHours({ start, end }: Sitting, zone: TimeZone, { clock, locale, t }: Context): string {
+  if (end === null) return t('from', clock(start));
+  const { date } = wallTime(end, zone);
+  return end - start < ONE_NIGHT || date === wallTime(start, zone).date
+    ? timeRange(clock(start), clock(end))
+    : `${clock(start)}–${formatDate(date, 'short', locale)} ${clock(end)}`;
+}
+
 /** "11:04–11:36 (planned 11:00–11:30)", or with several sittings "10:00–10:20, Wed 11 Mar 09:10–09:20 (planned …)". */
 function actualAndPlanned(sittings: readonly Sitting[], planned: string, day: Day, context: Context): string {
-  const { clock, options, zone, t } = context;
+  const { options, zone, t } = context;
   if (!options.actualTimes || zone === null || sittings.length === 0) return planned;
   const actual = sittings
-    .map(({ start, end }) =>
-      dated(timeRange(clock(start), clock(end)), wallTime(start, zone).date, day, context),
+    .map((sitting) =>
+      dated(sittingHours(sitting, zone, context), wallTime(sitting.start, zone).date, day, context),
     )
     .join(', ');
   const announced = dated(planned, day.date, day, context);
@@ -82,7 +94,7 @@ function actualAndPlanned(sittings: readonly Sitting[], planned: string, day: Da
 }
 
 export function itemTimes(item: ItemId, planned: string, day: Day, context: Context): string {
-  const stays = context.run.stays.filter((stay) => stay.item === item && stay.end !== null);
+  const stays = context.run.stays.filter((stay) => stay.item === item);
   return actualAndPlanned(reportedSittings(stays), planned, day, context);
 }
 

@@ -3,7 +3,7 @@
 import type { PersonId } from '../../domain/ids.ts';
 import type { Block, Day, ItemKind, RecordItem } from '../../domain/meeting.ts';
 import { formatClock, planDay } from '../../domain/plan/plan-times.ts';
-import type { TimeZone } from '../../domain/time.ts';
+import type { CalendarDate, TimeZone } from '../../domain/time.ts';
 import type { RichDoc } from '../../text/rich-text.ts';
 import { isEmptyText } from '../cut-record.ts';
 import { formatSpan } from '../layout/times.ts';
@@ -14,24 +14,32 @@ export interface MarkdownScene extends MarkdownNames {
   readonly isOneDay: boolean;
   readonly zone: TimeZone | null;
   readonly numberOf: (item: RecordItem) => string;
+  /** The date on which a day was held, or else is planned. */
+  readonly dateOf: (day: Day) => CalendarDate;
+  readonly actualTimesOf: (item: RecordItem, day: Day) => string;
+}
+
+interface ItemTimes {
+  readonly planned: string;
+  readonly actual: string;
 }
 
 export function renderDayMarkdown(day: Day<RecordItem>, number: number, scene: MarkdownScene): string {
   const title = day.title === '' ? '' : `, ${fieldText(day.title)}`;
   const { slots } = planDay(day, scene.zone);
-  const plannedOf = (item: RecordItem): string => {
+  const timesOf = (item: RecordItem): ItemTimes => {
     const slot = slots.get(item.id);
-    return formatSpan(slot?.start ?? null, slot?.end ?? null);
+    return { planned: formatSpan(slot?.start, slot?.end), actual: scene.actualTimesOf(item, day) };
   };
   return joinParts([
-    scene.isOneDay ? '## Agenda' : `## Day ${number}: ${day.date}${title}`,
-    ...day.blocks.map((block) => renderBlock(block, plannedOf, scene)),
+    scene.isOneDay ? '## Agenda' : `## Day ${number}: ${scene.dateOf(day)}${title}`,
+    ...day.blocks.map((block) => renderBlock(block, timesOf, scene)),
   ]);
 }
 
 function renderBlock(
   block: Block<RecordItem>,
-  plannedOf: (item: RecordItem) => string,
+  timesOf: (item: RecordItem) => ItemTimes,
   scene: MarkdownScene,
 ): string {
   return joinParts([
@@ -39,7 +47,7 @@ function renderBlock(
       ? '<!-- section -->'
       : `### ${block.title === '' ? 'Block' : fieldText(block.title)}`,
     fieldList([['Moderators', people(block.moderators, scene)]]),
-    ...block.items.flatMap(withSlots).map((item) => renderItem(item, plannedOf(item), scene)),
+    ...block.items.flatMap(withSlots).map((item) => renderItem(item, timesOf(item), scene)),
   ]);
 }
 
@@ -54,24 +62,27 @@ const KIND_WORDS: Readonly<Record<ItemKind, string>> = {
   close: 'Close: ',
 };
 
-function renderItem(item: RecordItem, planned: string, scene: MarkdownScene): string {
+function renderItem(item: RecordItem, { planned, actual }: ItemTimes, scene: MarkdownScene): string {
   const number = scene.numberOf(item);
   // A title that begins like the prefix of a kind must not be read as one.
   const title = fieldText(item.title).replace(/^(Round|Break|Close):/u, '$1\\:');
   const struck = item.cancelled === null || title === '' ? title : `~~${title}~~`;
   const facts = fieldList([
     ['Planned', planned],
+    ['Actual', actual],
     ['Start', item.start === null ? '' : formatClock(item.start)],
     ['Duration', fieldText(item.duration)],
     ['Presenters', people(item.presenters, scene)],
     ['Presenter note', fieldText(item.presenterNote)],
     ['Tickets', item.tickets.map((ticket) => fieldText(ticket, ',')).join(', ')],
   ]);
+  // Earlier readers take a list without a key that they know for preparation notes.
+  const known = facts === `- Actual: ${actual}` ? `${facts}\n- Duration:` : facts;
   const reason = fieldText(item.cancelled ?? '');
   const cancelled = item.cancelled === null ? '' : reason === '' ? '- Cancelled' : `- Cancelled: ${reason}`;
   return joinParts([
     `#### ${number === '' ? '' : `${number} `}${KIND_WORDS[item.kind]}${struck}`.trimEnd(),
-    [facts, cancelled].filter((part) => part !== '').join('\n'),
+    [known, cancelled].filter((part) => part !== '').join('\n'),
     section('Preparation', item.prep, scene),
     section('Minutes', item.minutes, scene),
   ]);

@@ -82,27 +82,29 @@ const host: ExportHost = {
 };
 
 async function checkExports(record: MeetingRecord, { truth, watch, removed }: Played): Promise<void> {
+  const hours = (from: number, to: number) =>
+    to === Infinity
+      ? `from ${watch.clock(from)}`
+      : `${watch.clock(from)}(–${watch.clock(to)})${watch.clock(from) === watch.clock(to) ? '?' : ''}`;
   const spans = (stretches: Played['truth']) =>
-    meetingsOf(stretches)
-      .map(
-        ({ from, to }) =>
-          `(${watch.shortDate(from)} )?${watch.clock(from)}(–${watch.clock(to)})${watch.clock(from) === watch.clock(to) ? '?' : ''}`,
-      )
+    meetingsOf(stretches.map((each) => ({ ...each, to: each.to ?? Infinity })))
+      .map(({ from, to }) => `(${watch.shortDate(from)} )?${hours(from, to)}`)
       .join(', ');
   const isOpen = truth.some(({ to }) => to === null);
-  const days = [...new Set(truth.map(({ day }) => day))].slice(0, isOpen ? -1 : undefined);
+  const days = [...new Set(truth.map(({ day }) => day))];
   const items = [...new Set(truth.map(({ item }) => item))].filter((item) => !removed.has(item as ItemId));
   const last = meetingsOf(truth).at(-1)?.to;
   const wanted = [
     ...days.map((day) => spans(truth.filter((each) => each.day === day))),
     ...items.map((item) => spans(truth.filter((each) => each.item === item))),
-    last && !isOpen ? `closed at ${watch.clock(last)} on ${watch.longDate(last)}` : '',
   ];
+  const closed = last && !isOpen ? `closed at ${watch.clock(last)} on ${watch.longDate(last)}` : '';
   const options = { ...defaultPublishOptions('minutes', 0 as Instant), timesTable: true };
-  for (const format of ['html', 'docx', 'pdf'] as const) {
+  for (const format of ['html', 'docx', 'pdf', 'md'] as const) {
     const { bytes } = await exportCopy(format, record, options, host);
     const text = strFromU8(format === 'docx' ? present(unzipSync(bytes)['word/document.xml']) : bytes);
-    for (const words of wanted) expect(new RegExp(words).test(text), `${format} says ${words}`).toBe(true);
+    for (const words of format === 'md' ? wanted : [...wanted, closed])
+      expect(new RegExp(words).test(text), `${format} says ${words}`).toBe(true);
     if (isOpen) expect(text).not.toContain('closed at');
   }
   expect(readMeetingJson(writeMeetingJson(record))).toMatchObject({ value: { run: record.run } });

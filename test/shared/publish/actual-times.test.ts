@@ -1,0 +1,69 @@
+import { describe, expect, test } from 'vitest';
+import type { RunEvent } from '../../../shared/domain/run/run-event.ts';
+import type { Instant, TimeOfDay, TimeZone } from '../../../shared/domain/time.ts';
+import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
+import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
+import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
+import { A, B, backdate, next, plain, start, undo } from '../domain/presses.ts';
+import { day, emptyRecord, item } from './sample-record.ts';
+
+/** A time in March 2026. */
+const at = (date: number, hours: number, minutes = 0) => Date.UTC(2026, 2, date, hours, minutes) as Instant;
+const first = day('d1', '2026-03-10', [
+  item('a', { start: 600 as TimeOfDay, duration: '10' }),
+  item('b', { duration: '10' }),
+]);
+const meeting = (run: RunEvent[], days = [first]) =>
+  emptyRecord({ meta: { ...emptyRecord().meta, timeZone: 'UTC' as TimeZone }, days, run });
+const markdown = (record: ReturnType<typeof meeting>, actualTimes = true) =>
+  renderMarkdown(record, { ...defaultPublishOptions('minutes', at(20, 9)), actualTimes });
+const moved = [start('1', at(12, 14), A), next('2', at(12, 14, 12), A, B)];
+const ended = [...moved, plain('3', at(12, 14, 20), 'end')];
+
+describe('Markdown minutes', () => {
+  test('give the date and hours on which the meeting was held', () => {
+    const text = markdown(meeting(ended));
+    expect(text).toContain('- Date: 2026-03-12\n- Held: 14:00–14:20 (planned Tue 10 Mar 10:00–10:20)\n');
+    expect(text).toContain('- Planned: 10:10–10:20\n- Actual: 14:12–14:20\n');
+  });
+
+  test('give them for each day', () => {
+    const text = markdown(meeting(ended, [first, day('d2', '2026-03-13', [item('c')])]));
+    expect(text).toContain('- Dates: 2026-03-12 to 2026-03-13\n- Day 1 held: 14:00–14:20 (planned');
+    expect(text.match(/^## Day .*/gm)).toEqual(['## Day 1: 2026-03-12', '## Day 2: 2026-03-13']);
+  });
+
+  test('never list actual times alone, which would be imported as notes', () => {
+    const untimed = day('d1', '2026-03-12', [item('a', { duration: '' })]);
+    expect(markdown(meeting(ended, [untimed]))).toContain('\n\n- Actual: 14:00–14:12\n- Duration:\n');
+  });
+
+  test('hold the plan when actual times are switched off', () => {
+    expect(markdown(meeting(ended), false)).toBe(markdown(meeting([])));
+  });
+});
+
+describe('the hours of a meeting', () => {
+  test('that was never ended are open, and so are those of its last item', () => {
+    const text = markdown(meeting(moved));
+    expect(text).toContain('- Held: from 14:00 (planned');
+    expect(text).toContain('- Actual: from 14:12\n');
+  });
+
+  test('name the date of the end if it is not the same night', () => {
+    const until = (end: Instant) => markdown(meeting([start('1', at(10, 22), A), plain('2', end, 'end')]));
+    expect(until(at(11, 0, 30))).toContain('- Held: 22:00–00:30 (planned');
+    expect(until(at(11, 22, 30))).toContain('- Held: 22:00–Wed 11 Mar 22:30 (planned');
+  });
+});
+
+test('JSON declares version 2 if a reader of version 1 would get other times', () => {
+  const version = (...more: RunEvent[]) => JSON.parse(writeMeetingJson(meeting([...ended, ...more]))).version;
+  const undone = undo('4', at(12, 15), '1');
+  expect([version(), version(undone), version(backdate('4', at(12, 15), '1', at(12, 13)))]).toEqual([
+    1, 1, 1,
+  ]);
+  expect(version(backdate('4', at(12, 15), '1', at(12, 14, 5)))).toBe(2);
+  expect(version({ ...undone, reset: true } as RunEvent)).toBe(2);
+  expect(markdown(meeting([...ended, { ...undone, reset: true } as RunEvent]))).toContain('quorum.meeting 1');
+});
