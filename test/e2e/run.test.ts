@@ -257,6 +257,18 @@ describe('moving on', () => {
     await page.getByRole('link', { name: /Search index trial.*as planned/ }).waitFor();
   });
 
+  test('the clock of a meeting that is over says so, and not that it has yet to start', async () => {
+    const app = await startApp();
+    ({ context, problems } = app);
+    page = await app.open();
+    await button('Start now').first().click();
+    await page.getByText(/^0:(0[2-9]|[1-5]\d) elapsed$/).waitFor();
+    await button(/^End meeting/).click();
+    await page.getByRole('timer', { name: 'Ended' }).waitFor();
+    expect(await page.getByRole('complementary').getByText('Planned', { exact: true }).count()).toBe(0);
+    await app.close();
+  });
+
   test('Pause before Next does not hide the night', async () => {
     await open();
     await page.clock.setSystemTime('2026-03-12T17:34:00Z');
@@ -583,8 +595,11 @@ describe('in the app', () => {
     await page.clock.setSystemTime('2026-03-09T20:00:00Z');
     await button(/^Start: Welcome/).click();
     await button('Start today').click();
+    await page.getByRole('navigation', { name: 'Agenda' }).getByRole('link').nth(1).click();
+    await page.getByRole('heading', { level: 1, name: /^Welcome/ }).waitFor({ state: 'detached' });
     await more('Reset timer');
     await button(/^Start: Welcome/).waitFor();
+    await page.getByRole('heading', { level: 1, name: /^Welcome/ }).waitFor();
     await button('Undo').click();
     await page.clock.fastForward('02:00');
     await more('End day');

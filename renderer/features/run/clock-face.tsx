@@ -13,8 +13,9 @@ import {
   spokenPhase,
   timerName,
 } from '../../session/run/clock-words.ts';
-import { startWord, untilWord } from '../../session/run/moment-words.ts';
+import { isOver, startWord, untilWord } from '../../session/run/moment-words.ts';
 import { type LiveClock, useClock } from '../../session/run/use-clock.ts';
+import type { RunFacts } from '../../session/run/use-run-facts.ts';
 import { useTick } from '../../session/run/use-tick.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
@@ -27,7 +28,8 @@ import { useCounting } from './use-counting.ts';
 const MAX_LARGE_DIGITS = 7;
 
 export function ClockFace() {
-  const clock = useClock(useRun());
+  const run = useRun();
+  const clock = useClock(run);
   const [counting, setCounting] = useCounting();
   const chip = useChip(clock);
   useSpokenPhases(clock);
@@ -36,10 +38,10 @@ export function ClockFace() {
   return (
     <div className={cx(styles.face, styles[clock.phase])}>
       <div className={styles.faceHead}>
-        <span>{countingWord(clock, counting)}</span>
+        <span>{isOver(run) ? '' : countingWord(clock, counting)}</span>
         {chip && <Chip tone={tone}>{chip}</Chip>}
       </div>
-      <div role="timer" aria-label={timerName(clock)}>
+      <div role="timer" aria-label={nameOf(run, clock)}>
         <button
           type="button"
           className={cx(styles.big, numerals(clock, counting).length > MAX_LARGE_DIGITS && styles.long)}
@@ -79,12 +81,13 @@ function LengthWord({ length }: { readonly length: Duration }) {
 
 /** For narrow windows: the clock in one line. */
 export function ClockLine() {
-  const clock = useClock(useRun());
+  const run = useRun();
+  const clock = useClock(run);
   const chip = useChip(clock);
   const [counting] = useCounting();
   return (
     <>
-      <div role="timer" aria-label={timerName(clock)} className={cx(styles.small, styles[clock.phase])}>
+      <div role="timer" aria-label={nameOf(run, clock)} className={cx(styles.small, styles[clock.phase])}>
         <span aria-hidden>{numerals(clock, counting)}</span>
       </div>
       {chip && <Chip tone={clockTone(clock)}>{chip}</Chip>}
@@ -93,14 +96,18 @@ export function ClockLine() {
   );
 }
 
+function nameOf(run: RunFacts, clock: Clock): string {
+  return isOver(run) ? t('timer.ended') : timerName(clock);
+}
+
 function ClockBar({ clock }: { readonly clock: Clock }) {
-  const { isOver, filled, marks, end } = clockBar(clock);
+  const { isOver: isOverrun, filled, marks, end } = clockBar(clock);
   return (
     <div
       aria-hidden
       className={cx(
         styles.bar,
-        styles[`bar_${isOver ? 'over' : clockTone(clock)}`],
+        styles[`bar_${isOverrun ? 'over' : clockTone(clock)}`],
         clock.phase === 'paused' && styles.barPaused,
       )}
     >

@@ -8,6 +8,7 @@ import type { EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { pressesToReset } from '../../../shared/domain/run/corrections.ts';
+import { sittingsByDay } from '../../../shared/domain/run/held-times.ts';
 import {
   type Gap,
   gapBefore,
@@ -17,6 +18,7 @@ import {
 } from '../../../shared/domain/run/off-plan.ts';
 import type { LengthChange, RunRole } from '../../../shared/domain/run/run-event.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
+import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -128,12 +130,14 @@ export function usePresses(deps: {
         make(asked, endedAt ?? (asked.type === 'resume' ? sync.clock.now() : undefined)),
       reset: (item) => {
         if (blocked()) return;
+        const timed = sittingsByDay(days, state, zone).at(-1)?.day;
         doc.transact(() => {
           resetPresses(open, services, pressesToReset(meeting.getState(), zone));
           if (item) append({ type: 'start', item });
         }, LOCAL);
-        tell(t('run.toast.reset'));
-        if (item) show(item);
+        tell(t('run.toast.reset'), toLive);
+        const first = item ?? runOrder(timed ? [timed] : [])[0]?.item.id;
+        if (first) show(first);
       },
       next: () => {
         if (justMoved()) return;
