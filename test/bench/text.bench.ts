@@ -19,7 +19,7 @@ import {
 } from './text/drive.ts';
 import { ITEMS, meetingJson } from './text/meeting.ts';
 
-const RELEASE = '4f8ff74';
+const RELEASE = 'c126677e';
 const SIZE = process.env.QUORUM_BENCH_SMOKE
   ? { items: 2, lines: 5, rounds: 1, keys: 3, typedLines: 4 }
   : { items: 36, lines: 50, rounds: 7, keys: 20, typedLines: 12 };

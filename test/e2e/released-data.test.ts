@@ -38,15 +38,20 @@ test('database 6 with document schema 1 opens whole, with its attachment and his
   expect(await version.textContent()).not.toContain('Written after the named version.');
 });
 
-test.each(['meeting.json', 'meeting.quorum', 'indexeddb.tar.gz'])('%s of c126677e opens whole', async (name) => {
-  const isStored = name.startsWith('indexeddb');
-  const page = isStored ? await openProfile(await unpackDatabase(SECOND, 5190)) : await importFile(name, SECOND);
-  if (isStored) await page.evaluate(() => location.assign('#/m/BvMZLfIRb4VQfVl6ZAL1Lw/publish'));
-  await openView(page, 'Publish');
-  await page.getByText('Version 1', { exact: true }).waitFor();
-  const { version: _, ...frozen } = JSON.parse(readFileSync(join(SECOND, 'meeting.json'), 'utf8'));
-  expect(JSON.parse(String(await exportAs(page, 'JSON')))).toMatchObject(frozen);
-});
+test.each(['meeting.json', 'meeting.quorum', 'indexeddb.tar.gz'])(
+  '%s of c126677e opens whole',
+  async (name) => {
+    const isStored = name.startsWith('indexeddb');
+    const page = isStored
+      ? await openProfile(await unpackDatabase(SECOND, 5190))
+      : await importFile(name, SECOND);
+    if (isStored) await page.evaluate(() => location.assign('#/m/BvMZLfIRb4VQfVl6ZAL1Lw/publish'));
+    await openView(page, 'Publish');
+    await page.getByText('Version 1', { exact: true }).waitFor();
+    const { version: _, ...frozen } = JSON.parse(readFileSync(join(SECOND, 'meeting.json'), 'utf8'));
+    expect(JSON.parse(String(await exportAs(page, 'JSON')))).toMatchObject(frozen);
+  },
+);
 
 test.each([
   ['during the backup', 'keptBytes'],

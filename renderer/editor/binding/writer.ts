@@ -19,6 +19,9 @@ import { type Shown, toPlace } from './shown.ts';
 /** Backspace erases for good only this far back in what was just typed. */
 const TYPO_REACH = 32;
 
+/** After this many milliseconds, a key no longer continues the word before: the user has seen what arrived since. */
+const PAUSE = 10_000;
+
 /** Lives as long as the text: the user may look at another item between cut and paste. */
 const lastCut = new WeakMap<SharedText, readonly Removed[]>();
 
@@ -44,6 +47,7 @@ export class EditWriter {
   /** The clock at which the user began to type without moving the caret. */
   #typingSince: number | null = null;
   #last: CharId | null = null;
+  #lastAt = 0;
 
   constructor(text: SharedText) {
     this.#text = text;
@@ -113,7 +117,9 @@ export class EditWriter {
     const { parent } = doc.resolve(from);
     const added = parent.content.cut(start, end + doc.content.size - before.doc.content.size);
     const runs = runsOf(added, parent);
-    const typed = replaceInLine(indexOf(this.#text), line, [start, end], runs, this.#isTypo, this.#last);
+    const last = performance.now() - this.#lastAt < PAUSE ? this.#last : null;
+    this.#lastAt = performance.now();
+    const typed = replaceInLine(indexOf(this.#text), line, [start, end], runs, this.#isTypo, last);
     this.#last = typed?.last ?? null;
     return typed;
   }

@@ -6,6 +6,7 @@ import { command } from '../../../shared/doc/entity.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { seedRecord } from '../../../shared/doc/seed-record.ts';
 import { addDays, formatDateRange, wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import {
@@ -69,7 +70,7 @@ export async function planNext(
     ...planned.meta,
     ...(rule && { repeat: formatRecurrence(advance(rule, addDays(first, -4))) }),
   };
-  const left = findLeftOver(record, taken);
+  const left = findLeftOver(labelDisputes(record), taken);
   const made = carry(id, { ...planned, meta }, record, {
     actions: choices.actions ? left.actions : [],
     unreached: choices.topics && choices.agenda !== 'all' ? left.unreached : [],
@@ -110,7 +111,7 @@ export async function carryLateActions(
   const result = await editStored(services)(next, (doc) => {
     const target = readRecord(doc);
     const taken = new Set([...known, ...idsTaken([target])]);
-    const { actions } = findLeftOver(record, taken);
+    const { actions } = findLeftOver(labelDisputes(record), taken);
     seedRecord(
       doc,
       carry(next, target, record, { actions, unreached: [], remarks: [] }),

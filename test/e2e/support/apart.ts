@@ -28,4 +28,3 @@ export const select = (page: Page, words: string, edge?: 'start' | 'end') =>
     },
     [words, edge],
   );
-

@@ -103,8 +103,6 @@ export function weaveOverlays(
       const old = originalId(text, stored, overlay);
       const span = old === stored ? stored : { ...stored, ...old };
       hasNewText ||= old === stored && !stored.marker && !stored.ghost;
-      // Yjs types after a tombstone, which must not carry the new text past that of another overlay.
-      if (span.ghost && links.has(keyOf(span))) continue;
       cursor = links.get(keyOf(span)) ?? insert(cursor, span, old === stored ? undefined : null);
       if (cursor.original && !sameValue(cursor.original.formats, span.formats)) cursor.span = span;
     }

@@ -14,10 +14,7 @@ export function spansAcrossSeams(segments: readonly Segment[]): Span[] {
   let last: Segment | undefined;
   for (const segment of segments) {
     const own = segment.spans.filter(isVisible);
-    const isSeam =
-      last &&
-      [last, segment].some(({ fields }) => fields.seam && fields.seam !== REJOINED) &&
-      !isRejoined(last, segment);
+    const isSeam = last && [last, segment].some(({ fields }) => fields.seam) && !isRejoined(last, segment);
     const word = isSeam ? wordAcross(spans, own).flat() : [];
     if (own[0] && word.length > 0 && !sameValue(toRanges(word), segment.fields.seam))
       spans.push({ ...virtual(own[0]), text: ' ', ghost: 'seam' });

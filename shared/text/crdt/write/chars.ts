@@ -1,11 +1,12 @@
 // Inserts, formats and erases characters, and splits a strand between two of them. Characters are named by id.
 
 import * as Y from 'yjs';
+import { sameValue } from '../../flatten.ts';
 import type { Formats, Run } from '../../runs.ts';
 import { type CharId, keyOf, sameId, toRanges } from '../char-ids.ts';
 import { storedId } from '../legacy/overlay.ts';
 import { type Char, charsOf, offsetOf, type Segment } from '../model.ts';
-import { findItem, indexInText } from '../read/spans.ts';
+import { findItem, indexInText, readSpans } from '../read/spans.ts';
 import type { TextIndex } from '../read/text-index.ts';
 import { unitsOf } from '../units.ts';
 import { noteContext } from './context.ts';
@@ -46,11 +47,39 @@ export function insertAfter(index: TextIndex, point: InsertionPoint, runs: reado
     deletion.client === index.doc.clientID;
   const skipped = replaces ? (/[\uD800-\uDBFF]/.test(next.text) ? 2 : 1) : 0;
   let { text, at } = locate(index, segment, offset + skipped);
+  const isWoven = index.source(segment.strand).texts.length > 1;
   for (const run of runs) {
-    text.insert(at, run.text, { ...run.formats });
+    if (isWoven) insertExactly(text, at, run);
+    else text.insert(at, run.text, { ...run.formats });
     at += run.text.length;
   }
   return Y.createRelativePositionFromTypeIndex(text, at, -1).item as CharId;
+}
+
+/** Yjs inserts after the tombstones at an index. Among overlays, another one's text may be woven in before those. */
+function insertExactly(text: Y.Text, at: number, { text: words, formats }: Run): void {
+  const doc = text.doc as Y.Doc;
+  doc.transact((transaction) => {
+    const previous = at > 0 ? Y.createRelativePositionFromTypeIndex(text, at, -1).item : null;
+    const left = previous && Y.getItemCleanEnd(transaction, doc.store, previous);
+    const right = left ? left.right : text._start;
+    const id = Y.createID(doc.clientID, Y.getState(doc.store, doc.clientID));
+    const item = new Y.Item(
+      id,
+      left,
+      previous,
+      right,
+      right?.id ?? null,
+      text,
+      null,
+      new Y.ContentString(words),
+    );
+    item.integrate(transaction, 0);
+    text._searchMarker?.splice(0);
+    const inherited = readSpans(text, '', new Set()).find((span) => sameId(span, id))?.formats ?? {};
+    const cleared = Object.fromEntries(Object.keys(inherited).map((name) => [name, null]));
+    if (!sameValue(inherited, formats)) text.format(at, words.length, { ...cleared, ...formats });
+  });
 }
 
 /** Inserts a space in front of a word, in the word's own overlay: the word before it may still be growing. */

@@ -20,7 +20,8 @@ export function undoInsertion(item: Y.Item, step: UndoStep): boolean {
   if (isPartOfCopy(type, item)) return false;
   if (item.content instanceof Y.ContentFormat) return true;
   const key = item.parentSub;
-  if (key?.[0] === CONTEXT) return false;
+  // Somebody else's join may rely on the same `seam`.
+  if (key?.[0] === CONTEXT || (key && /\bseam$/.test(key))) return false;
   const isRecord = key?.[0] === DELETION || key?.[0] === RESTORATION;
   // A line that others wrote in stays, with the fields that it was made with.
   if (key !== null && !isRecord)

@@ -152,7 +152,9 @@ test('D69: every word shown is one that somebody left standing', LIMITS, () =>
         if (word && pick(4) > 0) {
           const [name, run] = any(edits);
           await act(peer, name, () => run(peer, word, pick));
-          for (const written of wordsIn(peer.outline)) standing.add(written);
+          // Typing on continues one's own version, also where another is shown.
+          const own = name === 'typeOn' ? peer.offered : [];
+          for (const written of wordsIn([...peer.outline, ...own])) standing.add(written);
         } else {
           const [name, run] = any(others);
           await act(peer, name, () => run(peer));
