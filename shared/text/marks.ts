@@ -48,8 +48,8 @@ const CSS_MARKS: readonly (readonly [StyleMark, RegExp])[] = [
   ['italic', /font-style:\s*italic/i],
   ['underline', /text-decoration(?:-line)?:[^;]*underline/i],
   ['strike', /text-decoration(?:-line)?:[^;]*line-through/i],
-  ['superscript', /vertical-align:\s*super|font-variant-position:\s*super/i],
-  ['subscript', /vertical-align:\s*sub|font-variant-position:\s*sub/i],
+  ['superscript', /vertical-align:\s*super|font-variant-position:\s*super|mso-text-raise:\s*(?:[2-9]|\d\d)/i],
+  ['subscript', /vertical-align:\s*sub|font-variant-position:\s*sub|mso-text-raise:\s*-(?:[2-9]|\d\d)/i],
 ];
 
 /** The marks that the CSS declarations of a run of text stand for, as word processors write them. */

@@ -13,6 +13,7 @@ import { checkRichDoc } from '../../shared/text/rich-text-check.ts';
 import { expectInExports } from '../shared/publish/expect-figures.ts';
 import { minuted } from '../shared/publish/export-samples.ts';
 import { anyLines, asHtml, asText, asWordClipboard, meant, SEED } from '../shared/text/figures.ts';
+import { HTML_FIGURES } from '../shared/text/html-figures.ts';
 import { type BundledPage, bundlePage } from './support/bundled-page.ts';
 
 let bundled: BundledPage;
@@ -314,6 +315,16 @@ describe('the meaning stays', () => {
       return [clipboardData.getData('text/plain'), clipboardData.getData('text/html')];
     });
     expect(copied).toEqual(['5. b\n6. 10⁶', expect.stringMatching(/start="5".*10<sup>6<\/sup>/)]);
+  });
+
+  test('of figures in formulas, code, raised text and form fields', async () => {
+    const read: string[] = [];
+    for (const [html] of HTML_FIGURES) {
+      await clear();
+      await paste('text/html', html);
+      read.push(plainText(await pasted()).trim());
+    }
+    expect(read).toEqual(HTML_FIGURES.map(([, text]) => text));
   });
 
   test('of marks, emoji and lines in pasted HTML', async () => {

@@ -3,10 +3,11 @@
 
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
+import { fieldText, formulaText } from '../../../shared/text/html-as-text.ts';
 import { marksOfCss, STYLE_TAGS } from '../../../shared/text/marks.ts';
 import { scriptText } from '../../../shared/text/scripts.ts';
 import { LABEL } from '../copy/copied-html.ts';
-import { styleOf } from './elements.ts';
+import { attributesOf, styleOf } from './elements.ts';
 import { evenTables } from './even-tables.ts';
 import { keepLinesApart } from './line-breaks.ts';
 import { labelItems, listsByLabel } from './numbered-lists.ts';
@@ -15,7 +16,7 @@ import { tasksAsActions } from './tasks.ts';
 import { wordLists } from './word-lists.ts';
 
 // i18n-ignore: a selector
-const GONE = 'script, style, template, noscript, source, annotation, br.Apple-interchange-newline';
+const GONE = 'script, style, template, noscript, source, br.Apple-interchange-newline';
 
 /** `people`: those of the meeting, whom a task may name. `kept`: the embedded pictures that are files by now. */
 export function plainHtml(
@@ -31,10 +32,12 @@ export function plainHtml(
   for (const element of page.querySelectorAll('[data-style]')) if (isHidden(element)) element.remove();
   // What comes from an editor like ours is as it is meant.
   const isForeign = !page.querySelector('[data-pm-slice]');
+  unmarkableScriptsAsText(page);
   for (const styled of page.querySelectorAll('[data-style]')) marksOfStyle(page, styled);
   // Word processors underline every link.
   if (isForeign) for (const line of page.querySelectorAll('a[href] u')) line.replaceWith(...line.childNodes);
-  formulasAsText(page);
+  for (const formula of page.querySelectorAll('math')) formula.replaceWith(formulaOf(formula));
+  for (const field of page.querySelectorAll('input')) field.before(fieldText(attributesOf(field)));
   if (isForeign) {
     labelItems(page);
     wordLists(page);
@@ -84,20 +87,21 @@ function marksOfStyle(page: Document, element: Element): void {
   }
 }
 
-/** MathML keeps only its characters in the editor: 10⁶ would be 106, and ½ would be 12. */
-function formulasAsText(page: Document): void {
-  for (const part of [...page.querySelectorAll('msup, msub, msubsup, mfrac, msqrt')].reverse()) {
-    const [first = '', second = '', third = ''] = [...part.children].map((child) =>
-      child.textContent?.trim(),
-    );
-    const group = (text: string) => (/^[\p{L}\p{N}.,]+$/u.test(text) ? text : `(${text})`);
-    part.replaceWith(
-      {
-        msup: first + scriptText(second, 'superscript'),
-        msub: first + scriptText(second, 'subscript'),
-        msubsup: first + scriptText(second, 'subscript') + scriptText(third, 'superscript'),
-        mfrac: `(${group(first)}/${group(second)})`,
-      }[part.localName] ?? `√${group(part.textContent?.trim() ?? '')}`,
-    );
+function formulaOf(node: Node): string {
+  if (!(node instanceof Element)) return node.textContent?.trim() ?? '';
+  return formulaText(node.localName, [...node.childNodes].filter(isPart).map(formulaOf));
+}
+
+function isPart(node: Node): boolean {
+  return node instanceof Element || (node instanceof Text && node.data.trim() !== '');
+}
+
+/** Code has no marks, and a mark does not nest: 2 to the 3⁴ would be 2³⁴. */
+function unmarkableScriptsAsText(page: Document): void {
+  for (const script of [...page.querySelectorAll('sup, sub')].reverse()) {
+    const around = script.closest('pre') ?? script.parentElement?.closest('sup, sub');
+    const text = script.textContent ?? '';
+    if (around && (around.localName === 'pre' || around.textContent !== text))
+      script.replaceWith(scriptText(text, script.localName === 'sup' ? 'superscript' : 'subscript'));
   }
 }

@@ -2,7 +2,9 @@
 // nodes and depth before anything walks it, so hostile pages end in `TooComplex`, not in a hang. Knows no meetings.
 
 import { type DefaultTreeAdapterTypes, defaultTreeAdapter, parse, parseFragment } from 'parse5';
+import { fieldText, formulaText } from '../../text/html-as-text.ts';
 import { LIST_LABEL, listLabels } from '../../text/list-numbers.ts';
+import { scriptText } from '../../text/scripts.ts';
 
 export type HtmlNode = HtmlText | HtmlElement;
 
@@ -41,7 +43,7 @@ const MAX_DEPTH = 256;
 const MAX_ATTRIBUTES = 500;
 
 const INVISIBLE = new Set(
-  'head script style template noscript iframe object embed svg math canvas audio video datalist'.split(' '),
+  'head script style template noscript iframe object embed svg canvas audio video datalist'.split(' '),
 );
 
 export function parseHtmlDocument(html: string, budget: TreeBudget): { title: string; body: HtmlNode[] } {
@@ -86,16 +88,51 @@ function convert(parent: DefaultTreeAdapterTypes.ParentNode, line: number, depth
       if (INVISIBLE.has(child.tagName) || isHidden(attrs)) continue;
       const own = (Number(attrs['data-line']) || child.sourceCodeLocation?.startLine) ?? line;
       const children = convert(child, own, depth + 1);
-      nodes.push({
-        type: 'element',
-        tag: child.tagName,
-        attrs,
-        children: child.tagName === 'ol' ? labelled(children, attrs) : children,
-        line: own,
-      });
+      nodes.push(readable(element(child.tagName, children, own, attrs)));
     }
   }
   return nodes;
+}
+
+/** With what its tag says written out, where the schema could not keep it. */
+function readable(node: HtmlElement): HtmlNode {
+  const { tag, attrs, children } = node;
+  switch (tag) {
+    case 'ol':
+      return { ...node, children: labelled(children, attrs) };
+    case 'math':
+      return { type: 'text', text: formulaOf(node) };
+    case 'input':
+      return fieldText(attrs) === '' ? node : { type: 'text', text: fieldText(attrs) };
+    case 'pre':
+      return { ...node, children: children.map(withPlainScripts) };
+    case 'sup':
+    case 'sub':
+      // A mark does not nest: 2 to the 3⁴ would be 2³⁴.
+      return children.length > 1 ? { ...node, children: children.map(withPlainScripts) } : node;
+    default:
+      return node;
+  }
+}
+
+function formulaOf(node: HtmlNode): string {
+  if (node.type === 'text') return node.text.trim();
+  const parts = node.children.filter((child) => child.type === 'element' || child.text.trim() !== '');
+  return formulaText(node.tag, parts.map(formulaOf));
+}
+
+function withPlainScripts(node: HtmlNode): HtmlNode {
+  if (node.type === 'text') return node;
+  if (node.tag !== 'sup' && node.tag !== 'sub')
+    return { ...node, children: node.children.map(withPlainScripts) };
+  return {
+    type: 'text',
+    text: scriptText(charactersOf(node), node.tag === 'sup' ? 'superscript' : 'subscript'),
+  };
+}
+
+function charactersOf(node: HtmlNode): string {
+  return node.type === 'text' ? node.text : node.children.map(charactersOf).join('');
 }
 
 /** Each item carries its number from here on, wherever the recognisers move it. */

@@ -14,6 +14,7 @@ import { expectInExports } from '../publish/expect-figures.ts';
 import { exportedText, minuted, reopen } from '../publish/export-samples.ts';
 import { para, point } from '../publish/sample-record.ts';
 import { anyLines, asHtml, asText, type Line, meant, SEED } from '../text/figures.ts';
+import { HTML_FIGURES } from '../text/html-figures.ts';
 import { importDocument, summaryOf } from './documents.ts';
 import { allItems, NOW } from './import-fixture.ts';
 
@@ -183,6 +184,11 @@ describe('superscript and subscript without formatting', () => {
     expect(mail.text).toContain(plain);
     expect(mail.html + mail.markdown).toMatch(/10<sup>6<\/sup>[\s\S]*10<sup>6<\/sup>/);
     expect(await exportedText('ics', record)).toContain('Plan 10⁻³');
+  });
+
+  test.each(HTML_FIGURES)('%s reads %s', async (body, text) => {
+    const [plan] = allItems(await imported('minutes.html', page(body)));
+    expect(plan && plainText(plan.prep) + plainText(plan.minutes)).toBe(text);
   });
 
   test('only a file with a new mark declares version 2', async () => {
