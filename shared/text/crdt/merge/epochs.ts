@@ -1,7 +1,7 @@
 // What each writer of a strand had seen. Since schema 3 they record it. For older releases it is inferred: they count as
 // having seen each other, except where a deletion or the place of a character proves that they had not.
 
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
 import { type CharId, indexInRanges } from '../char-ids.ts';
 import { originalId } from '../legacy/overlay.ts';
 import { type Context, type Edit, offsetOf, type Span } from '../model.ts';
@@ -11,6 +11,8 @@ import { type Epoch, toEpoch } from './history.ts';
 export interface Writes {
   readonly doc: Y.Doc;
   readonly clients: readonly number[];
+  /** See `wasTypedInTurns`. */
+  readonly isInTurns: boolean;
   readonly spans: readonly Span[];
   readonly edits: readonly Edit[];
   readonly contexts: readonly Context[];
@@ -34,7 +36,8 @@ export function findEpochs(writes: Writes): Epoch[] {
   const old = writes.clients.filter((client) => !recording.has(client));
   if (old.length < 2) return epochs;
 
-  const evidence = [...fromDeletions(writes, old), ...fromPlaces(writes)].sort(
+  const hasEvidence = !writes.isInTurns || writes.edits.some(({ client }) => old.includes(client));
+  const evidence = [...fromDeletions(writes, old), ...(hasEvidence ? fromPlaces(writes) : [])].sort(
     (a, b) => b.by.clock - a.by.clock,
   );
   for (const client of old) {
@@ -53,6 +56,19 @@ export function findEpochs(writes: Writes): Epoch[] {
     close(-1, seen);
   }
   return epochs;
+}
+
+/** Whether no two insertions into a type met: of any two neighbours, one then names the other. */
+export function wasTypedInTurns({ _start }: Pick<Y.Text, '_start'>, depth = 0): boolean {
+  for (let item = _start; item; item = item.right) {
+    const { left, content } = item;
+    if (left && !Y.compareIDs(item.origin, left.lastId) && !Y.compareIDs(left.rightOrigin, item.id))
+      return false;
+    // A line of schema 1 has its text up to two levels down.
+    if (content instanceof Y.ContentType && depth < 2 && !wasTypedInTurns(content.type, depth + 1))
+      return false;
+  }
+  return true;
 }
 
 /** A deletion lists what its writer had seen, which also holds for the replacement that was typed right after it. */

@@ -5,7 +5,7 @@ import { type Fields, isContainer, LAYOUT_FIELDS, LINE_TYPES } from '../../flatt
 import { nodeRule } from '../../rich-text-check.ts';
 import type { CharId } from '../char-ids.ts';
 import { OVERLAY, overlayOf, weaveOverlays } from '../legacy/overlay.ts';
-import { findEpochs } from '../merge/epochs.ts';
+import { findEpochs, wasTypedInTurns } from '../merge/epochs.ts';
 import { type FieldWrite, MULTI_VALUE, mergeFields, readFieldWrite } from '../merge/fields.ts';
 import { History } from '../merge/history.ts';
 import { mergeChars } from '../merge/merge-chars.ts';
@@ -73,10 +73,13 @@ export function readStrand(source: StrandSource): Strand {
 
   const clocks = lastClocks(stored, [...edits, ...[...fields.values()].flat().filter(isCausal)]);
   const doc = (child.parent as Y.AbstractType<unknown>).doc as Y.Doc;
-  const isShared = clocks.size > 1;
-  const epochs = isShared
-    ? findEpochs({ doc, clients: [...clocks.keys()], spans: stored, edits, contexts })
-    : [];
+  const isInTurns =
+    clocks.size < 2 ||
+    (texts.length < 2 &&
+      [...texts, ...(legacy?.element ? [legacy.element] : [])].every((type) => wasTypedInTurns(type)));
+  const isShared = clocks.size > 1 && (hasRecords || !isInTurns);
+  const clients = [...clocks.keys()];
+  const epochs = isShared ? findEpochs({ doc, clients, isInTurns, spans: stored, edits, contexts }) : [];
   const history = isShared || stored.some((span) => span.edits) ? new History(epochs, edits) : null;
   const { spans, overlaps } = history
     ? mergeChars(history, stored, isShared)
