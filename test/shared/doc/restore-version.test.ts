@@ -10,14 +10,17 @@ import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { restoreItemOf, restoreVersion } from '../../../shared/doc/restore-version.ts';
-import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
+import { allTexts, itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
 import { arrive } from '../../../shared/domain/attendance/attendance-ticks.ts';
 import type { ActionId, EventId, NewId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { conflictsIn } from '../../../shared/text/crdt/conflicts.ts';
+import { layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
 import type { RichDoc } from '../../../shared/text/rich-text.ts';
+import { textOf } from '../../../shared/text/runs.ts';
 import { ACTIONS, act, type Picks } from '../../convergence/actions.ts';
 import { expectValid, textsOf } from '../../convergence/validity.ts';
 import { action, doc as richText } from '../publish/sample-record.ts';
@@ -130,8 +133,13 @@ describe('restoring a version', () => {
           meet(doc, peer);
           expect(readRecord(peer)).toEqual(readRecord(doc));
           const words = JSON.stringify(textsOf(readRecord(doc)));
-          for (const word of said) expect(words).toContain(word);
-          expect(words).not.toMatch(/o\d+o/);
+          // Where they wrote inside what the restore takes out, each side's version is kept as a conflict (D69).
+          const versions = allTexts(doc)
+            .flatMap(({ text }) => layoutOf(text).lines.flatMap((line) => conflictsIn(doc, line)))
+            .flatMap(({ readings }) => readings.map(({ chars }) => textOf(chars)));
+          for (const word of said) expect(words + versions).toContain(word);
+          const undisputed = words.replace(/"text":"[^"]*","marks":\[[^\]]*"disputed"/g, '');
+          expect(undisputed).not.toMatch(/o\d+o/);
         },
       ),
       { numRuns: 60 },
