@@ -176,15 +176,17 @@ function wholeWords(sequence: Sequence, [from, to]: Range, heads: readonly Head[
 }
 
 /** Out to the nearest characters that all heads have, so that a version is all that its writer changed there. */
-function wholeChanges({ history, chars }: Sequence, [from, to]: Range, heads: readonly Head[]): Range {
+function wholeChanges({ history, chars, scope }: Sequence, [from, to]: Range, heads: readonly Head[]): Range {
   const reach = (start: number, step: 1 | -1): number => {
     let last = start - step;
     for (let at = start; chars[at]; at += step) {
       const char = chars[at] as Char;
       const shown = heads.filter(({ view }) => history.shows(char, view)).length;
-      const isLater = history
-        .opsOn(char)
-        .some((op) => heads.every((head) => history.viewOf(op).sees(head.op)));
+      const ops = [
+        char,
+        ...(char.edits ?? []).filter((edit) => edit.kind !== 'undo' && history.isLive(edit, scope)),
+      ];
+      const isLater = ops.some((op) => heads.every((head) => history.viewOf(op).sees(head.op)));
       if (shown === heads.length || (shown > 0 && (char.marker || isLater))) break;
       if (shown > 0) last = at;
     }
