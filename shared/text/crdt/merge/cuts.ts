@@ -31,6 +31,20 @@ export function findChunks(sequence: Sequence): Range[] {
   return chunks;
 }
 
+/** Whether any two of the operations in scope within a range may be concurrent. */
+export function hasConcurrentOps({ history, chars, scope }: Sequence, [from, to]: Range): boolean {
+  const last = new Map<Epoch, CharId>();
+  for (let at = from; at < to; at += 1) {
+    for (const op of history.opsOn(chars[at] as Char).filter(scope.sees)) {
+      if (history.ownerOf(op) !== undefined) return true;
+      const view = history.viewOf(op);
+      if (op.clock > (last.get(view)?.clock ?? -1)) last.set(view, op);
+    }
+  }
+  const all = [...last];
+  return all.some(([view, op]) => all.some(([other, its]) => !view.sees(its) && !other.sees(op)));
+}
+
 /** Says whether an operation is concurrent with any other in the strand. */
 function contestedOps({ history }: Sequence, ops: readonly CharId[][]): (op: CharId) => boolean {
   const last = new Map<Epoch, CharId>();
@@ -58,11 +72,20 @@ function contestedOps({ history }: Sequence, ops: readonly CharId[][]): (op: Cha
   return (op) => history.ownerOf(op) !== undefined || op.clock >= sinceOf(history.viewOf(op));
 }
 
-/** Whether a place is outside words, hidden ones included. */
-export function mayCut(sequence: Sequence, at: number): boolean {
-  const [left, right] = [sequence.chars[at - 1], sequence.chars[at]];
-  if (!left || !right) return true;
-  return (isSeparator(left.text) || isSeparator(right.text)) && !splitsWord(sequence, at, sequence.scope);
+/** The places within a range that are outside words, hidden ones included. */
+export function findCuts(sequence: Sequence, [from, to]: Range): Set<number> {
+  const { history, chars, scope } = sequence;
+  const cuts = new Set<number>();
+  // The same for all places between two characters that are shown.
+  let isInside: boolean | undefined;
+  for (let at = from + 1; at < to; at += 1) {
+    const [left, right] = [chars[at - 1] as Char, chars[at] as Char];
+    if (isInside !== undefined && history.shows(left, scope)) isInside = undefined;
+    if (!isSeparator(left.text) && !isSeparator(right.text)) continue;
+    isInside ??= splitsWord(sequence, at, scope);
+    if (!isInside) cuts.add(at);
+  }
+  return cuts;
 }
 
 /**

@@ -2,7 +2,14 @@
 // not seen each other, their versions are read back from the history: equal ones count once, and rivals are a conflict.
 
 import { type Char, LOST, type Overlap } from '../model.ts';
-import { contestedDeletions, findChunks, isLostInMove, mayCut, rivalChoices } from './cuts.ts';
+import {
+  contestedDeletions,
+  findChunks,
+  findCuts,
+  hasConcurrentOps,
+  isLostInMove,
+  rivalChoices,
+} from './cuts.ts';
 import { commonView, type Head, type History, isVanished, NOW, type View } from './history.ts';
 import { withRivalInsertions } from './insertions.ts';
 import { type Placed, type Range, type Sequence, say, splitsWord, sumOf, withOverlaps } from './sequence.ts';
@@ -30,8 +37,7 @@ function merge(sequence: Sequence, range: Range): Placed[] {
 
 function mergeParts(sequence: Sequence, range: Range): Placed[] {
   const [from, to] = range;
-  const cuts = new Set<number>();
-  for (let at = from + 1; at < to; at += 1) if (mayCut(sequence, at)) cuts.add(at);
+  const cuts = findCuts(sequence, range);
   for (const [start, end] of [...contestedDeletions(sequence, range), ...rivalChoices(sequence, range)])
     for (let at = start + 1; at < end; at += 1) cuts.delete(at);
   for (;;) {
@@ -92,18 +98,9 @@ function mergeWords(sequence: Sequence, [start, end]: Range, cuts: ReadonlySet<n
 }
 
 function decide(sequence: Sequence, range: Range, rivals: readonly Candidate[]): Placed[] {
+  const heads = rivals.map(({ head }) => head);
   const shown =
-    extending(sequence, rivals) ??
-    arranged(
-      sequence,
-      range,
-      rivals,
-      baseOf(
-        sequence,
-        range,
-        rivals.map(({ head }) => head),
-      ),
-    );
+    extending(sequence, rivals) ?? arranged(sequence, range, rivals, baseOf(sequence, range, heads));
   const versions = shown ? [] : rivals.map(({ client, chars }) => ({ client, chars }));
   return place(sequence, range, { shown: shown ?? versions[0]?.chars ?? [], versions });
 }
@@ -154,7 +151,8 @@ function baseOf(sequence: Sequence, range: Range, heads: readonly Head[]): Char[
 function versionIn(sequence: Sequence, range: Range, view: View): Char[] {
   const scope: View = { sees: (op) => sequence.scope.sees(op) && view.sees(op), has: view.has };
   const past = { ...sequence, scope, depth: sequence.depth + 1 };
-  return withOverlaps(past, range, past.depth > MAX_DEPTH ? [] : merge(past, range));
+  const isPlain = past.depth > MAX_DEPTH || !hasConcurrentOps(past, range);
+  return withOverlaps(past, range, isPlain ? [] : merge(past, range));
 }
 
 /** Out to where each head saw its words end, also before they parted. */

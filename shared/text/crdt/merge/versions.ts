@@ -79,9 +79,10 @@ export function arranged(
   base: Shown,
 ): Shown | null {
   const sum = sumOf(sequence, range, sequence.scope);
-  const owners = sum.map((char) => rivals.map(({ chars }) => Number(chars.includes(char))).join(''));
+  const sets = rivals.map(({ chars }) => new Set(chars));
+  const owners = sum.map((char) => sets.map((chars) => Number(chars.has(char))).join(''));
   const order = owners.filter((owner, i) => owner !== owners[i - 1]).join(' ');
-  const areReplacements = base.some((char) => rivals.every(({ chars }) => !chars.includes(char)));
+  const areReplacements = base.some((char) => sets.every((chars) => !chars.has(char)));
   const isUndo = rivals.some(({ head }) => head.isUndo);
   if (areReplacements || isUndo || !/^(?:11 )?(?:10 01|01 10)(?: 11)?$/.test(order)) return null;
   const start = owners.findIndex((owner) => owner !== '11');
