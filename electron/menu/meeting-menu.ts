@@ -21,7 +21,7 @@ export function meetingMenu(context: MenuContext, isMac: boolean): Item {
       item('run-start'),
       item('run-next', 'Ctrl+Enter'),
       item('run-back', 'Ctrl+Shift+Enter'),
-      ...either('run-pause', 'run-resume', 'Alt+Shift+P'),
+      ...either('run-pause', 'run-resume', 'Alt+Shift+G'),
       item('run-extend', 'Alt+Shift+='),
       ...either('run-end', 'run-end-day'),
       SEPARATOR,

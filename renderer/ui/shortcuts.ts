@@ -36,7 +36,7 @@ export function shortcutsFor({ isMac, isDesktop }: KeyPlatform) {
     next: 'Ctrl Enter',
     back: 'Ctrl Shift Enter',
     skip: 'Ctrl Shift .',
-    pause: own('P'),
+    pause: own('G'),
     addFive: own('='),
     takeFive: own('-'),
     addOne: own(']'),
