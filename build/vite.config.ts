@@ -27,8 +27,11 @@ export default defineConfig({
     pdfData(`${root}node_modules/pdfjs-dist`),
     pdfFonts(),
     compiledAhead(),
-    // Tests bundle pages of their own with this configuration, and those have no PDF engine to list.
-    { ...offlineFiles(), apply: (config) => config.root === `${root}renderer` },
+    // Tests bundle other pages and modules with this configuration, and those have no PDF engine to list.
+    {
+      ...offlineFiles(),
+      apply: (config) => config.root === `${root}renderer` && !config.build?.rolldownOptions?.input,
+    },
     browserCheck(),
   ],
   // Bundled ahead of time it would not pass through the plugin above.
