@@ -11,7 +11,7 @@ export function mayGo(takes: Act['takes'], editor: Editor): ReadonlySet<string> 
   const within = (start: number, end: number) => {
     const ids = new Set<string>();
     doc.nodesBetween(start, Math.min(end, doc.content.size), ({ attrs }) => {
-      if (attrs.id) ids.add(String(attrs.id));
+      if ('id' in attrs) ids.add(String(attrs.id));
     });
     return ids;
   };
@@ -21,7 +21,7 @@ export function mayGo(takes: Act['takes'], editor: Editor): ReadonlySet<string> 
     case 'empty': {
       const ids = new Set<string>();
       doc.descendants(({ attrs, textContent }) => {
-        if (attrs.id && textContent === '') ids.add(String(attrs.id));
+        if ('id' in attrs && textContent === '') ids.add(String(attrs.id));
       });
       return ids;
     }

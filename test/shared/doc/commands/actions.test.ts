@@ -11,6 +11,7 @@ import { readRecord } from '../../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import type { ActionId, DecisionId, PersonId, RemarkId } from '../../../../shared/domain/ids.ts';
 import { registerLines } from '../../../../shared/domain/registers/register-lines.ts';
+import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import { decision, doc as text } from '../../publish/sample-record.ts';
 import { withAction } from '../action-doc.ts';
 import { createScene, date, fork, meet, present, updatesOf } from '../peers.ts';
@@ -24,7 +25,9 @@ describe('actions', () => {
     action.setAttribute('colour', 'red');
     const patch = { status: 'done', due: date('2026-04-01'), helpers: ['ben' as PersonId] } as const;
     expect(editAction(doc, id, 'action' as ActionId, patch)).toBe(true);
-    expect(action.getAttributes()).toEqual({
+    const fields = () => layoutOf(present(itemText(doc, id, 'minutes'))).lines[0]?.fields;
+    expect(action.getAttribute('colour')).toBe('red');
+    expect(fields()).toEqual({
       type: 'actionItem',
       id: 'action',
       assignees: ['anna'],
@@ -32,11 +35,10 @@ describe('actions', () => {
       due: '2026-04-01',
       status: 'done',
       carriedFrom: 'March',
-      colour: 'red',
     });
     expect(updatesOf(doc, () => editAction(doc, id, 'action' as ActionId, patch))).toBe(0);
     editAction(doc, id, 'action' as ActionId, { due: null });
-    expect(action.getAttribute('due')).toBeNull();
+    expect(fields()?.due).toBeNull();
     expect(String(action)).toContain('Book the room');
   });
 
