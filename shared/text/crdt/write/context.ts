@@ -28,7 +28,7 @@ export function noteContext(
   const strand = index.strand(id);
   const { clientID, store } = index.doc;
   const others = [...strand.clocks].filter(([client]) => client !== clientID);
-  if (others.length === 0) return;
+  if (others.length === 0 && !strand.legacy && strand.child.id.client === clientID) return;
   const view = currentView(index, strand);
   const near = wordsAround(strand, chars);
   const deleted = new Set(isDeletion && chars.length > MAX_COPIED ? chars.map(keyOf) : []);
