@@ -6,6 +6,7 @@ import { type CharId, indexInRanges } from '../char-ids.ts';
 import { originalId } from '../legacy/overlay.ts';
 import { type Context, type Edit, offsetOf, type Span } from '../model.ts';
 import { findItem } from '../read/spans.ts';
+import { spansOf } from '../units.ts';
 import { type Epoch, toEpoch } from './history.ts';
 
 export interface Writes {
@@ -37,7 +38,9 @@ export function findEpochs(writes: Writes): Epoch[] {
   if (old.length < 2) return epochs;
 
   const hasEvidence = !writes.isInTurns || writes.edits.some(({ client }) => old.includes(client));
-  const evidence = [...fromDeletions(writes, old), ...(hasEvidence ? fromPlaces(writes) : [])].sort(
+  // Peers may hold one run of characters in different Yjs items, and must infer the same.
+  const merged = { ...writes, spans: spansOf(writes.spans) };
+  const evidence = [...fromDeletions(merged, old), ...(hasEvidence ? fromPlaces(merged) : [])].sort(
     (a, b) => b.by.clock - a.by.clock,
   );
   for (const client of old) {
@@ -105,9 +108,8 @@ function* fromPlaces({ doc, spans, edits }: Writes): Generator<Evidence> {
         yield { by, missed: edit };
     if (span.clock === item.id.clock)
       for (const missed of between(spans, at, -1, neighbour(doc, item.origin, 'left'))) yield { by, missed };
-    if (by.clock === item.lastId.clock)
-      for (const missed of between(spans, at, 1, neighbour(doc, item.rightOrigin, 'right')))
-        yield { by, missed };
+    const end = neighbour(doc, findItem(doc, by)?.rightOrigin ?? null, 'right');
+    for (const missed of between(spans, at, 1, end)) yield { by, missed };
   }
 }
 
@@ -136,7 +138,9 @@ function neighbour(doc: Y.Doc, id: CharId | null, side: 'left' | 'right'): CharI
 
 function originOf(doc: Y.Doc, span: Span): CharId | null {
   const item = findItem(doc, span);
-  return item?.origin && item.id.clock === span.clock ? originalId(item.parent, item.origin) : null;
+  const origin = item?.id.clock === span.clock ? item.origin : null;
+  const isOwn = origin?.client === span.client && origin.clock === span.clock - 1;
+  return origin && !isOwn ? originalId(item?.parent, origin) : null;
 }
 
 function lastOf({ client, clock, text }: Span): CharId {
