@@ -24,6 +24,8 @@ export function toRelative(
   const segment = assoc < 0 ? segments[0] : segments.at(-1);
   if (!segment) return null;
   const [char] = charsOf(spans, offset + assoc, offset + assoc + 1);
+  const source = char?.ghost === 'virtual' && { client: -1 - char.client, clock: char.clock };
+  if (source && offsetOf(spans, source) < 0) return new Y.RelativePosition(null, null, idOf(source), assoc);
   if (char?.ghost) return toRelative({ lines }, { line, offset: offset + (assoc || 1) }, assoc);
   const item = char ?? (assoc < 0 ? segment.marker : null);
   if (item) return new Y.RelativePosition(null, null, idOf(item), assoc);
@@ -64,7 +66,10 @@ export function fromRelative(index: TextIndex, { item, type, assoc }: Y.Relative
     const [char, marker] = [originalId(at.parent, at === found ? item : at.lastId), markerOf(at)];
     for (const segment of strand.segments) {
       if (marker && segment.marker?.marker === marker) return place(segment, 0);
-      const offset = offsetOf(segment.spans, char);
+      // A merge may show a copy of it elsewhere in the word, and the caret stays with that.
+      const isShown = offsetOf(segment.spans.filter(isVisible), char) >= 0;
+      const copy = isShown ? -1 : offsetOf(segment.spans, { client: -1 - char.client, clock: char.clock });
+      const offset = copy >= 0 ? copy : offsetOf(segment.spans, char);
       if (offset >= 0) return place(segment, at === found && assoc >= 0 ? offset : offset + 1);
     }
   }

@@ -96,8 +96,9 @@ function typeOn(
 ): CharId | null {
   const overlap = overlaps.find(({ chars }) => chars.some((char) => sameId(char, last)));
   const point = overlap?.chars.find((char) => sameId(char, last));
-  if (!overlap || !point || point.ghost || isSeparator(point.text) !== isSeparator(textOf(runs).charAt(0)))
-    return null;
+  if (!overlap || !point || point.ghost) return null;
+  const isNextWord = isSeparator(point.text) !== isSeparator(textOf(runs).charAt(0));
+  if (isNextWord && overlap.shown.includes(point)) return null;
   const isRace =
     overlap.versions.length > 0 &&
     overlap.chars.every(({ edits, ghost, text }) => !edits && !ghost && !/\d/.test(text));

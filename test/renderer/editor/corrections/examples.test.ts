@@ -175,6 +175,25 @@ describe.each([
     expect(versionsOf(a)).toEqual(['Area 1060 m', 'Area 10⁶ m']);
   });
 
+  test.each([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
+    'a sentence stays whole when a merge arrives after %i keys',
+    (keys) => {
+      for (const [start, theirs] of [
+        ['From', ' Ben.'],
+        ['From ', 'Ben.'],
+        ['From B', 'en and Tom.'],
+      ] as const) {
+        const [a, b] = two(start);
+        add(start, theirs)(b);
+        add(start, 'Back again.'.slice(0, keys))(a);
+        sync(a, b);
+        a.type('Back again.'.slice(keys));
+        meet(a, b);
+        expect([...a.outline, ...versionsOf(a)].join('\n'), start).toContain('Back again.');
+      }
+    },
+  );
+
   test('the same new line counts once', () => {
     const [a, b] = two('Start');
     for (const peer of [a, b]) peer.after('Start').press('Enter').type('Pay 300');
