@@ -1,10 +1,9 @@
 // Removes what lets a reader into the call: dial-in numbers, passcodes, and the secrets in join links. Part of redact.ts.
 
 import type { JoinWay, MeetingRecord } from '../domain/meeting.ts';
+import { mentionsPasscode } from './mentions-passcode.ts';
 
 const SECRET_PARAMETER = /([?&#])(?:pwd|passcode|password|pin|mtid)=[^\s&#)>"]*(&?)/giu;
-const PASSCODE =
-  /\b(?:pass(?:code|word|wort)|pwd|pin|kenn(?:code|wort)|access code|mot de passe|contraseña)\b/iu;
 const ADDRESS = /[\w-]\.[a-z]{2,}[/?#]|:\/\//iu;
 
 /** Returns the same record where there is nothing to remove. Join links are also found where they were pasted into a text. */
@@ -29,7 +28,7 @@ function withoutSecretParameters(text: string): string {
 }
 
 function publicWay(way: JoinWay): readonly JoinWay[] {
-  const harmless = (text: string): string => (PASSCODE.test(text) ? '' : text);
+  const harmless = (text: string): string => (mentionsPasscode(text) ? '' : text);
   switch (way.kind) {
     case 'phone':
     case 'room':
@@ -42,7 +41,9 @@ function publicWay(way: JoinWay): readonly JoinWay[] {
     case 'other':
     case 'place':
     case 'slides':
-      return PASSCODE.test(`${way.label} ${way.value}`) ? [] : [{ ...way, details: harmless(way.details) }];
+      return [way.label, way.value].some(mentionsPasscode)
+        ? []
+        : [{ ...way, details: harmless(way.details) }];
   }
 }
 
