@@ -6,6 +6,7 @@ import { join, relative } from 'node:path';
 import { ensureBuild } from './build-app.ts';
 import { CHECK_STEPS, runSteps } from './check-steps.ts';
 import { bin, type Command, ROOT, run } from './project.ts';
+import { installRecipientTools } from './recipient-tools.ts';
 import { type OnElectron, testsOnSpareElectron } from './spare-electron.ts';
 import { ensureTestTools } from './tools.ts';
 
@@ -30,6 +31,7 @@ const isWholeTier = filters.length === 0;
 try {
   if (tier !== 'fast') {
     ensureTestTools();
+    if (tier === 'slow' && isWholeTier) installRecipientTools();
     await ensureBuild();
   }
 } catch (error) {

@@ -1,10 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { which } from '../../build/scripts/tools.ts';
 import { readEmbeddedMeeting } from '../../shared/domain/files/embedded-meeting.ts';
 import type { Attachment } from '../../shared/domain/meeting.ts';
 import { dataAddress } from '../../shared/publish/images.ts';
@@ -13,6 +11,7 @@ import { richDoc } from '../shared/doc/rich-docs.ts';
 import { exported, minuted, reopen, SAMPLES, sample, withMeta } from '../shared/publish/export-samples.ts';
 import { attendedRecord, bullets, emptyRecord, para, point, table } from '../shared/publish/sample-record.ts';
 import { linesOf, pagesOf, poppler } from './pdf-reading.ts';
+import { accessibilityFailures, printWithLibreOffice } from './recipient.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorum-pdf-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -166,8 +165,7 @@ test('a PDF carries the meeting and its pictures only when asked to', async () =
   expect([...back.attachments.keys()].sort()).toEqual([...awkward.attachments.keys()].sort());
 });
 
-// Runs where veraPDF is on PATH (docs/publishing.md).
-test.runIf(which(['verapdf']))('veraPDF passes PDF/UA-1 on every sample', { timeout: 180_000 }, async () => {
+test('veraPDF passes PDF/UA-1 on every sample', { timeout: 180_000 }, async () => {
   const paths: string[] = [];
   for (const meeting of [
     ...SAMPLES.map(sample),
@@ -181,9 +179,28 @@ test.runIf(which(['verapdf']))('veraPDF passes PDF/UA-1 on every sample', { time
         .path,
     );
   }
-  const { stdout } = spawnSync('verapdf', ['-f', 'ua1', '--format', 'text', '-v', ...paths], {
-    encoding: 'utf8',
-  });
-  expect(stdout.match(/FAIL.*/g)).toBeNull();
-  expect(stdout.match(/^PASS/gm)).toHaveLength(paths.length);
+  // Shows that the check can fail.
+  const unlabelled = join(folder, 'unlabelled.pdf');
+  const good = readFileSync((await print(sample('weekly.json'))).path, 'latin1');
+  writeFileSync(unlabelled, good.replaceAll('/DisplayDocTitle', '/DisplayDocTitlx'), 'latin1');
+  expect(accessibilityFailures([...paths, unlabelled])).toEqual([expect.stringContaining(unlabelled)]);
+});
+
+test('LibreOffice prints the words of the PDF from the Word file', { timeout: 180_000 }, async () => {
+  const meetings = [sample('german.json'), sample('weekly.json'), sample('escape.json'), attendedRecord()];
+  const documents: string[] = [];
+  for (const meeting of [...meetings, awkward]) {
+    const path = join(folder, `${++count}.docx`);
+    writeFileSync(path, (await exported('docx', meeting, letterhead)).bytes);
+    documents.push(path);
+  }
+  const printed = printWithLibreOffice(documents).map((path) =>
+    poppler('pdftotext', '-raw', path, '-').replace(/\s/g, ''),
+  );
+  for (const [index, meeting] of meetings.entries()) {
+    const words = (await print(meeting, letterhead)).text.match(/\p{Script=Latin}{3,}/gu) ?? [];
+    expect(words.length).toBeGreaterThan(40);
+    expect(words.filter((word) => !printed[index]?.includes(word))).toEqual([]);
+  }
+  expect(printed.at(-1)?.match(/1,234,567\.89/g)).toHaveLength(24);
 });
