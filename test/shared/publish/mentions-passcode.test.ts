@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { exportedText, minuted } from './export-samples.ts';
 import { para } from './sample-record.ts';
 
-const minutesAt = (label, value, details = '') =>
+const minutesAt = (label: string, value: string, details = '') =>
   exportedText('html', {
     ...minuted(para('Notes')),
     logistics: [{ id: 'w', kind: 'place', label, value, details }] as never,
