@@ -15,6 +15,7 @@ export const OUTPUT_FLAGS = {
   paper: { type: 'string' },
   preparation: { type: 'boolean' },
   'dial-in': { type: 'boolean' },
+  'absence-reasons': { type: 'boolean' },
   confidential: { type: 'boolean' },
   status: { type: 'string' },
   days: { type: 'string' },
@@ -45,6 +46,7 @@ export interface OutputArguments {
   readonly logo?: string | undefined;
   readonly footer?: string | undefined;
   readonly confidential?: boolean | undefined;
+  readonly absenceReasons?: boolean | undefined;
   readonly approval?: boolean | undefined;
   readonly embed?: boolean | undefined;
   readonly recurring?: boolean | undefined;
@@ -87,6 +89,7 @@ export function readOutputArguments(format: FormatId, values: Values): Result<Ou
     },
     preparation: values.preparation ?? true,
     dialIn: values['dial-in'] ?? null,
+    absenceReasons: values['absence-reasons'],
     status: values.status ?? null,
   });
 }

@@ -29,6 +29,7 @@ What to write instead of the minutes (for csv: instead of the attendance):
 What the copy shows (json and quorum always hold everything, confidential items too):
   --days 1,3           only these days
   --no-preparation     leave out preparation notes
+  --no-absence-reasons say who was absent, but not why
   --dial-in            show phone numbers and passcodes (--no-dial-in hides them)
   --confidential       include confidential items
   --status TEXT        e.g. "Minutes v2" instead of "Draft minutes"

@@ -5,10 +5,11 @@ import { attachmentsTable, closingLine, nextMeetings, proposalsTable, timesTable
 import { estimateLines, paragraph, spans, textOfSpans, words } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import { agendaOfDay, minutesOfDay } from './layout/days.ts';
-import { approvalBlock, factsTable, noteTakerOf, subtitleOf } from './layout/head.ts';
+import { approvalBlock, factsTable, subtitleOf } from './layout/head.ts';
 import type { Block, Printable } from './layout/model.ts';
 import { cancelledTable, registersOf, registerTable } from './layout/registers.ts';
 import type { PlacedLines } from './layout/rich-text.ts';
+import { holdersOf } from './layout/roles.ts';
 import { meetingDates, stampWords } from './layout/times.ts';
 import { hasMinutes, isExtract, MAX_FOOTER, type PublishOptions } from './publish-options.ts';
 import { type Copy, redact } from './redact.ts';
@@ -36,7 +37,7 @@ export function layOut(copy: Copy): Printable {
     title,
     status,
     description: words(' · ', status, subtitle),
-    authors: [noteTakerOf(context)].filter((name) => name !== ''),
+    authors: holdersOf('note-taker', context),
     masthead: [
       copy.record.meta.series,
       `${status}, ${stampWords(options.now, copy.zone, copy.locale, copy.hours)}`,

@@ -1,5 +1,6 @@
 // The one table of export formats. The Publish view, the command line, its help and the redaction test derive from it.
 
+import { BUNDLE_TYPE } from '../domain/files/file-kinds.ts';
 import type { PublishWhat } from './publish-options.ts';
 
 export interface ExportFormat {
@@ -48,7 +49,7 @@ export const EXPORT_FORMATS = {
   json: { name: 'JSON', mediaType: 'application/json', holds: [] },
   quorum: {
     name: 'Quorum file',
-    mediaType: 'application/zip',
+    mediaType: BUNDLE_TYPE,
     holds: [],
   },
 } as const satisfies Record<string, ExportFormat>;

@@ -33,6 +33,8 @@ export interface PublishOptions {
   readonly timesTable: boolean;
   /** Phone numbers, room systems and access details; off for public copies. */
   readonly dialIn: boolean;
+  /** `false`: who was absent is named, but not why. */
+  readonly absenceReasons?: boolean;
   readonly attachments: boolean;
   readonly proposals: boolean;
   /** What people said about the proposals; off unless asked for, since they were not written for readers of the minutes. */
@@ -76,6 +78,7 @@ export function defaultPublishOptions(what: PublishWhat, now: Instant): PublishO
     actualTimes: minutes,
     timesTable: false,
     dialIn: !minutes,
+    absenceReasons: true,
     attachments: true,
     proposals: minutes,
     comments: false,

@@ -9,6 +9,7 @@ import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
 import { collectRegisters, itemNumbers } from '../domain/registers/registers.ts';
 import { type HeldTimes, heldTimes } from '../domain/run/held-times.ts';
+import { type Act, timeline } from '../domain/run/run-log.ts';
 import { deriveRun, type RunState } from '../domain/run/run-state.ts';
 import type { TimeZone } from '../domain/time.ts';
 import type { RichBlock } from '../text/rich-text.ts';
@@ -42,6 +43,8 @@ export interface Copy {
   readonly recipients: readonly string[];
   /** Ids and times only. It tells who was present and what was reached, also where actual times are not printed. */
   readonly run: RunState;
+  /** Of the chair and of the minutes, in order. */
+  readonly handOvers: readonly Extract<Act, { type: 'hand-over' }>[];
   /** When the days took place, whichever items this copy shows. Empty where actual times are not printed. */
   readonly held: ReadonlyMap<DayId, HeldTimes>;
   /** Number and planned hours of each day of the whole meeting. */
@@ -87,6 +90,9 @@ export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
     pictures: open.attachments.filter(({ id }) => shown.has(id)),
     recipients: record.people.filter(isAddressed).map(({ email }) => email.trim()),
     run,
+    handOvers: timeline(hasMinutes(options.what) ? meeting.run : []).filter(
+      (act) => act.type === 'hand-over',
+    ),
     held: zone && options.actualTimes ? heldTimes(meeting.days, run, zone) : new Map(),
     days: new Map(
       meeting.days.map((day, index) => [day.id, { number: index + 1, plan: planDay(day, zone) }]),

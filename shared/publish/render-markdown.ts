@@ -12,11 +12,13 @@ import type {
   PersonKind,
   RecordProposal,
 } from '../domain/meeting.ts';
+import type { RunRole } from '../domain/run/run-event.ts';
 import { isEmptyText } from './cut-record.ts';
 import { textFormatVersion } from './format-version.ts';
 import { timesTable } from './layout/annex.ts';
-import { textOf } from './layout/blocks.ts';
+import { textOf, textOfSpans } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
+import { roleLine } from './layout/roles.ts';
 import { dateOf, dayTimes, itemTimes, stampWords } from './layout/times.ts';
 import {
   fieldList,
@@ -27,7 +29,7 @@ import {
 } from './markdown/markdown-days.ts';
 import { renderRichMarkdown } from './markdown/markdown-rich.ts';
 import { escapeLineStart, fieldText } from './markdown/markdown-text.ts';
-import type { PublishOptions } from './publish-options.ts';
+import { hasMinutes, type PublishOptions } from './publish-options.ts';
 import { type Copy, redact } from './redact.ts';
 
 const markOf = (version: number): string => `<!-- quorum.meeting ${version} -->`;
@@ -88,6 +90,7 @@ function renderFacts(context: Context, { isOneDay, dateOf }: Scene): string {
   const dates = days.map(dateOf).sort();
   const [first = ''] = dates;
   const last = dates.at(-1) ?? '';
+  const roleText = (role: RunRole): string => fieldText(textOfSpans(roleLine(role, context)));
   return fieldList([
     ['Series', fieldText(meta.series)],
     ['Subtitle', isOneDay ? fieldText(days[0]?.title ?? '') : ''],
@@ -96,6 +99,8 @@ function renderFacts(context: Context, { isOneDay, dateOf }: Scene): string {
       isOneDay ? 'Held' : `Day ${context.days.get(day.id)?.number} held`,
       context.held.has(day.id) ? dayTimes(day, context) : '',
     ]),
+    ['Chair', roleText('chair')],
+    ['Minutes by', hasMinutes(context.options.what) ? roleText('note-taker') : ''],
     ['Time zone', meta.timeZone ?? ''],
     ['Language', meta.language ?? ''],
   ]);

@@ -26,6 +26,7 @@ const parts = v.object(
       'actualTimes',
       'timesTable',
       'dialIn',
+      'absenceReasons',
       'attachments',
       'proposals',
       'comments',

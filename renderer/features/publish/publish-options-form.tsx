@@ -5,6 +5,7 @@ import { LANGUAGE_NAMES, LANGUAGES } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { hasAbsenceReasons } from '../../../shared/publish/cut-record.ts';
 import { EXPORT_FORMATS, LAID_OUT, type RedactedFormat } from '../../../shared/publish/export-formats.ts';
 import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import { isExtract, type PublishOptions, type PublishWhat } from '../../../shared/publish/publish-options.ts';
@@ -60,6 +61,11 @@ const PARTS: Readonly<Record<Part, PartSwitch>> = {
     label: 'publish.option.dialIn',
     hint: 'publish.option.dialInHint',
     formats: [...DOCUMENTS, 'ics'],
+  },
+  absenceReasons: {
+    label: 'publish.option.absenceReasons',
+    formats: [...DOCUMENTS, 'csv'],
+    when: (_, record) => hasAbsenceReasons(record),
   },
   attachments: {
     label: 'publish.option.attachments',

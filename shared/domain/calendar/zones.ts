@@ -125,8 +125,9 @@ export function formatDateRange(
   first: CalendarDate,
   last: CalendarDate,
   locale: string = DEFAULT_LOCALE,
+  month: 'short' | 'long' = 'short',
 ): string {
-  const format = formatter(locale, { day: 'numeric', month: 'short', year: 'numeric' });
+  const format = formatter(locale, { day: 'numeric', month, year: 'numeric' });
   const text = format.formatRange(utcMidnight(first), utcMidnight(last));
   if (!locale.startsWith('en')) return text;
   // ICU sets thin spaces around the dash; between bare day numbers English has none.

@@ -68,6 +68,8 @@ const OTHERS: Readonly<Record<string, FileKind>> = {
   tiff: 'image',
 };
 
+/** Of a `.quorum` file. The installers register the same (build/). */
+export const BUNDLE_TYPE = 'application/vnd.quorum+zip';
 const UNKNOWN_TYPE = 'application/octet-stream';
 
 /** "PDF" of "Slides.pdf": lowercase and without its dot; '' for none. */
@@ -87,7 +89,7 @@ export function fileKind(name: string): FileKind {
 
 /** Never that of something which a browser would run. */
 export function mediaType(name: string): string {
-  return known(name)?.[1] ?? UNKNOWN_TYPE;
+  return known(name)?.[1] ?? (endingOf(name) === 'quorum' ? BUNDLE_TYPE : UNKNOWN_TYPE);
 }
 
 /** Whether the system may be asked to open it. Anything else is only saved where the user says. */

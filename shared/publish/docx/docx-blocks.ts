@@ -155,11 +155,17 @@ function list({ start, items }: ListBlock, place: Place): readonly Child[] {
   const style = place.style === 'body' ? 'list' : place.style;
   const inner = { ...place, style, depth: place.depth + 1, width: place.width - INDENT } as const;
   const lead = { numbering: { reference, level: place.depth } };
-  // Word counts paragraphs: an item that does not begin with one would lose its number to the next.
+  // Word counts paragraphs: an item that does not begin with one would lose its number or bullet.
   const blank: Block = { type: 'paragraph', style: 'body', spans: [] };
   return items.flatMap((item) =>
-    docxBlocks(start === null || item[0]?.type === 'paragraph' ? item : [blank, ...item], inner, lead),
+    docxBlocks(beginsWithParagraph(item) ? item : [blank, ...item], inner, lead),
   );
+}
+
+function beginsWithParagraph([first]: readonly Block[]): boolean {
+  return first?.type === 'box'
+    ? beginsWithParagraph(first.blocks)
+    : first?.type === 'paragraph' || first?.type === 'code';
 }
 
 function table(block: TableBlock, place: Place): Table {

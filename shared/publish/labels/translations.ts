@@ -59,6 +59,12 @@ export const TRANSLATIONS = {
     'notas de preparación',
   ],
   omitDialIn: ['dial-in details', 'Einwahldaten', 'codes d’accès', 'datos de acceso'],
+  omitAbsenceReasons: [
+    'reasons for absence',
+    'Gründe für Abwesenheit',
+    'motifs d’absence',
+    'motivos de ausencia',
+  ],
   omitAttachments: ['attachments', 'Anlagen', 'pièces jointes', 'adjuntos'],
   omitProposals: ['proposals', 'Vorschläge', 'propositions', 'propuestas'],
   omitComments: ['comments on proposals', 'Kommentare', 'commentaires', 'comentarios'],

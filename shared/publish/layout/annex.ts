@@ -25,6 +25,7 @@ import type { Context } from './context.ts';
 import { cancellation, titleOf as itemTitle } from './days.ts';
 import type { Block, Row, Span } from './model.ts';
 import { createTextLayout } from './rich-text.ts';
+import { restateDates } from './stored-dates.ts';
 import { clockIn, dayName, dayTimes } from './times.ts';
 
 export function closingLine({ run, zone, options, clock, t, locale, hours }: Context): readonly Block[] {
@@ -41,14 +42,15 @@ export function closingLine({ run, zone, options, clock, t, locale, hours }: Con
 }
 
 /** The three usual modes are stored in English; any other is the user's own text. */
-export function nextMeetingLine({ title, dates, mode }: NextMeeting, t: Context['t']): readonly Span[] {
+export function nextMeetingLine({ title, dates, mode }: NextMeeting, context: Context): readonly Span[] {
   const isUsual = mode === 'virtual' || mode === 'in person' || mode === 'hybrid';
-  return joined(' · ', [bold(title), dates, isUsual ? t(mode) : mode]);
+  return joined(' · ', [bold(title), restateDates(dates, context), isUsual ? context.t(mode) : mode]);
 }
 
-export function nextMeetings({ record, t }: Context): readonly Block[] {
+export function nextMeetings(context: Context): readonly Block[] {
+  const { record, t } = context;
   const lines = record.next.flatMap((next) =>
-    paragraph(joined('\n', [nextMeetingLine(next, t), dim(next.note)])),
+    paragraph(joined('\n', [nextMeetingLine(next, context), dim(next.note)])),
   );
   return section(t('next'), 'next-meetings', lines);
 }

@@ -26,6 +26,8 @@ export interface ItemReference {
 export interface Context extends Copy {
   readonly title: string;
   readonly today: CalendarDate | null;
+  /** How months are written in due dates and ranges. Tables need them short. */
+  readonly months: 'short' | 'long';
   readonly sittings: readonly SatDay[];
   /** '' where no zone is known. */
   clock(at: Instant | null): string;
@@ -53,6 +55,7 @@ export function createContext(copy: Copy): Context {
     ...copy,
     title: record.meta.title.trim() || t('untitledMeeting'),
     today: zone && wallTime(copy.options.now, zone).date,
+    months: 'short',
     sittings,
     clock,
     nameOf: (id) => names.get(id) ?? '',

@@ -3,6 +3,7 @@
 import type { Block as AgendaBlock, Day, RecordItem } from '../../domain/meeting.ts';
 import { formatDuration, formatEstimate, parseEstimate } from '../../domain/plan/estimate.ts';
 import { agendaItems, agendaLines } from '../../domain/plan/find-item.ts';
+import { MINUTE } from '../../domain/time.ts';
 import { isEmptyText } from '../cut-record.ts';
 import {
   bold,
@@ -18,16 +19,14 @@ import {
   words,
 } from './blocks.ts';
 import type { Context } from './context.ts';
-import { moderatorsOf } from './head.ts';
 import type { Block, HeadingBlock, Row, Span } from './model.ts';
 import { createTextLayout, type PlacedLines } from './rich-text.ts';
+import { moderatorsOf } from './roles.ts';
 import { dayName, dayTimes, formatSpan, itemTimes } from './times.ts';
 
 export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: PlacedLines): readonly Block[] {
   const { run, t } = context;
-  const plan = context.days.get(day.id)?.plan;
-  const isHeld = run.stays.some(({ item }) => plan?.slots.has(item));
-  const isOver = isHeld && (run.item === null || !plan?.slots.has(run.item));
+  const isOver = isDayOver(day, context);
   const wasReached = (item: RecordItem): boolean =>
     run.done.has(item.id) || !isEmptyText(item.minutes) || item.slots.some(wasReached);
 
@@ -35,15 +34,23 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
     const times = itemTimes(item.id, plannedTime(item, day, context), day, context);
     const reference = context.referTo(item.id);
     if (reference === null) {
+      const texts = textsOf(item, level - 1, context, lines);
+      const title = titleOf(item, context);
+      if (isBreakNotTaken(item, day, context))
+        return texts.length === 0
+          ? []
+          : [...paragraph(joined(' · ', [title, t('notReached')]), 'break'), ...texts];
+      const isTimed = context.options.actualTimes && run.done.has(item.id);
       const line = joined(' · ', [
-        times,
-        titleOf(item, context),
-        lengthOf(item),
+        isOver && !run.done.has(item.id) ? '' : times,
+        title,
+        // Beside actual times, the planned length would read as the actual one.
+        isTimed ? '' : lengthOf(item),
         cancellation(item, context),
       ]);
       // The day's hours say when it closed, and the line could end up alone on a page.
       const isPlainClose = item.kind === 'close' && ['', 'Close', t('close')].includes(item.title);
-      return [...paragraph(isPlainClose ? '' : line, 'break'), ...textsOf(item, level - 1, context, lines)];
+      return [...paragraph(isPlainClose ? '' : line, 'break'), ...texts];
     }
     const isMissed = mayBeMissed && item.cancelled === null && !wasReached(item);
     const facts = dim(
@@ -74,6 +81,24 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
       ...block.items.flatMap((item) => layOut(item, 3, isOver)),
     ]),
   ];
+}
+
+function isDayOver(day: Day, { days, run }: Context): boolean {
+  const slots = days.get(day.id)?.plan.slots;
+  return run.stays.some(({ item }) => slots?.has(item)) && (run.item === null || !slots?.has(run.item));
+}
+
+/** The timer went past it, or somebody only clicked through it. Without a timer, nobody knows. */
+function isBreakNotTaken(item: RecordItem, day: Day<RecordItem>, context: Context): boolean {
+  const { run } = context;
+  if (item.kind !== 'break' || item.cancelled !== null || run.item === item.id || !isEmptyText(item.minutes))
+    return false;
+  const stays = run.stays.filter((stay) => stay.item === item.id);
+  // Pauses count: some stop the timer for a break.
+  if (stays.length > 0) return stays.every(({ start, end }) => (end ?? start) - start < MINUTE);
+  const items = agendaItems([day]);
+  const isPassed = items.slice(items.indexOf(item)).some(({ id }) => id === run.item);
+  return isPassed || run.skipped.has(item.id) || isDayOver(day, context);
 }
 
 /** A table of the day, then the preparation notes of its items. */
@@ -128,7 +153,7 @@ export function agendaOfDay(day: Day<RecordItem>, context: Context): readonly Bl
 /** One line for each item, for a mail or a calendar entry. */
 export function agendaList(day: Day<RecordItem>, context: Context): readonly (readonly Span[])[] {
   return agendaItems([day])
-    .filter(({ cancelled }) => cancelled === null)
+    .filter((item) => item.cancelled === null && !isBreakNotTaken(item, day, context))
     .map((item) =>
       joined(' ', [
         plannedTime(item, day, context),

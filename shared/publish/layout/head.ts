@@ -1,43 +1,18 @@
 // The title block (when, where, who) and the signature block.
 
 import type { DaysOfPerson } from '../../domain/attendance/attendance-days.ts';
-import type { PersonId } from '../../domain/ids.ts';
 import type { JoinWay, Person } from '../../domain/meeting.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import type { Label } from '../labels/labels.ts';
 import { hasMinutes } from '../publish-options.ts';
 import { cells, dim, inBrackets, joined, section, spans, words } from './blocks.ts';
 import type { Context } from './context.ts';
-import type { Block, Span } from './model.ts';
+import type { Block, Row, Span } from './model.ts';
+import { holdersOf, moderatorsOf, ROLE_WORDS, roleLine } from './roles.ts';
 import { meetingDates, meetingTimes } from './times.ts';
 
-const NOTE_TAKER = /note.?taker|minutes|scribe|secretar|protokoll|schriftf|secrétaire/iu;
-const CHAIR = /^(?:chair(?:man|woman|person)?|vorsitz(?:ender?)?|sitzungsleitung|pr[ée]sident[ea]?)$/iu;
 /** A longer place reads like a sentence, and is listed among the ways to join only. */
 const LONGEST_PLACE = 40;
-
-export function moderatorsOf({ record }: Context): readonly PersonId[] {
-  return [...new Set(record.days.flatMap((day) => day.blocks.flatMap((block) => block.moderators)))];
-}
-
-function withRole({ record }: Context, role: RegExp): readonly PersonId[] {
-  return record.people.filter((person) => role.test(person.role.trim())).map(({ id }) => id);
-}
-
-/** Whoever chaired the run; else whoever has the role; else the only moderator. */
-export function chairOf(context: Context): string {
-  const { namesOf, nameOf, run } = context;
-  const moderators = moderatorsOf(context);
-  return (
-    nameOf(run.chair) ||
-    namesOf(withRole(context, CHAIR)) ||
-    (moderators.length === 1 ? namesOf(moderators) : '')
-  );
-}
-
-export function noteTakerOf(context: Context): string {
-  return context.nameOf(context.run.noteTaker) || context.namesOf(withRole(context, NOTE_TAKER));
-}
 
 export function subtitleOf(context: Context): string {
   const { record, t, days } = context;
@@ -69,7 +44,7 @@ export function peopleFacts(context: Context): readonly Fact[] {
     joined(
       ', ',
       people.filter(wanted).map((person) => {
-        const role = NOTE_TAKER.test(person.role) ? '' : person.role;
+        const role = ROLE_WORDS['note-taker'].test(person.role) ? '' : person.role;
         const items = person.guestOf.flatMap((id) => context.referTo(id)?.number ?? []).join(', ');
         // What was recorded often repeats the remark that was there before.
         const notes = new Set([
@@ -85,16 +60,15 @@ export function peopleFacts(context: Context): readonly Fact[] {
     apology !== null && missed ? words(': ', name, apology) : [],
   );
   const wasTaken = record.people.some((person) => context.attendanceOf(person) !== null);
-  const chair = chairOf(context);
+  const chairs = holdersOf('chair', context);
   const moderators = moderatorsOf(context);
-  const moderatorNames = context.namesOf(moderators);
   return [
-    ['chair', spans(chair)],
+    ['chair', roleLine('chair', context)],
     [
       moderators.length === 1 ? 'moderator' : 'moderators',
-      spans(moderatorNames === chair ? '' : moderatorNames),
+      spans(moderators.every((id) => chairs.includes(context.nameOf(id))) ? '' : context.namesOf(moderators)),
     ],
-    ['noteTaker', spans(hasMinutes(context.options.what) ? noteTakerOf(context) : '')],
+    ['noteTaker', hasMinutes(context.options.what) ? roleLine('note-taker', context) : []],
     [wasTaken ? 'present' : 'attendees', list(({ came, kind }) => came && kind !== 'guest')],
     ['guests', list(({ came, kind }) => came && kind === 'guest')],
     ['apologies', joined('\n', apologies)],
@@ -133,10 +107,14 @@ export function factsTable(context: Context): readonly Block[] {
 export function approvalBlock(context: Context): readonly Block[] {
   const { t, options } = context;
   if (!options.approval) return [];
+  const signatures = (label: Label, names: readonly string[]): readonly Row[] =>
+    (names.length > 0 ? names : ['']).map((name) => ({
+      cells: cells(dim(t(label)), name, dim(t('signature'))),
+    }));
   const rows = [
     { cells: cells(dim(t('approvedOn')), '', '') },
-    { cells: cells(dim(t('chair')), chairOf(context), dim(t('signature'))) },
-    { cells: cells(dim(t('noteTaker')), noteTakerOf(context), dim(t('signature'))) },
+    ...signatures('chair', holdersOf('chair', context)),
+    ...signatures('noteTaker', holdersOf('note-taker', context)),
   ];
   return section(t('approval'), 'approval', [
     { type: 'table', style: 'form', header: false, widths: [18, 32, 50], rows },

@@ -16,6 +16,7 @@ import type { Label } from '../labels/labels.ts';
 import { bold, dim, type Inline, joined, paragraph, words } from './blocks.ts';
 import type { Context } from './context.ts';
 import type { Block, BoxStyle, Span } from './model.ts';
+import { restateDates } from './stored-dates.ts';
 
 export type LineNode = ActionItemNode | DecisionNode | RemarkNode;
 
@@ -71,10 +72,12 @@ function describeAction(node: ActionItemNode, { context, inline }: LineSource): 
   const { status, due, assignees, helpers, deferredTo, carriedFrom } = node.attrs;
   const overdue =
     (status === 'open' || status === 'in-progress') && due !== null && today !== null && due < today;
-  const named = status === 'deferred' && deferredTo ? t('deferredTo', deferredTo) : t(status);
+  const named =
+    status === 'deferred' && deferredTo ? t('deferredTo', restateDates(deferredTo, context)) : t(status);
   // An empty checkbox says "open".
   const state = words(', ', status === 'open' ? '' : named, overdue ? t('overdue') : '');
-  const date = due === null ? '' : formatDateRange(due, due, locale).replaceAll(' ', '\u00a0');
+  const date =
+    due === null ? '' : formatDateRange(due, due, locale, context.months).replaceAll(' ', '\u00a0');
   const paragraphs = node.content
     .filter(({ type }) => type === 'paragraph')
     .map(({ content }) => inline(content));
@@ -88,7 +91,7 @@ function describeAction(node: ActionItemNode, { context, inline }: LineSource): 
     helping,
     date && t('due', date).replaceAll(' ', '\u00a0'),
     state,
-    carriedFrom ? t('carriedFrom', carriedFrom) : '',
+    carriedFrom ? t('carriedFrom', restateDates(carriedFrom, context)) : '',
   );
   const notes = progressNotes(node).map(({ attrs, content }) => {
     const head = words(

@@ -1,9 +1,9 @@
 // Splits a document into runs of pages with one orientation and one running head, for PDF and Word.
 
 import type { Paper } from '../publish-options.ts';
-import { childrenOf, descendants, estimateLines } from './blocks.ts';
+import { childrenOf, descendants, estimateLines, paragraph, spans } from './blocks.ts';
 import { fitTable, isTooWide } from './fit-table.ts';
-import type { Block, Printable } from './model.ts';
+import type { Block, ListBlock, Printable } from './model.ts';
 
 /** In points. */
 export const PAPER_SIZES: Readonly<Record<Paper, readonly [width: number, height: number]>> = {
@@ -69,10 +69,22 @@ function introductionAt(blocks: readonly Block[]): number {
   return at;
 }
 
+/** The items of a list that is too deep to indent, each with its number or bullet as text. */
+function withTypedMarkers({ start, items }: ListBlock): readonly Block[] {
+  return items.flatMap((item, index) => {
+    const marker = start === null ? '• ' : `${start + index}. `;
+    const [first, ...rest] = item;
+    return first?.type === 'paragraph'
+      ? [{ ...first, spans: spans(marker, first.spans) }, ...rest]
+      : [...paragraph(marker), ...item];
+  });
+}
+
 function fitBlocks(blocks: readonly Block[], width: number, depth: number): readonly Block[] {
   return blocks.flatMap((block): readonly Block[] => {
     const children = childrenOf(block);
     const isLine = block.type === 'box' && block.anchor !== undefined;
+    if (depth >= MAX_DEPTH && block.type === 'list') return fitBlocks(withTypedMarkers(block), width, depth);
     if (depth >= MAX_DEPTH && children.length > 0 && !isLine) return fitBlocks(children, width, depth);
     const indented = (inner: readonly Block[]) =>
       fitBlocks(inner, Math.max(INDENT, width - INDENT), depth + 1);

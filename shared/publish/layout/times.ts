@@ -46,7 +46,9 @@ export function meetingDates(context: Context): string {
   const dates = record.days.map((day) => dateOf(day, context)).sort();
   const [first, last] = [dates[0], dates.at(-1)];
   if (first === undefined || last === undefined) return '';
-  return first === last ? formatDate(first, 'long', locale) : formatDateRange(first, last, locale);
+  return first === last
+    ? formatDate(first, 'long', locale)
+    : formatDateRange(first, last, locale, context.months);
 }
 
 /** "Day 2, Wednesday 11 March"; the date alone in a one-day meeting. */
@@ -56,10 +58,20 @@ export function dayName(day: Day, context: Context, style: 'weekday' | 'short'):
   return days.size === 1 ? date : `${t('day', days.get(day.id)?.number ?? 0)}, ${date}`;
 }
 
+function weekdayDate(date: CalendarDate, { months, locale }: Context): string {
+  return formatDate(date, months === 'long' ? 'weekday' : 'short', locale);
+}
+
+/** "11:04", or "Wed 11 Mar 11:04" in a meeting that sat on several dates. */
+export function momentWords(at: Instant, zone: TimeZone, context: Context): string {
+  const date = context.sittings.length > 1 ? weekdayDate(wallTime(at, zone).date, context) : '';
+  return words(' ', date, context.clock(at));
+}
+
 /** `time`, after its date where that is not the day's. */
 function dated(time: string, date: CalendarDate, day: Day, context: Context): string {
   if (time === '' || date === dateOf(day, context)) return time;
-  return `${formatDate(date, 'short', context.locale)} ${time}`;
+  return `${weekdayDate(date, context)} ${time}`;
 }
 
 /** "11:04", or "Wed 11 Mar 09:10" in a day that took place on another date. */
@@ -72,12 +84,13 @@ export function clockIn(day: Day, at: Instant | null, context: Context): string 
 const ONE_NIGHT = 12 * 60 * MINUTE;
 
 /** "11:04–11:36", or "from 11:04" while the timer runs. */
-function sittingHours({ start, end }: Sitting, zone: TimeZone, { clock, locale, t }: Context): string {
+function sittingHours({ start, end }: Sitting, zone: TimeZone, context: Context): string {
+  const { clock, t } = context;
   if (end === null) return t('from', clock(start));
   const { date } = wallTime(end, zone);
   return end - start < ONE_NIGHT || date === wallTime(start, zone).date
     ? timeRange(clock(start), clock(end))
-    : `${clock(start)}–${formatDate(date, 'short', locale)} ${clock(end)}`;
+    : `${clock(start)}–${weekdayDate(date, context)} ${clock(end)}`;
 }
 
 /** "11:04–11:36 (planned 11:00–11:30)", or with several sittings "10:00–10:20, Wed 11 Mar 09:10–09:20 (planned …)". */

@@ -32,7 +32,7 @@ interface List {
 }
 
 export function summarize(copy: Copy): Summary {
-  const context = createContext(copy);
+  const context: Context = { ...createContext(copy), months: 'long' };
   const { title, status, t, options } = context;
   const facts = isExtract(options.what)
     ? []
@@ -87,7 +87,7 @@ function listsOf(context: Context): readonly List[] {
     title: textOfSpans(dayHeading(day, t('agenda'), context).spans),
     lines: agendaList(day, context),
   }));
-  const next = record.next.map((meeting) => nextMeetingLine(meeting, t));
+  const next = record.next.map((meeting) => nextMeetingLine(meeting, context));
   return [
     ...(registers.length > 0 ? registers : agenda),
     ...(next.length > 0 ? [{ title: t('next'), lines: next }] : []),

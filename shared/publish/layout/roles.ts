@@ -1,0 +1,96 @@
+// Who chaired and who took the minutes. Both can change hands during a meeting.
+
+import type { PersonId } from '../../domain/ids.ts';
+import { agendaLines } from '../../domain/plan/find-item.ts';
+import type { RunRole } from '../../domain/run/run-event.ts';
+import { type Instant, MINUTE } from '../../domain/time.ts';
+import { dim, inBrackets, joined } from './blocks.ts';
+import type { Context } from './context.ts';
+import type { Span } from './model.ts';
+import { momentWords } from './times.ts';
+
+/** A person's role is free text. */
+export const ROLE_WORDS: Readonly<Record<RunRole, RegExp>> = {
+  chair:
+    /^(?:(?:co|acting)[- ]?)?(?:chair(?:man|woman|person)?|vorsitz(?:ender?)?|sitzungsleitung|pr[ée]sident[ea]?)$/iu,
+  'note-taker': /note.?taker|minutes|scribe|secretar|protokoll|schriftf|secrétaire/iu,
+};
+
+/** Who passed a role on sooner was picked by mistake. */
+const SHORTEST_TERM = MINUTE;
+/** Roles are picked once the timer runs: whoever had one by default for less than this never took it up. */
+const SETTING_UP = 5 * MINUTE;
+
+interface Term {
+  readonly people: readonly PersonId[];
+  readonly from: Instant | null;
+}
+
+export function moderatorsOf({ record }: Context): readonly PersonId[] {
+  return [...new Set(record.days.flatMap((day) => day.blocks.flatMap((block) => block.moderators)))];
+}
+
+/** Each name once, in the order in which they had the role. */
+export function holdersOf(role: RunRole, context: Context): readonly string[] {
+  const ids = new Set(termsOf(role, context).flatMap(({ people }) => people));
+  return [...ids].map(context.nameOf).filter((name) => name !== '');
+}
+
+/** "Nora Vale, Sam Okoro (from 14:58)". */
+export function roleLine(role: RunRole, context: Context): readonly Span[] {
+  const { options, zone, namesOf, t } = context;
+  if (!options.actualTimes || zone === null) return joined(', ', holdersOf(role, context));
+  return joined(
+    ', ',
+    termsOf(role, context).map(({ people, from }, index) => {
+      const since = index === 0 || from === null ? '' : t('from', momentWords(from, zone, context));
+      return joined(' ', [namesOf(people), dim(inBrackets(since))]);
+    }),
+  );
+}
+
+/** Whoever was handed the role; else whoever has it in the people list; else, for the chair, the only moderator. */
+function termsOf(role: RunRole, context: Context): readonly Term[] {
+  const listed = context.record.people
+    .filter((person) => ROLE_WORDS[role].test(person.role.trim()))
+    .map(({ id }) => id);
+  const last = context.handOvers.findLast((each) => each.role === role && context.nameOf(each.person));
+  if (last) {
+    const timed = timedTerms(role, listed, context);
+    return timed.length > 0 ? timed : [{ people: [last.person], from: null }];
+  }
+  const moderators = role === 'chair' ? moderatorsOf(context) : [];
+  return [{ people: listed.length === 0 && moderators.length === 1 ? moderators : listed, from: null }];
+}
+
+/** Who had the role while the items of this copy were live. */
+function timedTerms(role: RunRole, listed: readonly PersonId[], context: Context): readonly Term[] {
+  const { record, run, options, namesOf } = context;
+  const handOvers = context.handOvers.filter((each) => each.role === role);
+  // Until the first hand-over, as Run shows it.
+  const firstHolders = new Map(
+    record.days
+      .flatMap(({ blocks }) => blocks)
+      .flatMap((block) => {
+        const people = role === 'chair' && listed.length === 0 ? block.moderators.slice(0, 1) : listed;
+        return agendaLines(block).map(({ id }) => [id, people] as const);
+      }),
+  );
+  const terms: (Term & { length: number; shortest: number })[] = [];
+  for (const { item, start, end } of run.stays) {
+    const first = firstHolders.get(item);
+    if (!first) continue;
+    const changes = handOvers.map(({ at }) => at).filter((at) => at > start && (end === null || at < end));
+    [start, ...changes].forEach((from, index) => {
+      const holder = handOvers.findLast(({ at }) => at <= from);
+      const people = holder ? [holder.person] : first;
+      const length = (changes[index] ?? end ?? options.now) - from;
+      const before = terms.at(-1);
+      if (before?.people.join() === people.join()) before.length += length;
+      else terms.push({ people, from, length, shortest: holder ? SHORTEST_TERM : SETTING_UP });
+    });
+  }
+  return terms
+    .filter((term) => (term.length >= term.shortest || term === terms.at(-1)) && namesOf(term.people) !== '')
+    .filter(({ people }, index, kept) => people.join() !== kept[index - 1]?.people.join());
+}
