@@ -50,9 +50,12 @@ function held(log: readonly Timed[], { moderators = [] as string[], items = agen
     by: '',
     ...event,
   }));
-  return withMeta(emptyRecord({ people, run, days: [day('d', '2026-03-10', [], { blocks })] }), {
-    timeZone: 'UTC' as never,
-  });
+  return withMeta(
+    emptyRecord({ people, run: run as never, days: [day('d', '2026-03-10', [], { blocks })] }),
+    {
+      timeZone: 'UTC' as never,
+    },
+  );
 }
 const start: Timed = ['09:00:00', { type: 'start', item: 'one' }];
 const end: Timed = ['10:00:00', { type: 'end' }];
