@@ -55,6 +55,7 @@ const REASONS: Readonly<Record<string, string>> = {
   ENOTDIR: 'a part of this path is not a folder.',
   EACCES: 'no permission to {verb} it.',
   EPERM: 'no permission to {verb} it.',
+  EBUSY: 'the file is in use by another program.',
   EROFS: 'the disk can only be read.',
   ENOSPC: 'the disk is full.',
   EDQUOT: 'the disk quota is used up.',

@@ -33,7 +33,7 @@ export function fileProblem(error: unknown, path: string, act: Act): IpcError {
   return { code, message: t(`desktop.file.not.${act}`, { name, folder, reason: t(reason, { cause }) }) };
 }
 
-function systemCode(error: unknown): string | null {
+export function systemCode(error: unknown): string | null {
   if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return null;
   return /^E[A-Z0-9]+$/.test(error.code) ? error.code : null;
 }

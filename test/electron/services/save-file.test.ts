@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { diskWriter, saveFile } from '../../../electron/services/save-file.ts';
+import { diskWriter, type FileWriter, saveFile } from '../../../electron/services/save-file.ts';
 
 const text = (value: string) => new TextEncoder().encode(value);
 let folder: string;
@@ -71,7 +71,7 @@ describe('saving a file', () => {
     ['ENOSPC', 'disk-full', 'The disk is full'],
     ['EACCES', 'no-permission', 'You don’t have permission'],
     ['EROFS', 'read-only', 'The location is read-only'],
-    ['EBUSY', 'file-in-use', 'Another app is using it'],
+    ['EBUSY', 'file-in-use', 'The file is in use'],
     ['EIO', 'failed', 'System error: EIO'],
   ])('that ends in %s says so in words and leaves the old one', async (cause, code, words) => {
     const path = join(folder, 'minutes.pdf');
@@ -93,7 +93,11 @@ describe('saving a file', () => {
 
   test('whose last step fails takes the half-made file away again', async () => {
     const path = join(folder, 'minutes.pdf');
-    const saved = await saveFile(path, text('new'), { ...diskWriter, rename: failing('EPERM') });
+    const saved = await saveFile(path, text('new'), {
+      ...diskWriter,
+      platform: 'linux',
+      rename: failing('EPERM'),
+    });
     expect(saved).toMatchObject({ ok: false, error: { code: 'no-permission' } });
     expect(await readdir(folder)).toEqual([]);
   });
@@ -124,5 +128,46 @@ describe('saving a file', () => {
     await expect(saveFile(join(folder, 'a.md'), text('new'), { ...diskWriter, rename: bug })).rejects.toThrow(
       TypeError,
     );
+  });
+});
+
+describe('on Windows, a file that another program has open', () => {
+  /** Refuses so many renames, as Windows does. */
+  function lockedFor(refusals: number, code = 'EPERM'): FileWriter {
+    let left = refusals;
+    const rename = (from: string, to: string) => (left-- > 0 ? failing(code)() : diskWriter.rename(from, to));
+    return { ...diskWriter, platform: 'win32', rename };
+  }
+
+  test.each(['EPERM', 'EACCES', 'EBUSY'])('is replaced when %s lasts only a moment', async (code) => {
+    const path = join(folder, 'minutes.pdf');
+    await writeFile(path, 'old');
+    expect(await saveFile(path, text('new'), lockedFor(2, code))).toMatchObject({ ok: true });
+    expect(await readFile(path, 'utf8')).toBe('new');
+  });
+
+  test('is said to be in use, and stays as it was', async () => {
+    const path = join(folder, 'minutes.pdf');
+    await writeFile(path, 'old');
+    expect(await saveFile(path, text('new'), lockedFor(Infinity))).toMatchObject({
+      error: { code: 'file-in-use', message: expect.stringContaining('The file is in use.') },
+    });
+    expect([await readFile(path, 'utf8'), await readdir(folder)]).toEqual(['old', ['minutes.pdf']]);
+  });
+
+  test('is not mistaken for a folder of that name', async () => {
+    await mkdir(join(folder, 'a.md'));
+    expect(await saveFile(join(folder, 'a.md'), text('new'), lockedFor(Infinity))).toMatchObject({
+      error: { message: expect.stringContaining('A folder has the same name.') },
+    });
+  });
+
+  // Root may write anything.
+  test.skipIf(process.getuid?.() === 0)('is not mistaken for a read-only file', async () => {
+    const path = join(folder, 'minutes.pdf');
+    await writeFile(path, 'old', { mode: 0o444 });
+    expect(await saveFile(path, text('new'), lockedFor(Infinity))).toMatchObject({
+      error: { code: 'no-permission' },
+    });
   });
 });
