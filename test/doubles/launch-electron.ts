@@ -1,16 +1,28 @@
 import { spawn } from 'node:child_process';
+import { join } from 'node:path';
 import { _electron, type Page } from 'playwright-core';
 import type { Command, Started } from './started-app.ts';
 
 // Root cannot have Chromium's own sandbox; the app's settings are the same.
 const AS_ROOT = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
 
+const HOLD_START = ['-r', join(import.meta.dirname, 'hold-start.cjs')];
+declare function releaseStart(): void;
+
+/** The inspector may run a function in the middle of the app's own code, where its promise can be lost. */
+const inOwnTask = (f: unknown) =>
+  new Function('...args', `return new Promise((go) => setImmediate(go)).then(() => (${f})(...args))`);
+
 /** Real Electron, driven by Playwright. */
 export async function startOnElectron(executablePath: string, { app, args }: Command): Promise<Started> {
-  const running = await _electron.launch({ executablePath, args: [...AS_ROOT, app.folder, ...args] });
+  const running = await _electron.launch({
+    executablePath,
+    args: [...AS_ROOT, ...HOLD_START, app.folder, ...args],
+  });
   // Asked for now: Playwright no longer tells once the app has ended.
   const child = running.process();
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
+  await running.evaluate(inOwnTask(() => releaseStart()) as never);
   const isMain = (page: Page) => page.url().startsWith('app://quorum/');
   return {
     kind: 'electron',
@@ -21,7 +33,7 @@ export async function startOnElectron(executablePath: string, { app, args }: Com
       await page.waitForLoadState('load');
       return page;
     },
-    evaluate: (f, argument) => running.evaluate(f as never, argument) as never,
+    evaluate: (f, argument) => running.evaluate(inOwnTask(f) as never, argument) as never,
     kill: async () => {
       child.kill();
       await ended;

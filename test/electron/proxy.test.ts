@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
-import { type LaunchedApp, SHELL_RUNS_ON } from '../doubles/launch-app.ts';
+import { SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 import { startApp } from '../e2e/support/app.ts';
 import { appendToMinutes, inviteLink, minutesOf } from '../e2e/support/meeting.ts';
 import { startNow } from '../e2e/support/offline.ts';
@@ -14,15 +14,6 @@ import { RELAY_HOST, SQUID, startSquid } from './support/squid.ts';
 const PASSWORD = 'pä55: wörd';
 
 const dialogOf = (page: Page) => page.getByRole('dialog', { name: 'Sign in to the proxy' });
-
-/** Ends the app with its storage on disk. Quitting has tests of its own. */
-async function stop(app: LaunchedApp): Promise<void> {
-  await app.evaluate(({ app: running, session }) => {
-    session.defaultSession.flushStorageData();
-    setImmediate(() => running.exit(0));
-  }, null);
-  await app.dispose();
-}
 
 test.skipIf(SQUID === null || SHELL_RUNS_ON !== 'electron')(
   'it syncs through a proxy after a cancelled and a wrong password, and remembers the right one encrypted',
@@ -72,8 +63,7 @@ test.skipIf(SQUID === null || SHELL_RUNS_ON !== 'electron')(
     await appendToMinutes(page, ' Through the proxy.');
     await minutesOf(host).getByText('Through the proxy.').waitFor();
     const minutes = new URL(page.url()).hash;
-    await page.getByText('Saved on this device').first().waitFor();
-    await stop(app);
+    await app.quit();
 
     const secrets = [PASSWORD, btoa(String.fromCharCode(...Buffer.from(`ana:${PASSWORD}`)))];
     const forms = secrets.flatMap((secret) =>
@@ -94,6 +84,6 @@ test.skipIf(SQUID === null || SHELL_RUNS_ON !== 'electron')(
     await page.evaluate((hash) => location.assign(hash), minutes);
     await minutesOf(page).getByText('After the restart.').waitFor();
     expect(await dialogOf(page).count()).toBe(0);
-    await stop(app);
+    await app.quit();
   },
 );
