@@ -1,9 +1,13 @@
-// Between the user's wish to close a window and its end: while something is unsaved the page is asked to store it
-// first. A page that cannot, or does not answer, never loses text silently: the user decides. Knows no Electron.
+// Between the user's wish to close a window and its end: the page is asked to store what it has, and to back up. A page
+// that cannot, or does not answer, never loses the user's text silently: the user decides. Knows no Electron.
 
 export interface CloseGuard {
-  /** True when the window may close now; otherwise the page has been asked and will end it. */
-  mayClose(): boolean;
+  /**
+   * True when the window may close now; otherwise the page has been asked and will end it. An `urgent` close, for a
+   * shutdown or an update, is held up only by something unsaved or unsent.
+   */
+  mayClose(urgent?: boolean): boolean;
+  /** A page that has never called this is not listening yet, and is not asked. */
   setUnsaved(unsaved: boolean): void;
   /** True while a shared meeting has changes that no other computer has: closing the window then asks the user. */
   setUnsent(unsent: boolean): void;
@@ -29,6 +33,7 @@ type State = 'open' | 'page-asked' | 'user-asked' | 'closing';
 
 export function createCloseGuard(effects: CloseEffects): CloseGuard {
   let state: State = 'open';
+  let listening = false;
   let unsaved = false;
   let unsent = false;
   let callOff = () => {};
@@ -38,7 +43,7 @@ export function createCloseGuard(effects: CloseEffects): CloseGuard {
     state = 'closing';
     effects.close();
   };
-  const letUserDecide = async (about: 'unsaved' | 'unsent' = 'unsaved') => {
+  const letUserDecide = async (about: 'unsaved' | 'unsent') => {
     callOff();
     state = 'user-asked';
     if (await effects.askUser(about)) {
@@ -48,31 +53,34 @@ export function createCloseGuard(effects: CloseEffects): CloseGuard {
       effects.stay();
     }
   };
+  const finish = (stored: boolean) => {
+    if (state !== 'page-asked') return;
+    if (stored && !unsent) close();
+    else void letUserDecide(stored ? 'unsent' : 'unsaved');
+  };
 
   return {
-    mayClose: () => {
-      if (state === 'closing' || !(unsaved || unsent)) return true;
-      if (state === 'open' && !unsaved) void letUserDecide('unsent');
-      else if (state === 'open') {
-        state = 'page-asked';
-        callOff = effects.later(() => void letUserDecide());
-        effects.askPage();
-      }
+    mayClose: (urgent = false) => {
+      if (state === 'closing' || !(unsaved || unsent || (listening && !urgent))) return true;
+      if (state !== 'open') return false;
+      state = 'page-asked';
+      // A backup that takes too long is no reason for a question: the next start completes it.
+      callOff = effects.later(() => finish(!unsaved));
+      if (listening) effects.askPage();
+      else finish(true);
       return false;
     },
     setUnsaved: (value) => {
+      listening = true;
       unsaved = value;
     },
     setUnsent: (value) => {
       unsent = value;
     },
-    finish: (stored) => {
-      if (state !== 'page-asked') return;
-      if (stored && !unsent) close();
-      else void letUserDecide(stored ? 'unsent' : 'unsaved');
-    },
+    finish,
     forget: () => {
       callOff();
+      listening = false;
       unsaved = false;
       unsent = false;
       if (state === 'page-asked') close();

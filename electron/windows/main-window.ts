@@ -17,7 +17,7 @@ export interface MainWindowOptions {
   /** True hides the window instead of closing it. */
   takeIntoTray(): boolean;
   /** False keeps the window open for now. */
-  mayClose(window: BrowserWindow): boolean;
+  mayClose(isSessionEnd: boolean): boolean;
 }
 
 export function openMainWindow(options: MainWindowOptions): BrowserWindow {
@@ -37,19 +37,19 @@ export function openMainWindow(options: MainWindowOptions): BrowserWindow {
   });
   if (options.bounds.maximized) window.maximize();
   window.once('ready-to-show', () => window.show());
-  const onClose = (event: { preventDefault(): void }): void => {
-    if (options.mayClose(window)) options.onClosing(boundsOf(window));
+  const onClose = (event: { preventDefault(): void }, isSessionEnd: boolean): void => {
+    if (options.mayClose(isSessionEnd)) options.onClosing(boundsOf(window));
     else event.preventDefault();
   };
   window.on('close', (event) => {
-    if (!options.takeIntoTray()) return onClose(event);
+    if (!options.takeIntoTray()) return onClose(event, false);
     event.preventDefault();
     // Hidden in full screen, a window leaves an empty space behind on macOS.
     if (window.isFullScreen()) window.once('leave-full-screen', () => window.hide()).setFullScreen(false);
     else window.hide();
   });
   // Windows shuts down and logs off without `close`. This event precedes `session-end` and can still delay it.
-  window.on('query-session-end', onClose);
+  window.on('query-session-end', (event) => onClose(event, true));
   void window.loadURL(options.url);
   return window;
 }

@@ -37,42 +37,66 @@ export interface OneWindowParts {
   onPageGone(): void;
 }
 
-/** How long a page may take to store what it has before the user is asked. */
+/** How long a page may take to store what it has and back up, and then to unload. */
 const ANSWER_TIME_MS = 5_000;
 
 export function keepOneWindow(parts: OneWindowParts): OneWindow {
   let current: { readonly window: BrowserWindow; readonly guard: CloseGuard } | null = null;
   let quitting = false;
+  let restarting = false;
   parts.app.on('before-quit', () => {
     quitting = true;
   });
 
   const open = (url: string) => {
     const { settings, screen } = parts;
+    let isClosing = false;
     const window = openMainWindow({
       url,
       preload: parts.preload,
       icon: parts.icon,
-      takeIntoTray: () => !quitting && parts.takeIntoTray(),
+      takeIntoTray: () => !quitting && !isClosing && parts.takeIntoTray(),
       bounds: placeWindow(settings.current, screen.getAllDisplays(), screen.getPrimaryDisplay()),
       darkGround: parts.theme.shouldUseDarkColors,
       onClosing: (bounds) => {
         const display = screen.getDisplayMatching(bounds);
         void settings.change(rememberWindow(settings.current, display, bounds));
       },
-      mayClose: () => guard.mayClose(),
+      mayClose: (isSessionEnd) => {
+        if (!isSessionEnd) return guard.mayClose(restarting);
+        // Holding up every shutdown would be worse than missing a backup. The page stores what it can meanwhile.
+        const mayClose = guard.mayClose(true);
+        if (mayClose) tell(window.webContents, 'window:closing', null);
+        else quitting = true;
+        return mayClose;
+      },
     });
     const ask = async (question: Question) => {
       // It may be in the tray, where its dialog would be hidden too.
       showWindow(window);
       return (await parts.dialog.showMessageBox(window, messageBox(question))).response;
     };
+    const close = (): void => {
+      if (quitting) parts.app.quit();
+      else if (!window.isDestroyed()) window.close();
+    };
     const guard = createCloseGuard({
       askPage: () => tell(window.webContents, 'window:closing', null),
       askUser: async (about) => (await ask(about)) === 1,
-      close: () => (quitting ? parts.app.quit() : window.close()),
+      close: () => {
+        isClosing = true;
+        // Not within the `close` event that was just prevented: Electron would ignore the quit, and then cancel it.
+        setImmediate(close);
+        // Electron waits for ever for a page that does not unload.
+        const overdue = setTimeout(() => {
+          window.destroy();
+          close();
+        }, ANSWER_TIME_MS);
+        window.once('closed', () => clearTimeout(overdue));
+      },
       stay: () => {
         quitting = false;
+        restarting = false;
       },
       later: (f) => {
         const timer = setTimeout(f, ANSWER_TIME_MS);
@@ -117,6 +141,7 @@ export function keepOneWindow(parts: OneWindowParts): OneWindow {
     isOpen: () => current !== null,
     prepareRestart: () => {
       quitting = true;
+      restarting = true;
       current?.guard.setUnsent(false);
     },
     guardOf: (sender) => (current?.window.webContents === sender ? current.guard : null),

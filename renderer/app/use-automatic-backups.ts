@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { t } from '../../shared/i18n/translate.ts';
-import { scheduleBackups } from '../session/backups.ts';
+import { backUpIfEnabled, scheduleBackups } from '../session/backups.ts';
 import { useServices } from '../session/services.tsx';
 import { useToasts } from '../ui/toast.tsx';
 
 export function useAutomaticBackups(): void {
-  const { backups } = useServices();
+  const { backups, host } = useServices();
   const { show } = useToasts();
   useEffect(() => {
     if (!backups) return;
@@ -13,4 +13,8 @@ export function useAutomaticBackups(): void {
       show({ text: t('desktop.backup.failedToast', { reason: message }), tone: 'warn' }),
     );
   }, [backups, show]);
+  useEffect(() => {
+    // A failure does not keep the app open. The next start tries again, and reports it.
+    if (backups) return host.shell?.beforeQuit(() => backUpIfEnabled(backups).catch(console.warn));
+  }, [backups, host]);
 }

@@ -18,7 +18,11 @@ export function findDesktop(): DesktopApi | null {
 
 export function createDesktopHost(desktop: DesktopApi): Host {
   const stores = new Set<() => Promise<boolean>>();
-  desktop.onClosing(() => void finishClosing(desktop, stores));
+  const lastTasks = new Set<() => Promise<void>>();
+  desktop.onClosing(() => void finishClosing(desktop, stores, lastTasks));
+  // The shell learns that this page listens, and forgets what it said before a reload.
+  void desktop.setUnsaved(false);
+  void desktop.setUnsent(false);
   return {
     kind: 'desktop',
     openFile: async () => unwrap(await desktop.openFile()),
@@ -73,6 +77,10 @@ export function createDesktopHost(desktop: DesktopApi): Host {
       unwrapKey: async (payload) => unwrap(await desktop.unwrapKey(payload)),
       answerProxy: async (payload) => unwrap(await desktop.answerProxy(payload)),
       onStatus: (listener) => desktop.onStatus(listener),
+      beforeQuit: (task) => {
+        lastTasks.add(task);
+        return () => lastTasks.delete(task);
+      },
     },
     lan: {
       start: async () => unwrap(await desktop.startLan()),
@@ -129,10 +137,13 @@ async function takeFiles(
 async function finishClosing(
   desktop: DesktopApi,
   stores: ReadonlySet<() => Promise<boolean>>,
+  lastTasks: ReadonlySet<() => Promise<void>>,
 ): Promise<void> {
-  const results = await Promise.allSettled([...stores].map((store) => store()));
-  await desktop.finishClosing(results.every((result) => result.status === 'fulfilled' && result.value));
-  for (const result of results) if (result.status === 'rejected') throw result.reason;
+  const storeAll = async (): Promise<boolean> =>
+    (await Promise.all([...stores].map((store) => store().catch(console.error)))).every(Boolean);
+  if (await storeAll()) await Promise.all([...lastTasks].map((task) => task().catch(console.error)));
+  // Again, for what was typed or received meanwhile.
+  await desktop.finishClosing(await storeAll());
 }
 
 function unwrap<T>(answer: Result<T, IpcError>): T {

@@ -45,7 +45,7 @@ export interface Host {
   setUnsaved(unsaved: boolean): void;
   /** True while a shared meeting has changes that no other computer has: closing the window then asks the user. */
   setUnsent(unsent: boolean): void;
-  /** `store` is run when the window closes with something unsaved; true when all is stored. */
+  /** `store` is run when the window closes, in a browser only with something unsaved; true when all is stored. */
   onClosing(store: () => Promise<boolean>): Dispose;
   /** True while a meeting runs: the screen stays on and the clock is not slowed down in the background. */
   keepAwake(awake: boolean): void;
@@ -71,6 +71,8 @@ export interface Shell extends Keychain {
   report(state: PageState): Promise<null>;
   status(): Promise<ShellStatus>;
   onStatus(listener: (status: ShellStatus) => void): Dispose;
+  /** `task` is run when the window closes, once everything is stored. The window waits a few seconds for it. */
+  beforeQuit(task: () => Promise<void>): Dispose;
   configure(preferences: ShellPreferences): Promise<null>;
   checkForUpdate(): Promise<null>;
   installUpdate(): Promise<null>;

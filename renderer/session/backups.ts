@@ -76,13 +76,17 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
   };
 }
 
+export async function backUpIfEnabled(backups: Backups): Promise<void> {
+  if ((await backups.folder.settings(null)).enabled) await backups.run('backups');
+}
+
 /** Runs automatic backups until the returned function is called. A failure is reported once, not at every attempt. */
 export function scheduleBackups(backups: Backups, onProblem: (message: string) => void): () => void {
   const tick = async (): Promise<void> => {
     timer = setTimeout(tick, EVERY_MS);
     const wasFailing = backups.status.getState().problem !== null;
     try {
-      if ((await backups.folder.settings(null)).enabled) await backups.run('backups');
+      await backUpIfEnabled(backups);
     } catch (error) {
       if (!wasFailing) onProblem((error as Error).message);
     }

@@ -14,22 +14,20 @@ const prefixOf = (db: LibraryDb): string => `quorum.unsaved:${db.name}:`;
 /** The log's `hurry`, with a journal entry that lasts until the log has caught up. */
 export function withJournal(log: UpdateLog, db: LibraryDb, meeting: MeetingId, client: number): () => void {
   const key = `${prefixOf(db)}${meeting}:${client}`;
-  let isWritten = false;
-  log.onStatus(({ state }) => {
-    if (state !== 'saved' || !isWritten) return;
-    isWritten = false;
-    localStorage.removeItem(key);
-  });
+  let entries = 0;
   return () => {
     log.hurry();
-    if (log.status.state === 'saved') return;
+    // Not by the status, which says "saved" while only other people's updates wait.
+    const durable = log.whenDurable();
+    if (!durable) return;
     try {
       if (!globalThis.window?.localStorage) return;
       const update = log.pending();
       localStorage.setItem(key, JSON.stringify([meeting, crc32(update), toBase64(update)]));
-      isWritten = true;
+      const entry = ++entries;
+      void durable.then(() => entry === entries && localStorage.removeItem(key));
     } catch (error) {
-      // Too large, or blocked. The status still says that it is not saved, and closing asks.
+      // Too large, or blocked. Closing asks about one's own changes, and other people still have theirs.
       console.warn('Unsaved changes could not be journalled', error);
     }
   };

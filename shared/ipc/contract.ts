@@ -27,7 +27,7 @@ export interface Requests extends BackupRequests, ShellRequests {
   'link:open': { payload: string; answer: null };
   /** What the page at an http or https address calls itself. */
   'link:read-title': { payload: string; answer: string };
-  /** True while something written here is not yet stored: closing then asks the window first. */
+  /** True while something written here is not yet stored. From the first call on, closing asks the window first. */
   'window:set-unsaved': { payload: boolean; answer: null };
   'window:set-unsent': { payload: boolean; answer: null };
   /** The answer to `window:closing`: true when everything is stored now. */
@@ -53,7 +53,7 @@ export interface Events {
   'menu:chosen': MenuCommand;
   /** At least one file waits for `file:take`. */
   'file:arrived': null;
-  /** The user closes the window while something is unsaved; the window stores it and calls `window:finish-closing`. */
+  /** The user closes the window; it stores what it has, backs up and calls `window:finish-closing`. */
   'window:closing': null;
   /** The computer woke up, or got past its proxy: connections and clocks need a look. */
   'system:resumed': null;

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { type LaunchedApp, launchApp } from '../doubles/launch-app.ts';
+import { type LaunchedApp, launchApp, SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 import { answerQuestions, questionsAsked } from '../doubles/shell-answers.ts';
 
 const renderer = join(import.meta.dirname, 'page');
@@ -68,6 +68,30 @@ describe('closing the window', () => {
     await answerQuestions(app, 1);
     await quit().catch(() => undefined);
     await app.ended;
+  });
+
+  test.runIf(SHELL_RUNS_ON === 'electron' && process.platform !== 'win32')(
+    'at the request of the system ends the app, also when the warning is answered at once',
+    async () => {
+      const page = await app.page();
+      await answerQuestions(app, 1);
+      await page.evaluate(() => window.desktop?.setUnsent(true));
+      process.kill(await app.evaluate(() => process.pid, null), 'SIGTERM');
+      await app.ended;
+    },
+  );
+
+  test.runIf(SHELL_RUNS_ON === 'electron')('ends the app although the page hangs as it unloads', async () => {
+    const page = await app.page();
+    await answerQuestions(app, 0);
+    await page.evaluate(() => {
+      addEventListener('beforeunload', () => {
+        for (;;);
+      });
+      window.desktop?.onClosing(() => void window.desktop?.finishClosing(true));
+      return window.desktop?.setUnsaved(true);
+    });
+    await app.quit();
   });
 
   test('what the page stored is there at the next start, and the window where it was', async () => {

@@ -29,13 +29,30 @@ function start(answer = false) {
 const settled = () => new Promise<void>((resolve) => setImmediate(resolve));
 
 describe('closing a window', () => {
-  test('with everything saved asks nobody', () => {
+  test('with everything saved still asks the page, which may hold what others wrote', () => {
+    const { guard, did } = start();
+    guard.setUnsaved(false);
+    expect(guard.mayClose()).toBe(false);
+    guard.finish(true);
+    expect(did).toEqual(['ask page', 'close']);
+  });
+
+  test('with everything saved and no answer in time closes without a question', () => {
+    const { guard, did, timeUp } = start();
+    guard.setUnsaved(false);
+    guard.mayClose();
+    timeUp();
+    expect(did).toEqual(['ask page', 'close']);
+  });
+
+  test('before the page listens, or for a shutdown with everything saved, asks nobody', () => {
     const { guard, did } = start();
     expect(guard.mayClose()).toBe(true);
-    guard.setUnsaved(true);
     guard.setUnsaved(false);
-    expect(guard.mayClose()).toBe(true);
+    expect(guard.mayClose(true)).toBe(true);
     expect(did).toEqual([]);
+    guard.setUnsaved(true);
+    expect(guard.mayClose(true)).toBe(false);
   });
 
   test('with something unsaved lets the page save it, then closes', () => {

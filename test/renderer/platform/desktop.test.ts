@@ -12,7 +12,13 @@ const settled = () => new Promise<void>((resolve) => setImmediate(resolve));
 
 /** A shell that answers with these; what is not given must not be called. */
 function hostOf(api: Partial<DesktopApi>) {
-  return createDesktopHost({ onClosing: () => () => {}, ...api } as DesktopApi);
+  const hear = async () => ok(null);
+  return createDesktopHost({
+    onClosing: () => () => {},
+    setUnsaved: hear,
+    setUnsent: hear,
+    ...api,
+  } as DesktopApi);
 }
 
 describe('the desktop host', () => {
@@ -82,6 +88,14 @@ describe('the desktop host', () => {
     const { close, finished } = closing(answers.map((stored) => async () => stored));
     await close();
     expect(finished).toEqual([expected]);
+  });
+
+  test('backs up what is stored, and then stores what came meanwhile', async () => {
+    const steps: string[] = [];
+    const { host, close, finished } = closing([async () => steps.push('store') > 0]);
+    host.shell?.beforeQuit(async () => void steps.push('back up'));
+    await close();
+    expect([...steps, ...finished]).toEqual(['store', 'back up', 'store', true]);
   });
 
   test('asks no meeting that is not open any more', async () => {

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import * as Y from 'yjs';
 import { editStored } from '../../../renderer/session/edit-stored.ts';
 import { guardWindow } from '../../../renderer/session/unsaved-guard.ts';
 import { replayJournals } from '../../../renderer/storage/unload-journal.ts';
@@ -88,7 +89,7 @@ test('a closed meeting that cannot be saved is reported, and holds the window', 
   expect((await library.read(id)).meta.title).toBe('From the task report');
 });
 
-test('what the database had not taken when the page went is there at the next start', async () => {
+function stubLocalStorage(): Record<string, string> {
   const entries: Record<string, string> = Object.create({
     getItem: (key: string) => entries[key] ?? null,
     setItem: (key: string, value: string) => Reflect.set(entries, key, value),
@@ -96,6 +97,11 @@ test('what the database had not taken when the page went is there at the next st
   });
   vi.stubGlobal('localStorage', entries);
   Object.assign(window, { localStorage: entries });
+  return entries;
+}
+
+test('what the database had not taken when the page went is there at the next start', async () => {
+  const entries = stubLocalStorage();
   const { draft, db, library, id, now, saving } = await titleField(true);
   const allow = refuseWrites('AbortError');
   draft.type('Budget');
@@ -108,4 +114,42 @@ test('what the database had not taken when the page went is there at the next st
   await replayJournals(db, now());
   expect((await library.read(id)).meta.title).toBe('Budget');
   expect(Object.keys(entries)).toEqual([]);
+});
+
+describe('what somebody else wrote a moment ago', () => {
+  async function receive() {
+    const session = await titleField(true);
+    await session.host.closing();
+    const theirs = new Y.Doc();
+    Y.applyUpdate(theirs, Y.encodeStateAsUpdate(session.doc));
+    editMeta(theirs, { title: 'From Ben' });
+    Y.applyUpdate(session.doc, Y.encodeStateAsUpdate(theirs), 'peer');
+    return session;
+  }
+
+  test('is stored before the window closes', async () => {
+    const { host, library, id } = await receive();
+    expect(await host.closing()).toBe(true);
+    expect((await library.read(id)).meta.title).toBe('From Ben');
+  });
+
+  test('is there at the next start when the page went without warning', async () => {
+    const entries = stubLocalStorage();
+    const { db, library, id, now, saving } = await receive();
+    const allow = refuseWrites('AbortError');
+    window.dispatchEvent(new Event('pagehide'));
+    await vi.waitUntil(() => saving.getState().state === 'failed');
+    allow();
+    await replayJournals(db, now());
+    expect([(await library.read(id)).meta.title, Object.keys(entries)]).toEqual(['From Ben', []]);
+  });
+
+  test('leaves no journal behind once it is stored', async () => {
+    const entries = stubLocalStorage();
+    const { host } = await receive();
+    page.hide();
+    expect(Object.keys(entries)).toHaveLength(1);
+    await host.closing();
+    expect(Object.keys(entries)).toEqual([]);
+  });
 });
