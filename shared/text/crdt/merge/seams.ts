@@ -12,20 +12,21 @@ import { isInWord, REACH } from './words.ts';
 export function spansAcrossSeams(segments: readonly Segment[]): Span[] {
   const spans: Span[] = [];
   let last: Segment | undefined;
+  /** The segment that continues `last` in its own strand. */
+  let next: string | undefined;
   for (const segment of segments) {
     const own = segment.spans.filter(isVisible);
-    const isSeam = last && [last, segment].some(({ fields }) => fields.seam) && !isRejoined(last, segment);
+    const { id, end, fields } = segment;
+    const isRejoined = id === next && (!fields.seam || fields.seam === REJOINED);
+    const isSeam = last && (last.fields.seam || fields.seam) && !isRejoined;
     const word = isSeam ? wordAcross(spans, own).flat() : [];
-    if (own[0] && word.length > 0 && !sameValue(toRanges(word), segment.fields.seam))
+    if (own[0] && word.length > 0 && !sameValue(toRanges(word), fields.seam))
       spans.push({ ...virtual(own[0]), text: ' ', ghost: 'seam' });
     for (const span of own) spans.push(span);
     if (own.length > 0) last = segment;
+    if (own.length > 0 || isRejoined) next = end;
   }
   return spans;
-}
-
-function isRejoined(last: Segment, { id, fields }: Segment): boolean {
-  return last.end === id && (!fields.seam || fields.seam === REJOINED);
 }
 
 /** The two parts of the word that runs from `left` into `right`; both empty if there is none. */

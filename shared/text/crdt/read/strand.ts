@@ -219,7 +219,7 @@ function toSegments(
   for (const span of spans) {
     if (!span.marker) {
       if (!span.ghost || isVisible(span)) own.push(span);
-    } else if (markers.get(span.marker)?.[0] === span) {
+    } else if (span === (markers.get(span.marker)?.find(isVisible) ?? markers.get(span.marker)?.[0])) {
       close(span.marker);
       [marker, own] = [span, []];
     }

@@ -16,6 +16,7 @@ import {
   type Line,
   LOST,
   type Overlap,
+  REJOINED,
   type Segment,
   type Strand,
 } from '../model.ts';
@@ -219,7 +220,7 @@ function closeSeams(index: TextIndex, before: Layout): void {
       line.segments.some(({ id }) =>
         wordsOf(textOf(before.lines[before.lineOf.get(id) ?? -1]?.spans ?? [])).includes(textOf(part)),
       );
-    if (wasWord(start) && wasWord(word)) {
+    if (segment.fields.seam !== REJOINED && wasWord(start) && wasWord(word)) {
       setFields(index, segment, { seam: toRanges([...start, ...word]) });
       continue;
     }

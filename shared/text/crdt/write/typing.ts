@@ -96,7 +96,9 @@ function typeOn(
 ): CharId | null {
   const overlap = overlaps.find(({ chars }) => chars.some((char) => sameId(char, last)));
   const point = overlap?.chars.find((char) => sameId(char, last));
-  if (!overlap || !point || point.ghost) return null;
+  if (!overlap || !point || point.ghost || point.client !== index.doc.clientID) return null;
+  // The typist has taken it out since, as by restoring a version.
+  if (point.hiddenBy.some(({ client }) => client === point.client)) return null;
   const isNextWord = isSeparator(point.text) !== isSeparator(textOf(runs).charAt(0));
   if (isNextWord && overlap.shown.includes(point)) return null;
   const isRace =

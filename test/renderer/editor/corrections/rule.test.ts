@@ -106,6 +106,9 @@ test('D69: a word takes one correction, the same one once, and rivals are disput
   }),
 );
 
+/** Meetings of long runs that reach cases which the first seeds do not. */
+const RARE = [284, 381, 420, 620, 636];
+
 test('D69: every word shown is one that somebody left standing', LIMITS, () =>
   playMeetings(async (meeting) => {
     const { pick } = meeting;
@@ -153,7 +156,7 @@ test('D69: every word shown is one that somebody left standing', LIMITS, () =>
           const [name, run] = any(edits);
           await act(peer, name, () => run(peer, word, pick));
           // Typing on continues one's own version, also where another is shown.
-          const own = name === 'typeOn' ? peer.offered : [];
+          const own = name.startsWith('type') ? peer.offered : [];
           for (const written of wordsIn([...peer.outline, ...own])) standing.add(written);
         } else {
           const [name, run] = any(others);
@@ -164,7 +167,7 @@ test('D69: every word shown is one that somebody left standing', LIMITS, () =>
       }
       versions.push(meet(check).saved);
     }
-  }),
+  }, RARE),
 );
 
 test('D69: a bullet stands under a parent that somebody gave it', LIMITS, () =>

@@ -16,11 +16,12 @@ export const MERGES = Number(process.env.QUORUM_MERGES ?? 400);
 export const LIMITS = { timeout: 60_000 + MERGES * 200 };
 
 /** Plays meetings until there were enough merges, and reports the shortest ones that threw. */
-export async function playMeetings(play: (meeting: Meeting) => Promise<void>) {
+export async function playMeetings(play: (meeting: Meeting) => Promise<void>, rare: readonly number[] = []) {
   const faults: string[] = [];
   const first = Number(process.env.QUORUM_SEED ?? 1);
-  let [merges, seed] = [0, first];
-  for (; merges < MERGES; seed += 1) {
+  let [merges, count] = [0, 0];
+  for (; merges < MERGES || count < rare.length; count += 1) {
+    const seed = rare[count] ?? first + count - rare.length;
     const meeting: Meeting = { seed, pick: picker(seed), log: [], merges: 0 };
     await play(meeting).catch((error) => {
       const where = error.name === 'AssertionError' ? error.message : error.stack.slice(0, 700);
@@ -31,7 +32,7 @@ export async function playMeetings(play: (meeting: Meeting) => Promise<void>) {
     // Pending timers would keep every closed editor alive.
     await new Promise((resolve) => setTimeout(resolve));
   }
-  console.log(`${merges} merges in ${seed - first} meetings, ${faults.length} with a violation`);
+  console.log(`${merges} merges in ${count} meetings, ${faults.length} with a violation`);
   const shortest = faults.sort((a, b) => a.length - b.length).slice(0, 8);
   if (faults.length > 0) expect.fail(shortest.join('\n\n'));
 }
