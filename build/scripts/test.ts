@@ -16,7 +16,16 @@ interface Report {
   readonly numPendingTests: number;
   readonly numTotalTests: number;
   readonly success: boolean;
-  readonly testResults?: readonly { name: string; startTime: number; endTime: number }[];
+  readonly testResults?: readonly FileReport[];
+}
+
+interface FileReport {
+  readonly name: string;
+  readonly startTime: number;
+  readonly endTime: number;
+  /** Why the file as a whole failed, as when it does not load. */
+  readonly message: string;
+  readonly assertionResults: readonly { fullName: string; failureMessages: readonly string[] | null }[];
 }
 
 /** Tier -> its vitest projects. */
@@ -50,6 +59,7 @@ const projects = (tier === 'default' && !isWholeTier ? [] : (TIERS[tier] ?? [tie
 const reports = [await runTests(bin('vitest'), [...projects.map((name) => `--project=${name}`), ...filters])];
 if (electron) reports.push(...(await runShellOnElectron(electron)));
 if (isWholeTier) printSlowestFiles(reports);
+printFailures(reports);
 const sum = (count: (report: Report) => number) => reports.reduce((all, report) => all + count(report), 0);
 const passed = steps.length - failedSteps + sum((report) => report.numPassedTests);
 // A run that broke without a failed test (a crash, a file that does not load) is a failure all the same.
@@ -67,6 +77,17 @@ function printSlowestFiles(runs: readonly Report[]): void {
   if (files.length > 0) console.log('Slowest files, from first test to last:');
   for (const { name, seconds } of files)
     console.log(`${String(seconds).padStart(5)} s  ${relative(ROOT, name)}`);
+}
+
+/** One line each, which `.ci/run` repeats at its end. */
+function printFailures(runs: readonly Report[]): void {
+  for (const { name, message, assertionResults } of runs.flatMap((report) => report.testResults ?? [])) {
+    const failures = assertionResults.flatMap(
+      ({ fullName, failureMessages }) => failureMessages?.map((why) => `${fullName}: ${why}`) ?? [],
+    );
+    for (const failure of [message, ...failures].filter(Boolean))
+      console.log(`FAILED ${relative(ROOT, name)} > ${failure.replace(/\s+/g, ' ').slice(0, 600)}`);
+  }
 }
 
 /** The shell's tests on a real Electron, where the first run had none and one can be had. */
