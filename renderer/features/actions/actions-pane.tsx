@@ -33,6 +33,7 @@ export function ActionsPane(props: {
     <>
       <FilterBar look={look} onChange={onLook} places={props.places} groups={props.groups}>
         <ExportMenu
+          table="actions"
           name={props.name}
           rows={() => state.groups.flatMap(({ actions }) => actions)}
           cells={actionCells}

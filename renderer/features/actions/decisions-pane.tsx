@@ -70,7 +70,12 @@ export function DecisionsPane(props: {
           className={bar.choice}
         />
         <span className={bar.ways}>
-          <ExportMenu name={props.name} rows={() => shown} cells={(rows) => decisionCells(rows, decisions)} />
+          <ExportMenu
+            table="decisions"
+            name={props.name}
+            rows={() => shown}
+            cells={(rows) => decisionCells(rows, decisions)}
+          />
         </span>
       </div>
       <RegisterTable

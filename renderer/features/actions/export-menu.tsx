@@ -1,9 +1,10 @@
-import { Copy, Download } from 'lucide-react';
+import { Copy, Download, FileCode } from 'lucide-react';
 import { type Cell, writeCells, writeCsv } from '../../../shared/domain/files/csv.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { redactLines } from '../../../shared/publish/redact-rows.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { HostError } from '../../platform/host.ts';
+import { forScripts, type ScriptTable } from '../../session/script-headings.ts';
 import { useServices } from '../../session/services.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import { useToasts } from '../../ui/toast.tsx';
@@ -12,6 +13,7 @@ import { useToasts } from '../../ui/toast.tsx';
 export function ExportMenu<Row extends { readonly confidential?: boolean }>(props: {
   /** Of the file, without its ending. */
   readonly name: string;
+  readonly table: ScriptTable;
   readonly rows: () => readonly Row[];
   readonly cells: (rows: readonly Row[]) => readonly (readonly Cell[])[];
 }) {
@@ -19,9 +21,9 @@ export function ExportMenu<Row extends { readonly confidential?: boolean }>(prop
   const { show } = useToasts();
   const cells = () => props.cells(redactLines(props.rows()));
   const hidden = () => props.rows().length - redactLines(props.rows()).length;
-  const save = async () => {
+  const save = async (table: readonly (readonly Cell[])[]) => {
     // The mark at the start tells spreadsheets that accents are UTF-8.
-    const bytes = new TextEncoder().encode(`\uFEFF${writeCsv(cells())}`);
+    const bytes = new TextEncoder().encode(`\uFEFF${writeCsv(table)}`);
     const name = `${props.name.replace(/[^\p{L}\p{N} ,-]+/gu, ' ').trim()}.csv`;
     try {
       const outcome = await host.saveFile({ name, type: 'text/csv', bytes });
@@ -54,7 +56,13 @@ export function ExportMenu<Row extends { readonly confidential?: boolean }>(prop
           id: 'csv',
           label: t('actions.export.save'),
           icon: <Download size={16} />,
-          onAction: () => void save(),
+          onAction: () => void save(cells()),
+        },
+        {
+          id: 'scripts',
+          label: t('actions.export.saveForScripts'),
+          icon: <FileCode size={16} />,
+          onAction: () => void save(forScripts(props.table, cells)),
         },
       ]}
     />

@@ -23,10 +23,12 @@ import { HostError } from '../../platform/host.ts';
 import { itemTitle } from '../../session/agenda/item-title.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
 import { clockOf, endWord } from '../../session/run/pace-words.ts';
+import { forScripts } from '../../session/script-headings.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { Empty } from '../../ui/empty.tsx';
+import { MenuButton } from '../../ui/menu.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { CorrectTimes } from './correct-times.tsx';
 import { timesRows, timesWord } from './times-rows.ts';
@@ -77,9 +79,9 @@ function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonl
         : { text: t('actions.export.copyFailed') },
     );
   };
-  const save = async () => {
+  const save = async (table: ReturnType<typeof timesRows>) => {
     // The mark at the start tells spreadsheets that accents are UTF-8.
-    const bytes = new TextEncoder().encode(`\uFEFF${writeCsv(timesRows(report, zone))}`);
+    const bytes = new TextEncoder().encode(`\uFEFF${writeCsv(table)}`);
     const safeTitle = title.replace(/[^\p{L}\p{N} ,-]+/gu, ' ').trim() || t('common.meeting');
     const name = `${t('run.times.fileName', { title: safeTitle })}.csv`;
     try {
@@ -96,9 +98,19 @@ function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonl
       <Button icon={<Copy size={16} />} onPress={copy}>
         {t('run.times.copy')}
       </Button>
-      <Button icon={<Download size={16} />} onPress={save}>
+      <Button icon={<Download size={16} />} onPress={() => save(timesRows(report, zone))}>
         {t('run.times.save')}
       </Button>
+      <MenuButton
+        label={t('actions.export.menu')}
+        items={[
+          {
+            id: 'scripts',
+            label: t('actions.export.saveForScripts'),
+            onAction: () => void save(forScripts('times', () => timesRows(report, zone))),
+          },
+        ]}
+      />
     </span>
   );
 }
