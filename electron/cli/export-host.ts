@@ -4,13 +4,14 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { mediaType, previewOf } from '../../shared/domain/files/file-kinds.ts';
+import { previewOf } from '../../shared/domain/files/file-kinds.ts';
 import { message } from '../../shared/i18n/message.ts';
 import type { ExportHost } from '../../shared/publish/export-copy.ts';
 import { ExportError } from '../../shared/publish/exported.ts';
-import { dataAddress } from '../../shared/publish/images.ts';
 import type { Typesetter } from '../../shared/publish/pdf/write-pdf.ts';
+import { fitPicture } from '../../shared/publish/pictures/fit-picture.ts';
 import { CommandError } from './command-error.ts';
+import { redraw } from './redraw.ts';
 
 const require = createRequire(import.meta.url);
 
@@ -52,8 +53,9 @@ export function createExportHost(attachments: ReadonlyMap<string, Uint8Array>): 
     readAttachment: async (hash) => attachments.get(hash) ?? null,
     readPicture: async ({ name, sha256 }) => {
       const bytes = attachments.get(sha256 ?? '');
-      return bytes && previewOf(name) === 'image' ? dataAddress(mediaType(name), bytes) : null;
+      return bytes && previewOf(name) === 'image' ? fitPicture(bytes, redraw, false) : null;
     },
+    fitLogo: (bytes) => fitPicture(bytes, redraw, false),
     writePdf: async (job) =>
       (await import('../../shared/publish/pdf/write-pdf.ts')).writePdf(job, typesetter),
     writeDocx: async (document) =>

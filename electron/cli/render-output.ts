@@ -6,7 +6,7 @@ import type { PersonId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { type CompleteFormat, isRedacted } from '../../shared/publish/export-formats.ts';
-import { describeWarnings, ExportError } from '../../shared/publish/exported.ts';
+import { describeWarnings, ExportError, namedOnly } from '../../shared/publish/exported.ts';
 import { dataAddress, readPicture } from '../../shared/publish/images.ts';
 import {
   defaultPublishOptions,
@@ -50,6 +50,10 @@ export async function renderOutput(
   if (!isRedacted(format)) {
     const secrets = privateParts(record).join(', ');
     if (secrets) warn(`A .${format} file holds the whole meeting, including: ${secrets}.`);
+    const left = record.attachments.filter(
+      ({ sha256 }) => sha256 && (format === 'json' || !meeting.attachments.has(sha256)),
+    );
+    for (const message of describeWarnings(namedOnly(left))) warn(message);
     return ok(COMPLETE_WRITERS[format]({ ...meeting, record }));
   }
   try {

@@ -7,12 +7,13 @@ import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { layOut } from './build-printable.ts';
 import { writeIcs } from './calendar/write-ics.ts';
 import { type FormatId, LAID_OUT, type RedactedFormat } from './export-formats.ts';
-import type { Exported, ExportWarning } from './exported.ts';
+import { type Exported, type ExportWarning, namedOnly } from './exported.ts';
+import { bytesOfAddress } from './images.ts';
 import { translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
 import type { Printable } from './layout/model.ts';
 import { summarize } from './mail/summary.ts';
-import { writeEml } from './mail/write-mail.ts';
+import { unreachableOf, writeEml } from './mail/write-mail.ts';
 import { preparePdf, type ReadAttachment } from './pdf/pdf-job.ts';
 import type { PdfJob } from './pdf/write-pdf.ts';
 import { isExtract, type PublishOptions } from './publish-options.ts';
@@ -26,6 +27,8 @@ export interface ExportHost {
   readonly readAttachment: ReadAttachment;
   /** As a `data:` address; `null` where it is not here or is no picture. */
   readPicture(file: Attachment): Promise<string | null>;
+  /** The logo as `readPicture` gives a picture. One that an earlier release stored may still have its EXIF. */
+  fitLogo?(bytes: Uint8Array): Promise<string | null>;
   writePdf(job: PdfJob): Promise<Exported>;
   writeDocx(document: Printable): Promise<Exported>;
 }
@@ -46,7 +49,16 @@ const withPictures =
       if (address === null) missing.push({ code: 'picture-left-out', subject: file.name });
       else images.set(file.id, address);
     }
-    const { bytes, warnings } = await write({ ...copy, options: { ...copy.options, images } }, host);
+    const given = copy.options.logo ?? '';
+    const logo =
+      host.fitLogo && /^data:image\/\w+;base64,/.test(given)
+        ? await host.fitLogo(bytesOfAddress(given))
+        : given;
+    if (logo === null) missing.push({ code: 'picture-left-out', subject: copy.t('logo') });
+    const { bytes, warnings } = await write(
+      { ...copy, options: { ...copy.options, images, logo: logo ?? '' } },
+      host,
+    );
     return { bytes, warnings: [...missing, ...warnings] };
   };
 
@@ -60,7 +72,10 @@ const WRITERS: Readonly<Record<RedactedFormat, Writer>> = {
   pdf,
   docx: withPictures((copy, host) => host.writeDocx(layOut(copy))),
   html: withPictures(text(writeWebPage)),
-  md: text((copy) => (isExtract(copy.options.what) ? summarize(copy).markdown : writeMarkdown(copy))),
+  md: async (copy) =>
+    isExtract(copy.options.what)
+      ? { bytes: strToU8(summarize(copy).markdown), warnings: [] }
+      : { bytes: strToU8(writeMarkdown(copy)), warnings: namedOnly(copy.pictures) },
   ics: text(writeIcs),
   csv: text(writeTable),
   eml: async (copy, host) => {
@@ -69,7 +84,10 @@ const WRITERS: Readonly<Record<RedactedFormat, Writer>> = {
       bytes: strToU8(
         writeEml(copy, { name: nameIn(copy.language, 'pdf', copy.record, copy.options), bytes }),
       ),
-      warnings,
+      warnings: [
+        ...warnings,
+        ...unreachableOf(copy).map((subject) => ({ code: 'recipient-left-out', subject }) as const),
+      ],
     };
   },
 };

@@ -9,8 +9,11 @@ export interface ExportWarning {
     | 'font-not-loaded'
     | 'picture-left-out'
     | 'file-missing'
+    | 'not-in-pack'
+    | 'named-only'
+    | 'recipient-left-out'
     | 'paper-unreadable';
-  /** The character, or the name of the font, picture or file. */
+  /** The character, or the name of the font, picture, file or person. */
   readonly subject: string;
 }
 
@@ -28,9 +31,17 @@ const MESSAGES: Readonly<Record<ExportWarning['code'], MessageKey>> = {
   'font-not-loaded': 'publish.warning.fontsNotLoaded',
   'picture-left-out': 'publish.warning.images',
   'file-missing': 'publish.warning.files',
+  'not-in-pack': 'publish.warning.notInPack',
+  'named-only': 'publish.warning.namedOnly',
+  'recipient-left-out': 'publish.warning.recipients',
   'paper-unreadable': 'publish.warning.pdfs',
 };
 const MAX_NAMED = 12;
+
+/** For a format that names these files and does not hold them. */
+export function namedOnly(files: readonly { readonly name: string }[]): readonly ExportWarning[] {
+  return files.map(({ name }) => ({ code: 'named-only', subject: name }));
+}
 
 /** One sentence for each kind of warning. The app and the command line say the same. */
 export function describeWarnings(

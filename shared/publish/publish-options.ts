@@ -18,6 +18,13 @@ export const MAX_LOGO = 5_000_000;
 
 export type Paper = 'A4' | 'Letter';
 
+/** What the sender typed instead of a mail's usual recipients, subject and summary. */
+export interface MailEdits {
+  readonly to?: string;
+  readonly subject?: string;
+  readonly text?: string;
+}
+
 /** What a published copy contains. A part switched off is left out everywhere: contents, links and bookmarks too. */
 export interface PublishOptions {
   readonly what: PublishWhat;
@@ -55,6 +62,7 @@ export interface PublishOptions {
   readonly embed?: boolean;
   /** `false`: the calendar entry of a repeating meeting covers this date only. */
   readonly recurring?: boolean;
+  readonly mail?: MailEdits;
   readonly now: Instant;
   /** The images of the texts as `data:` addresses, by file; one that is not here is named in its place. */
   readonly images?: ReadonlyMap<AttachmentId, string>;

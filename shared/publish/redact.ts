@@ -40,7 +40,7 @@ export interface Copy {
   /** The files that the remaining texts show, whether or not attachments are listed. */
   readonly pictures: readonly Attachment[];
   /** For addressing a mail only. */
-  readonly recipients: readonly string[];
+  readonly recipients: readonly { readonly name: string; readonly email: string }[];
   /** Ids and times only. It tells who was present and what was reached, also where actual times are not printed. */
   readonly run: RunState;
   /** Of the chair and of the minutes, in order. */
@@ -88,7 +88,7 @@ export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
     leftOut: whole === labelled ? leftOut : [...leftOut, t('omitDialIn')],
     hasAllItems: open === whole && record.days.length === whole.days.length,
     pictures: open.attachments.filter(({ id }) => shown.has(id)),
-    recipients: record.people.filter(isAddressed).map(({ email }) => email.trim()),
+    recipients: record.people.filter(isAddressed).map(({ name, email }) => ({ name, email })),
     run,
     handOvers: timeline(hasMinutes(options.what) ? meeting.run : []).filter(
       (act) => act.type === 'hand-over',

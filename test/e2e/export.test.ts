@@ -101,7 +101,12 @@ test('ending the meeting offers a draft and the summary', async () => {
   const [html, markdown] = [await clipboard('text/html'), await clipboard('text/plain')];
   expect(html).toContain('<li>D2 Public decision');
   expect(markdown).toContain('- A1 **Tobias Renn:** Public task');
+  await page.getByLabel('Subject').fill('Our minutes');
+  await page.getByLabel('To', { exact: true }).fill('ZZMAIL@example.org, r&d@example.org');
+  await page.getByRole('textbox', { name: 'Summary' }).pressSequentially('Hello');
   const draft = await downloaded('Save draft with PDF');
+  expect(draft.toString()).toContain(' r&d@example.org\r\nSubject: Our minutes\r\n');
+  expect(await READ_EVERYTHING.eml(draft)).toContain('Hello');
   expect(draft.toString()).toContain('To: ZZMAIL@example.org');
   expect(secretsIn(html + markdown + (await READ_EVERYTHING.eml(draft)))).toEqual([]);
   await page.keyboard.press('Escape');

@@ -25,6 +25,7 @@ export function createExportHost(files: FileSource, progress: Progress): ExportH
       if (blob) pictures.set(sha256, await fitForPrint(new Blob([blob], { type: mediaType(name) })));
       return pictures.get(sha256) ?? null;
     },
+    fitLogo: (bytes) => fitForPrint(new Blob([bytes as BlobPart])),
     writePdf: (job) =>
       runInWorker(
         { kind: 'pdf', job, fonts: new URL(import.meta.env.QUORUM_PDF_FONTS, document.baseURI).href },

@@ -1,31 +1,28 @@
-// Pictures as they go into an export: PNG or JPEG, and no larger than paper needs.
+// Draws pictures for an export with the browser's canvas.
 
-import { dataAddress, readPicture } from '../../../shared/publish/images.ts';
+import { fitPicture, type Redraw } from '../../../shared/publish/pictures/fit-picture.ts';
 
-/** Pixels: 17 cm at 240 dots per inch. */
-const WIDEST = 1600;
-/** Bytes up to which a file goes in as it is. */
-const SMALL = 500_000;
+const redraw: Redraw = async (bytes, plan) => {
+  const image = await createImageBitmap(new Blob([bytes as BlobPart]));
+  try {
+    const { width, height, transform, type } = plan(image);
+    const canvas = Object.assign(document.createElement('canvas'), { width, height });
+    const context = canvas.getContext('2d');
+    if (!context) throw new Error('The browser has no canvas of this size.');
+    context.fillStyle = 'white';
+    if (type === 'image/jpeg') context.fillRect(0, 0, width, height);
+    context.setTransform(...transform);
+    context.drawImage(image, 0, 0);
+    return canvas.toDataURL(type, 0.85);
+  } finally {
+    image.close();
+  }
+};
 
 /** A `data:` address; `null` for what the browser cannot draw. */
 export async function fitForPrint(image: Blob): Promise<string | null> {
   const drawn = await createImageBitmap(image).catch(() => null);
   if (drawn === null) return null;
-  try {
-    const small = image.size <= SMALL ? readPicture(new Uint8Array(await image.arrayBuffer())) : null;
-    if (small && small.type !== 'webp') return dataAddress(`image/${small.type}`, small.bytes);
-    const scale = Math.min(1, WIDEST / drawn.width);
-    const canvas = document.createElement('canvas');
-    canvas.width = Math.ceil(drawn.width * scale);
-    canvas.height = Math.ceil(drawn.height * scale);
-    const context = canvas.getContext('2d');
-    if (!context) return null;
-    // JPEG has no transparency; paper is white.
-    context.fillStyle = 'white';
-    context.fillRect(0, 0, canvas.width, canvas.height);
-    context.drawImage(drawn, 0, 0, canvas.width, canvas.height);
-    return canvas.toDataURL('image/jpeg', 0.85);
-  } finally {
-    drawn.close();
-  }
+  drawn.close();
+  return fitPicture(new Uint8Array(await image.arrayBuffer()), redraw, true);
 }

@@ -10,7 +10,7 @@ import {
   type FormatId,
   isRedacted,
 } from '../../../shared/publish/export-formats.ts';
-import type { ExportWarning } from '../../../shared/publish/exported.ts';
+import { type ExportWarning, namedOnly } from '../../../shared/publish/exported.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { attachmentEntry, ENTRY_DATE, MEETING_ENTRY } from '../../../shared/publish/write-bundle.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
@@ -36,7 +36,10 @@ export interface SaveParts {
 const COMPLETE_WRITERS: Readonly<
   Record<CompleteFormat, (record: MeetingRecord, parts: SaveParts) => Promise<Written>>
 > = {
-  json: async (record) => ({ bytes: new TextEncoder().encode(writeMeetingJson(record)), warnings: [] }),
+  json: async (record) => ({
+    bytes: new TextEncoder().encode(writeMeetingJson(record)),
+    warnings: namedOnly(record.attachments.filter(({ sha256 }) => sha256)),
+  }),
   quorum: streamBundle,
 };
 

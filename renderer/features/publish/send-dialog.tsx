@@ -1,11 +1,17 @@
 // Hands the summary on: as a mail draft with the PDF, through the mail program without it, or by the clipboard.
 
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
-import { t } from '../../../shared/i18n/translate.ts';
+import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
-import { isMailAddress, mailtoLink, recipientsOf } from '../../../shared/publish/mail/write-mail.ts';
+import {
+  fitsMailto,
+  MAX_SUBJECT,
+  mailtoLink,
+  recipientsOf,
+  unreachableOf,
+} from '../../../shared/publish/mail/write-mail.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
@@ -18,6 +24,7 @@ import { TextField } from '../../ui/text-field.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { SaveStatus } from './export-progress.tsx';
 import styles from './publish-view.module.css';
+import { useMailEdits } from './use-mail-edits.ts';
 import { useSave } from './use-save.ts';
 
 export function SendDialog(props: {
@@ -29,19 +36,33 @@ export function SendDialog(props: {
   const { host } = useServices();
   const saving = useSave(record);
   const [status, setStatus] = useState<MessageKey>('publish.send.hint');
-  const copy = useMemo(() => redact(record, options), [record, options]);
-  const summary = useMemo(() => summarize(copy), [copy]);
-  const unreachable = copy.recipients.filter((address) => !isMailAddress(address)).length;
+  const [edits, setEdits] = useMailEdits(options);
+  const usual = useMemo(() => redact(record, options), [record, options]);
+  const original = useMemo(() => summarize(usual), [usual]);
+  const copy = { ...usual, options: { ...options, mail: edits } };
+  const unreachable = unreachableOf(usual);
+  const invalid = edits.to === undefined ? [] : unreachableOf(copy);
+  const isOutdated = edits.basis !== undefined && edits.basis !== original.text;
+  const toField = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
+  const copyFormatted = (): void => {
+    const { html, markdown } = summarize(copy);
+    void copyRichText(html, markdown).then(report);
+  };
 
   const report = (copied: boolean): void =>
     setStatus(copied ? 'publish.send.copied' : 'publish.send.copyFailed');
   const openMailApp = (): void => {
     const { href, isShortened } = mailtoLink(copy);
-    host.openExternal(href);
-    setStatus(isShortened ? 'publish.send.shortened' : 'publish.send.opened');
+    if (invalid.length > 0) toField.current?.focus();
+    else if (!fitsMailto(href)) setStatus('publish.send.tooMany');
+    else {
+      host.openExternal(href);
+      setStatus(isShortened ? 'publish.send.shortened' : 'publish.send.opened');
+    }
   };
   const saveDraft = async (): Promise<void> => {
-    if (await saving.save('eml', options)) setStatus('publish.send.draftSaved');
+    if (invalid.length > 0) toField.current?.focus();
+    else if (await saving.save('eml', copy.options)) setStatus('publish.send.draftSaved');
   };
   const close = (): void => {
     saving.cancel();
@@ -55,10 +76,8 @@ export function SendDialog(props: {
       onOpenChange={(isOpen) => !isOpen && close()}
       footer={
         <div className={styles.ways}>
-          <Button onPress={() => void copyRichText(summary.html, summary.markdown).then(report)}>
-            {t('publish.send.copy')}
-          </Button>
-          <Button onPress={() => void copyText(summary.markdown).then(report)}>
+          <Button onPress={copyFormatted}>{t('publish.send.copy')}</Button>
+          <Button onPress={() => void copyText(summarize(copy).markdown).then(report)}>
             {t('publish.send.copyMarkdown')}
           </Button>
           <Button onPress={openMailApp}>{t('publish.send.withoutPdf')}</Button>
@@ -77,19 +96,46 @@ export function SendDialog(props: {
         )}
         <TextField
           label={t('publish.send.to')}
-          isReadOnly
-          value={recipientsOf(copy).join(', ')}
-          description={unreachable === 0 ? undefined : t('publish.send.noAddress', { count: unreachable })}
+          inputRef={toField}
+          value={edits.to ?? recipientsOf(usual).join(', ')}
+          onChange={(to) => setEdits({ ...edits, to })}
+          description={
+            unreachable.length === 0
+              ? undefined
+              : t('publish.send.noAddressOf', { names: formatList(unreachable) })
+          }
+          error={
+            invalid.length === 0 ? undefined : t('publish.send.invalid', { entries: formatList(invalid) })
+          }
         />
-        <TextField label={t('publish.send.subject')} isReadOnly value={summary.subject} />
+        <TextField
+          label={t('publish.send.subject')}
+          maxLength={MAX_SUBJECT}
+          value={edits.subject ?? original.subject}
+          onChange={(subject) => setEdits({ ...edits, subject })}
+        />
         <TextField
           label={t('publish.send.summary')}
-          isReadOnly
           multiline
           translate="no"
           rows={11}
-          value={summary.text}
+          value={edits.text ?? original.text}
+          onChange={(text) => setEdits({ basis: original.text, ...edits, text })}
         />
+        {Object.keys(edits).length > 0 && (
+          <Strip
+            boxed
+            tone={isOutdated ? 'warn' : 'neutral'}
+            role="status"
+            actions={
+              <Button size="sm" onPress={() => setEdits({})}>
+                {t('publish.send.discard')}
+              </Button>
+            }
+          >
+            {isOutdated ? t('publish.send.outdated') : t('publish.send.edited')}
+          </Strip>
+        )}
         <SaveStatus saving={saving} />
         <p role="status" className={styles.whole}>
           {t(status)}

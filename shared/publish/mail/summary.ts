@@ -1,10 +1,8 @@
 // The short form of a meeting for a mail, a chat or a wiki: who was there, what was decided, who does what.
 
-import { STYLE_MARKS, withStyleTags } from '../../text/marks.ts';
-import type { RichInline, RichMark } from '../../text/rich-text.ts';
-import { cleanText, escapeHtml } from '../html-text.ts';
+import { cleanText } from '../html-text.ts';
 import { nextMeetingLine } from '../layout/annex.ts';
-import { joined, spans, textOfSpan, textOfSpans } from '../layout/blocks.ts';
+import { joined, spans, textOfSpans } from '../layout/blocks.ts';
 import { type Context, createContext } from '../layout/context.ts';
 import { agendaList, dayHeading, minutesOfDay } from '../layout/days.ts';
 import { joinFacts, peopleFacts, subtitleOf } from '../layout/head.ts';
@@ -12,17 +10,12 @@ import type { Span } from '../layout/model.ts';
 import { registersOf } from '../layout/registers.ts';
 import type { PlacedLines } from '../layout/rich-text.ts';
 import { meetingDates } from '../layout/times.ts';
-import { renderInlineMarkdown } from '../markdown/markdown-inline.ts';
-import { fieldText } from '../markdown/markdown-text.ts';
 import { hasMinutes, isExtract } from '../publish-options.ts';
 import type { Copy } from '../redact.ts';
+import { type Body, type BodyLine, editedLines, GAP, writeBody } from './mail-body.ts';
 
-export interface Summary {
+export interface Summary extends Body {
   readonly subject: string;
-  readonly text: string;
-  /** A fragment without a style sheet: mail and chat programs drop those. */
-  readonly html: string;
-  readonly markdown: string;
 }
 
 type Line = readonly Span[];
@@ -39,38 +32,28 @@ export function summarize(copy: Copy): Summary {
     : hasMinutes(options.what)
       ? peopleFacts(context)
       : joinFacts(context);
-  const head = joined('\n', [
+  const head = [
     joined(' · ', [status, subtitleOf(context)]),
     ...facts.filter(([, value]) => value.length > 0).map(([label, value]) => spans(`${t(label)}: `, value)),
-  ]);
+  ];
   const lists = listsOf(context).map((list) =>
     list.lines.length > 0 ? list : { ...list, lines: [spans(t('none'))] },
   );
-  const bullets = (lines: readonly string[]): string =>
-    lines.map((line) => `- ${line.replaceAll('\n', '\n  ')}`).join('\n');
+  const lines: readonly BodyLine[] = [
+    { kind: 'title', spans: spans(title) },
+    ...head.map((line) => ({ kind: 'text', spans: line }) as const),
+    ...lists.flatMap((list) => [
+      GAP,
+      { kind: 'heading', spans: spans(list.title) } as const,
+      ...list.lines.map((line) => ({ kind: 'bullet', spans: line }) as const),
+    ]),
+  ];
   const name = (isExtract(options.what) && lists[0]?.title) || status;
+  const subject = textOfSpans(joined(', ', [`${name}: ${title}`, meetingDates(context)]));
+  const edits = options.mail ?? {};
   return {
-    subject: cleanText(textOfSpans(joined(', ', [`${name}: ${title}`, meetingDates(context)]))).replace(
-      /\s+/gu,
-      ' ',
-    ),
-    text: cleanText(
-      [
-        `${title}\n${toText(head)}`,
-        ...lists.map((list) => `${list.title}\n${bullets(list.lines.map(toText))}`),
-      ].join('\n\n'),
-    ),
-    html: [
-      `<h2>${escapeHtml(title)}</h2><p>${toHtml(head)}</p>`,
-      ...lists.map(
-        (list) =>
-          `<h3>${escapeHtml(list.title)}</h3><ul>${list.lines.map((line) => `<li>${toHtml(line)}</li>`).join('')}</ul>`,
-      ),
-    ].join('\n'),
-    markdown: [
-      `# ${fieldText(title)}\n\n${toMarkdown(head).replaceAll('\\\n', '  \n')}\n`,
-      ...lists.map((list) => `## ${fieldText(list.title)}\n\n${bullets(list.lines.map(toMarkdown))}\n`),
-    ].join('\n'),
+    subject: cleanText(edits.subject ?? subject).replace(/\s+/gu, ' '),
+    ...writeBody(edits.text === undefined ? lines : editedLines(lines, edits.text)),
   };
 }
 
@@ -92,29 +75,4 @@ function listsOf(context: Context): readonly List[] {
     ...(registers.length > 0 ? registers : agenda),
     ...(next.length > 0 ? [{ title: t('next'), lines: next }] : []),
   ];
-}
-
-function toText(line: Line): string {
-  return line
-    .map((span) => textOfSpan(span) + (span.href && !span.href.includes(span.text) ? ` <${span.href}>` : ''))
-    .join('');
-}
-
-function toHtml(line: Line): string {
-  return line
-    .map((span) => {
-      const html = withStyleTags(escapeHtml(span.text).replaceAll('\n', '<br>'), span);
-      return span.href ? `<a href="${escapeHtml(span.href)}">${html}</a>` : html;
-    })
-    .join('');
-}
-
-function toMarkdown(line: Line): string {
-  const nodes = line.map((span): RichInline => {
-    if (span.text === '\n') return { type: 'hardBreak' };
-    const marks: RichMark[] = STYLE_MARKS.filter((type) => span[type]).map((type) => ({ type }));
-    if (span.href) marks.push({ type: 'link', attrs: { href: span.href } });
-    return { type: 'text', text: span.text, marks };
-  });
-  return renderInlineMarkdown(nodes, 'paragraph');
 }

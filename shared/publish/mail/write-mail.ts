@@ -5,22 +5,37 @@ import { strToU8 } from 'fflate';
 import { toBase64 } from '../base64.ts';
 import { cleanText } from '../html-text.ts';
 import type { Copy } from '../redact.ts';
+import { headerAddress, readAddresses } from './addresses.ts';
 import { summarize } from './summary.ts';
 
-const ADDRESS = /^[\w.'+-]{1,64}@[a-z\d-]+(?:\.[a-z\d-]+)+$/i;
 /** Windows hands no longer link to a mail program. */
 const MAX_MAILTO = 2_000;
-const MAX_SUBJECT = 200;
+export const MAX_SUBJECT = 200;
 
-export const isMailAddress = (text: string): boolean => text.length < 255 && ADDRESS.test(text);
+export const isMailAddress = (text: string): boolean => headerAddress(text) !== null;
 
-export function recipientsOf({ recipients }: Copy): readonly string[] {
-  return [...new Set(recipients.filter(isMailAddress))];
+export function recipientsOf({ recipients, options }: Copy): readonly string[] {
+  return readAddresses(options.mail?.to ?? recipients.map(({ email }) => email).join(',')).valid;
 }
 
+/** Who will not get the mail: people without a valid address or, where the recipients were typed, what is no address. */
+export function unreachableOf({ recipients, options }: Copy): readonly string[] {
+  if (options.mail?.to !== undefined) return readAddresses(options.mail.to).invalid;
+  return recipients.flatMap(({ name, email }) => {
+    const { valid, invalid } = readAddresses(email);
+    return valid.length === 0 ? name : invalid.map((entry) => `${name} (${entry})`);
+  });
+}
+
+const addressesOf = (copy: Copy): readonly string[] =>
+  recipientsOf(copy).flatMap((each) => headerAddress(each) ?? []);
+
+/** Whether a link has room for all recipients. */
+export const fitsMailto = (href: string): boolean => href.length <= MAX_MAILTO;
+
 export function writeEml(copy: Copy, pdf: { readonly name: string; readonly bytes: Uint8Array }): string {
-  const { subject, text, html } = summarize(copy);
-  const to = recipientsOf(copy);
+  const { subject, text, html, direction } = summarize(copy);
+  const to = addressesOf(copy);
   const name = encodeURIComponent(cleanText(pdf.name)).replace(
     /['()*]/g,
     (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
@@ -29,7 +44,7 @@ export function writeEml(copy: Copy, pdf: { readonly name: string; readonly byte
     part(['Content-Type: text/plain; charset=utf-8'], strToU8(text.replaceAll('\n', '\r\n'))),
     part(
       ['Content-Type: text/html; charset=utf-8'],
-      strToU8(`<html lang="${copy.language}"><body>${html}</body></html>`),
+      strToU8(`<html lang="${copy.language}" dir="${direction}"><body>${html}</body></html>`),
     ),
   ]);
   const attachment = part(
@@ -54,7 +69,7 @@ export function writeEml(copy: Copy, pdf: { readonly name: string; readonly byte
 /** The body is cut at a line where the link would be too long. */
 export function mailtoLink(copy: Copy): { readonly href: string; readonly isShortened: boolean } {
   const { subject, text } = summarize(copy);
-  const to = recipientsOf(copy).map((address) => encodeURIComponent(address).replace('%40', '@'));
+  const to = addressesOf(copy).map((address) => encodeURIComponent(address).replace('%40', '@'));
   const cutMark = encodeURIComponent('[…]');
   let href = `mailto:${to.join(',')}?subject=${encodeURIComponent(shortSubject(subject))}&body=`;
   for (const line of text.split('\n')) {

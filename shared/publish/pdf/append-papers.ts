@@ -1,15 +1,20 @@
-// The meeting pack: attached PDFs after the agenda, each with a bookmark.
+// The meeting pack: attached PDFs after the agenda, with their bookmarks and links, and page numbers that run through.
 
 import {
-  PDFDict,
+  degrees,
+  grayscale,
+  PDFArray,
   PDFDocument,
-  PDFHexString,
+  type PDFFont,
   PDFName,
-  PDFNumber,
   type PDFPage,
-  PDFRef,
+  PDFRawStream,
+  StandardFonts,
 } from '@cantoo/pdf-lib';
 import type { Exported, ExportWarning } from '../exported.ts';
+import type { Translate } from '../labels/labels.ts';
+import { stripMetadata } from '../pictures/strip-metadata.ts';
+import { attachLinks, type Bookmark, detachLinks, embeddedFileNames } from './paper-links.ts';
 
 export interface PackPaper {
   /** Of its bookmark. */
@@ -17,43 +22,89 @@ export interface PackPaper {
   readonly bytes: Uint8Array;
 }
 
-export async function appendPapers(agenda: Uint8Array, papers: readonly PackPaper[]): Promise<Exported> {
-  const pack = await PDFDocument.load(agenda, { updateMetadata: false });
+interface OpenPaper {
+  readonly title: string;
+  readonly source: PDFDocument;
+  readonly bookmarks: readonly Bookmark[];
+}
+
+/** `writeAgenda` is told how many pages follow, for its "Page 1 of 9". */
+export async function writePack(
+  papers: readonly PackPaper[],
+  writeAgenda: (pagesAfter: number) => Promise<Exported>,
+  t: Translate,
+): Promise<Exported> {
+  const opened: OpenPaper[] = [];
   const warnings: ExportWarning[] = [];
-  for (const { title, bytes } of papers) {
-    const pages = await copyPages(pack, bytes).catch(() => []);
-    for (const page of pages) pack.addPage(page);
-    if (pages[0]) addBookmark(pack, title, pages[0]);
-    else warnings.push({ code: 'paper-unreadable', subject: title });
+  for (const paper of papers) {
+    const open = await openPaper(paper).catch(() => null);
+    if (open) opened.push(open);
+    else warnings.push({ code: 'paper-unreadable', subject: paper.title });
+    for (const name of open ? embeddedFileNames(open.source) : [])
+      warnings.push({ code: 'not-in-pack', subject: `${name} (${paper.title})` });
+  }
+  const pagesAfter = opened.reduce((sum, { source }) => sum + source.getPageCount(), 0);
+  const agenda = await writeAgenda(pagesAfter);
+  const pack = await PDFDocument.load(agenda.bytes, { updateMetadata: false });
+  const font = await pack.embedFont(StandardFonts.Helvetica);
+  let number = pack.getPageCount();
+  const total = number + pagesAfter;
+  for (const { title, source, bookmarks } of opened) {
+    const pages = await pack.copyPages(source, source.getPageIndices());
+    for (const page of pages) {
+      number += 1;
+      stamp(pack.addPage(page), `${t('page')} ${number} ${t('pageOf')} ${total}`, font);
+    }
+    attachLinks(pack, pages, title, bookmarks);
   }
   pack.catalog.set(PDFName.of('PageMode'), PDFName.of('UseOutlines'));
-  return { bytes: await pack.save({ updateFieldAppearances: false }), warnings };
+  return {
+    bytes: await pack.save({ updateFieldAppearances: false }),
+    warnings: [...agenda.warnings, ...warnings],
+  };
 }
 
-async function copyPages(pack: PDFDocument, bytes: Uint8Array): Promise<readonly PDFPage[]> {
+async function openPaper({ title, bytes }: PackPaper): Promise<OpenPaper> {
   // The empty password opens files that anybody may read but that are encrypted all the same.
-  const paper = await PDFDocument.load(bytes, { updateMetadata: false, password: '' });
-  for (const { node } of paper.getPages()) {
-    // Scripts that run when the page opens, and an index into a structure tree that is not copied.
-    for (const key of ['AA', 'StructParents']) node.delete(PDFName.of(key));
+  const source = await PDFDocument.load(bytes, { updateMetadata: false, password: '' });
+  if (source.getPageCount() === 0) throw new Error('The paper has no pages.');
+  for (const page of source.getPages()) {
+    // Scripts that run when the page opens, and pointers into what is not copied.
+    for (const key of ['AA', 'StructParents', 'B']) page.node.delete(PDFName.of(key));
+    // A damaged page throws here, before its paper is counted.
+    page.node.normalize();
+    page.getCropBox();
+    page.getRotation();
   }
-  return pack.copyPages(paper, paper.getPageIndices());
+  // A photo that was put into a PDF still has its EXIF. Viewers ignore the orientation there.
+  for (const [ref, object] of source.context.enumerateIndirectObjects()) {
+    if (!(object instanceof PDFRawStream)) continue;
+    const filter = object.dict.lookup(PDFName.of('Filter'));
+    const isJpeg = (filter instanceof PDFArray ? filter.lookup(0) : filter) === PDFName.of('DCTDecode');
+    const photo = isJpeg ? stripMetadata(object.contents) : null;
+    if (!photo) continue;
+    object.dict.delete(PDFName.of('Metadata'));
+    source.context.assign(ref, PDFRawStream.of(object.dict, photo.bytes));
+  }
+  return { title, source, bookmarks: detachLinks(source) };
 }
 
-function addBookmark({ catalog, context }: PDFDocument, title: string, page: PDFPage): void {
-  const rootRef = catalog.get(PDFName.of('Outlines'));
-  const root = context.lookup(rootRef, PDFDict);
-  const last = root.get(PDFName.of('Last'));
-  if (!(last instanceof PDFRef)) throw new Error('The agenda has no bookmarks to continue.');
-  const entry = context.register(
-    context.obj({
-      Title: PDFHexString.fromText(title),
-      Parent: rootRef,
-      Prev: last,
-      Dest: [page.ref, 'Fit'],
-    }),
-  );
-  context.lookup(last, PDFDict).set(PDFName.of('Next'), entry);
-  root.set(PDFName.of('Last'), entry);
-  root.set(PDFName.of('Count'), PDFNumber.of(root.lookup(PDFName.of('Count'), PDFNumber).asNumber() + 1));
+/** In the bottom right corner as the page is shown, below where papers have numbers of their own. */
+function stamp(page: PDFPage, text: string, font: PDFFont): void {
+  const { x, y, width, height } = page.getCropBox();
+  const turns = ((Math.round(page.getRotation().angle / 90) % 4) + 4) % 4;
+  const size = 8 * Math.max(1, Math.min(width, height) / 595);
+  const length = font.widthOfTextAtSize(text, size);
+  const place = (fromRight: number, up: number) =>
+    [
+      { x: x + width - fromRight, y: y + up },
+      { x: x + width - up, y: y + height - fromRight },
+      { x: x + fromRight, y: y + height - up },
+      { x: x + up, y: y + fromRight },
+    ][turns];
+  const rotate = degrees(turns * 90);
+  // The backing keeps it legible on a dark slide.
+  const backing = { width: length + size, height: 1.5 * size, color: grayscale(1), opacity: 0.8 };
+  page.drawRectangle({ ...place(length + 3.5 * size, 1.6 * size), ...backing, rotate });
+  page.drawText(text, { ...place(length + 3 * size, 2 * size), size, font, rotate, color: grayscale(0.25) });
 }

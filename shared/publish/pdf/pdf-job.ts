@@ -34,7 +34,12 @@ export async function preparePdf(
     throw new ExportError(message('publish.error.packTooLarge', { limit: MAX_PACK_MB }));
   }
   const papers: PackPaper[] = [];
-  const warnings: ExportWarning[] = [];
+  const warnings: ExportWarning[] = record.attachments
+    .filter(
+      (file) =>
+        options.what === 'pack' && !files.includes(file) && !copy.pictures.some(({ id }) => id === file.id),
+    )
+    .map(({ name }) => ({ code: 'not-in-pack', subject: name }));
   for (const { name, item, sha256: hash } of files) {
     const bytes = hash === null ? null : await read(hash);
     if (bytes) papers.push({ title: words(' ', (item && copy.itemNumbers.get(item)) ?? '', name), bytes });

@@ -162,7 +162,7 @@ export const TEMPLATE: string = `
   footer: block(width: 100%, stroke: (top: hairline), inset: (top: 6pt), text(8.2pt, dim, {
     inline(doc.footer.first())
     h(1fr)
-    context (doc.page, str(here().page()), doc.pageOf, str(counter(page).final().first())).join("\u00a0")
+    context (doc.page, str(here().page()), doc.pageOf, str(counter(page).final().first() + doc.pagesAfter)).join("\u00a0")
     if doc.footer.last() != () { linebreak(); inline(doc.footer.last()) }
   })),
 )

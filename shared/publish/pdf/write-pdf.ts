@@ -42,23 +42,27 @@ export interface Typesetter {
 
 export async function writePdf(job: PdfJob, typesetter: Typesetter): Promise<Exported> {
   const { logo, blocks } = job.document;
-  const { bytes, warnings } = await typeset(job, typesetter, false).catch((error: unknown) => {
-    // One damaged picture fails the whole document. Only then is each tried by itself.
-    if (logo === null && !descendants(blocks).some(({ type }) => type === 'image')) throw error;
-    return typeset(job, typesetter, true);
-  });
-  if (job.papers.length === 0) return { bytes: declareAccessible(bytes), warnings };
+  const writeOwnPages = (pagesAfter: number): Promise<Exported> =>
+    typeset(job, typesetter, false, pagesAfter).catch((error: unknown) => {
+      // One damaged picture fails the whole document. Only then is each tried by itself.
+      if (logo === null && !descendants(blocks).some(({ type }) => type === 'image')) throw error;
+      return typeset(job, typesetter, true, pagesAfter);
+    });
+  if (job.papers.length === 0) {
+    const { bytes, warnings } = await writeOwnPages(0);
+    return { bytes: declareAccessible(bytes), warnings };
+  }
   typesetter.onStage?.('papers');
-  const { appendPapers } = await import('./append-papers.ts');
+  const { writePack } = await import('./append-papers.ts');
   // Other people's pages are not tagged, so a pack does not claim PDF/UA.
-  const pack = await appendPapers(bytes, job.papers);
-  return { bytes: pack.bytes, warnings: [...warnings, ...pack.warnings] };
+  return writePack(job.papers, writeOwnPages, translator(job.document.language));
 }
 
 async function typeset(
   { document: doc, now, embedded }: PdfJob,
   typesetter: Typesetter,
   probePictures: boolean,
+  pagesAfter: number,
 ): Promise<Exported> {
   typesetter.onStage?.('fonts');
   const files = new Map<string, Uint8Array>(embedded ? [[EMBEDDED_NAME, embedded]] : []);
@@ -90,6 +94,7 @@ async function typeset(
     height,
     page: t('page'),
     pageOf: t('pageOf'),
+    pagesAfter,
     embedded: embedded && { name: EMBEDDED_NAME, type: EMBEDDED_TYPE },
     logo: await data.blocks(doc.logo ? [doc.logo] : [], LOGO_ROOM),
     masthead: await mapInOrder(doc.masthead, line),

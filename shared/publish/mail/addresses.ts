@@ -1,0 +1,43 @@
+// Mail addresses as people type and paste them.
+
+/** Browsers and Node both have it, and with it IDNA. */
+declare const URL: new (address: string) => { readonly hostname: string };
+
+/** The dot-atom of RFC 5322, with the letters of RFC 6532. */
+const ATOM = "[\\p{L}\\p{M}\\p{N}!#$%&'*+/=?^_`{|}~-]+";
+const ADDRESS = new RegExp(
+  `^(${ATOM}(?:\\.${ATOM})*)@([\\p{L}\\p{M}\\p{N}-]+(?:\\.[\\p{L}\\p{M}\\p{N}-]+)+)$`,
+  'u',
+);
+const MAX_ADDRESS = 254;
+
+/** As it goes into a header, with an international domain in Punycode; `null` for what is no address. */
+export function headerAddress(text: string): string | null {
+  const [, local, domain] = (text.length <= MAX_ADDRESS && ADDRESS.exec(text)) || [];
+  // A mail program would decode "=?…?=" into other text.
+  if (local === undefined || local.includes('=?')) return null;
+  try {
+    return `${local}@${new URL(`http://${domain}`).hostname}`;
+  } catch {
+    return null;
+  }
+}
+
+export interface AddressList {
+  /** Each once. */
+  readonly valid: readonly string[];
+  readonly invalid: readonly string[];
+}
+
+/** Reads "a@example.org, Jo Brandt <jo@example.org>; …". */
+export function readAddresses(text: string): AddressList {
+  const valid = new Map<string | null, string>();
+  const invalid: string[] = [];
+  for (const entry of text.replace(/"[^"@]*"(?=\s*<)/g, '').split(/[,;]/)) {
+    const address = (/^[^<>@]*<([^<>]*)>\s*$/.exec(entry)?.[1] ?? entry).trim().replace(/^mailto:/i, '');
+    const key = headerAddress(address)?.toLowerCase();
+    if (key) valid.set(key, valid.get(key) ?? address);
+    else if (entry.trim() !== '') invalid.push(entry.trim());
+  }
+  return { valid: [...valid.values()], invalid };
+}
