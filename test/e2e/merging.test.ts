@@ -134,6 +134,15 @@ test('a conflict shows both versions by name, Publish warns of it, and one click
     .waitFor();
   expect(await axeViolations(host)).toEqual([]);
 
+  await minutesOf(host).press('ControlOrMeta+Home');
+  await host.keyboard.press('Shift+End');
+  await host.keyboard.press('ControlOrMeta+x');
+  const decided = host.getByRole('group', { name: /^Cutting this text decided/ });
+  await expect.poll(() => decided.textContent()).toMatch(/Ines\s*Pay 25000 now/);
+  await host.keyboard.press('ControlOrMeta+z');
+  await conflict(host).waitFor();
+  expect(await decided.count()).toBe(0);
+
   await openView(host, 'Publish');
   await host.getByRole('status').filter({ hasText: 'Resolve conflicting edits' }).getByRole('link').click();
   await host.getByRole('button', { name: 'Use this version: Ines' }).click();

@@ -1,9 +1,8 @@
 // Conflicts and likely duplicates of one text. They stand below it, so nothing moves under the caret when one appears.
 
 import type { Editor } from '@tiptap/core';
-import { type ReactNode, useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
 import { ownClients } from '../../../shared/doc/own-clients.ts';
-import { writersOf } from '../../../shared/doc/schema.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
@@ -15,12 +14,10 @@ import { syncKey } from '../binding/sync-state.ts';
 import { asOneStep } from '../undo.ts';
 import { type Choice, type Finding, findFindings } from './findings.ts';
 import styles from './review.module.css';
-
-/** Throttles the search while people type, in milliseconds. */
-const THROTTLE = 400;
+import { useFindings } from './use-findings.ts';
 
 export function Review({ editor, text }: { readonly editor: Editor; readonly text: SharedText }): ReactNode {
-  const findings = useFindings(editor, text);
+  const { open, cut, forgetCut } = useFindings(editor, text);
   /** What is on screen may be a moment old. */
   const current = ({ key }: Finding): Finding | undefined =>
     findFindings(text).find((found) => found.key === key);
@@ -35,7 +32,11 @@ export function Review({ editor, text }: { readonly editor: Editor; readonly tex
     if (finding) editor.commands.focus(toPosition(shown, { line: finding.line, offset: 0 }));
   };
   const own = ownClients(indexOf(text).doc);
-  return findings.map((finding) => (
+  const close = (): void => {
+    forgetCut();
+    editor.view.focus();
+  };
+  return [...open, ...cut].map((finding) => (
     <fieldset key={finding.key} className={cx(styles.finding, finding.isConflict && styles.conflict)}>
       <legend>{finding.title}</legend>
       {finding.versions.map(({ name, client, parts, choice }, i) => (
@@ -66,39 +67,16 @@ export function Review({ editor, text }: { readonly editor: Editor; readonly tex
             {label}
           </Button>
         ))}
-        <Button size="sm" variant="quiet" onPress={() => showLine(current(finding))}>
-          {t('editor.review.goToLine')}
-        </Button>
+        {cut.includes(finding) ? (
+          <Button size="sm" variant="quiet" onPress={close}>
+            {t('common.close')}
+          </Button>
+        ) : (
+          <Button size="sm" variant="quiet" onPress={() => showLine(current(finding))}>
+            {t('editor.review.goToLine')}
+          </Button>
+        )}
       </div>
     </fieldset>
   ));
-}
-
-function useFindings(editor: Editor, text: SharedText): readonly Finding[] {
-  const [findings, setFindings] = useState<readonly Finding[]>([]);
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let known = 0;
-    const look = (): void => {
-      timer = undefined;
-      if (editor.isDestroyed) return;
-      const found = findFindings(text);
-      const conflicts = found.filter(({ isConflict }) => isConflict).length;
-      if (conflicts > known) announce(t('editor.review.hint'));
-      else if (conflicts < known) announce(t('editor.review.resolved'));
-      known = conflicts;
-      setFindings((old) => (old.length + found.length === 0 ? old : found));
-    };
-    const soon = (): void => {
-      timer ??= setTimeout(look, THROTTLE);
-    };
-    const watched = [text, writersOf(indexOf(text).doc)];
-    for (const type of watched) type.observeDeep(soon);
-    look();
-    return () => {
-      for (const type of watched) type.unobserveDeep(soon);
-      clearTimeout(timer);
-    };
-  }, [editor, text]);
-  return findings;
 }

@@ -1,0 +1,63 @@
+import type { Editor, EditorEvents } from '@tiptap/core';
+import { useEffect, useState } from 'react';
+import { writersOf } from '../../../shared/doc/schema.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import type { SharedText } from '../../../shared/text/crdt/model.ts';
+import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
+import { announce } from '../../ui/live-region.tsx';
+import { type Finding, findFindings } from './findings.ts';
+
+/** Throttles the search while people type, in milliseconds. */
+const THROTTLE = 400;
+
+export interface Findings {
+  readonly open: readonly Finding[];
+  /** Conflicts that a cut has decided. Whoever only meant to move the text must learn that the other version is gone. */
+  readonly cut: readonly Finding[];
+  forgetCut(): void;
+}
+
+export function useFindings(editor: Editor, text: SharedText): Findings {
+  const [open, setOpen] = useState<readonly Finding[]>([]);
+  const [cut, setCut] = useState<readonly Finding[]>([]);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let known: readonly Finding[] = [];
+    let wasCut = false;
+    const look = (): void => {
+      timer = undefined;
+      if (editor.isDestroyed) return;
+      const found = findFindings(text);
+      const conflicts = found.filter(({ isConflict }) => isConflict);
+      const isGone = ({ key }: Finding): boolean => !conflicts.some((other) => other.key === key);
+      const decided = wasCut ? known.filter(isGone).map(asCut) : [];
+      if (decided.length > 0) announce(t('editor.review.cutOut'));
+      else if (conflicts.length > known.length) announce(t('editor.review.hint'));
+      else if (conflicts.length < known.length) announce(t('editor.review.resolved'));
+      [known, wasCut] = [conflicts, false];
+      setOpen((old) => (old.length + found.length === 0 ? old : found));
+      setCut((old) => (old.length + decided.length === 0 ? old : [...old.filter(isGone), ...decided]));
+    };
+    const soon = (): void => {
+      timer ??= setTimeout(look, THROTTLE);
+    };
+    const noteCut = ({ transaction }: EditorEvents['transaction']): void => {
+      wasCut ||= transaction.getMeta('uiEvent') === 'cut';
+    };
+    const watched = [text, writersOf(indexOf(text).doc)];
+    for (const type of watched) type.observeDeep(soon);
+    editor.on('transaction', noteCut);
+    look();
+    return () => {
+      for (const type of watched) type.unobserveDeep(soon);
+      editor.off('transaction', noteCut);
+      clearTimeout(timer);
+    };
+  }, [editor, text]);
+  return { open, cut, forgetCut: () => setCut([]) };
+}
+
+function asCut(finding: Finding): Finding {
+  const versions = finding.versions.map(({ choice: _, ...version }) => version);
+  return { ...finding, title: t('editor.review.cutOut'), isConflict: false, versions, choices: [] };
+}
