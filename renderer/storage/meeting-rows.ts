@@ -6,6 +6,7 @@ import { readRecord } from '../../shared/doc/record.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { deleteDerived, derive, derivedTables, putDerived } from './derived.ts';
+import { forgetEntries } from './kept-entries.ts';
 import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
 
 /** How the settings about rooms begin. */
@@ -71,6 +72,7 @@ export async function purgeMeeting(db: LibraryDb, id: MeetingId): Promise<void> 
       settings.bulkDelete([roomKey(id), purgeKey(id), CHECKPOINTS + id]),
     ]);
   });
+  forgetEntries(id);
 }
 
 /** The setting that says which of a meeting's deletions are next to be purged. */

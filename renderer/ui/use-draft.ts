@@ -36,20 +36,3 @@ export function useUnsubmittedInDialog(
     if (original === undefined && currentTarget.form?.closest('[role=dialog]')) setOriginal(value);
   };
 }
-
-const keptEntries = new Map<string, readonly string[]>();
-
-/** Unsubmitted lines that are there again when their field is, as after a look at another view. */
-export function useKeptEntry(key: string): [readonly string[], (lines: readonly string[]) => void] {
-  const [, render] = useState<readonly string[]>();
-  const lines = keptEntries.get(key) ?? [];
-  useUnsubmitted(lines.join('').trim() !== '');
-  return [
-    lines,
-    (next) => {
-      if (next.join('') === '') keptEntries.delete(key);
-      else keptEntries.set(key, next);
-      render(next);
-    },
-  ];
-}

@@ -119,15 +119,29 @@ test('a dialog that is closed leaves nothing to ask about', async () => {
   await saved();
 });
 
-test('a half-typed item is still there after a look at another view', async () => {
+test('a half-typed item and proposal are still there after a look at another view and a reload', async () => {
   const field = page.getByRole('textbox', { name: 'Add an item' });
+  const topic = page.getByRole('textbox', { name: 'Topic', exact: true });
+  const propose = () =>
+    page
+      .getByRole('button', { name: /^Propose/ })
+      .first()
+      .click();
   await field.fill('Office mo');
+  await propose();
+  await topic.fill('Canteen pri');
   await openView(page, 'Actions');
   await heading('Action items').waitFor();
+  await saved();
+  await page.reload();
   await openView(page, 'Plan');
   expect(await field.inputValue()).toBe('Office mo');
+  await propose();
+  expect(await topic.inputValue()).toBe('Canteen pri');
+  await topic.press('Escape');
   await field.press('Escape');
-  await saved();
+  await page.reload();
+  expect(await field.inputValue()).toBe('');
 });
 
 test('undo survives a visit to Home, also on Russian and Greek layouts', async () => {

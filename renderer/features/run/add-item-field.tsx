@@ -1,8 +1,8 @@
 import { memo, type ReactNode } from 'react';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useKeptEntry } from '../../session/use-kept-entry.ts';
 import { TextField } from '../../ui/text-field.tsx';
-import { useKeptEntry } from '../../ui/use-draft.ts';
 import styles from './rail.module.css';
 import { useAgendaEdits } from './use-agenda-edits.ts';
 

@@ -12,11 +12,11 @@ import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useServices } from '../../../session/services.tsx';
+import { useKeptEntry } from '../../../session/use-kept-entry.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
-import { useUnsubmitted } from '../../../ui/use-draft.ts';
 import { usePlan } from '../plan-context.tsx';
 import styles from './comments.module.css';
 
@@ -46,6 +46,7 @@ export function ProposalComments(props: {
         <CommentForm
           label={t('proposals.comments.field')}
           verb={t('proposals.comments.submit')}
+          field={proposal}
           start=""
           onText={add}
           onClose={props.onClose}
@@ -98,6 +99,7 @@ function Said({ comment, isOwn }: { readonly comment: Comment; readonly isOwn: b
         <CommentForm
           label={t('proposals.comments.yours')}
           verb={t('common.save')}
+          field={comment.id}
           start={comment.text}
           onText={(text) => {
             if (text !== comment.text) editComment(doc, comment.id, text);
@@ -118,17 +120,22 @@ function Said({ comment, isOwn }: { readonly comment: Comment; readonly isOwn: b
 function CommentForm(props: {
   readonly label: string;
   readonly verb: string;
+  /** Names the place where its text waits until it is sent. */
+  readonly field: string;
   readonly start: string;
   readonly onText: (text: string) => void;
   readonly onClose: () => void;
 }) {
-  const [text, setText] = useState(props.start);
+  const [[text = props.start], keep] = useKeptEntry(props.field);
   const tidy = text.trim();
-  useUnsubmitted(tidy !== props.start.trim());
+  const close = () => {
+    keep([]);
+    props.onClose();
+  };
   const send = () => {
     if (tidy === '') return;
     props.onText(tidy);
-    setText('');
+    keep([]);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return;
@@ -138,7 +145,7 @@ function CommentForm(props: {
     } else if (event.key === 'Escape') {
       event.preventDefault();
       event.stopPropagation();
-      props.onClose();
+      close();
     }
   };
   return (
@@ -155,7 +162,7 @@ function CommentForm(props: {
         multiline
         rows={2}
         value={text}
-        onChange={setText}
+        onChange={(typed) => keep([typed])}
         onKeyDown={onKeyDown}
         autoFocus
         placeholder={t('proposals.comments.placeholder')}
@@ -166,7 +173,7 @@ function CommentForm(props: {
         <Button type="submit" size="sm" isDisabled={tidy === ''}>
           {props.verb}
         </Button>
-        <Button size="sm" variant="quiet" onPress={props.onClose}>
+        <Button size="sm" variant="quiet" onPress={close}>
           {props.start !== '' ? t('common.cancel') : t('common.close')}
         </Button>
       </div>

@@ -5,24 +5,25 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { useKeptEntry } from '../../../session/use-kept-entry.ts';
 import { Button } from '../../../ui/button.tsx';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
-import { useUnsubmitted } from '../../../ui/use-draft.ts';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from './proposals.module.css';
 
 const SEVERAL = lazyCode(async () => (await import('./paste-proposals.tsx')).PasteProposals);
 
 /** Topic, time and who asks; notes are written on the card once it is there. A list that is pasted is shown as several first. */
-export function ProposeForm({ onClose }: { readonly onClose: () => void }) {
+export function ProposeForm(props: { readonly onClose: () => void }) {
   const { doc, newId } = usePlan();
   const { list } = usePlanPeople();
-  const [title, setTitle] = useState('');
-  const [estimate, setEstimate] = useState('');
-  const [who, setWho] = useState('');
-  useUnsubmitted((title + estimate + who).trim() !== '');
+  const [[title = '', estimate = '', who = ''], keep] = useKeptEntry('proposal');
+  const onClose = () => {
+    keep([]);
+    props.onClose();
+  };
   const [pasted, setPasted] = useState<string | null>(null);
   const add = () => {
     doc.transact(() => {
@@ -56,12 +57,18 @@ export function ProposeForm({ onClose }: { readonly onClose: () => void }) {
           if (title.trim() !== '') add();
         }}
       >
-        <TextField label={t('plan.topic')} value={title} onChange={setTitle} onPaste={onPaste} autoFocus />
+        <TextField
+          label={t('plan.topic')}
+          value={title}
+          onChange={(typed) => keep([typed, estimate, who])}
+          onPaste={onPaste}
+          autoFocus
+        />
         <div className={styles.pair}>
           <TextField
             label={t('proposals.estimate.label')}
             value={estimate}
-            onChange={setEstimate}
+            onChange={(typed) => keep([title, typed, who])}
             placeholder={t('proposals.estimate.example')}
             description={understood ? undefined : t('proposals.estimate.invalid')}
             className={styles.short}
@@ -69,7 +76,7 @@ export function ProposeForm({ onClose }: { readonly onClose: () => void }) {
           <TextField
             label={t('proposals.requestedBy')}
             value={who}
-            onChange={setWho}
+            onChange={(typed) => keep([title, estimate, typed])}
             placeholder={t('proposals.namesExample')}
             className={styles.grow}
           />
