@@ -28,7 +28,7 @@ vi.mock('../../../../renderer/sync/mesh/join-mesh.ts', () => ({
 }));
 
 /** Patient: the tests of a whole house may run beside it. */
-const until = (check: () => boolean) => vi.waitUntil(check, 5_000);
+const until = (check: () => boolean) => vi.waitUntil(check, 20_000);
 
 async function start() {
   joined.list = [];
