@@ -42,7 +42,8 @@ async function run(): Promise<void> {
     `Quorum's relay listens on ${pages.join(', ')}${options.value.app ? '' : ' and serves no app'}`,
   );
   console.error(store.value.notice);
-  if (command.value.report) process.stdout.write(`${JSON.stringify({ listening: relay.port })}\n`);
+  const report = { listening: relay.port, storeId: store.value.database.id };
+  if (command.value.report) process.stdout.write(`${JSON.stringify(report)}\n`);
   obeySignals(relay, command.value);
 }
 

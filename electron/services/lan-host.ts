@@ -24,11 +24,16 @@ export interface Child<Report> {
   stop(): void;
 }
 
+interface RelayReport {
+  readonly listening: number;
+  readonly storeId: string;
+}
+
 export type Hosting = Pick<Settings, 'hostsLan' | 'peerMode'>;
 
 export interface LanEffects {
   /** Port 0 takes any free one. */
-  startRelay(host: string, port: number): Child<{ readonly listening: number }>;
+  startRelay(host: string, port: number): Child<RelayReport>;
   /** With a port it also offers that relay to others. */
   startTunnel(relayPort: number | null): Child<PeerState>;
   interfaces(): NodeJS.Dict<NetworkInterfaceInfo[]>;
@@ -74,7 +79,7 @@ async function fill<Report>(slot: Slot<Report>, key: unknown, child: Child<Repor
 
 export function createLanHost(effects: LanEffects): LanService {
   const { settings } = effects;
-  const relay: Slot<{ readonly listening: number }> = { running: null };
+  const relay: Slot<RelayReport> = { running: null };
   const tunnel: Slot<PeerState> = { running: null };
   let last: Promise<unknown> = Promise.resolve();
   let announced = '';
@@ -83,10 +88,12 @@ export function createLanHost(effects: LanEffects): LanService {
 
   const state = (): LanState => {
     const port = relay.running?.key === '::' ? relay.running.report?.listening : undefined;
+    const storeId = relay.running?.report?.storeId;
     const peer = tunnel.running?.report;
     return {
       running: port !== undefined,
       addresses: port ? addressesAt(effects, port) : [],
+      ...(storeId && { storeId }),
       ...(peer && { peer }),
     };
   };

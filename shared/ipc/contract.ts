@@ -94,6 +94,8 @@ export interface LanState {
   readonly running: boolean;
   /** The one that others most likely reach comes first; none while this computer is on no network. */
   readonly addresses: readonly LanAddress[];
+  /** While this computer's relay runs: the id that it gives under every address. */
+  readonly storeId?: string;
   /** While this computer is on the peer-to-peer network. */
   readonly peer?: PeerState;
 }

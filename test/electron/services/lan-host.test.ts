@@ -62,7 +62,8 @@ function hostWith(saved: Partial<Settings> = {}, failing: Record<string, string>
     };
   };
   const lan = createLanHost({
-    startRelay: (host, port) => start(`relay ${host} ${port}`, { listening: port || 40_001 }),
+    startRelay: (host, port) =>
+      start(`relay ${host} ${port}`, { listening: port || 40_001, storeId: 'own-store' }),
     startTunnel: (port) => start(`tunnel ${port}`, { gateway: 'gateway', address: port ? 'own' : null }),
     interfaces: () => ({ eth0: [info(world.address)] }),
     hostname: () => 'Annas-Laptop.example',
@@ -82,6 +83,7 @@ const ON = { hostsLan: true };
 const STOPPED = { running: false, addresses: [] };
 const RUNNING = {
   running: true,
+  storeId: 'own-store',
   addresses: [
     { page: 'http://192.168.1.20:4718/', relay: 'ws://192.168.1.20:4718/signal' },
     { page: 'http://annas-laptop.local:4718/', relay: 'ws://annas-laptop.local:4718/signal' },
@@ -131,7 +133,7 @@ describe('hosting', () => {
     const { lan, events } = hostWith();
     await lan.set({ peerMode: 'guest' });
     expect(await lan.set({ peerMode: 'host' })).toEqual(
-      ok({ ...STOPPED, peer: { gateway: 'gateway', address: 'own' } }),
+      ok({ ...STOPPED, storeId: 'own-store', peer: { gateway: 'gateway', address: 'own' } }),
     );
     expect(events.splice(0)).toEqual([
       'tunnel null',
