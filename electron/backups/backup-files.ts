@@ -35,7 +35,7 @@ export async function listBackups(root: string): Promise<MeetingBackups[]> {
 
 export async function readBackup(
   root: string,
-  { meeting, name }: Payload<'backup:read'>,
+  { meeting, name }: Omit<Payload<'backup:read'>, 'source'>,
 ): Promise<Answer<'backup:read'>> {
   const file = await readFile(join(folderOf(root, meeting), name));
   const body = file.subarray(HASH_LENGTH);
@@ -67,10 +67,18 @@ export async function writeBackup(
     await rm(path);
     return verified;
   }
-  for (const time of expiredBackups((await readFolder(folder)).times)) {
-    await rm(join(folder, `${time}.backup`), { force: true });
-  }
+  const device = entry.label?.device;
+  if (entry.target === 'backups' && device !== undefined) await rotate(folder, device);
   return ok(null);
+}
+
+/** Leaves exports and other profiles' backups alone: they may be all that is left of a lost computer. */
+async function rotate(folder: string, device: string): Promise<void> {
+  const pathOf = (time: number): string => join(folder, `${time}.backup`);
+  const own: number[] = [];
+  for (const time of (await readFolder(folder)).times)
+    if ((await readLabel(pathOf(time)))?.device === device) own.push(time);
+  for (const time of expiredBackups(own)) await rm(pathOf(time), { force: true });
 }
 
 export function removeBackups(root: string, meeting: string): Promise<void> {

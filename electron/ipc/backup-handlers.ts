@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
-import type { BackupChannel, BackupTarget } from '../../shared/ipc/backups.ts';
+import type { BackupChannel, BackupSource, BackupTarget } from '../../shared/ipc/backups.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { listBackups, readBackup, removeBackups, writeBackup } from '../backups/backup-files.ts';
 import { fileProblem } from '../services/file-problems.ts';
@@ -10,24 +10,31 @@ import type { SettingsFile } from '../services/settings-file.ts';
 import type { FileHost } from './file-handlers.ts';
 import type { Handlers } from './handle.ts';
 
+const DIALOG_TITLES = {
+  backups: 'desktop.backup.folderTitle',
+  export: 'desktop.backup.exportTo',
+  restore: 'desktop.restore.title',
+} as const;
+
 /** The page never names a path: folders come from the system's dialog only. */
 export function backupHandlers(
   host: Pick<FileHost, 'dialog' | 'windowOf' | 'saveFile'>,
   settings: SettingsFile,
   defaultFolder: () => string,
 ): Pick<Handlers, BackupChannel> {
-  let exportFolder: string | undefined;
+  const chosen: { export?: string; restore?: string } = {};
   const backupFolder = (): string => settings.current.backupFolder ?? defaultFolder();
+  const isDefault = (target: string): boolean => target === 'backups' && !settings.current.backupFolder;
 
   async function inFolder<T>(
-    target: BackupTarget,
+    target: BackupTarget | BackupSource,
     act: 'read' | 'written',
     work: (root: string) => Promise<Result<T, IpcError>>,
   ): Promise<Result<T, IpcError>> {
-    const root = target === 'export' ? exportFolder : backupFolder();
+    const root = target === 'backups' ? backupFolder() : chosen[target];
     if (!root) return fail({ code: 'refused', message: t('desktop.backup.chooseFirst') });
     try {
-      if (target === 'backups' && !settings.current.backupFolder) await mkdir(root, { recursive: true });
+      if (isDefault(target) && act === 'written') await mkdir(root, { recursive: true });
       if (!existsSync(root))
         return fail({ code: 'folder-missing', message: t('desktop.backup.folderMissing', { folder: root }) });
       return await work(root);
@@ -45,17 +52,20 @@ export function backupHandlers(
       const window = host.windowOf(sender);
       if (!window) return ok(false);
       const { canceled, filePaths } = await host.dialog.showOpenDialog(window, {
-        title: target === 'export' ? t('desktop.backup.exportTo') : t('desktop.backup.folderTitle'),
-        properties: ['openDirectory', 'createDirectory'],
+        title: t(DIALOG_TITLES[target]),
+        properties: target === 'restore' ? ['openDirectory'] : ['openDirectory', 'createDirectory'],
       });
       const [folder] = filePaths;
       if (canceled || !folder) return ok(false);
-      if (target === 'export') exportFolder = folder;
-      const saved = target === 'export' ? ok(null) : await settings.change({ backupFolder: folder });
+      if (target !== 'backups') chosen[target] = folder;
+      const saved = target === 'backups' ? await settings.change({ backupFolder: folder }) : ok(null);
       return saved.ok ? ok(true) : saved;
     },
-    'backup:list': (target) => inFolder(target, 'read', async (root) => ok(await listBackups(root))),
-    'backup:read': (entry) => inFolder('backups', 'read', (root) => readBackup(root, entry)),
+    'backup:list': async (target) =>
+      isDefault(target) && !existsSync(backupFolder())
+        ? ok([])
+        : inFolder(target, 'read', async (root) => ok(await listBackups(root))),
+    'backup:read': (entry) => inFolder(entry.source, 'read', (root) => readBackup(root, entry)),
     'backup:write': (entry) =>
       inFolder(entry.target, 'written', (root) => writeBackup(root, entry, host.saveFile)),
     'backup:remove': (meeting) =>

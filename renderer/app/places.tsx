@@ -33,6 +33,7 @@ import {
   TEMPLATES,
 } from './paths.ts';
 import { PlaceNav } from './place-nav.tsx';
+import { useBackupOffer } from './use-backup-offer.tsx';
 import type { GivenInvite } from './use-given-invite.ts';
 import { usePageTitle } from './use-page-title.ts';
 
@@ -151,6 +152,7 @@ function LibraryPlaces(props: PlacesProps) {
   const { me } = useServices();
   const kept = useKeptMeetings();
   const meetings = kept?.meetings;
+  const restore = useBackupOffer(meetings?.every(({ template }) => template) ?? false);
   const place = libraryPlace(path);
   const asked = readSearchPath(path);
   usePageTitle(asked === null ? titleOf(path, place) : t('search.title'));
@@ -171,10 +173,12 @@ function LibraryPlaces(props: PlacesProps) {
           meetingHref={(meeting, view) => `#${meetingPath(meeting.id, view)}`}
           allHref={`#${MEETINGS}`}
           deletedHref={`#${DELETED}`}
+          offer={restore.offer}
         />
       ) : (
         <Busy text={t('app.loadingMeetings')} />
       )}
+      {restore.dialog}
     </div>
   );
 }

@@ -1,14 +1,16 @@
 // The desktop app's backups: when they run, and how the last run went. The work is loaded on demand.
 import { createStore, type StoreApi } from 'zustand';
 import type { MeetingId, NewId } from '../../shared/domain/ids.ts';
+import type { CalendarDate } from '../../shared/domain/time.ts';
 import { errorText, t } from '../../shared/i18n/translate.ts';
-import type { BackupFolder, BackupTarget, MeetingBackups } from '../../shared/ipc/backups.ts';
+import type { BackupFolder, BackupSource, BackupTarget, MeetingBackups } from '../../shared/ipc/backups.ts';
 import { BackupError } from '../storage/backups/backup-error.ts';
-import type { Restored } from '../storage/backups/restore.ts';
+import type { ReadBackup, Restored } from '../storage/backups/restore.ts';
 import { updateIndex } from '../storage/indexer.ts';
 import type { LibraryDb } from '../storage/library-db.ts';
 
 export interface BackupEntry extends MeetingBackups {
+  readonly source: BackupSource;
   readonly inLibrary: boolean;
 }
 
@@ -22,9 +24,13 @@ export interface Backups {
   readonly status: StoreApi<BackupStatus>;
   run(target: BackupTarget): Promise<void>;
   /** Newest first. */
-  list(): Promise<readonly BackupEntry[]>;
-  restore(meeting: string, time: number): Promise<Restored>;
+  list(source?: BackupSource): Promise<readonly BackupEntry[]>;
+  /** The meeting's first day. For an old backup this reads all of it. */
+  dateOf(entry: BackupEntry): Promise<CalendarDate | null>;
+  restore(meeting: string, time: number, source?: BackupSource): Promise<Restored>;
 }
+
+export const isMissing = ({ inLibrary, label }: BackupEntry): boolean => !inLibrary && !label?.deleted;
 
 const FIRST_AFTER_MS = 30_000;
 const EVERY_MS = 5 * 60_000;
@@ -45,6 +51,10 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
     queue = result;
     return result;
   };
+  const reader =
+    (source: BackupSource, meeting: string): ReadBackup =>
+    (name) =>
+      folder.read({ source, meeting, name });
   return {
     folder,
     status,
@@ -60,16 +70,21 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
           throw new Error(problem, { cause: error });
         }
       }),
-    list: async () => {
+    list: async (source = 'backups') => {
       const present = new Set<string>(await db.meetings.toCollection().primaryKeys());
-      return (await folder.list('backups'))
-        .map((entry) => ({ ...entry, inLibrary: present.has(entry.meeting) }))
+      return (await folder.list(source))
+        .map((entry) => ({ ...entry, source, inLibrary: present.has(entry.meeting) }))
         .sort((a, b) => (b.times[0] ?? 0) - (a.times[0] ?? 0));
     },
-    restore: (meeting, time) =>
+    dateOf: async ({ source, meeting, label, times: [time = 0] }) => {
+      if (label?.date !== undefined) return label.date as CalendarDate | null;
+      const { readDate } = await import('../storage/backups/restore.ts');
+      return readDate(reader(source, meeting), meeting as MeetingId, time);
+    },
+    restore: (meeting, time, source = 'backups') =>
       enqueue(async () => {
         const { restoreMeeting } = await import('../storage/backups/restore.ts');
-        const restored = await restoreMeeting(db, folder, meeting as MeetingId, time, newId);
+        const restored = await restoreMeeting(db, reader(source, meeting), meeting as MeetingId, time, newId);
         await updateIndex(db);
         return restored;
       }),

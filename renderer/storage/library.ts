@@ -14,6 +14,7 @@ import { type Compactor, createCompactor } from './compactor.ts';
 import { derive, derivedTables, putDerived } from './derived.ts';
 import { dropOldPieces } from './file-pieces.ts';
 import { updateIndex } from './indexer.ts';
+import { readSigningKeys } from './keys/signing-keys.ts';
 import { type DatabaseOptions, LibraryDb } from './library-db.ts';
 import { loadMeeting, setAside } from './load-meeting.ts';
 import { readLogEnd, watchMeetings } from './meeting-index.ts';
@@ -68,6 +69,7 @@ export interface Library {
   /** The files of a meeting, which need not be there yet. */
   shelf(id: MeetingId): MeetingShelf;
   readonly settings: Settings;
+  signingKeys(): Promise<readonly unknown[]>;
   readonly search: Search;
   readonly failures: SaveFailures;
   /** Makes the list anew from the documents. */
@@ -226,6 +228,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     },
     shelf: (id) => openShelf(db, id, now),
     settings,
+    signingKeys: () => readSigningKeys(db),
     search,
     failures,
     rebuildIndex: () => updateIndex(db, now()),

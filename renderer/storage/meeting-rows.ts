@@ -14,6 +14,11 @@ export const ROOMS = 'room:';
 /** Prefix of the settings that say how far a meeting is synced with each relay. */
 export const CHECKPOINTS = 'checkpoints:';
 
+/** The setting with the addresses at which this computer last hosted. */
+export const HOSTED_AT = 'hosting.addresses';
+/** The setting with restored meetings that this computer is yet to host: their earlier addresses, by id. */
+export const TO_HOST = 'hosting.restored';
+
 /** The setting that says which room this computer's copy of a meeting is in. */
 export function roomKey(id: MeetingId): string {
   return `${ROOMS}${id}`;

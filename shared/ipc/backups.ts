@@ -9,15 +9,26 @@ export const BACKUP_NAME = /^(?:\d{1,15}\.backup|[0-9a-f]{64}\.\d{1,5}\.part)$/;
 const meeting = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
 const name = v.pipe(v.string(), v.regex(BACKUP_NAME));
 const target = v.picklist(['backups', 'export']);
+/** `restore` is a folder that the user chose to restore from. It is only ever read. */
+const source = v.picklist(['backups', 'restore']);
+const folder = v.union([target, source]);
 const text = v.pipe(v.string(), v.maxLength(200));
 /** What a list shows without reading the whole backup. `state` changes whenever the meeting does. */
-export const BACKUP_LABEL = v.object({ title: text, state: text, deleted: v.boolean() });
+export const BACKUP_LABEL = v.object({
+  title: text,
+  state: text,
+  deleted: v.boolean(),
+  /** The meeting's first day, or `null`. Absent from backups of version 0.1.0. */
+  date: v.optional(v.fallback(v.nullable(v.pipe(v.string(), v.isoDate())), null)),
+  /** The profile that made this automatic backup, and that alone may rotate it out. An export names none. */
+  device: v.optional(text),
+});
 
 export const BACKUP_CHECKS = {
   'backup:settings': v.nullable(v.boolean()),
-  'backup:choose': target,
-  'backup:list': target,
-  'backup:read': v.strictObject({ meeting, name }),
+  'backup:choose': folder,
+  'backup:list': folder,
+  'backup:read': v.strictObject({ source, meeting, name }),
   'backup:remove': meeting,
   'backup:write': v.strictObject({
     target,
@@ -29,6 +40,7 @@ export const BACKUP_CHECKS = {
 };
 
 export type BackupTarget = v.InferOutput<typeof target>;
+export type BackupSource = v.InferOutput<typeof source>;
 export type BackupLabel = v.InferOutput<typeof BACKUP_LABEL>;
 
 export interface BackupSettings {
@@ -48,7 +60,7 @@ export interface MeetingBackups {
 interface Answers {
   /** A boolean payload first switches automatic backups on or off. */
   'backup:settings': BackupSettings;
-  /** Asks the user for the target's folder; false when they cancel. */
+  /** Asks the user for that folder; false when they cancel. */
   'backup:choose': boolean;
   'backup:list': readonly MeetingBackups[];
   'backup:read': Uint8Array;

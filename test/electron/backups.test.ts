@@ -1,4 +1,5 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
@@ -6,8 +7,9 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type LaunchedApp, launchApp } from '../doubles/launch-app.ts';
-import { answerOpenDialog, answerSaveDialog } from '../doubles/shell-answers.ts';
-import { openView } from '../e2e/support/meeting.ts';
+import { answerOpenDialog, answerQuestions, answerSaveDialog } from '../doubles/shell-answers.ts';
+import { appendToMinutes, openView } from '../e2e/support/meeting.ts';
+import { temporaryFolder } from './support/desktop.ts';
 
 const renderer = join(ROOT, 'dist', 'renderer');
 const folder = mkdtempSync(join(tmpdir(), 'quorum backups '));
@@ -40,7 +42,7 @@ async function restoreAndOpen(page: Page): Promise<void> {
   await press(page, 'Restore…');
   await page.getByText('There are no backups in this folder.').waitFor();
   await answerOpenDialog(app, folder);
-  await press(page, 'Change backup folder');
+  await press(page, 'Restore from another folder');
   await press(page, 'Restore all missing (1)');
   await page.getByText('Restored 1 of 1.', { exact: true }).waitFor();
   await Promise.all([page.waitForEvent('load'), press(page, 'Done')]);
@@ -64,6 +66,37 @@ test('after the profile is deleted, a restore brings back the minutes and the at
     .join();
   expect(content).toContain('Frozen minutes: Ærøskøbing');
   expect(content).toContain('North shelf: 42 boxes.');
+});
+
+test('an export of c126677e is listed with its dates, restored, and never written to', async () => {
+  const source = temporaryFolder();
+  const input = readFileSync(join(ROOT, 'test/fixtures/released-c126677e/export-everything.tar.gz'));
+  execFileSync('tar', ['-xzf', '-'], { cwd: source, input });
+  const before = globSync('**', { cwd: source });
+  // The export names a relay that this test does not run.
+  app = await launchApp({ renderer, args: ['--host-resolver-rules=MAP * ~NOTFOUND'] });
+  await answerQuestions(app, 1);
+  const page = await app.page();
+  await go(page, '#/settings');
+  await press(page, 'Restore…');
+  await answerOpenDialog(app, source);
+  await press(page, 'Restore from another folder');
+  const dated = page.getByRole('dialog').getByText(/\d{4} · Not in your library/);
+  await expect.poll(async () => new Set(await dated.allTextContents()).size).toBe(2);
+  expect(await page.getByRole('button', { name: 'Delete…' }).count()).toBe(0);
+  await press(page, 'Restore all missing (2)');
+  await page.getByText('Restored 2 of 2.', { exact: true }).waitFor();
+  await Promise.all([page.waitForEvent('load'), press(page, 'Done')]);
+  expect(await page.getByRole('textbox', { name: 'Name', exact: true }).inputValue()).toBe('Jonas Lindqvist');
+  for (const word of ['a', 'b', 'c']) {
+    await go(page, '#/m/3df5258940b0b3850729315b5e7ba51f/run');
+    await appendToMinutes(page, word);
+    await go(page, '#/settings');
+    await press(page, 'Back up now');
+    await page.getByText('Up to date as of').waitFor();
+  }
+  expect(globSync('**', { cwd: source })).toEqual(before);
+  expect(globSync('Quorum Backups/*/*.backup', { cwd: app.userData }).length).toBeGreaterThan(2);
 });
 
 test('a database that does not open leads to safe mode, which restores beside it', async () => {

@@ -73,3 +73,48 @@ labTest(
     ).toEqual(['quorum_records']);
   },
 );
+
+labTest(
+  'a host who loses her profile gets back her meeting, its link, her name and her ownership',
+  280_000,
+  async ({ onTestFinished, skip }) => {
+    skip(SHELL_RUNS_ON !== 'electron', 'needs a real Electron: the stand-in reaches only loopback');
+    const lab = await openLab(2);
+    onTestFinished(() => lab.close().then(removeTemporaryDatabases));
+    const [first, second] = lab.computers as [Computer, Computer];
+    const [anna, ben] = [personAt(first), personAt(second)];
+    await anna.launch('off');
+    await anna.setName('Anna');
+    await anna.openSample();
+    const link = await anna.share('Share on this network');
+    const meeting = await anna.place();
+
+    await first.setAdapter('down');
+    await anna.restart('off');
+    await first.setAdapter('up');
+    await anna.write('Alone.');
+    await ben.browse(link, first.address);
+    expect(await anna.cancelQuit()).toEqual(['Some changes haven’t synced yet.']);
+
+    await ben.join(link);
+    await ben.write('Last words.');
+    await anna.see('Last words.');
+    await anna.loseProfile();
+    // Without a network, the words can only come from the backup.
+    await first.setAdapter('down');
+    await anna.restoreAll('#/', meeting);
+    await anna.see('Last words.');
+    await first.setAdapter('up');
+    await anna.write('Restored.');
+    await ben.see('Restored.');
+    await anna.seeAsOwner('Anna', 'Ben');
+
+    await anna.loseProfile();
+    await anna.openSample();
+    await anna.share('Share on this network');
+    await anna.restoreAll('#/settings', meeting);
+    await anna.write('Restored again.');
+    await ben.see('Restored again.');
+    await anna.seeAsOwner('Anna', 'Ben');
+  },
+);

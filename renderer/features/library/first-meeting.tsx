@@ -10,12 +10,17 @@ import styles from './first-meeting.module.css';
 import type { LibraryActs } from './use-library-acts.ts';
 
 /** Home of an empty library: the ways to a first meeting. */
-export function FirstMeeting(props: { readonly acts: LibraryActs; readonly aside: ReactNode }) {
-  const { acts, aside } = props;
+export function FirstMeeting(props: {
+  readonly acts: LibraryActs;
+  readonly offer: ReactNode;
+  readonly aside: ReactNode;
+}) {
+  const { acts, offer, aside } = props;
   const { host } = useServices();
   return (
     <main className={styles.page}>
       <div className={styles.box}>
+        {offer && <div className={styles.offer}>{offer}</div>}
         <h1>{t('library.first.title')}</h1>
         <p className={styles.lead}>{t('library.first.lead')}</p>
         <Way

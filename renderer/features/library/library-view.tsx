@@ -2,6 +2,7 @@
 // outside (`acts`), and so do the addresses: it does not know the routes.
 
 import { ArrowDownToLine, Calendar, CalendarPlus, Link2, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
@@ -46,6 +47,8 @@ export interface LibraryViewProps {
   readonly meetingHref: (meeting: MeetingSummary, view: 'plan' | 'run' | 'actions') => string;
   readonly allHref: string;
   readonly deletedHref: string;
+  /** Shown while the library is empty. */
+  readonly offer?: ReactNode;
 }
 
 export function LibraryView(props: LibraryViewProps) {
@@ -57,7 +60,7 @@ export function LibraryView(props: LibraryViewProps) {
     <a href={props.deletedHref}>{t('library.deleted.title')}</a>
   );
   if (place.kind !== 'templates' && place.kind !== 'deleted' && meetings.every(isTemplate))
-    return <FirstMeeting acts={acts} aside={deletedLink} />;
+    return <FirstMeeting acts={acts} offer={props.offer} aside={deletedLink} />;
 
   const shown =
     place.kind === 'series'

@@ -164,7 +164,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     ]);
     const { room: current } = await readMemory(library, id);
     if (!hub || !current) throw new UserError(message('share.error.notShared'));
-    return { ...code, hub, current };
+    return { ...code, hub: await hub.inRoom(current), current };
   }
 
   const sync: MeetingSync = {

@@ -54,7 +54,10 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
         jobs.set(`${bytesToHex(series.secret)} ${relays}`, {
           relays,
           revision: keyChanges,
-          watch: (relay) => watchSeries(context, { series, relays, meetings: () => current }, relay),
+          watch: (relay) =>
+            watchLater(context.hub.inRoom(room), (hub) =>
+              watchSeries({ ...context, hub }, { series, relays, meetings: () => current }, relay),
+            ),
         });
       if (room.ended || open.has(id)) continue;
       jobs.set(`${id} ${bytesToHex(secret)} ${room.joinedAt} ${relays}`, {
@@ -90,6 +93,21 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
         if (known.revision !== job.revision) for (const watcher of known.watchers) watcher.recheck();
         known.revision = job.revision;
       }
+    },
+  };
+}
+
+function watchLater<T>(needed: Promise<T>, watch: (value: T) => MeetingWatcher): MeetingWatcher {
+  let watcher: MeetingWatcher | null = null;
+  let stopped = false;
+  needed.then((value) => {
+    if (!stopped) watcher = watch(value);
+  }, console.warn);
+  return {
+    recheck: () => watcher?.recheck(),
+    stop: () => {
+      stopped = true;
+      watcher?.stop();
     },
   };
 }

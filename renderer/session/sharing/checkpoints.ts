@@ -18,6 +18,8 @@ const CHECKPOINT = v.object({
   through: v.number(),
   /** The name under which this device is in the log's member list. */
   registeredAs: v.nullable(v.string()),
+  /** The user who last made sure of being in that list. */
+  registeredBy: v.optional(v.string()),
 });
 export type Checkpoint = v.InferOutput<typeof CHECKPOINT>;
 

@@ -16,11 +16,14 @@ import { endOf } from '../../sync/relay/room-log.ts';
 import { cleanName } from '../room/presence-state.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
+import type { Checkpoint } from './checkpoints.ts';
 import { updateRoom } from './shared-meetings.ts';
 import type { SyncHub } from './sync-hub.ts';
 
+type Registration = Pick<Checkpoint, 'registeredAs' | 'registeredBy'>;
+
 export interface Membership {
-  readonly registeredAs: string | null;
+  registration(): Registration;
   /** Adds this device to the member list, or renames it, if that is due. */
   register(me: Me): void;
 }
@@ -29,11 +32,13 @@ const MAX_SEALS = 20;
 
 export function followMembership(
   { library, device }: SyncHub,
-  { invite }: Room,
+  { invite, self = device.id, members }: Room,
   log: RoomLog,
-  known: string | null,
+  known: Registration | null,
 ): Membership {
-  let registeredAs = known;
+  let registeredAs = self === device.id ? (known?.registeredAs ?? null) : null;
+  let registeredBy = known?.registeredBy;
+  let listedUser = members?.find(({ key }) => key === device.id)?.user;
   let attempted: string | null = null;
   let move: Extract<Payload, { type: 'relays' }> | null = null;
 
@@ -65,6 +70,7 @@ export function followMembership(
       }
       const own = joined.findLast(({ key, role }) => key === device.id && role === roleOf(invite));
       registeredAs = own?.name ?? registeredAs;
+      listedUser = own?.user ?? listedUser;
       if (joined.length > 0)
         update(({ members = [] }) => ({ members: mergeMembers([...members, ...joined]), self: device.id }));
       applyMove();
@@ -76,12 +82,14 @@ export function followMembership(
   });
 
   return {
-    get registeredAs() {
-      return registeredAs;
-    },
+    registration: () => ({ registeredAs, registeredBy }),
     register: (me) => {
       const name = cleanName(me.name);
-      if (!log.live || name === registeredAs || name === attempted) return;
+      if (!log.live) return;
+      // A restored key is listed under the user of its backup. Corrected once only: that computer may still be in use.
+      const isMisattributed = registeredBy !== me.user && (listedUser ?? me.user) !== me.user;
+      registeredBy = me.user;
+      if (!isMisattributed && (name === registeredAs || name === attempted)) return;
       attempted = name;
       void log.append(
         writeMemberRecord(log.keys, device, { key: device.id, user: me.user, name, role: roleOf(invite) }),
@@ -105,7 +113,8 @@ export function applyRoomEnd({ library, device }: SyncHub, { invite }: Room, end
 }
 
 /** Stores a seal that came from a peer. A remaining member moves on only after reading the rest of the old log. */
-export function adoptSeal(hub: SyncHub, room: Room, seal: Policy): Promise<void> {
+export async function adoptSeal(shared: SyncHub, room: Room, seal: Policy): Promise<void> {
+  const hub = await shared.inRoom(room);
   const end = endOf(seal, hub.device);
   if (end.kind !== 'rotated') return applyRoomEnd(hub, room, end);
   return updateRoom(hub.library, room.invite, ({ seals }) => ({ seals: withSeal(seals, seal) }));

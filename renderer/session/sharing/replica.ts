@@ -47,10 +47,11 @@ const TICK_MS = 250;
 const CHECKPOINT_MS = 10_000;
 
 export async function openReplica(
-  hub: SyncHub,
+  shared: SyncHub,
   relay: OnlineRelay,
   options: ReplicaOptions,
 ): Promise<OpenReplica> {
+  const hub = await shared.inRoom(options.room);
   const { library, device } = hub;
   const { room, stored, meeting, me, session } = options;
   const { id, doc } = stored;
@@ -66,7 +67,7 @@ export async function openReplica(
 
   const log = openRoomLog({ client: relay.client, keys, device, seal: pendingSeal(room) }, cursor);
   const reader = readLog(doc, log, { cursor, coverage: coverage ?? createCoverage() });
-  const membership = followMembership(hub, room, log, checkpoint?.registeredAs ?? null);
+  const membership = followMembership(hub, room, log, checkpoint);
   const isUrgent = session?.isUrgent ?? (() => true);
   const writer =
     keys.canWrite && !options.quarantined ? writeLog(log, reader, { doc, sender: me, isUrgent }) : null;
@@ -95,7 +96,7 @@ export async function openReplica(
       cursor,
       through,
       coverage: reader.coverage.toChanges(),
-      registeredAs: membership.registeredAs,
+      ...membership.registration(),
     };
     if ((await stored.settled()).state !== 'failed') await saveCheckpoint(library, room, relay, next);
   }

@@ -121,12 +121,12 @@ export function watchSeries(
       if (joined.has(meeting) || taken.has(name) || !(await mayJoin(entry, all, taken.has(meeting))))
         continue;
       if (all.get(meeting)?.follows && !(await purgeStored(library, meeting))) continue;
-      const enter = (memory: RoomMemory, had: boolean): RoomMemory =>
-        withInvite(
-          memory,
-          { ...access, meeting, title, relays: memory.room?.invite.relays ?? relays, series },
-          { had, now: now() },
-        );
+      const enter = (memory: RoomMemory, had: boolean): RoomMemory => {
+        const invite = { ...access, meeting, title, relays: memory.room?.invite.relays ?? relays, series };
+        const { room, ...rest } = withInvite(memory, invite, { had, now: now() });
+        // Under the same key as in the series, so that removing this device from one removes it from all.
+        return { ...rest, room: room && { self: device.id, ...room } };
+      };
       if (all.has(meeting)) await updateMemory(library, meeting, (memory) => enter(memory, true));
       else await library.join(meeting, title, (kept, had) => enter(readRoomMemory(kept, meeting), had));
       joined.add(meeting);

@@ -4,15 +4,19 @@ import { bytesToHex, hexToBytes, randomBytes } from '@noble/hashes/utils.js';
 import type { RelayEnvironment } from '../../../shared/relay/connection.ts';
 import type { Host } from '../../platform/host.ts';
 import { isLoopback } from '../../platform/relay-places.ts';
+import { chooseSigningKey, isSeed } from '../../storage/keys/choose-key.ts';
 import type { Library } from '../../storage/library.ts';
 import { createDeviceKey, type DeviceKey } from '../../sync/relay/keys.ts';
 import { createRelayPool, type OnlineRelay, type RelayPool } from '../../sync/relay/relay-pool.ts';
 import { tryWebSocket } from '../../sync/signal/ready-sockets.ts';
+import type { Room } from '../sync-types.ts';
 
 export interface SyncHub {
   readonly library: Library;
   readonly pool: RelayPool;
   readonly device: DeviceKey;
+  /** The same with the key that this device has in that room: a restored meeting keeps its own. */
+  inRoom(room: Room): Promise<SyncHub>;
   /** Whether this relay's acknowledgement means that another computer's disk has the change. */
   isOtherDisk(relay: OnlineRelay): Promise<boolean>;
 }
@@ -23,18 +27,21 @@ export async function createSyncHub(
   openSocket: RelayEnvironment['openSocket'] = openWebSocket,
 ): Promise<SyncHub> {
   const seed = await library.settings.update('identity.key', (kept) =>
-    typeof kept === 'string' && /^[0-9a-f]{64}$/.test(kept) ? kept : bytesToHex(randomBytes(32)),
+    isSeed(kept) ? kept : bytesToHex(randomBytes(32)),
   );
-  return {
+  const hub: SyncHub = {
     library,
     pool: createRelayPool(openSocket, (address) => host.allowRelays([address])),
     device: createDeviceKey(hexToBytes(seed)),
-    isOtherDisk: async ({ address, info }) => {
-      if (!info.durable || isLoopback(address)) return false;
-      const hosted = await host.lan?.state();
-      return hosted?.peer?.address !== address && !hosted?.addresses.some(({ relay }) => relay === address);
+    inRoom: async (room) => {
+      const chosen = chooseSigningKey(await library.signingKeys(), room) ?? seed;
+      return chosen === seed ? hub : { ...hub, device: createDeviceKey(hexToBytes(chosen)) };
     },
+    // By its id: this computer's own relay may answer at an address before the shell has noticed that address.
+    isOtherDisk: async ({ address, info }) =>
+      info.durable && !isLoopback(address) && (await host.lan?.state())?.storeId !== info.storeId,
   };
+  return hub;
 }
 
 function openWebSocket(url: string): ReturnType<RelayEnvironment['openSocket']> {

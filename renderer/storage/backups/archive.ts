@@ -9,6 +9,8 @@ const FORMAT = 1;
 export const PART_BYTES = 8 * 1024 * 1024;
 /** With the signing key, this setting makes a computer the same member, or owner, of a shared meeting. */
 export const IDENTITY = 'identity';
+/** The setting that holds the user's name. */
+export const PREFERENCES = 'preferences';
 
 const number = v.pipe(v.number(), v.finite());
 const instant = v.custom<Instant>(Number.isFinite);
@@ -47,11 +49,15 @@ const ARCHIVE = v.object({
   room: v.unknown(),
   identity: v.unknown(),
   signingKey: v.unknown(),
+  // Absent from backups of version 0.1.0.
+  userName: v.optional(v.string()),
+  /** Those of the meeting's addresses at which this computer hosted it on its network. */
+  hostedAt: v.optional(v.array(v.string())),
 });
 
 export type Archive = v.InferOutput<typeof ARCHIVE>;
 
-export function encodeArchive(rows: Readonly<Record<keyof Archive, unknown>>): Uint8Array {
+export function encodeArchive(rows: { readonly [Key in keyof Archive]: unknown }): Uint8Array {
   // Parsed first: what a restore would refuse must not pass for a backup.
   return encodeAny({ format: FORMAT, ...v.parse(ARCHIVE, rows) });
 }

@@ -9,12 +9,12 @@ import {
   type MeetingBackups,
 } from '../../../shared/ipc/backups.ts';
 import { crc32 } from '../checksum.ts';
-import { SIGNING_KEY } from '../keys/vault.ts';
 import { type LibraryDb, type MeetingRow, rowsAfter, snapshotsFrom } from '../library-db.ts';
 import { isVerified } from '../load-meeting.ts';
 import { roomKey } from '../meeting-rows.ts';
-import { encodeArchive, IDENTITY, PART_BYTES, partNames } from './archive.ts';
+import { encodeArchive, PART_BYTES, partNames } from './archive.ts';
 import { BackupError } from './backup-error.ts';
+import { readSharing } from './sharing.ts';
 
 /** A meeting that fails does not hold up the others; the first failure is thrown at the end. */
 export async function backUpLibrary(
@@ -26,7 +26,12 @@ export async function backUpLibrary(
   const existing = new Map((await folder.list(target)).map((backups) => [backups.meeting, backups]));
   const failures: Error[] = [];
 
-  async function backUp(row: MeetingRow, title: string, before: MeetingBackups | undefined): Promise<void> {
+  async function backUp(
+    row: MeetingRow,
+    title: string,
+    date: string | null,
+    before?: MeetingBackups,
+  ): Promise<void> {
     const meeting = row.id;
     const deleted = row.deletedAt !== null;
     if (deleted && !before) return;
@@ -49,34 +54,26 @@ export async function backUpLibrary(
         });
       }
     }
-    const settings = await db.settings.bulkGet([roomKey(meeting), IDENTITY, SIGNING_KEY]);
-    // An export is for another device, whose keychain could not open the keys.
-    const [room, identity, signingKey] = settings.map((setting) =>
-      setting && target === 'export' ? db.vault.open(setting.key, setting.value) : setting?.value,
-    );
+    const sharing = await readSharing(db, meeting, target);
+    const { room, identity, signingKey, userName, hostedAt } = sharing;
+    const device = target === 'backups' ? String(Object(identity).device) : undefined;
     // Only the invite counts: who was last seen changes at every sync.
     const invite = Object(db.vault.open(roomKey(meeting), room)).room;
     const sealedWith = Object(signingKey).wrappedKey ?? Object(room).room?.wrappedKey;
-    const facts = [await rowKeys(db, meeting), title, deleted, attachments.length, invite, sealedWith];
-    const state = String(crc32(encodeAny(facts)));
-    if (state === before?.label?.state) return;
-    const bytes = encodeArchive({
-      meeting: row,
-      ...(await readRows(db, meeting)),
-      attachments,
-      room,
-      identity,
-      signingKey,
-    });
+    const facts = [await rowKeys(db, meeting), title, date, deleted, attachments.length];
+    const state = String(crc32(encodeAny([...facts, invite, sealedWith, userName, hostedAt])));
+    if (state === before?.label?.state && device === before.label.device) return;
+    const bytes = encodeArchive({ meeting: row, ...(await readRows(db, meeting)), attachments, ...sharing });
     if (bytes.length > MAX_BACKUP_BYTES) throw new UserError(message('desktop.backup.tooLarge'));
     // Newest even when the clock was set back.
     const name = `${Math.max(Math.round(now), (before?.times[0] ?? 0) + 1)}.backup`;
-    await folder.write({ target, meeting, name, label: { title, state, deleted }, bytes });
+    await folder.write({ target, meeting, name, label: { title, state, deleted, date, device }, bytes });
   }
 
   for (const row of await db.meetings.toArray()) {
-    const title = ((await db.summaries.get(row.id))?.summary.title || row.invitedAs || '').slice(0, 200);
-    await backUp(row, title, existing.get(row.id)).catch((cause: Error) => {
+    const summary = (await db.summaries.get(row.id))?.summary;
+    const title = (summary?.title || row.invitedAs || '').slice(0, 200);
+    await backUp(row, title, summary?.firstDay ?? null, existing.get(row.id)).catch((cause: Error) => {
       failures.push(new BackupError(title, cause));
     });
   }

@@ -1,29 +1,30 @@
 // Adds a backup to the library. Never overwrites: a meeting that is already here comes back as an unshared copy.
+import * as Y from 'yjs';
+import { readRecord } from '../../../shared/doc/record.ts';
 import type { MeetingId, NewId } from '../../../shared/domain/ids.ts';
-import type { Instant } from '../../../shared/domain/time.ts';
-import type { BackupFolder } from '../../../shared/ipc/backups.ts';
+import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { putBlob } from '../blobs.ts';
-import { SIGNING_KEY } from '../keys/vault.ts';
 import type { KeptRow, LibraryDb, MeetingRow, SnapshotRow } from '../library-db.ts';
-import { ROOMS, roomKey } from '../meeting-rows.ts';
-import { type Archive, decodeArchive, IDENTITY, partNames } from './archive.ts';
+import { buildFacts } from '../meeting-summary.ts';
+import { type Archive, decodeArchive, partNames } from './archive.ts';
+import { prepareSharing, type RestoredSharing } from './sharing.ts';
 
-export interface Restored {
+/** Reads a file among the backups of one meeting. */
+export type ReadBackup = (name: string) => Promise<Uint8Array>;
+
+export interface Restored extends RestoredSharing {
   readonly id: MeetingId;
   /** Attachments that could not be restored. They do not keep the minutes from coming back. */
   readonly lostFiles: number;
-  /** It was shared, but this device's keychain cannot open its keys. */
-  readonly lostKeys?: true;
 }
 
 export async function restoreMeeting(
   db: LibraryDb,
-  folder: BackupFolder,
+  read: ReadBackup,
   original: MeetingId,
   time: number,
   newId: NewId,
 ): Promise<Restored> {
-  const read = (name: string): Promise<Uint8Array> => folder.read({ meeting: original, name });
   const archive = decodeArchive(await read(`${time}.backup`));
   const id = (await db.meetings.get(original)) ? (newId() as MeetingId) : original;
   let lostFiles = 0;
@@ -40,9 +41,7 @@ export async function restoreMeeting(
       lostFiles += 1;
     }
   }
-  const hasKeys =
-    (await db.vault.unlock(roomKey(id), archive.room)) &&
-    (await db.vault.unlock(SIGNING_KEY, archive.signingKey));
+  const restoreSharing = await prepareSharing(db, id, id !== original, archive);
   const tables = [
     db.meetings,
     db.updates,
@@ -52,16 +51,26 @@ export async function restoreMeeting(
     db.keptBytes,
     db.settings,
   ];
-  await db.transaction('rw', tables, async () => {
+  const sharing = await db.transaction('rw', tables, async () => {
     await db.meetings.add({ ...archive.meeting, id, deletedAt: null } as MeetingRow);
     await addHistory(db, id, archive);
-    if (id === original && archive.room && hasKeys) await restoreSharing(db, id, archive);
+    return restoreSharing();
   });
-  return {
-    id,
-    lostFiles,
-    ...(id === original && !hasKeys && Object(archive.room).room && { lostKeys: true }),
-  };
+  return { id, lostFiles, ...sharing };
+}
+
+/** The meeting's first day, for a backup whose label does not give it. */
+export async function readDate(read: ReadBackup, id: MeetingId, time: number): Promise<CalendarDate | null> {
+  const { snapshots, updates } = decodeArchive(await read(`${time}.backup`));
+  const base = snapshots.at(-1);
+  const doc = new Y.Doc();
+  doc.transact(() => {
+    if (base) Y.applyUpdateV2(doc, base.bytes);
+    for (const { seq, bytes } of updates) if (seq > (base?.through ?? 0)) Y.applyUpdate(doc, bytes);
+  });
+  const { firstDay } = buildFacts(id, readRecord(doc), time as Instant);
+  doc.destroy();
+  return firstDay;
 }
 
 /** Log positions are counted across the library, so the backup's are mapped, in order, onto fresh ones. */
@@ -94,18 +103,4 @@ async function addHistory(db: LibraryDb, meeting: MeetingId, archive: Archive): 
       bytes,
     });
   }
-}
-
-/** The backup's identity is adopted only while no shared meeting here depends on the present one. */
-async function restoreSharing(db: LibraryDb, id: MeetingId, archive: Archive): Promise<void> {
-  const put = (key: string, stored: unknown): Promise<string> =>
-    db.settings.put({ key, value: db.vault.seal(key, db.vault.open(key, stored)) });
-  const rooms = await db.settings.where('key').startsWith(ROOMS).toArray();
-  if (!rooms.some(({ value }) => Object(value).room)) {
-    const present = Object((await db.settings.get(IDENTITY))?.value);
-    // The device id stays: the computer that made the backup may still be in use.
-    await db.settings.put({ key: IDENTITY, value: { ...present, user: Object(archive.identity).user } });
-    if (archive.signingKey) await put(SIGNING_KEY, archive.signingKey);
-  }
-  await put(roomKey(id), archive.room);
 }

@@ -4,14 +4,13 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb, SettingRow } from '../library-db.ts';
 import { ROOMS } from '../meeting-rows.ts';
 import { COPIED } from '../safety/copy-meetings.ts';
+import { EARLIER_KEYS, keepEarlierKey } from './signing-keys.ts';
 import { isSealed, SIGNING_KEY, secretOf, type Vault } from './vault.ts';
 
 /** So that every window seals with the same data key. */
 const CURRENT = 'keys.current';
 /** Prefix of settings that each hold the rows set aside at one start. */
 const LOCKED = 'keys.locked:';
-/** Prefix of signing keys that are no longer in use. Each may be the only proof of owning a meeting. */
-const RETIRED = 'keys.retired:';
 
 const isRoom = ({ key }: SettingRow): boolean => key.startsWith(ROOMS);
 
@@ -60,6 +59,8 @@ function sealAll(db: LibraryDb, vault: Vault, current: string): Promise<void> {
     const sealed = (await secretRows(db))
       .filter(isClear)
       .map(({ key, value }) => ({ key, value: vault.seal(key, value) }));
+    for (const { key, value } of await db.settings.where('key').startsWith(EARLIER_KEYS).toArray())
+      if (!isSealed(value)) sealed.push({ key, value: vault.seal(SIGNING_KEY, value) });
     await db.settings.bulkPut([...sealed, { key: CURRENT, value: current }]);
     // The safety copies still hold them in the clear; this has them written again.
     if (sealed.length > 0) await db.settings.delete(COPIED);
@@ -82,15 +83,12 @@ function takeBack(db: LibraryDb, name: string, batch: readonly SettingRow[]): Pr
       .filter(isRoom)
       .filter(({ key }) => meetings.has(key.slice(ROOMS.length) as MeetingId));
     await db.settings.bulkPut(rooms.filter(({ key }) => !shared.has(key)));
-    // A device has one signing key. It uses the one that more of its meetings were shared with.
+    // New meetings get the key that more of the present ones were shared with.
     const candidates = [batch.find(({ key }) => key === SIGNING_KEY), await db.settings.get(SIGNING_KEY)];
     if (rooms.length < shared.size) candidates.reverse();
     const [active, retired] = candidates.filter((row) => row !== undefined);
     if (active) await db.settings.put(active);
-    if (retired) {
-      const value = isClear(retired) ? db.vault.seal(SIGNING_KEY, retired.value) : retired.value;
-      await db.settings.add({ key: RETIRED + crypto.randomUUID(), value });
-    }
+    if (retired) await keepEarlierKey(db, retired.value);
     await db.settings.delete(name);
   });
 }

@@ -13,7 +13,7 @@ export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'backup:settings': true,
   'backup:choose': 'export',
   'backup:list': 'backups',
-  'backup:read': backup,
+  'backup:read': { ...backup, source: 'backups' },
   'backup:remove': 'a',
   'backup:write': {
     ...backup,

@@ -1,4 +1,6 @@
 // Runs inside a computer of the laboratory and works the desktop app, or a browser, there. See person.ts.
+import { cpSync, mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { ROOT } from '../../../build/scripts/project.ts';
@@ -44,6 +46,36 @@ const steps = {
     await steps.launch(bootstrap, app.userData);
     await go(hash);
   },
+  /** Quits, and starts with a new profile and the old one's backups. */
+  async loseProfile(): Promise<void> {
+    await app.quit();
+    const userData = mkdtempSync(join(tmpdir(), 'quorum-user-'));
+    cpSync(join(app.userData, 'Quorum Backups'), join(userData, 'Quorum Backups'), { recursive: true });
+    await steps.launch('off', userData);
+    await page.getByText('Found backups of 1 meeting.').waitFor();
+  },
+  async restoreAll(from: string, meeting: string): Promise<void> {
+    await go(from);
+    await click('Restore…');
+    await click('Restore all missing (1)');
+    await page.getByText('Restored 1 of 1. This device will share 1 meeting').waitFor();
+    await Promise.all([page.waitForEvent('load'), click('Done')]);
+    await go(meeting);
+  },
+  async setName(name: string): Promise<void> {
+    await go('#/settings');
+    await page.getByRole('textbox', { name: 'Name', exact: true }).fill(name);
+    await page.keyboard.press('Enter');
+    await go('#/');
+  },
+  /** Only an owner can remove somebody. */
+  async seeAsOwner(name: string, member: string): Promise<void> {
+    await click('Share');
+    await page.getByRole('button', { name: `Remove ${member}` }).waitFor();
+    await page.getByRole('listitem').filter({ hasText: name }).filter({ hasText: 'Owner' }).waitFor();
+    await page.keyboard.press('Escape');
+  },
+  place: async (): Promise<string> => new URL(page.url()).hash,
   /** Quits, and cancels at the warning. Returns that warning. */
   async cancelQuit(): Promise<string[]> {
     await answerQuestions(app, 0);

@@ -12,6 +12,7 @@ import { type Backups, createBackups, scheduleBackups } from '../../../renderer/
 import { PART_BYTES } from '../../../renderer/storage/backups/archive.ts';
 import { getBlob, putBlob } from '../../../renderer/storage/blobs.ts';
 import { compact } from '../../../renderer/storage/compaction.ts';
+import { readSigningKeys } from '../../../renderer/storage/keys/signing-keys.ts';
 import { unlockKeys } from '../../../renderer/storage/keys/unlock-keys.ts';
 import type { LibraryDb } from '../../../renderer/storage/library-db.ts';
 import { loadMeeting } from '../../../renderer/storage/load-meeting.ts';
@@ -19,6 +20,7 @@ import { createSettings } from '../../../renderer/storage/settings.ts';
 import { listVersions, readVersion } from '../../../renderer/storage/versions.ts';
 import type { BackupChannel, BackupFolder } from '../../../shared/ipc/backups.ts';
 import { checkPayload } from '../../../shared/ipc/payload-checks.ts';
+import { createSigner } from '../../../shared/relay/signing.ts';
 import { testVault } from '../../doubles/keychain.ts';
 import { flipBit, MEETING, newPlace, openTestDb, storedText, testClock, writeRows } from './test-db.ts';
 
@@ -220,3 +222,47 @@ test.each([
     expect(JSON.stringify(await fresh.settings.toArray())).not.toContain('secret');
   },
 );
+
+test('rotation spares exports and the backups of another profile', async () => {
+  const { db, fresh, doc, backups, restorer, files } = await setUp();
+  await db.settings.put({ key: 'identity', value: { device: 'old' } });
+  await backups.run('backups');
+  await backups.folder.choose('export');
+  await backups.run('export');
+  const before = files('backup');
+  expect(before).toHaveLength(2);
+  await fresh.settings.put({ key: 'identity', value: { device: 'new' } });
+  await restorer.restore(MEETING, now());
+  for (const letter of 'cdefg') {
+    await writeRows(fresh, [letter], now, doc);
+    await restorer.run('backups');
+  }
+  expect(files('backup')).toEqual(expect.arrayContaining(before));
+  expect(files('backup')).toHaveLength(5);
+});
+
+test('a profile that already shares gets the key, name and hosting of a backup, and passes them on', async () => {
+  const { db, fresh, backups, restorer, backupsOf } = await setUp();
+  const [old, present] = ['ab'.repeat(32), 'cd'.repeat(32)];
+  const relays = ['ws://10.0.0.5:4718/signal'];
+  const room = { invite: { owner: createSigner(Buffer.from(old, 'hex')).publicKey, relays } };
+  await db.settings.bulkPut([
+    { key: `room:${MEETING}`, value: { room } },
+    { key: 'identity.key', value: old },
+    { key: 'preferences', value: { name: 'Ines' } },
+    { key: 'hosting.addresses', value: relays },
+  ]);
+  await backups.run('backups');
+  await fresh.settings.bulkPut([
+    { key: 'room:other', value: { room: {} } },
+    { key: 'identity.key', value: present },
+  ]);
+  expect(await restorer.restore(MEETING, now())).toMatchObject({ resumesHosting: true });
+  expect(await readSigningKeys(fresh)).toEqual([present, old]);
+
+  await restorer.run('backups');
+  const third = await openTestDb();
+  await backupsOf(third).restore(MEETING, (await restorer.list())[0]?.times[0] ?? 0);
+  const read = ['identity.key', 'preferences', 'hosting.restored'].map(createSettings(third).get);
+  expect(await Promise.all(read)).toEqual([old, { name: 'Ines' }, { [MEETING]: relays }]);
+});

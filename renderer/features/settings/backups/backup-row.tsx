@@ -1,5 +1,6 @@
 import { useState } from 'react';
-import { dateLocale } from '../../../../shared/domain/calendar/display.ts';
+import { dateLocale, formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { BackupEntry } from '../../../session/backups.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -14,6 +15,7 @@ export const backupTitle = ({ label }: BackupEntry): string =>
 
 export function BackupRow(props: {
   readonly entry: BackupEntry;
+  readonly date: CalendarDate | null;
   readonly busy: boolean;
   readonly onRestore: (time: number) => void;
   readonly onDelete: () => void;
@@ -22,13 +24,17 @@ export function BackupRow(props: {
   const [chosen, setChosen] = useState<number | null>(null);
   const [isDeleting, setDeleting] = useState(false);
   const time = entry.times.find((each) => each === chosen) ?? entry.times[0] ?? 0;
-  const title = backupTitle(entry);
+  const date = props.date && formatDate(props.date, 'shortWithYear');
+  const title = [backupTitle(entry), date].filter(Boolean).join(', ');
   const state = entry.inLibrary ? t('desktop.restore.present') : t('desktop.restore.missing');
   return (
     <li className={styles.entry} aria-label={title}>
       <span className={styles.title}>
-        {title}
-        <span className={styles.note}>{entry.label?.deleted ? t('desktop.restore.deleted') : state}</span>
+        {backupTitle(entry)}
+        <span className={styles.note}>
+          {date && `${date} · `}
+          {entry.label?.deleted ? t('desktop.restore.deleted') : state}
+        </span>
       </span>
       {isDeleting ? (
         <Button variant="danger" isPending={busy} onPress={props.onDelete}>
@@ -48,9 +54,11 @@ export function BackupRow(props: {
           </Button>
         </>
       )}
-      <Button variant="quiet" onPress={() => setDeleting(!isDeleting)}>
-        {isDeleting ? t('common.cancel') : t('desktop.restore.delete')}
-      </Button>
+      {entry.source === 'backups' && (
+        <Button variant="quiet" onPress={() => setDeleting(!isDeleting)}>
+          {isDeleting ? t('common.cancel') : t('desktop.restore.delete')}
+        </Button>
+      )}
     </li>
   );
 }

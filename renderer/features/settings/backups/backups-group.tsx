@@ -17,9 +17,7 @@ export function BackupsGroup({ backups }: { readonly backups: Backups }) {
   const [settings, setSettings] = useState<BackupSettings | null>(null);
   const [isRestoring, setRestoring] = useState(false);
   const task = useTask();
-  useEffect(() => {
-    if (!isRestoring) folder.settings(null).then(setSettings, console.error);
-  }, [folder, isRestoring]);
+  useEffect(() => void folder.settings(null).then(setSettings, console.error), [folder]);
   const change = (work: () => Promise<unknown>): void =>
     void task.run(async () => {
       await work();

@@ -1,11 +1,15 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
-import type { BackupEntry, Backups } from '../../../session/backups.ts';
+import type { BackupSource } from '../../../../shared/ipc/backups.ts';
+import { type BackupEntry, type Backups, isMissing } from '../../../session/backups.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { BackupRow, backupTitle } from './backup-row.tsx';
 import styles from './backups.module.css';
+import { useMeetingDates } from './use-meeting-dates.ts';
 import { useTask } from './use-task.ts';
+
+const HOSTING_NOTES = ['resumesHosting', 'wasPeerHosted'] as const;
 
 export function RestoreDialog(props: {
   readonly backups: Backups;
@@ -14,20 +18,32 @@ export function RestoreDialog(props: {
   const { backups } = props;
   const [entries, setEntries] = useState<readonly BackupEntry[]>([]);
   const hasRestored = useRef(false);
+  const source = useRef<BackupSource>('backups');
+  const dates = useMeetingDates(backups, entries);
   const { busy, message, run } = useTask();
   const refresh = useCallback(async (): Promise<string> => {
-    const found = await backups.list();
+    const found = await backups.list(source.current);
     setEntries(found);
     return found.length === 0 ? t('desktop.restore.empty') : '';
   }, [backups]);
   useEffect(() => void run(refresh), [run, refresh]);
 
+  const chooseFolder = async (): Promise<string> => {
+    if (await backups.folder.choose('restore')) {
+      source.current = 'restore';
+      setEntries([]);
+    }
+    return refresh();
+  };
   const restore = async (wanted: readonly BackupEntry[], time?: number): Promise<string> => {
     const problems: string[] = [];
     let count = 0;
+    const hosted = { resumesHosting: 0, wasPeerHosted: 0 };
     for (const entry of wanted) {
       try {
-        const { lostFiles, lostKeys } = await backups.restore(entry.meeting, time ?? entry.times[0] ?? 0);
+        const restored = await backups.restore(entry.meeting, time ?? entry.times[0] ?? 0, entry.source);
+        const { lostFiles, lostKeys } = restored;
+        for (const kind of HOSTING_NOTES) if (restored[kind]) hosted[kind] += 1;
         count += 1;
         hasRestored.current = true;
         if (lostKeys) problems.push(t('desktop.restore.lostKeys', { title: backupTitle(entry) }));
@@ -37,10 +53,12 @@ export function RestoreDialog(props: {
         problems.push(t('desktop.restore.failed', { title: backupTitle(entry), reason: errorText(error) }));
       }
     }
+    for (const kind of HOSTING_NOTES)
+      if (hosted[kind] > 0) problems.push(t(`desktop.restore.note.${kind}`, { count: hosted[kind] }));
     await refresh();
     return [t('desktop.restore.done', { count, total: wanted.length }), ...problems].join(' ');
   };
-  const missing = entries.filter(({ inLibrary, label }) => !inLibrary && !label?.deleted);
+  const missing = entries.filter(isMissing);
   return (
     <Dialog
       title={t('desktop.restore.title')}
@@ -49,11 +67,8 @@ export function RestoreDialog(props: {
       onOpenChange={() => busy || props.onClose(hasRestored.current)}
       footer={
         <>
-          <Button
-            isPending={busy}
-            onPress={() => void run(() => backups.folder.choose('backups').then(refresh))}
-          >
-            {t('desktop.restore.changeFolder')}
+          <Button isPending={busy} onPress={() => void run(chooseFolder)}>
+            {t('desktop.restore.otherFolder')}
           </Button>
           <Button
             variant="primary"
@@ -75,6 +90,7 @@ export function RestoreDialog(props: {
           <BackupRow
             key={entry.meeting}
             entry={entry}
+            date={dates[entry.meeting] ?? null}
             busy={busy}
             onRestore={(time) => void run(() => restore([entry], time))}
             onDelete={() => void run(() => backups.folder.remove(entry.meeting).then(refresh))}
