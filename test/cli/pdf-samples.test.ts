@@ -147,7 +147,7 @@ test('a pack appends the attached PDFs in agenda order with bookmarks, and names
   );
   expect(text.match(/\w+ paper/g)).toEqual(['First paper', 'Second paper']);
   expect(poppler('pdftohtml', '-xml', '-stdout', '-i', path)).toMatch(
-    /<item page="2">1 First\.pdf<\/item>\s*<item page="3">3 Second\.pdf/,
+    /<item page="2">1 First\.pdf<\/item>\s*<outline>[\s\S]*?<\/outline>\s*<item page="3">3 Second\.pdf/,
   );
   expect(warnings).toEqual([
     { code: 'file-missing', subject: 'Away.pdf' },
