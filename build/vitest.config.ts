@@ -26,6 +26,7 @@ export default defineConfig({
       {
         ...unit,
         name: 'fast',
+        setupFiles: ['test/patient-waits.ts'],
         include: ['test/**/*.test.{ts,tsx}'],
         exclude: [...PURE_TESTS, ...SYSTEM_TESTS],
       },

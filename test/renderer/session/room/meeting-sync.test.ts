@@ -27,8 +27,7 @@ vi.mock('../../../../renderer/sync/mesh/join-mesh.ts', () => ({
   },
 }));
 
-/** Patient: the tests of a whole house may run beside it. */
-const until = (check: () => boolean) => vi.waitUntil(check, 20_000);
+const until = (check: () => boolean) => vi.waitUntil(check);
 
 async function start() {
   joined.list = [];
@@ -244,7 +243,7 @@ describe('a reconnect', () => {
     mesh.catchUp.begin(here('ines'));
     comeIn(open.doc, 'ines', (doc) => editMeta(doc, { title: 'Overwritten' }));
     const saved = () => open.versions.list.getState().versions?.find(({ why }) => why === 'before-merge');
-    await open.versions.restore((await vi.waitUntil(saved, 5_000)).id);
+    await open.versions.restore((await vi.waitUntil(saved)).id);
     expect(open.meeting.getState().meta.title).toBe('Written apart');
   });
 

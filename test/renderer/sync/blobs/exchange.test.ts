@@ -99,7 +99,7 @@ describe('a file that is listed but not here', () => {
     for (const computer of [eve, ana, dora]) await computer.list(NAME);
     falsify(eve, true);
     eve.connect(dora);
-    await vi.waitUntil(() => dora.strikes.length > 0, 5_000);
+    await vi.waitUntil(() => dora.strikes.length > 0);
     expect(await dora.has(NAME)).toBe(false);
     ana.connect(dora);
     await dora.get(NAME);
