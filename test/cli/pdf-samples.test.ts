@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { readEmbeddedMeeting } from '../../shared/domain/files/embedded-meeting.ts';
 import type { Attachment } from '../../shared/domain/meeting.ts';
 import { dataAddress } from '../../shared/publish/images.ts';
+import { stripMetadata } from '../../shared/publish/pictures/strip-metadata.ts';
 import type { RichBlock, StyleMark } from '../../shared/text/rich-text.ts';
 import { richDoc } from '../shared/doc/rich-docs.ts';
 import { exported, minuted, reopen, SAMPLES, sample, withMeta } from '../shared/publish/export-samples.ts';
@@ -162,7 +163,8 @@ test('a PDF carries the meeting and its pictures only when asked to', async () =
     readEmbeddedMeeting((await print(awkward, { embed: true })).bytes) ?? new Uint8Array(),
   );
   expect(back.record.days).toEqual(awkward.record.days);
-  expect([...back.attachments.keys()].sort()).toEqual([...awkward.attachments.keys()].sort());
+  const printed = [...awkward.attachments.values()].map((bytes) => stripMetadata(bytes)?.bytes);
+  expect(new Set(back.attachments.values())).toEqual(new Set(printed));
 });
 
 test('veraPDF passes PDF/UA-1 on every sample', { timeout: 180_000 }, async () => {
