@@ -3,36 +3,35 @@ import { copyFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
-import { FONT_PACKAGES, facePath, LARGE_PACKAGES, subsetsPath } from '../shared/publish/pdf/font-packages.ts';
+import { ALL_FONTS, type FontFamily } from '../shared/publish/pdf/font-packages.ts';
 
-const { resolve } = createRequire(import.meta.url);
-const source = (path: string): string => resolve(`@fontsource/${path}`);
+const { resolve: source } = createRequire(import.meta.url);
 
-function fontFiles(): readonly string[] {
-  return Object.entries(FONT_PACKAGES).flatMap(([name, faces]) => {
-    const subsets = Object.keys(JSON.parse(readFileSync(source(subsetsPath(name)), 'utf8')));
-    return [
-      `${name}/LICENSE`,
-      subsetsPath(name),
-      ...subsets.flatMap((subset) => faces.map((face) => facePath(name, subset, face))),
-    ];
-  });
+function faceFiles({ index, faces, path }: FontFamily): readonly string[] {
+  const subsets = index ? Object.keys(JSON.parse(readFileSync(source(index), 'utf8'))) : [''];
+  return subsets.flatMap((subset) => faces.map((face) => path(face, subset)));
 }
+
+const indexOf = ({ index }: FontFamily): readonly string[] => (index ? [index] : []);
+
+const fontFiles = (): readonly string[] =>
+  ALL_FONTS.flatMap((family) => [family.licence, ...indexOf(family), ...faceFiles(family)]);
 
 /** Its name changes with the fonts' versions. */
 function fontFolder(): string {
   const hash = createHash('sha256');
-  for (const name of Object.keys(FONT_PACKAGES)) hash.update(readFileSync(source(`${name}/package.json`)));
+  for (const family of ALL_FONTS) hash.update(readFileSync(source(`${family.package}/package.json`)));
   return `assets/typst-fonts-${hash.digest('hex').slice(0, 8)}/`;
 }
 
-/** What a browser keeps for saving PDFs offline: the small packages, and the index of every package. */
+/** What a browser keeps for saving PDFs offline: the small families, and the index of every family. */
 export function commonFontPaths(): readonly string[] {
   const folder = fontFolder();
-  const isLarge = (path: string): boolean => LARGE_PACKAGES.some((name) => path.startsWith(`${name}/`));
-  return fontFiles()
-    .filter((path) => path.endsWith('.json') || (path.endsWith('.woff') && !isLarge(path)))
-    .map((path) => folder + path);
+  const files = ALL_FONTS.flatMap((family) => [
+    ...indexOf(family),
+    ...(family.isLarge ? [] : faceFiles(family)),
+  ]);
+  return files.map((path) => folder + path);
 }
 
 /** Puts the fonts of exported PDFs beside the page. */

@@ -29,7 +29,7 @@ export const CORE_TESTS: readonly string[] = [
  * no peers, no fixed port, no deadline to meet and no program to install.
  */
 export const PARALLEL_TESTS: readonly string[] = [
-  'test/cli/{import,pdf,pdf-samples,redaction}.test.ts',
+  'test/cli/{import,pdf,pdf-samples,pdf-scripts,redaction}.test.ts',
   'test/e2e/{frame,history,import,library,lines-at-random,plan,proposals,zoom-and-contrast}.test.ts',
   'test/e2e/languages/{attachments,checks,history,home,import-publish,language-setting,plan,storage-errors}.test.ts',
 ];

@@ -20,8 +20,8 @@ const WORKSPACE = join(import.meta.dirname, 'typst-workspace');
 
 const toBuffer = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 
-const typesetter: Typesetter = {
-  readFont: (path) => readFile(require.resolve(`@fontsource/${path}`)),
+export const typesetter: Typesetter = {
+  readFont: (path) => readFile(require.resolve(path)),
   compile: async (source, files, fonts) => {
     const { NodeCompiler } = await import('@myriaddreamin/typst-ts-node-compiler').catch(() => {
       throw new CommandError(

@@ -1,6 +1,7 @@
 // Lays a redacted meeting out as a document.
 
 import type { MeetingRecord } from '../domain/meeting.ts';
+import { writtenLanguage } from './labels/meeting-language.ts';
 import { attachmentsTable, closingLine, nextMeetings, proposalsTable, timesTable } from './layout/annex.ts';
 import { estimateLines, paragraph, spans, textOfSpans, words } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
@@ -32,6 +33,7 @@ export function layOut(copy: Copy): Printable {
   const subtitle = subtitleOf(context);
   return {
     language: copy.language,
+    mainLanguage: writtenLanguage(copy.record) ?? copy.language,
     locale: copy.locale,
     paper: options.paper,
     title,

@@ -11,7 +11,7 @@ import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { pagesOf } from '../cli/pdf-reading.ts';
 import { releaseCheckout } from './release.ts';
 
-const RELEASE = '4f8ff74';
+const RELEASE = 'c126677e';
 const REPORT_MEMORY =
   'data:text/javascript,process.on("exit",()=>console.log(process.resourceUsage().maxRSS))';
 
@@ -42,12 +42,14 @@ function compare(name: string, input: string, runs: number, release: string): re
     before: convert(release, input, oldPdf),
     now: convert(ROOT, input, newPdf),
   }));
-  const median = (side: 'before' | 'now'): number =>
-    pairs.map((pair) => pair[side].seconds).sort((a, b) => a - b)[runs >> 1] ?? Number.NaN;
+  const median = (side: 'before' | 'now', unit: 'seconds' | 'megabytes' = 'seconds'): number =>
+    pairs.map((pair) => pair[side][unit]).sort((a, b) => a - b)[runs >> 1] ?? Number.NaN;
+  const memory = median('now', 'megabytes') / median('before', 'megabytes');
   return [
     figure(`PDF, ${name}: ${RELEASE}, ${pagesOf(oldPdf).length} pages`, median('before'), 's'),
     figure(`PDF, ${name}: now, ${pagesOf(newPdf).length} pages`, median('now'), 's'),
-    figure(`PDF, ${name}: time relative to ${RELEASE}`, median('now') / median('before'), 'ratio', 0.25),
+    figure(`PDF, ${name}: time relative to ${RELEASE}`, median('now') / median('before'), 'ratio', 1.2),
+    figure(`PDF, ${name}: memory relative to ${RELEASE}`, memory, 'ratio', 1.2),
     figure(`PDF, ${name}: peak memory`, Math.max(...pairs.map(({ now }) => now.megabytes)), 'MB', 500),
   ];
 }

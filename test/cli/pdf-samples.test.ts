@@ -91,13 +91,13 @@ test('a right-to-left table has its first column on the right', async () => {
 });
 
 test('a missing glyph and a damaged picture give a warning, not a failure', async () => {
-  const { text, warnings } = await print(minuted(para('before ሀ after')), {
+  const { text, warnings } = await print(minuted(para('before ᚠ after')), {
     logo: dataAddress('image/png', picture.subarray(0, 60)),
   });
   expect(text).toContain('before □ after');
   expect(warnings).toEqual([
     { code: 'picture-left-out', subject: 'Logo' },
-    { code: 'missing-glyph', subject: 'ሀ' },
+    { code: 'missing-glyph', subject: 'ᚠ' },
   ]);
 });
 

@@ -47,7 +47,9 @@ describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
         '/dist/electron/main.js',
         '/dist/electron/preload.cjs',
         '/dist/electron/relay.js',
-        expect.stringMatching(/typst-fonts-\w+\/inter\/files\/inter-latin-400-normal\.woff$/),
+        expect.stringMatching(
+          /typst-fonts-\w+\/@expo-google-fonts\/inter\/400Regular\/Inter_400Regular\.ttf$/,
+        ),
         expect.stringMatching(/assets\/typst.*\.wasm$/),
         '/dist/renderer/index.html',
       ]),

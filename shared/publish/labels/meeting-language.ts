@@ -2,6 +2,7 @@ import { LANGUAGES, type Language } from '../../domain/language.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { plainText } from '../../domain/registers/registers.ts';
+import { dominantLanguage } from './script-language.ts';
 
 /** Frequent words that are rare in the other three languages and in their neighbours (Dutch, Italian, Portuguese). */
 const STOP_WORDS: Readonly<Record<Language, string>> = {
@@ -14,13 +15,10 @@ const MIN_DISTINCT_WORDS = 3;
 const SAMPLED_ITEMS = 40;
 
 /** The language that was chosen for the meeting; else the one its texts are clearly in; else `fallback`. */
-export function meetingLanguage({ meta, days }: MeetingRecord, fallback: Language = 'en'): Language {
-  if (meta.language) return meta.language;
-  const texts = agendaItems(days)
-    .slice(0, SAMPLED_ITEMS)
-    .flatMap(({ title, prep, minutes }) => [title, plainText(prep), plainText(minutes)]);
+export function meetingLanguage(record: MeetingRecord, fallback: Language = 'en'): Language {
+  if (record.meta.language) return record.meta.language;
   const words =
-    [meta.title, ...texts]
+    sampledTexts(record)
       .join(' ')
       .toLowerCase()
       .match(/\p{L}+/gu) ?? [];
@@ -29,4 +27,15 @@ export function meetingLanguage({ meta, days }: MeetingRecord, fallback: Languag
     return { language, hits: words.filter((word) => stopWords.has(word)) };
   }).sort((a, b) => b.hits.length - a.hits.length);
   return best && new Set(best.hits).size >= MIN_DISTINCT_WORDS ? best.language : fallback;
+}
+
+/** The language of a meeting that is mostly written in another script than Quorum's labels, or in Vietnamese. */
+export const writtenLanguage = (record: MeetingRecord): string | undefined =>
+  dominantLanguage(sampledTexts(record));
+
+function sampledTexts({ meta, days }: MeetingRecord): readonly string[] {
+  const texts = agendaItems(days)
+    .slice(0, SAMPLED_ITEMS)
+    .flatMap(({ title, prep, minutes }) => [title, plainText(prep), plainText(minutes)]);
+  return [meta.title, ...texts];
 }

@@ -1,6 +1,7 @@
 // Constructors and traversal for the layout model.
 
 import { scriptText } from '../../text/scripts.ts';
+import { RIGHT_TO_LEFT_LETTER, separatorBetween } from './direction.ts';
 import type { Block, HeadingBlock, ParagraphBlock, ParagraphStyle, Row, Span } from './model.ts';
 
 export type Inline = string | Span | readonly Span[];
@@ -14,11 +15,14 @@ export function spans(...parts: readonly Inline[]): readonly Span[] {
 /** The parts that are not empty, with `separator` between them. */
 export function joined(separator: string, parts: readonly Inline[]): readonly Span[] {
   const filled = parts.map((part) => spans(part)).filter((part) => part.length > 0);
-  return filled.flatMap((part, index) => (index === 0 ? part : spans(separator, part)));
+  return filled.flatMap((part, index) => {
+    const before = filled[index - 1];
+    return before ? spans(separatorBetween(textOfSpans(before), separator, textOfSpans(part)), part) : part;
+  });
 }
 
 export const words = (separator: string, ...parts: readonly string[]): string =>
-  parts.filter((part) => part !== '').join(separator);
+  textOfSpans(joined(separator, parts));
 export const dim = (text: string): Span => ({ text, dim: true });
 export const bold = (text: string): Span => ({ text, bold: true });
 export const inBrackets = (text: string): string => text && `(${text})`;
@@ -83,7 +87,7 @@ export function estimateLines(blocks: readonly Block[], width: number): number {
     .reduce((sum, line) => sum + 1 + Math.floor(line.length / width), pictures * 15);
 }
 
-const RIGHT_TO_LEFT = /[\p{Script=Arabic}\p{Script=Hebrew}]/gu;
+const RIGHT_TO_LEFT = new RegExp(RIGHT_TO_LEFT_LETTER, 'gu');
 
 /** Whether most letters are of a right-to-left script. */
 export function isRtl(text: string): boolean {

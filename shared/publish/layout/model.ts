@@ -6,7 +6,10 @@ import type { ActionStatus, StyleMark } from '../../text/rich-text.ts';
 import type { Paper } from '../publish-options.ts';
 
 export interface Printable {
+  /** Of the labels and dates. */
   readonly language: Language;
+  /** Of most of the text: "ar". */
+  readonly mainLanguage: string;
   /** For spell checking: "en-US". */
   readonly locale: string;
   readonly paper: Paper;

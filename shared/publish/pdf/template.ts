@@ -10,7 +10,7 @@ export const TEMPLATE: string = `
 #let hairline = 0.6pt + faint
 
 #set document(title: doc.title, author: doc.authors, description: doc.description, date: datetime(..doc.date))
-#set text(font: doc.font, fallback: false, size: 10pt, fill: ink, lang: doc.language, top-edge: 0.78em, bottom-edge: -0.22em, overhang: false)
+#set text(font: doc.font, fallback: false, size: 10pt, fill: ink, lang: doc.mainLanguage, dir: ltr, top-edge: 0.78em, bottom-edge: -0.22em, overhang: false)
 #set par(leading: 0.44em, spacing: 0.8em)
 #set strong(delta: 200)
 #set underline(stroke: 0.5pt + luma(150), offset: 0.16em, evade: false)
@@ -87,7 +87,7 @@ export const TEMPLATE: string = `
 
 #let draw-heading(node) = {
   let title = anchored(node, heading(level: node.level, inline(node.spans)))
-  let aside = text(9pt, par(inline(node.aside)))
+  let aside = align(if "rtl" in node { right } else { left }, text(9pt, dir: ltr, par(inline(node.aside))))
   let above = (14pt, 20pt, 14pt).at(node.level - 1, default: 11pt)
   block(sticky: true, breakable: node.tall, width: 100%, above: above, below: 7pt, {
     if node.aside == () { title }
@@ -159,7 +159,7 @@ export const TEMPLATE: string = `
 
 #set page(width: doc.width * 1pt, height: doc.height * 1pt, footer-descent: 14pt,
   margin: (rest: ${MARGIN}pt, bottom: if doc.footer.last() == () { 60pt } else { 78pt }),
-  footer: block(width: 100%, stroke: (top: hairline), inset: (top: 6pt), text(8.2pt, dim, {
+  footer: block(width: 100%, stroke: (top: hairline), inset: (top: 6pt), text(8.2pt, dim, lang: doc.language, {
     inline(doc.footer.first())
     h(1fr)
     context (doc.page, str(here().page()), doc.pageOf, str(counter(page).final().first() + doc.pagesAfter)).join("\u00a0")
@@ -168,7 +168,8 @@ export const TEMPLATE: string = `
 )
 
 #for (index, run) in doc.runs.enumerate() {
-  page(flipped: run.landscape, header: align(end, text(8.2pt, dim, inline(run.runningHead))), {
+  page(flipped: run.landscape, header: align(end, text(8.2pt, dim, lang: doc.language, inline(run.runningHead))), {
+    set text(lang: doc.language)
     if index == 0 {
       if doc.embedded != none { pdf.attach(doc.embedded.name, mime-type: doc.embedded.type, description: doc.title, relationship: "source") }
       draw(doc.logo)

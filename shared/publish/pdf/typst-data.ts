@@ -2,6 +2,7 @@
 
 import { cleanText } from '../html-text.ts';
 import { bytesOfAddress, type Picture, pictureWidth, readPicture } from '../images.ts';
+import { languageRuns } from '../labels/script-language.ts';
 import { descendants, estimateLines, isRtl, numericColumns, textOf, textOfSpans } from '../layout/blocks.ts';
 import { LONGEST_WORD } from '../layout/fit-table.ts';
 import type { Block, ImageBlock, Span, TableBlock } from '../layout/model.ts';
@@ -41,7 +42,17 @@ export async function mapInOrder<T, R>(
   return results;
 }
 
-export function createTypstData(fonts: FontPicker, placePicture: PlacePicture): TypstData {
+export function createTypstData(
+  fonts: FontPicker,
+  mainLanguage: string,
+  placePicture: PlacePicture,
+): TypstData {
+  const runsOf = async (whole: string, isCode: boolean) => {
+    const runs = await mapInOrder(languageRuns(whole, mainLanguage), async ({ text, ...tag }) =>
+      (await fonts.split(text, isCode, tag.lang)).map((run) => ({ ...run, ...tag })),
+    );
+    return runs.flat();
+  };
   const spans: TypstData['spans'] = async (parts, room) => {
     const result: unknown[] = [];
     const longest =
@@ -53,7 +64,7 @@ export function createTypstData(fonts: FontPicker, placePicture: PlacePicture): 
         result.push({ tick: style.tick });
         continue;
       }
-      for (const run of await fonts.split(printable(text), style.code === true)) {
+      for (const run of await runsOf(printable(text), style.code === true)) {
         const span = {
           ...style,
           ...run,

@@ -14,7 +14,9 @@ import { PAPER_SIZES, paginate } from '../layout/pages.ts';
 import type { PackPaper } from './append-papers.ts';
 import { declareAccessible } from './declare-accessible.ts';
 import { createFontPicker, type ReadFont } from './fonts.ts';
+import { openPdf } from './pdf-objects.ts';
 import { TEMPLATE } from './template.ts';
+import { rebuildTextLayer } from './text-layer/rebuild-text-layer.ts';
 import { createTypstData, mapInOrder } from './typst-data.ts';
 
 /** Plain data, so that it can be posted to a worker. */
@@ -48,18 +50,14 @@ export async function writePdf(job: PdfJob, typesetter: Typesetter): Promise<Exp
       if (logo === null && !descendants(blocks).some(({ type }) => type === 'image')) throw error;
       return typeset(job, typesetter, true, pagesAfter);
     });
-  if (job.papers.length === 0) {
-    const { bytes, warnings } = await writeOwnPages(0);
-    return { bytes: declareAccessible(bytes), warnings };
-  }
+  if (job.papers.length === 0) return writeOwnPages(0);
   typesetter.onStage?.('papers');
   const { writePack } = await import('./append-papers.ts');
-  // Other people's pages are not tagged, so a pack does not claim PDF/UA.
   return writePack(job.papers, writeOwnPages, translator(job.document.language));
 }
 
 async function typeset(
-  { document: doc, now, embedded }: PdfJob,
+  { document: doc, now, embedded, papers }: PdfJob,
   typesetter: Typesetter,
   probePictures: boolean,
   pagesAfter: number,
@@ -70,7 +68,7 @@ async function typeset(
   const fonts = await createFontPicker(typesetter.readFont);
   const probe = (path: string, bytes: Uint8Array) =>
     typesetter.compile(`#image("${path}")`, new Map([[path, bytes]]), []).catch(() => null);
-  const data = createTypstData(fonts, async (picture, alt) => {
+  const data = createTypstData(fonts, doc.mainLanguage, async (picture, alt) => {
     const path = `picture-${files.size}.${picture?.type}`;
     if (picture && (!probePictures || (await probe(path, picture.bytes)))) {
       files.set(path, picture.bytes);
@@ -89,6 +87,7 @@ async function typeset(
     description: cleanText(doc.description),
     date: { year: date.getUTCFullYear(), month: date.getUTCMonth() + 1, day: date.getUTCDate() },
     language: doc.language,
+    mainLanguage: doc.mainLanguage,
     font: fonts.textFont,
     width,
     height,
@@ -109,5 +108,9 @@ async function typeset(
   const fontFiles = await fonts.files();
   warnings.push(...fonts.warnings());
   typesetter.onStage?.('layout');
-  return { bytes: await typesetter.compile(TEMPLATE, files, fontFiles), warnings };
+  const pdf = openPdf(await typesetter.compile(TEMPLATE, files, fontFiles));
+  rebuildTextLayer(pdf, fonts.shapedFonts());
+  // Other people's pages are not tagged, so a pack does not claim PDF/UA.
+  if (papers.length === 0) declareAccessible(pdf, doc.mainLanguage);
+  return { bytes: pdf.save(), warnings };
 }

@@ -21,7 +21,7 @@ export const SAMPLES = [
   'secret.quorum',
   'weekly.json',
 ] as const;
-type Sample = (typeof SAMPLES)[number];
+type Sample = (typeof SAMPLES)[number] | 'arabic.json' | 'scripts.json';
 
 export const samplePath = (name: Sample): string => join(import.meta.dirname, '../../fixtures/export', name);
 

@@ -10,9 +10,7 @@ import { createFontPicker } from '../../../shared/publish/pdf/fonts.ts';
 const { resolve } = createRequire(import.meta.url);
 
 async function print(text: string, has: (path: string) => boolean, isCode = false) {
-  const fonts = await createFontPicker(async (path) =>
-    has(path) ? readFile(resolve(`@fontsource/${path}`)) : null,
-  );
+  const fonts = await createFontPicker(async (path) => (has(path) ? readFile(resolve(path)) : null));
   const runs = await fonts.split(text, isCode);
   await fonts.files();
   return { text: runs.map((run) => run.text).join(''), warnings: fonts.warnings() };
@@ -22,22 +20,22 @@ const common = commonFontPaths();
 const isCommon = (path: string) => common.some((each) => each.endsWith(`/${path}`));
 
 test.for([false, true])('the common fonts print names, symbols and alphabets (code: %s)', async (isCode) => {
-  const text = 'Łukasz Nguyễn → ≤ ✓ ★ € Αθήνα Київ שלום مرحبا नमस्ते สวัสดี';
+  const text = 'Łukasz Nguyễn → ≤ ✓ ★ € Αθήνα Київ שלום مرحبا नमस्ते สวัสดี বাজেট அறிக்கை በጀቱ';
   expect(await print(text, isCommon, isCode)).toEqual({ text, warnings: [] });
 });
 
 test('a character without a font is told apart from one whose font is not here', async () => {
-  expect(await print('会 ሀ', isCommon)).toEqual({
+  expect(await print('会 ᚠ', isCommon)).toEqual({
     text: '□ □',
     warnings: [
       { code: 'glyph-not-loaded', subject: '会' },
-      { code: 'missing-glyph', subject: 'ሀ' },
+      { code: 'missing-glyph', subject: 'ᚠ' },
     ],
   });
 });
 
 test('a missing face is named', async () => {
-  const { text, warnings } = await print('npm ci', (path) => !/mono|italic/.test(path), true);
+  const { text, warnings } = await print('npm ci', (path) => !/mono|italic/i.test(path), true);
   expect(text).toBe('npm ci');
   expect(describeWarnings(warnings)).toEqual([
     expect.stringMatching(/downloaded: (Inter, Noto Sans Mono|Noto Sans Mono, Inter)\.$/),
@@ -54,7 +52,7 @@ test('whichever other files are missing, each character is printed or reported',
     fc.asyncProperty(fc.func(fc.boolean()), async (has) => {
       const { text, warnings } = await print(
         characters.join(''),
-        (path) => path.endsWith('inter-latin-400-normal.woff') || has(path),
+        (path) => path.endsWith('Inter_400Regular.ttf') || has(path),
       );
       const lost = warnings.filter(({ code }) => code === 'glyph-not-loaded').map(({ subject }) => subject);
       expect(text).toBe(characters.map((each) => (lost.includes(each) ? '□' : each)).join(''));
