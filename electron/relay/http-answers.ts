@@ -8,7 +8,7 @@ import { answerForApp, newNonce, refuse } from '../security/app-answer.ts';
 import { readAppFile } from '../security/app-files.ts';
 
 const compress = promisify(gzip);
-const WORTH_COMPRESSING = /^(?:text\/|application\/json|image\/svg)/;
+const WORTH_COMPRESSING = /^(?:text\/|application\/json|image\/svg|font\/ttf)/;
 const SMALL = 1_024;
 
 export interface Answerer {
