@@ -1,5 +1,5 @@
 // Keeps a nested line under the list item that it was put under, whatever others have added, moved or indented meanwhile.
-// The field `parent` names that item's first segment. Without it, the parent is the item above.
+// The field `parent` names that item's first segment, or is false for a line that was taken out. Without it, the parent is the item above.
 
 import { containersOf, type Fields, typeOf } from '../../flatten.ts';
 import type { Line, Segment, Strand } from '../model.ts';
@@ -36,6 +36,7 @@ export function nest(
   const byPlace = parentsByPlace(lines);
   const isInPlace = ({ fields }: Line, i: number): boolean => {
     const above = lines[byPlace[i] ?? NONE];
+    if (fields.parent === false) return !containersOf(fields).includes('item');
     if (typeof fields.parent !== 'string') return true;
     const level = containersOf(fields).lastIndexOf('item');
     return above?.segments[0]?.id === fields.parent && containersOf(above.fields).length === level;
@@ -80,6 +81,7 @@ function namedParents(
   );
   const lineOf = new Map<unknown, number>(lines.flatMap((line, i) => line.segments.map(({ id }) => [id, i])));
   const parents = lines.map(({ fields }, i) => {
+    if (fields.parent === false) return NONE;
     if (typeof fields.parent !== 'string') return unnamed[i] ?? NONE;
     const passed = new Set<unknown>();
     for (

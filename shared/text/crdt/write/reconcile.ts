@@ -1,7 +1,15 @@
 // Makes a text read as a list of drafts, without copying a character that exists already. Every structural edit comes
 // through here, whether from the editor, a command or a restore.
 
-import { type Fields, LAYOUT_FIELDS, LINE_TYPES, lineId, sameValue, typeOf } from '../../flatten.ts';
+import {
+  containersOf,
+  type Fields,
+  LAYOUT_FIELDS,
+  LINE_TYPES,
+  lineId,
+  sameValue,
+  typeOf,
+} from '../../flatten.ts';
 import { nodeRule } from '../../rich-text-check.ts';
 import { sliceRuns, textOf } from '../../runs.ts';
 import { keyOf } from '../char-ids.ts';
@@ -96,7 +104,7 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
     heads[i] = head;
     if (draft.runs.length > 0) kinds.delete(head.id);
     else if (lineId(head.fields) !== null) kinds.set(head.id, head.fields.type);
-    const parent = parentOf(head, item, parents);
+    const parent = parentOf(head, draft, item, parents);
     // A line of a kind that only a newer version knows reads as a paragraph, and must not become one.
     if (LINE_TYPES.has(head.fields.type ?? 'paragraph'))
       setFields(index, head, { ...resetFields(draft.fields), ...draft.fields, parent, join: null });
@@ -112,9 +120,14 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
 }
 
 /** A line that older releases nested is given no `parent` until that changes: doing so would race with real changes. */
-function parentOf(head: Segment, above: Segment | undefined, known: Layout['parents']): string | null {
-  const isAsBefore = !head.fields.parent && known.get(head.id) === above?.id;
-  return isAsBefore ? null : (above?.id ?? null);
+function parentOf(
+  { id, fields }: Segment,
+  draft: Draft,
+  above: Segment | undefined,
+  known: Layout['parents'],
+): string | false | null {
+  if ((fields.parent ?? null) === null && known.get(id) === above?.id) return null;
+  return above?.id ?? (containersOf(draft.fields).includes('item') ? null : false);
 }
 
 /** A character that is raised or lowered is typed anew, so that a concurrent edit to its figure is a conflict. */

@@ -107,7 +107,7 @@ test('D69: a word takes one correction, the same one once, and rivals are disput
 );
 
 /** Meetings of long runs that reach cases which the first seeds do not. */
-const RARE = [284, 381, 420, 620, 636];
+const RARE = { words: [284, 381, 420, 620, 636], bullets: [281] };
 
 test('D69: every word shown is one that somebody left standing', LIMITS, () =>
   playMeetings(async (meeting) => {
@@ -167,7 +167,7 @@ test('D69: every word shown is one that somebody left standing', LIMITS, () =>
       }
       versions.push(meet(check).saved);
     }
-  }, RARE),
+  }, RARE.words),
 );
 
 test('D69: a bullet stands under a parent that somebody gave it', LIMITS, () =>
@@ -223,7 +223,7 @@ test('D69: a bullet stands under a parent that somebody gave it', LIMITS, () =>
       }
       meet(check);
     }
-  }),
+  }, RARE.bullets),
 );
 
 test('D69: an action keeps everyone’s assignees, and rival due dates are disputed', LIMITS, () =>
