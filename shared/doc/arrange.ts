@@ -6,12 +6,13 @@ import type { AgendaItem, Block, Comment, Day, Meeting, Proposal } from '../doma
 import { agendaItems } from '../domain/plan/find-item.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { arrangeItems, inOrder, type PlacedItem, push, UNPLACED } from './arrange-items.ts';
+import { inheritMarks } from './confidential.ts';
 import { mergeDuplicates } from './duplicates/merge-rows.ts';
 import { compare } from './entity.ts';
 import type { BlockRow, DayRow, ItemRow, Row, Rows } from './rows.ts';
 
 export function arrange(stored: Rows): Meeting {
-  const rows = mergeDuplicates(stored);
+  const rows = inheritMarks(mergeDuplicates(stored));
   const people = shown(rows.people);
   const present = new Set(people.map(({ id }) => id));
   const days = arrangeDays(rows, present);

@@ -19,7 +19,7 @@ export interface RowChange<R extends EntityRoot = EntityRoot> {
 /**
  * What `arrange` makes of the rows, where `meeting` is what it made of them before these items changed and nothing else
  * did; what stays as it was keeps its identity. `null` where more than their blocks may look different now: items came or
- * went, or are about a round.
+ * went, were marked, or are about a round.
  */
 export function rearrange(
   meeting: Meeting,
@@ -30,7 +30,8 @@ export function rearrange(
   const touched = new Set<string>();
   const aliases = meeting.people.flatMap((person: MergedPerson) => person.aliases ?? []);
   for (const { before, after } of changes) {
-    if (!isPlain(before) || !isPlain(after)) return null;
+    if (!isPlain(before) || !isPlain(after) || before.value.confidential !== after.value.confidential)
+      return null;
     if (after.value.presenters.some((id) => aliases.includes(id))) return null;
     changed.set(after.id, after);
     touched.add(before.block).add(after.block);

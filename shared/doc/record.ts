@@ -5,6 +5,7 @@ import * as Y from 'yjs';
 import type { AgendaItem, MeetingRecord, Proposal, RecordItem, RecordProposal } from '../domain/meeting.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
+import { markLeftovers } from './confidential.ts';
 import { resolveAliases } from './duplicates/resolve-aliases.ts';
 import { addEntity, setMembers } from './entity.ts';
 import { keysFor } from './order-key.ts';
@@ -31,7 +32,10 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
     ...day,
     blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(withTexts) })),
   }));
-  return resolveAliases({ ...meeting, days, proposals: meeting.proposals.map(withNotes) });
+  return markLeftovers(
+    doc,
+    resolveAliases({ ...meeting, days, proposals: meeting.proposals.map(withNotes) }),
+  );
 }
 
 /** Fills an empty document. A document that holds a meeting already is a mistake of the caller. */

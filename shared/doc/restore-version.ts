@@ -10,7 +10,8 @@ import { deriveRun } from '../domain/run/run-state.ts';
 import { linesWithId, setLineAttrs } from '../text/crdt/lines.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { VALUE_FIELDS } from './check-document.ts';
-import { addEntity, command } from './entity.ts';
+import { keepingConfidential } from './confidential.ts';
+import { addEntity } from './entity.ts';
 import { findItem, itemsOf } from './locate.ts';
 import { readMeeting } from './read-meeting.ts';
 import { readRecord } from './record.ts';
@@ -42,7 +43,7 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId): void {
   const there = new Set(itemsOf(shown).map(({ id }): string => id));
   for (const day of shown.days) for (const { id } of [day, ...day.blocks]) there.add(id);
   const stays = spokenOf(readRecord(doc));
-  command(doc, () => {
+  keepingConfidential(doc, () => {
     restoreValues(metaOf(doc), metaOf(version), META);
     const texts = RESTORED.flatMap((root) => {
       for (const id of rootOf(doc, root).keys()) {
@@ -72,7 +73,7 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId): void {
 export function restoreItemOf(doc: Y.Doc, version: Y.Doc, item: ItemId, newId: NewId): boolean {
   const found = findItem(readMeeting(version), item);
   if (!found) return false;
-  command(doc, () => {
+  keepingConfidential(doc, () => {
     const texts = [found, ...found.slots].flatMap(({ id }) => {
       const source = entityOf(version, 'items', id);
       return source ? restoreEntity(doc, 'items', id, source, PLACE) : [];

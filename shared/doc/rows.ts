@@ -37,7 +37,7 @@ export interface Row<T = unknown> {
   readonly addition?: { readonly addedAs: string; readonly distinctFrom: readonly string[] };
 }
 
-export type DayRow = Row<Pick<Day, 'id' | 'title'> & { readonly date: CalendarDate | null }>;
+export type DayRow = Row<Pick<Day, 'id' | 'title' | 'confidential'> & { readonly date: CalendarDate | null }>;
 export type BlockRow = Row<Block> & { readonly day: string };
 /** What decides where an item is shown. */
 export interface ItemPlace extends Row<Pick<AgendaItem, 'kind'>> {
@@ -69,6 +69,7 @@ type Fields<R extends EntityRoot> = Omit<RowOf[R]['value'], 'id'>;
 type Reader<R extends EntityRoot> = (get: (field: string) => unknown, entity: Entity) => Fields<R>;
 
 const members = (entity: Entity, field: string) => membersOf(entity, field) as never[];
+const markOf = (get: (field: string) => unknown) => get('confidential') === true && { confidential: true };
 
 const READERS: { readonly [R in EntityRoot]: Reader<R> } = {
   logistics: (get) => ({
@@ -87,12 +88,14 @@ const READERS: { readonly [R in EntityRoot]: Reader<R> } = {
     apology: read.textOrNull(get('apology')),
     timeZone: read.timeZone(get('timeZone')),
     guestOf: members(entity, 'guestOf'),
+    ...markOf(get),
   }),
-  days: (get) => ({ date: read.calendarDate(get('date')), title: read.text(get('title')) }),
+  days: (get) => ({ date: read.calendarDate(get('date')), title: read.text(get('title')), ...markOf(get) }),
   blocks: (get, entity) => ({
     title: read.text(get('title')),
     moderators: members(entity, 'moderators'),
     items: [],
+    ...markOf(get),
   }),
   items: (get, entity) => ({
     kind: readKind(get),
@@ -117,7 +120,7 @@ const READERS: { readonly [R in EntityRoot]: Reader<R> } = {
     item: read.textOrNull(get('item')) as Proposal['item'],
     mergedInto: read.textOrNull(get('mergedInto')) as Proposal['mergedInto'],
     splitFrom: read.textOrNull(get('splitFrom')) as Proposal['splitFrom'],
-    ...(get('confidential') === true && { confidential: true }),
+    ...markOf(get),
   }),
   comments: (get) => ({
     proposal: read.text(get('proposal')) as Comment['proposal'],
@@ -141,6 +144,7 @@ const READERS: { readonly [R in EntityRoot]: Reader<R> } = {
     sha256: read.contentHash(get('sha256')),
     item: read.textOrNull(get('item')) as Attachment['item'],
     ...(Number.isSafeInteger(get('offset')) && { offset: Number(get('offset')) }),
+    ...markOf(get),
   }),
   next: (get) => ({
     title: read.text(get('title')),

@@ -54,6 +54,11 @@ export interface MeetingMeta {
   readonly repeat?: string;
 }
 
+/** What can be confidential for the sake of an item that it no longer belongs to (plan/confidential.ts). */
+export interface Markable {
+  readonly confidential?: boolean;
+}
+
 export type JoinWayKind = 'link' | 'room' | 'phone' | 'place' | 'slides' | 'other';
 
 /** One line of logistics: a way to join, the place, or (kind `slides`) the policy on slides. */
@@ -68,7 +73,7 @@ export interface JoinWay {
 /** `named` is somebody the meeting mentions (presenter, assignee) who is on no list of it. */
 export type PersonKind = 'attendee' | 'guest' | 'absent' | 'named';
 
-export interface Person {
+export interface Person extends Markable {
   readonly id: PersonId;
   readonly kind: PersonKind;
   readonly name: string;
@@ -85,14 +90,14 @@ export interface Person {
   readonly guestOf: readonly ItemId[];
 }
 
-export interface Day<I extends AgendaItem = AgendaItem> {
+export interface Day<I extends AgendaItem = AgendaItem> extends Markable {
   readonly id: DayId;
   readonly date: CalendarDate;
   readonly title: string;
   readonly blocks: readonly Block<I>[];
 }
 
-export interface Block<I extends AgendaItem = AgendaItem> {
+export interface Block<I extends AgendaItem = AgendaItem> extends Markable {
   readonly id: BlockId;
   readonly title: string;
   readonly moderators: readonly PersonId[];
@@ -128,7 +133,7 @@ export interface RecordItem extends AgendaItem {
 
 export type ProposalState = 'open' | 'scheduled' | 'merged' | 'declined';
 
-export interface Proposal {
+export interface Proposal extends Markable {
   readonly id: ProposalId;
   readonly title: string;
   readonly requestedBy: readonly PersonId[];
@@ -147,8 +152,6 @@ export interface Proposal {
   readonly mergedInto: ProposalId | null;
   /** The proposal it was a part of. */
   readonly splitFrom: ProposalId | null;
-  /** It was carried over from a confidential item. */
-  readonly confidential?: boolean;
 }
 
 export interface RecordProposal extends Proposal {
@@ -175,7 +178,7 @@ export interface AttendanceSpan {
   readonly note: string;
 }
 
-export interface Attachment {
+export interface Attachment extends Markable {
   readonly id: AttachmentId;
   readonly name: string;
   readonly label: string;

@@ -2,11 +2,10 @@
 
 import { strToU8 } from 'fflate';
 import { fileName } from '../domain/files/file-name.ts';
-import type { Language } from '../domain/language.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { layOut } from './build-printable.ts';
 import { writeIcs } from './calendar/write-ics.ts';
-import { type FormatId, LAID_OUT, type RedactedFormat } from './export-formats.ts';
+import { type FormatId, isRedacted, LAID_OUT, type RedactedFormat } from './export-formats.ts';
 import { type Exported, type ExportWarning, namedOnly } from './exported.ts';
 import { bytesOfAddress } from './images.ts';
 import { translator } from './labels/labels.ts';
@@ -16,10 +15,13 @@ import { summarize } from './mail/summary.ts';
 import { unreachableOf, writeEml } from './mail/write-mail.ts';
 import { preparePdf, type ReadAttachment } from './pdf/pdf-job.ts';
 import type { PdfJob } from './pdf/write-pdf.ts';
-import { isExtract, type PublishOptions } from './publish-options.ts';
+import { hasMinutes, isExtract, type PublishOptions } from './publish-options.ts';
+import { latestPublished } from './published.ts';
 import { type Copy, redact } from './redact.ts';
 import { writeMarkdown } from './render-markdown.ts';
 import { writeWebPage } from './render-web-page.ts';
+import { countConfidential } from './without-confidential.ts';
+import { withoutInvites } from './without-invites.ts';
 import { writeTable } from './write-table.ts';
 
 /** What differs between Node and the app: where files are, and where the two large writers run. */
@@ -34,6 +36,8 @@ export interface ExportHost {
 }
 
 type Writer = (copy: Copy, host: ExportHost) => Promise<Exported>;
+/** A mail names its attachment after the whole meeting, whose version the copy alone cannot tell. */
+type FormatWriter = (copy: Copy, host: ExportHost, pdfName: () => string) => Promise<Exported>;
 
 const text =
   (write: (copy: Copy) => string): Writer =>
@@ -68,7 +72,7 @@ const pdf: Writer = withPictures(async (copy, host) => {
   return { bytes, warnings: [...prepared.warnings, ...warnings] };
 });
 
-const WRITERS: Readonly<Record<RedactedFormat, Writer>> = {
+const WRITERS: Readonly<Record<RedactedFormat, FormatWriter>> = {
   pdf,
   docx: withPictures((copy, host) => host.writeDocx(layOut(copy))),
   html: withPictures(text(writeWebPage)),
@@ -78,12 +82,10 @@ const WRITERS: Readonly<Record<RedactedFormat, Writer>> = {
       : { bytes: strToU8(writeMarkdown(copy)), warnings: namedOnly(copy.pictures) },
   ics: text(writeIcs),
   csv: text(writeTable),
-  eml: async (copy, host) => {
+  eml: async (copy, host, pdfName) => {
     const { bytes, warnings } = await pdf(copy, host);
     return {
-      bytes: strToU8(
-        writeEml(copy, { name: nameIn(copy.language, 'pdf', copy.record, copy.options), bytes }),
-      ),
+      bytes: strToU8(writeEml(copy, { name: pdfName(), bytes })),
       warnings: [
         ...warnings,
         ...unreachableOf(copy).map((subject) => ({ code: 'recipient-left-out', subject }) as const),
@@ -101,21 +103,28 @@ export async function exportCopy(
 ): Promise<Exported> {
   // Programs read the other formats, so their times and dates are the same for every user.
   const region = LAID_OUT.includes(format) ? options.region : undefined;
-  return WRITERS[format](redact(record, { ...options, region }), host);
+  return WRITERS[format](redact(record, { ...options, region }), host, () =>
+    exportName('pdf', record, options),
+  );
 }
 
-/** "Web team weekly, minutes.pdf". */
+/** "Web team weekly, 2026-10-27, minutes, v2.pdf". */
 export function exportName(format: FormatId, record: MeetingRecord, options: PublishOptions): string {
-  return nameIn(meetingLanguage(record, options.fallbackLanguage), format, record, options);
-}
-
-function nameIn(
-  language: Language,
-  format: FormatId,
-  { meta }: MeetingRecord,
-  { what }: PublishOptions,
-): string {
+  const { what, days } = options;
+  const language = meetingLanguage(record, options.fallbackLanguage);
   const t = translator(language);
   const content = format === 'csv' && !isExtract(what) ? 'attendance' : what;
-  return `${fileName(meta.title, t('untitledMeeting'))}, ${language === 'en' ? content : t(content)}.${format}`;
+  const published = hasMinutes(what) && latestPublished(record);
+  const version =
+    published && (published.isAmended ? t('fileAmended', published.version) : `v${published.version}`);
+  const parts = [
+    fileName(withoutInvites(record.meta.title), t('untitledMeeting')),
+    record.days.find(({ id }) => !isRedacted(format) || days === null || days.includes(id))?.date,
+    language === 'en' ? content : t(content),
+    hasMinutes(what) && (version || t('fileDraft')),
+    (options.confidential || !isRedacted(format)) &&
+      countConfidential(record) > 0 &&
+      t('confidential').toLowerCase(),
+  ];
+  return `${parts.filter(Boolean).join(', ')}.${format}`;
 }

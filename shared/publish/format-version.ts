@@ -15,7 +15,10 @@ export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
   return hasNewMark([days, proposals]) ? 2 : 1;
 }
 
-/** JSON also holds the run log. Readers of version 1 take a reset for an undo, and ignore a correction to a later time. */
+/**
+ * JSON also holds the run log. Readers of version 1 take a reset for an undo, ignore a correction to a later time, and know
+ * the confidential mark on items and proposals only.
+ */
 export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
   const pressedAt = new Map(record.run.map(({ id, at }) => [id, at]));
   const hasNewEvent = record.run.some((event) =>
@@ -23,7 +26,9 @@ export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
       ? event.to > (pressedAt.get(event.event) ?? event.to)
       : event.type === 'undo' && event.reset,
   );
-  return hasNewEvent ? 2 : textFormatVersion(record);
+  const { people, attachments, days } = record;
+  const parts = [...people, ...attachments, ...days, ...days.flatMap(({ blocks }) => blocks)];
+  return hasNewEvent || parts.some(({ confidential }) => confidential) ? 2 : textFormatVersion(record);
 }
 
 function hasNewMark(value: unknown): boolean {

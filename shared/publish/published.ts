@@ -39,7 +39,12 @@ export function sealRecord({ meta, people, days, attendance, run }: MeetingRecor
   const present = people
     .filter(({ kind }) => kind !== 'named')
     .map(({ name, kind, organisation, role, apology }) => [name, kind, organisation, role, apology]);
-  const said = plain({ title: meta.title, zone: meta.timeZone, present, days, attendance, run });
+  const agenda = days.map(({ date, title, blocks }) => ({
+    date,
+    title,
+    blocks: blocks.map(({ confidential: _, ...block }) => block),
+  }));
+  const said = plain({ title: meta.title, zone: meta.timeZone, present, days: agenda, attendance, run });
   return bytesToHex(sha256(utf8ToBytes(JSON.stringify(said))));
 }
 

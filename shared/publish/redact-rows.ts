@@ -2,12 +2,13 @@
 
 import { confidentialItems, isClosedSession } from '../domain/plan/confidential.ts';
 import type { ReportDay } from '../domain/run/run-report.ts';
+import { withoutInvites } from './without-invites.ts';
 
 /** Actions, decisions or remarks without those of confidential items. */
 export function redactLines<T extends { readonly confidential?: boolean }>(
   lines: readonly T[],
 ): readonly T[] {
-  return lines.filter(({ confidential }) => !confidential);
+  return lines.filter(({ confidential }) => !confidential).map(withoutInvites);
 }
 
 /** Planned vs. actual times without confidential items. The totals stay those of the whole day. */

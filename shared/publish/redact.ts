@@ -19,7 +19,8 @@ import { meetingLanguage } from './labels/meeting-language.ts';
 import { hasMinutes, type PublishOptions, type PublishWhat } from './publish-options.ts';
 import { latestPublished } from './published.ts';
 import { withoutAccess } from './without-access.ts';
-import { withoutConfidential } from './without-confidential.ts';
+import { countConfidential, withoutConfidential } from './without-confidential.ts';
+import { withoutInvites } from './without-invites.ts';
 
 export interface Copy {
   /** What the reader may see. It has no e-mail addresses. */
@@ -31,6 +32,8 @@ export interface Copy {
   readonly t: Translate;
   /** The meeting's zone, else the reader's. */
   readonly zone: TimeZone | null;
+  /** It includes confidential items, and `status` begins by saying so. */
+  readonly isConfidential: boolean;
   /** "Draft minutes", "Minutes, version 2", "Agenda". */
   readonly status: string;
   /** What the options removed, in words. Confidential items are not mentioned. */
@@ -58,7 +61,10 @@ export interface Copy {
 export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
   const language = meetingLanguage(meeting, options.fallbackLanguage);
   const t = translator(language);
-  const labelled = labelDisputes(meeting, language);
+  const disputed = labelDisputes(meeting, language);
+  const labelled = withoutInvites(disputed);
+  const isConfidential = options.confidential && countConfidential(meeting) > 0;
+  const status = options.status ?? statusWords(meeting, options.what, t);
   const whole = options.dialIn ? labelled : withoutAccess(labelled);
   const open = options.confidential ? whole : withoutConfidential(whole);
   const { record, leftOut } = cutRecord(open, options, t);
@@ -84,8 +90,13 @@ export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
     hours: options.region?.clock ?? '24',
     t,
     zone,
-    status: options.status ?? statusWords(meeting, options.what, t),
-    leftOut: whole === labelled ? leftOut : [...leftOut, t('omitDialIn')],
+    isConfidential,
+    status: isConfidential ? `${t('confidential')} · ${status}` : status,
+    leftOut: [
+      ...leftOut,
+      ...(whole === labelled ? [] : [t('omitDialIn')]),
+      ...(labelled === disputed ? [] : [t('omitInvites')]),
+    ],
     hasAllItems: open === whole && record.days.length === whole.days.length,
     pictures: open.attachments.filter(({ id }) => shown.has(id)),
     recipients: record.people.filter(isAddressed).map(({ name, email }) => ({ name, email })),

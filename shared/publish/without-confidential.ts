@@ -1,63 +1,60 @@
 // Removes confidential items, and everything that is in the meeting only because of them. Part of redact.ts.
 
 import { filesInTexts } from '../domain/files/text-files.ts';
-import type { ItemId, ProposalId } from '../domain/ids.ts';
-import type { Day, MeetingRecord, RecordItem } from '../domain/meeting.ts';
-import { confidentialItems, isClosedSession } from '../domain/plan/confidential.ts';
+import type { Day, Markable, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
+import {
+  confidentialItems,
+  isClosedDay,
+  isClosedSession,
+  withOwnMarks,
+} from '../domain/plan/confidential.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { planDay } from '../domain/plan/plan-times.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
 import { DAY_MINUTES, type TimeOfDay, type TimeZone } from '../domain/time.ts';
 
-/** Returns the same record where nothing is confidential. */
-export function withoutConfidential(record: MeetingRecord): MeetingRecord {
-  if (countConfidential(record) === 0) return record;
+/**
+ * A marked file or person is kept only where the public part shows them. Returns the same record where nothing is
+ * confidential.
+ */
+export function withoutConfidential(meeting: MeetingRecord): MeetingRecord {
+  if (countConfidential(meeting) === 0) return meeting;
+  const record = withOwnMarks(meeting);
   const hidden = confidentialItems(record.days);
   const days = record.days.map((day) => openPart(day, record.meta.timeZone));
-  const secret = confidentialProposals(record, hidden);
+  const open = new Set(record.proposals.flatMap(({ id, confidential }) => (confidential ? [] : id)));
   const proposals = record.proposals
-    .filter(({ id }) => !secret.has(id))
-    .map((proposal) => (secret.has(proposal.splitFrom) ? { ...proposal, splitFrom: null } : proposal));
+    .filter(({ id }) => open.has(id))
+    .map((each) =>
+      each.splitFrom === null || open.has(each.splitFrom) ? each : { ...each, splitFrom: null },
+    );
   const remaining = JSON.stringify([days, proposals]);
-  const people = record.people.flatMap((person) => {
-    const guestOf = person.guestOf.filter((id) => !hidden.has(id));
-    const cameForSecret = person.kind === 'guest' && guestOf.length === 0 && person.guestOf.length > 0;
-    if (person.kind !== 'named' && !cameForSecret) return [{ ...person, guestOf }];
-    return remaining.includes(`"${person.id}"`) ? [{ ...person, kind: 'named' as const, guestOf }] : [];
+  const people = record.people.flatMap((each) => {
+    const person = { ...each, guestOf: each.guestOf.filter((id) => !hidden.has(id)) };
+    if (!cameForSecret(person)) return [unmarked(person)];
+    return remaining.includes(`"${person.id}"`) ? [{ ...unmarked(person), kind: 'named' as const }] : [];
   });
   const listed = new Set(people.map(({ id }) => id));
-  const shownAnywhere = filesInTexts(record);
-  const shownOpenly = filesInTexts({ ...record, days, proposals });
+  const shown = filesInTexts({ ...record, days, proposals });
   return {
     ...record,
     days,
     people,
     proposals,
-    comments: record.comments.filter(({ proposal }) => !secret.has(proposal)),
+    comments: record.comments.filter(({ proposal }) => open.has(proposal)),
     attendance: record.attendance.filter(({ person }) => listed.has(person)),
-    attachments: record.attachments.filter(
-      ({ id, item }) =>
-        (item === null || !hidden.has(item)) && (shownOpenly.has(id) || !shownAnywhere.has(id)),
-    ),
+    attachments: record.attachments
+      .filter(({ id, item, confidential }) => !confidential || (shown.has(id) && !(item && hidden.has(item))))
+      .map(unmarked),
   };
 }
 
-/** Proposals for a confidential item, those merged into them, and their parts that have no open item of their own. */
-function confidentialProposals(
-  { proposals }: MeetingRecord,
-  hidden: ReadonlySet<ItemId>,
-): ReadonlySet<ProposalId | null> {
-  const secret = new Set<ProposalId | null>();
-  for (const { id, item, confidential } of proposals) {
-    if (confidential || (item !== null && hidden.has(item))) secret.add(id);
-  }
-  // Iterating a set also visits what is added meanwhile.
-  for (const source of secret) {
-    for (const { id, item, mergedInto, splitFrom } of proposals) {
-      if (mergedInto === source || (splitFrom === source && item === null)) secret.add(id);
-    }
-  }
-  return secret;
+function cameForSecret({ confidential, kind, guestOf }: Person): boolean {
+  return confidential === true && (kind === 'named' || (kind === 'guest' && guestOf.length === 0));
+}
+
+function unmarked<T extends Markable>({ confidential: _, ...part }: T): T {
+  return part as T;
 }
 
 /** Names of the lines in confidential items, and of those that were published there and have gone since. */
@@ -68,12 +65,25 @@ export function hiddenLines(record: MeetingRecord): readonly string[] {
   return [...new Set(known)].filter((name) => !seen.has(name));
 }
 
-/** How many items, sub-slots and proposals are marked confidential. */
+/** How many items, sub-slots and other parts are marked confidential. */
 export function countConfidential({
   days,
   proposals = [],
-}: Pick<MeetingRecord, 'days'> & Partial<Pick<MeetingRecord, 'proposals'>>): number {
-  return [...agendaItems(days), ...proposals].filter(({ confidential }) => confidential).length;
+  attachments = [],
+  people = [],
+}: Pick<MeetingRecord, 'days'> & Partial<MeetingRecord>): number {
+  const sessions = [
+    ...days.filter(isClosedDay),
+    ...days.flatMap(({ blocks }) => blocks.filter(isClosedSession)),
+  ];
+  const parts = [
+    ...agendaItems(days),
+    ...proposals,
+    ...attachments,
+    ...people.filter(cameForSecret),
+    ...sessions,
+  ];
+  return parts.filter(({ confidential }) => confidential).length;
 }
 
 /** An item that followed a confidential one gets a pinned start, so that it keeps its time. */
@@ -96,9 +106,8 @@ function openPart(day: Day<RecordItem>, zone: TimeZone | null): Day<RecordItem> 
   };
   const blocks = day.blocks.flatMap((block) => {
     const items = block.items.flatMap(open);
-    if (!isClosedSession(block)) return [{ ...block, items }];
-    return items.length === 0 ? [] : [{ ...block, title: '', moderators: [], items }];
+    if (!isClosedSession(block)) return [{ ...unmarked(block), items }];
+    return items.length === 0 ? [] : [{ ...unmarked(block), title: '', moderators: [], items }];
   });
-  const isClosed = isClosedSession({ items: day.blocks.flatMap(({ items }) => items) });
-  return { ...day, title: isClosed ? '' : day.title, blocks };
+  return { ...unmarked(day), title: isClosedDay(day) ? '' : day.title, blocks };
 }

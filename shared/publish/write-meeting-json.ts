@@ -96,9 +96,10 @@ const PERSON: FieldOrder<Person> = {
   apology: 1,
   timeZone: 1,
   guestOf: 1,
+  confidential: 1,
 };
-const DAY: FieldOrder<Omit<Day, 'blocks'>> = { id: 1, date: 1, title: 1 };
-const BLOCK: FieldOrder<Omit<Block, 'items'>> = { id: 1, title: 1, moderators: 1 };
+const DAY: FieldOrder<Omit<Day, 'blocks'>> = { id: 1, date: 1, title: 1, confidential: 1 };
+const BLOCK: FieldOrder<Omit<Block, 'items'>> = { id: 1, title: 1, moderators: 1, confidential: 1 };
 const ITEM: FieldOrder<Omit<RecordItem, 'prep' | 'minutes' | 'slots'>> = {
   id: 1,
   kind: 1,
@@ -154,6 +155,7 @@ const ATTACHMENT: FieldOrder<Attachment> = {
   sha256: 1,
   item: 1,
   offset: 1,
+  confidential: 1,
 };
 const NEXT: FieldOrder<NextMeeting> = { id: 1, title: 1, dates: 1, mode: 1, note: 1 };
 const PUBLICATION: FieldOrder<Publication> = { id: 1, at: 1, by: 1, seal: 1, lines: 1, hidden: 1 };

@@ -153,8 +153,8 @@ test('the web page fits a phone', async () => {
 });
 
 test.each([
-  ['en-US', 'Budget, agenda.html', ['March 9, 2027', '1:30–2:00pm']],
-  ['de-DE', 'Budget, Tagesordnung.html', ['lang="de"', '9. März 2027', '13:30–14:00']],
+  ['en-US', 'Budget, 2027-03-09, agenda.html', ['March 9, 2027', '1:30–2:00pm']],
+  ['de-DE', 'Budget, 2027-03-09, Tagesordnung.html', ['lang="de"', '9. März 2027', '13:30–14:00']],
 ] as const)('a meeting without a language exports as a user in %s expects', async (locale, name, parts) => {
   const t = (await loadTranslator(matchLanguage([locale]))).format;
   await app.close();

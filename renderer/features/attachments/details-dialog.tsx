@@ -9,6 +9,7 @@ import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Select } from '../../ui/select.tsx';
+import { Switch } from '../../ui/switch.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './attachments.module.css';
 import { shownLabel } from './file-words.ts';
@@ -28,11 +29,17 @@ export function DetailsDialog({
   const [name, setName] = useState(file.name);
   const [label, setLabel] = useState(shownLabel(file.label));
   const [place, setPlace] = useState<string>(file.item ?? MEETING);
+  const [confidential, setConfidential] = useState(true);
   const save = (event: FormEvent) => {
     event.preventDefault();
     const item = items.find(({ id }) => id === place)?.id ?? null;
     const stored = label.trim() === shownLabel(file.label) ? file.label : label.trim();
-    editAttachment(doc, file.id, { name: renameFile(file.name, name), label: stored, item });
+    editAttachment(doc, file.id, {
+      name: renameFile(file.name, name),
+      label: stored,
+      item,
+      ...(file.confidential && { confidential }),
+    });
     onClose();
   };
   return (
@@ -54,6 +61,9 @@ export function DetailsDialog({
           value={place}
           onChange={setPlace}
         />
+        {file.confidential && (
+          <Switch label={t('plan.item.confidential')} checked={confidential} onChange={setConfidential} />
+        )}
         <div className={styles.buttons}>
           <Button onPress={onClose}>{t('common.cancel')}</Button>
           <Button type="submit" variant="primary">

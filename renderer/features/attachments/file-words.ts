@@ -8,9 +8,17 @@ import { t } from '../../../shared/i18n/translate.ts';
 import type { FileState } from '../../session/files.ts';
 
 /** "Slides · 2.3 MB · Mara Okafor · 11 March 2026", without what is not known. */
-export function aboutFile({ label, size, type, author, date }: Attachment): string {
+export function aboutFile({ label, size, type, author, date, confidential }: Attachment): string {
   const kind = size === null ? writtenKind(type) : formatSize(size);
-  return [shownLabel(label), kind, author, date && formatDate(date, 'long')].filter(Boolean).join(' · ');
+  return [
+    confidential && t('plan.item.confidential'),
+    shownLabel(label),
+    kind,
+    author,
+    date && formatDate(date, 'long'),
+  ]
+    .filter(Boolean)
+    .join(' · ');
 }
 
 /** The label that marks an import's source is stored in English. */

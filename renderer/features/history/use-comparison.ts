@@ -18,6 +18,8 @@ export type Comparison =
       readonly kind: 'ready';
       /** The later state, as it read. */
       readonly record: MeetingRecord;
+      /** The one or two that are looked at. */
+      readonly states: readonly MeetingRecord[];
       /** `null` where there is nothing before it. */
       readonly changes: readonly AuthoredChanges[] | null;
     };
@@ -44,11 +46,12 @@ export function useComparison(to: string, from: string | null, record: MeetingRe
       try {
         const later = await read(to);
         states.push(later);
-        if (from === null) return { kind: 'ready', record: later.record, changes: null };
+        if (from === null)
+          return { kind: 'ready', record: later.record, states: [later.record], changes: null };
         const earlier = await read(from);
         states.push(earlier);
         const changes = changesBetween(earlier, later, readWriters(doc), WORDING);
-        return { kind: 'ready', record: later.record, changes };
+        return { kind: 'ready', record: later.record, states: [later.record, earlier.record], changes };
       } finally {
         for (const state of states) if (state.doc !== doc) state.doc.destroy();
       }

@@ -7,15 +7,18 @@ import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Version } from '../../session/versions.ts';
 import { Button } from '../../ui/button.tsx';
 import { Empty } from '../../ui/empty.tsx';
+import { useIsPrinting } from '../../ui/printing.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 import { Select } from '../../ui/select.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { ChangesView } from './changes-view.tsx';
 import styles from './history-view.module.css';
+import { printedRecord } from './printed-record.ts';
 import { RestoreDialog } from './restore-dialog.tsx';
 import { NOW, type Selection, writeSelection } from './selection.ts';
 import { useComparison } from './use-comparison.ts';
@@ -40,6 +43,7 @@ export function VersionPage(props: VersionPageProps) {
   const before = versions[to === NOW ? 0 : versions.findIndex(({ id }) => id === to) + 1]?.id ?? null;
   const from = selection.from ?? before;
   const comparison = useComparison(to, from, record);
+  const isPrinting = useIsPrinting();
   const [problem, setProblem] = useState('');
   const [isAsking, setAsking] = useState(false);
   const { isBusy, isReadOnly, restore } = useRestore(setProblem);
@@ -110,8 +114,17 @@ export function VersionPage(props: VersionPageProps) {
         {comparison.kind === 'busy' && <p className={styles.words}>{t('history.comparing')}</p>}
         {comparison.kind === 'failed' && <Empty title={t('history.openFailed')} text={comparison.problem} />}
         {comparison.kind === 'ready' &&
-          (whole || !comparison.changes ? (
-            <WholeView record={comparison.record} />
+          // Changes quote both states and cannot be redacted, so the full text is printed in their place.
+          (whole ||
+          !comparison.changes ||
+          (isPrinting && [record, ...comparison.states].some((state) => countConfidential(state) > 0)) ? (
+            <WholeView
+              record={
+                isPrinting
+                  ? printedRecord(comparison.record, [record, ...comparison.states])
+                  : comparison.record
+              }
+            />
           ) : (
             <ChangesView
               key={`${to}-${from}`}

@@ -47,7 +47,6 @@ const seriesSchema = v.object({
   agenda: v.exactOptional(parts),
 });
 
-/** Including confidential items is never handed on to another meeting. */
 const meetingSchema = v.object({
   format: v.exactOptional(v.picklist(FORMAT_IDS)),
   what: v.exactOptional(v.picklist(PUBLISH_WHATS)),
@@ -55,14 +54,15 @@ const meetingSchema = v.object({
   begun: flag,
   day: text,
   person: text,
-  confidential: flag,
+  omitHistory: flag,
 });
 
 export type Part = keyof v.InferOutput<typeof parts>;
 
 export interface Choices {
   readonly series: v.InferOutput<typeof seriesSchema>;
-  readonly meeting: v.InferOutput<typeof meetingSchema>;
+  /** `confidential` is never read back: it is chosen anew for each copy. */
+  readonly meeting: v.InferOutput<typeof meetingSchema> & { readonly confidential?: boolean };
 }
 
 /** What cannot be read counts as not chosen. */

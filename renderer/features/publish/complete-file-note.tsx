@@ -2,14 +2,22 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { CompleteFormat } from '../../../shared/publish/export-formats.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
+import { useReadOnly } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
+import { Switch } from '../../ui/switch.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import styles from './publish-view.module.css';
 
 /** In place of the options, for the formats that are never redacted. */
-export function CompleteFileNote(props: { readonly format: CompleteFormat; readonly record: MeetingRecord }) {
+export function CompleteFileNote(props: {
+  readonly format: CompleteFormat;
+  readonly record: MeetingRecord;
+  readonly omitHistory: boolean;
+  readonly onOmitHistory: (omit: boolean) => void;
+}) {
   const { host } = useServices();
+  const readOnly = useReadOnly();
   const { show } = useToasts();
   const saveSchema = async (): Promise<void> => {
     const { meetingJsonSchema } = await import('../../../shared/import/formats/quorum/json-schema.ts');
@@ -22,6 +30,14 @@ export function CompleteFileNote(props: { readonly format: CompleteFormat; reado
         {t('publish.completeFile', { confidential: countConfidential(props.record) > 0 })}{' '}
         {props.format === 'quorum' && t('publish.completeBundle')}
       </p>
+      {props.format === 'quorum' && !readOnly && (
+        <Switch
+          label={t('publish.option.history')}
+          description={t(props.omitHistory ? 'publish.option.historyOff' : 'publish.option.historyOn')}
+          checked={!props.omitHistory}
+          onChange={(on) => props.onOmitHistory(!on)}
+        />
+      )}
       {props.format === 'json' && (
         <Button
           size="sm"

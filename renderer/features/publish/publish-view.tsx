@@ -48,7 +48,13 @@ export function PublishView(props: PublishViewProps) {
 function Publish(props: PublishViewProps & { readonly choices: Choices; readonly choose: Choose }) {
   const { record, choices, choose, pdfWished } = props;
   const { now, ownZone } = useServices();
-  const saving = useSave(record);
+  const saving = useSave(record, choices.meeting.omitHistory);
+  const withdrawConfidential = (): void => {
+    if (choices.meeting.confidential) choose('meeting', { confidential: false });
+  };
+  const save = async (...what: Parameters<typeof saving.save>): Promise<void> => {
+    if (await saving.save(...what)) withdrawConfidential();
+  };
   const [sending, setSending] = useState<'minutes' | 'chosen' | null>(props.sendsMinutes ? 'minutes' : null);
   const format = choices.meeting.format ?? 'pdf';
   const { paper, clock, dateOrder } = currentRegion();
@@ -69,7 +75,7 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
 
   const savePdf = useEffectEvent(() => {
     props.onPdfAnswered();
-    void saving.save('pdf', pdfOptions);
+    void save('pdf', pdfOptions);
   });
   useEffect(() => {
     if (pdfWished) savePdf();
@@ -94,18 +100,18 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
               choose={choose}
             />
           ) : (
-            <CompleteFileNote format={format} record={record} />
+            <CompleteFileNote
+              format={format}
+              record={record}
+              omitHistory={choices.meeting.omitHistory ?? false}
+              onOmitHistory={(omitHistory) => choose('meeting', { omitHistory })}
+            />
           )}
           <MissingList record={record} what={partsKey(options.what)} itemPath={props.itemPath} />
         </div>
         <div className={styles.foot}>
           <SaveStatus saving={saving} />
-          <Button
-            variant="primary"
-            size="lg"
-            icon={<FileDown />}
-            onPress={() => void saving.save(format, options)}
-          >
+          <Button variant="primary" size="lg" icon={<FileDown />} onPress={() => void save(format, options)}>
             {t(`publish.save.${format}`)}
             {format === 'pdf' && <Kbd keys="Ctrl P" inherit />}
           </Button>
@@ -119,7 +125,10 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
         <SendDialog
           record={record}
           options={sending === 'minutes' ? minutesOptions : pdfOptions}
-          onClose={() => setSending(null)}
+          onClose={() => {
+            setSending(null);
+            withdrawConfidential();
+          }}
         />
       )}
     </div>

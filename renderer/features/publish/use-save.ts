@@ -4,7 +4,7 @@ import { errorText, t, translate } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { saveAs } from './save-as.ts';
@@ -19,9 +19,11 @@ export interface Saving {
   cancel(): void;
 }
 
-export function useSave(record: MeetingRecord): Saving {
+export function useSave(record: MeetingRecord, omitHistory = false): Saving {
   const { host, now } = useServices();
   const { id, doc, versions, files } = useOpenMeeting();
+  // The edit history holds deleted text, which is not for a viewer to take away.
+  const hasHistory = !useReadOnly() && !omitHistory;
   const { show } = useToasts();
   const [stage, setStage] = useState<Saving['stage']>(null);
   const [problem, setProblem] = useState('');
@@ -43,7 +45,7 @@ export function useSave(record: MeetingRecord): Saving {
         format,
         record,
         { ...options, now: now() },
-        { host, files, progress, history: { id, doc } },
+        { host, files, progress, ...(hasHistory && { history: { id, doc } }) },
       );
       if (outcome === 'cancelled') return false;
       // What was handed out can be found again in history. Nobody waits for that.

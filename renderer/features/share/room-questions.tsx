@@ -87,7 +87,13 @@ export function ResetQuestion(props: {
   );
 }
 
-export function StopQuestion({ onClose }: { readonly onClose: () => void }) {
+export function StopQuestion({
+  isSeries,
+  onClose,
+}: {
+  readonly isSeries: boolean;
+  readonly onClose: () => void;
+}) {
   const sync = useSync();
   const { show } = useToasts();
   return (
@@ -101,6 +107,7 @@ export function StopQuestion({ onClose }: { readonly onClose: () => void }) {
       }}
     >
       <p>{t('share.stop.effect')}</p>
+      {isSeries && <p>{t('share.reset.effect', { scope: 'series' })}</p>}
       <p>{t('share.stop.copies')}</p>
     </Question>
   );

@@ -87,7 +87,7 @@ export function ShareDialog(props: ShareDialogProps) {
           onClose={close}
         />
       )}
-      {asks === 'stop' && <StopQuestion onClose={close} />}
+      {asks === 'stop' && <StopQuestion isSeries={room?.invite.series !== undefined} onClose={close} />}
       {asks === 'leave' && <LeaveQuestion onClose={close} />}
     </>
   );

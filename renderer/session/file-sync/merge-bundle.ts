@@ -67,7 +67,9 @@ export async function canAdopt(
     Y.applyUpdate(original, history.state);
     const [read, previewed] = [readRecord(doc), record].map((one) => JSON.parse(writeMeetingJson(one)));
     // An older release may have read concurrent corrections as a mixture, and only its history has the real versions.
-    const skipped = checkVersion(original) === 'older' ? ['version', 'prep', 'minutes', 'notes'] : [];
+    // Nor did it mark what a deleted confidential item leaves behind.
+    const isOlder = checkVersion(original) === 'older';
+    const skipped = isOlder ? ['version', 'prep', 'minutes', 'notes', 'confidential'] : [];
     const said = (value: unknown): string =>
       JSON.stringify(value, (key, field: unknown) => (skipped.includes(key) ? undefined : field));
     return said(read) === said(previewed);

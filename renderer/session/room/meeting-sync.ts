@@ -191,7 +191,9 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
       await resetLinks(hub, current, lifecycle.me(), remove?.key ?? null);
     },
     stopSharing: async () => {
-      const { deleteFromRelays, hub, current } = await managing();
+      const { deleteFromRelays, resetLinks, hub, current } = await managing();
+      // A link to the series is one of this meeting's links, and opens the later meetings too.
+      if (current.invite.series) await resetLinks(hub, current, lifecycle.me(), null, true);
       await deleteFromRelays(hub, current);
       await keep(() => null);
     },

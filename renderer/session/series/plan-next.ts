@@ -9,6 +9,7 @@ import { addDays, formatDateRange, wallTime } from '../../../shared/domain/calen
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { withOwnMarks } from '../../../shared/domain/plan/confidential.ts';
 import {
   carryOver,
   findLeftOver,
@@ -60,7 +61,7 @@ export async function planNext(
     (other) => other.id !== entry?.id && (spanOf(other.dates)?.first ?? '') > first,
   );
   const planned = planAgain(
-    { ...record, proposals: record.proposals.filter((proposal) => !taken.has(proposal.id)) },
+    { ...record, proposals: withOwnMarks(record).proposals.filter((proposal) => !taken.has(proposal.id)) },
     { ...choices, timeZone: record.meta.timeZone, template: false, prep: false, next, createdAt: now() },
     derivedIds(`plan/${id}`),
   );

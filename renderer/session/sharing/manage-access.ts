@@ -70,6 +70,8 @@ export async function resetLinks(
   room: Room,
   { user, name }: Me,
   remove: string | null,
+  /** For a meeting that is about to be deleted from its relays. */
+  isSeriesOnly = false,
 ): Promise<void> {
   const { library, device } = hub;
   const { series, meeting, relays } = room.invite;
@@ -97,7 +99,7 @@ export async function resetLinks(
       await rotateRoom(access, { ...rotation, client, known: [self, ...(local?.members ?? [])] });
     }
   }
-  await rotateRoom(room.invite, { ...rotation, known: [self, ...(room.members ?? [])] });
+  if (!isSeriesOnly) await rotateRoom(room.invite, { ...rotation, known: [self, ...(room.members ?? [])] });
 }
 
 /** Erases the meeting from its reachable relays, under its present and earlier keys. */

@@ -2,6 +2,7 @@ import type * as Y from 'yjs';
 import type { AttachmentId, ItemId, NewId } from '../../domain/ids.ts';
 import type { Attachment } from '../../domain/meeting.ts';
 import { addListed, editEntity, removeEntity } from '../change.ts';
+import { keepingConfidential } from '../confidential.ts';
 import { command } from '../entity.ts';
 import { readMeeting } from '../read-meeting.ts';
 
@@ -55,8 +56,10 @@ function isWaitingFor(listed: Attachment, { name }: KeptFile, item: ItemId | nul
   return listed.item === null || item === null || listed.item === item;
 }
 
+/** A confidential file stays so in another place, unless the patch says otherwise. */
 export function editAttachment(doc: Y.Doc, id: AttachmentId, patch: AttachmentFields): boolean {
-  return editEntity(doc, 'attachments', id, patch);
+  const edit = (): boolean => editEntity(doc, 'attachments', id, patch);
+  return patch.confidential === undefined ? keepingConfidential(doc, edit) : edit();
 }
 
 export function removeAttachment(doc: Y.Doc, id: AttachmentId): boolean {

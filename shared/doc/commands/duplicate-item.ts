@@ -35,8 +35,8 @@ export function duplicateItem(doc: Y.Doc, newId: NewId, id: ItemId): ItemId | nu
   });
 }
 
-function plannedOf({ kind, title, presenters, presenterNote, duration, tickets }: AgendaItem) {
-  return { kind, title, presenters, presenterNote, duration, tickets };
+function plannedOf({ kind, title, presenters, presenterNote, duration, tickets, confidential }: AgendaItem) {
+  return { kind, title, presenters, presenterNote, duration, tickets, confidential };
 }
 
 function withPrep(doc: Y.Doc, newId: NewId, from: ItemId, to: ItemId | null): ItemId | null {

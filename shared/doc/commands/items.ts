@@ -2,11 +2,12 @@ import type * as Y from 'yjs';
 import type { BlockId, ItemId, NewId } from '../../domain/ids.ts';
 import type { AgendaItem } from '../../domain/meeting.ts';
 import { change } from '../change.ts';
+import { keepingConfidential } from '../confidential.ts';
 import { addEntity, command, patchEntity, replaceFields, setMembers } from '../entity.ts';
 import { findEntity, findItem } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { decidedBy, isRemoved, markRemoved } from '../removal.ts';
-import { entityOf, REMOVED, rootOf } from '../schema.ts';
+import { type Entity, entityOf, REMOVED, rootOf } from '../schema.ts';
 import { type PlaceOrEnd, placeItem } from './item-places.ts';
 
 export type ItemPatch = Partial<
@@ -64,7 +65,17 @@ export function editItem(doc: Y.Doc, id: ItemId, patch: ItemPatch): boolean {
   return change(doc, 'items', id, (item) => {
     patchEntity(item, values);
     if (tickets) setMembers(item, 'tickets', tickets);
+    if (patch.confidential === false && item.get('parent')) leaveFormerRound(doc, id, item);
   });
+}
+
+/** The sub-slots of what is no round any more stand after it, and would go on inheriting its mark. */
+function leaveFormerRound(doc: Y.Doc, id: ItemId, item: Entity): void {
+  for (const block of readMeeting(doc).days.flatMap(({ blocks }) => blocks)) {
+    const index = block.items.findIndex((other) => other.id === id && other.confidential);
+    const place = index >= 0 && placeItem(doc, id, { block: block.id, index });
+    if (place) replaceFields(item, place);
+  }
 }
 
 /** A cancelled item stays on the agenda, struck through, and takes no time. */
@@ -83,7 +94,8 @@ export function restoreItem(doc: Y.Doc, id: ItemId): boolean {
 export function moveItem(doc: Y.Doc, id: ItemId, to: PlaceOrEnd, shown?: readonly string[]): boolean {
   const item = findEntity(doc, 'items', id);
   if (!item) return false;
-  return command(doc, () => {
+  // Only a sub-slot can be confidential through its place, and looking for that takes long in a large meeting.
+  return (item.get('parent') ? keepingConfidential : command)(doc, () => {
     const place = placeItem(doc, id, to, shown);
     if (place) replaceFields(item, place);
     return place !== null;

@@ -2,6 +2,7 @@
 
 import type * as Y from 'yjs';
 import type { DayId, ItemId, NewId, ProposalId } from '../../domain/ids.ts';
+import { confidentialItems, marked } from '../../domain/plan/confidential.ts';
 import { proposalsOf } from '../../domain/plan/proposal-lineage.ts';
 import { addText } from '../copy-text.ts';
 import { command } from '../entity.ts';
@@ -10,7 +11,7 @@ import { readMeeting } from '../read-meeting.ts';
 import { itemText, proposalNotes } from '../texts.ts';
 import { addBlock } from './blocks.ts';
 import { editItem, moveItem, removeItem } from './items.ts';
-import { addProposal } from './proposals.ts';
+import { addProposal, type ProposalFields } from './proposals.ts';
 
 /** Moves the item to the end of another day, before its close; a pinned start was meant for the day it leaves. */
 export function postponeItem(doc: Y.Doc, newId: NewId, item: ItemId, to: DayId): boolean {
@@ -37,7 +38,9 @@ export function returnToProposals(doc: Y.Doc, newId: NewId, id: ItemId): Proposa
     const origin = proposalsOf(meeting.proposals, id).find(({ state }) => state === 'scheduled')?.id;
     const { title, duration, presenterNote, presenters } = item;
     const fields = { title, estimate: duration, requestNote: presenterNote, requestedBy: presenters };
-    const proposal = origin ?? addProposal(doc, newId, fields);
+    const proposal =
+      origin ??
+      addProposal(doc, newId, marked<ProposalFields>(fields, confidentialItems(meeting.days).has(id)));
     const [prep, notes] = [itemText(doc, id, 'prep'), proposalNotes(doc, proposal)];
     if (prep && notes) addText(prep, notes, newId);
     removeItem(doc, id);

@@ -3,15 +3,17 @@ import type { BlockId, ItemId, NewId, ProposalId } from '../../domain/ids.ts';
 import type { Proposal } from '../../domain/meeting.ts';
 import { canMergeInto, presentersOf } from '../../domain/plan/proposal-lineage.ts';
 import { change, editEntity, removeEntity } from '../change.ts';
+import { findSecrets, keepingConfidential } from '../confidential.ts';
 import { copyText } from '../copy-text.ts';
 import { addEntity, command, lastKey, patchEntity, setMembers } from '../entity.ts';
 import { findEntity, orderKeyAt } from '../locate.ts';
 import { readMeeting } from '../read-meeting.ts';
+import { readRows } from '../rows.ts';
 import { itemText, proposalNotes } from '../texts.ts';
 import { addItem } from './items.ts';
 
 export type ProposalPatch = Partial<Pick<Proposal, 'title' | 'requestNote' | 'estimate'>>;
-export type ProposalFields = ProposalPatch & Partial<Pick<Proposal, 'requestedBy'>>;
+export type ProposalFields = ProposalPatch & Partial<Pick<Proposal, 'requestedBy' | 'confidential'>>;
 
 const EMPTY = {
   title: '',
@@ -55,7 +57,7 @@ export function scheduleProposal(
     const fields = {
       ...{ title, duration: estimate, presenterNote: requestNote },
       presenters: presentersOf(proposal),
-      confidential: proposal.confidential === true,
+      confidential: findSecrets(readRows(doc)).proposals.has(id),
     };
     const item = addItem(doc, newId, block, fields, index);
     if (item === null) return null;
@@ -70,7 +72,7 @@ export function scheduleProposal(
 /** Says that an item that is there already covers the proposal. */
 export function mergeProposal(doc: Y.Doc, id: ProposalId, item: ItemId): boolean {
   if (!findEntity(doc, 'items', item)) return false;
-  return editEntity(doc, 'proposals', id, { state: 'merged', item, mergedInto: null, reason: '' });
+  return relink(doc, id, { state: 'merged', item, mergedInto: null, reason: '' });
 }
 
 /** Says that another proposal covers it. `false` where that would close a circle, or one of them is gone. */
@@ -78,7 +80,7 @@ export function mergeIntoProposal(doc: Y.Doc, id: ProposalId, into: ProposalId):
   const { proposals } = readMeeting(doc);
   const target = proposals.find((proposal) => proposal.id === into);
   if (!target || !canMergeInto(proposals, id, target)) return false;
-  return editEntity(doc, 'proposals', id, { state: 'merged', item: null, mergedInto: into, reason: '' });
+  return relink(doc, id, { state: 'merged', item: null, mergedInto: into, reason: '' });
 }
 
 /** Makes a proposal of a part of another, right after it; who asked, the notes and the comments stay with the first. */
@@ -108,13 +110,21 @@ export function moveProposal(doc: Y.Doc, id: ProposalId, index: number): boolean
 }
 
 export function declineProposal(doc: Y.Doc, id: ProposalId, reason: string): boolean {
-  return editEntity(doc, 'proposals', id, { state: 'declined', item: null, mergedInto: null, reason });
+  return relink(doc, id, { state: 'declined', item: null, mergedInto: null, reason });
 }
 
 export function reopenProposal(doc: Y.Doc, id: ProposalId): boolean {
-  return change(doc, 'proposals', id, (proposal) => {
-    patchEntity(proposal, { state: 'open', item: null, mergedInto: null, reason: '' });
-  });
+  return relink(doc, id, { state: 'open', item: null, mergedInto: null, reason: '' });
+}
+
+function relink(doc: Y.Doc, id: ProposalId, patch: Partial<Proposal>): boolean {
+  return keepingConfidential(doc, () => editEntity(doc, 'proposals', id, patch));
+}
+
+/** Takes off its mark, and forgets what it was a part of and whatever deleted item or proposal it belonged to. */
+export function unmarkProposal(doc: Y.Doc, id: ProposalId): boolean {
+  const { state, item, mergedInto } = readMeeting(doc).proposals.find((other) => other.id === id) ?? {};
+  return editEntity(doc, 'proposals', id, { state, item, mergedInto, splitFrom: null, confidential: false });
 }
 
 export function removeProposal(doc: Y.Doc, id: ProposalId): boolean {

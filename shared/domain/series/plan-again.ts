@@ -4,8 +4,9 @@
 import { mapBlocks } from '../../text/map-blocks.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../text/rich-text.ts';
 import { filesInTexts } from '../files/text-files.ts';
-import type { ActionId, BlockId, DayId, DecisionId, NewId, RemarkId } from '../ids.ts';
+import type { ActionId, BlockId, DayId, DecisionId, ItemId, NewId, RemarkId } from '../ids.ts';
 import type { Block, Day, MeetingRecord, NextMeeting, Person, RecordItem } from '../meeting.ts';
+import { withOwnMarks } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { planDay } from '../plan/plan-times.ts';
 import { collectRegisters, plainText } from '../registers/registers.ts';
@@ -30,7 +31,8 @@ export interface PlanAgain {
   readonly createdAt: Instant;
 }
 
-export function planAgain(record: MeetingRecord, how: PlanAgain, newId: NewId): MeetingRecord {
+export function planAgain(source: MeetingRecord, how: PlanAgain, newId: NewId): MeetingRecord {
+  const record = withOwnMarks(source);
   const days = how.dates.map((date, i) => dayAgain(record.days[i], record.meta.timeZone, date, how, newId));
   const proposals = how.proposals ? record.proposals.filter(({ state }) => state === 'open') : [];
   const kept = new Set(proposals.map(({ id }) => id));
@@ -55,7 +57,10 @@ export function planAgain(record: MeetingRecord, how: PlanAgain, newId: NewId): 
     publications: [],
   };
   const shown = filesInTexts(again);
-  const attachments = record.attachments.filter(({ id }) => shown.has(id));
+  const items = new Set(agendaItems(days).map(({ id }): ItemId | null => id));
+  const attachments = record.attachments
+    .filter(({ id }) => shown.has(id))
+    .map((file) => (items.has(file.item) ? file : { ...file, item: null }));
   return { ...again, attachments, people: peopleAgain(again) };
 }
 
@@ -69,7 +74,7 @@ function dayAgain(
   const empty = { id: newId() as BlockId, title: '', moderators: [], items: [] };
   if (!day) return { id: newId() as DayId, date, title: '', blocks: [empty] };
   const blocks = how.agenda === 'none' ? [] : blocksAgain(day, had, how, newId);
-  return { id: day.id, date, title: day.title, blocks: blocks.length === 0 ? [empty] : blocks };
+  return { ...day, date, blocks: blocks.length === 0 ? [empty] : blocks };
 }
 
 /** Where something before it is left out, an item is pinned to the start that it had. */

@@ -74,6 +74,7 @@ function eventLines(day: Day<RecordItem>, rule: string | null, context: Context)
       : end !== null && end > start && `DTEND${time(end)}`,
     rule && `RRULE:${rule}`,
     `SUMMARY:${text(words(' · ', context.title, dayName, day.title))}`,
+    context.isConfidential && 'CLASS:CONFIDENTIAL',
     location && `LOCATION:${text(location)}`,
     link && `URL:${link}`,
     description && `DESCRIPTION:${text(description)}`,

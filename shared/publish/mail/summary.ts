@@ -48,7 +48,8 @@ export function summarize(copy: Copy): Summary {
       ...list.lines.map((line) => ({ kind: 'bullet', spans: line }) as const),
     ]),
   ];
-  const name = (isExtract(options.what) && lists[0]?.title) || status;
+  const extract = isExtract(options.what) && lists[0]?.title;
+  const name = extract && copy.isConfidential ? `${t('confidential')} · ${extract}` : extract || status;
   const subject = textOfSpans(joined(', ', [`${name}: ${title}`, meetingDates(context)]));
   const edits = options.mail ?? {};
   return {

@@ -60,6 +60,7 @@ describe('checking a document', () => {
             ['offset', -5],
           ]),
         );
+      else (doc.getMap(root).get(id) as Y.Map<unknown>).set('confidential', true);
       const row = present(readRow(doc, root, id));
       const { value, order: _, removed: __, id: ___, ...place } = row;
       // `addition` is bookkeeping, which is neither repaired nor restored.

@@ -164,7 +164,9 @@ describe('mail', () => {
     expect(mail.to?.map(({ address }) => address)).toEqual(['tobias@example.org', 'away@example.org']);
     expect(mail.text).toContain('- A1 Tobias Renn: Update the help pages');
     expect(mail.html).toContain('<li>D1 We ship on Thursday.</li>');
-    expect(mail.attachments.map(({ filename }) => filename)).toEqual(['Web team weekly, minutes.pdf']);
+    expect(mail.attachments.map(({ filename }) => filename)).toEqual([
+      'Web team weekly, 2026-12-21, minutes, draft.pdf',
+    ]);
     const pdf = await exported('pdf', { ...weekly, people });
     expect(Buffer.from(mail.attachments[0]?.content as ArrayBuffer).equals(pdf.bytes)).toBe(true);
   });

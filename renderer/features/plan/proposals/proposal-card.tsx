@@ -10,6 +10,7 @@ import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
+import { Chip } from '../../../ui/chip.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { EditCell } from '../edit-cell.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
@@ -91,6 +92,7 @@ export const ProposalCard = memo(function ProposalCard(props: ProposalCardProps)
         <Time proposal={proposal} name={name} />
       </div>
       <div className={styles.askedLine}>
+        {proposal.confidential && <Chip>{t('plan.item.confidential')}</Chip>}
         <Asked proposal={proposal} />
         {(comments.length > 0 || !readOnly) && (
           <Button

@@ -3,13 +3,14 @@ import {
   ArrowLeft,
   ArrowUp,
   Link,
+  LockOpen,
   Pencil,
   RotateCcw,
   Split,
   Trash2,
   UserRoundPen,
 } from 'lucide-react';
-import { removeProposal, reopenProposal } from '../../../../shared/doc/commands/proposals.ts';
+import { removeProposal, reopenProposal, unmarkProposal } from '../../../../shared/doc/commands/proposals.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { copyText } from '../../../platform/copy-text.ts';
@@ -99,6 +100,16 @@ export function ProposalMenu(props: {
           : [
               { id: 'edit', label: t('plan.edit'), icon: <Pencil />, onAction: () => onDialog('edit') },
               ...(state === 'open' ? whileOpen : settled),
+              ...(proposal.confidential
+                ? [
+                    {
+                      id: 'unmark',
+                      label: t('plan.item.unmarkConfidential'),
+                      icon: <LockOpen />,
+                      onAction: () => unmarkProposal(doc, id),
+                    },
+                  ]
+                : []),
               link,
               {
                 id: 'delete',

@@ -21,6 +21,7 @@ const date = v.pipe(
   v.check((value) => isCalendarDate(value), 'invalid date'),
 );
 const whole = v.pipe(v.number(), v.safeInteger());
+const confidential = v.exactOptional(v.boolean());
 const sha256 = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'invalid SHA-256 hash'));
 
 const richDoc = v.pipe(
@@ -78,6 +79,7 @@ const person = v.object({
   apology: v.nullable(text),
   timeZone: v.optional(zone, null),
   guestOf: ids,
+  confidential,
 });
 
 const itemFields = {
@@ -115,8 +117,8 @@ function areOnlyOnce(days: v.InferOutput<typeof day>[]): boolean {
   );
 }
 
-const block = v.object({ id, title: text, moderators: ids, items: list(item(MOST_LEVELS)) });
-const day = v.object({ id, date, title: text, blocks: list(block) });
+const block = v.object({ id, title: text, moderators: ids, confidential, items: list(item(MOST_LEVELS)) });
+const day = v.object({ id, date, title: text, confidential, blocks: list(block) });
 
 const proposal = v.object({
   id,
@@ -130,7 +132,7 @@ const proposal = v.object({
   item: v.nullable(id),
   mergedInto: v.optional(v.nullable(id), null),
   splitFrom: v.optional(v.nullable(id), null),
-  confidential: v.exactOptional(v.boolean()),
+  confidential,
   notes: richDoc,
 });
 
@@ -174,6 +176,7 @@ const attachment = v.object({
   size: v.nullable(v.pipe(whole, v.minValue(0))),
   sha256: v.nullable(sha256),
   offset: v.optional(whole),
+  confidential,
   item: v.nullable(id),
 });
 

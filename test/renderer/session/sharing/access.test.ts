@@ -213,3 +213,19 @@ test('a new series takes in later meetings that are already planned, and no earl
   await eventually(() => ben.words(later)).toBe('');
   expect(await ana.memory(earlier)).toEqual(NO_ROOM);
 });
+
+test('when sharing of one meeting stops, its series link lets nobody into the next; members carry on', async () => {
+  const { ana, ben, id, open } = await startTeam();
+  const link = await open.sync.inviteFor({ role: 'edit', scope: 'series' });
+  await ben.join(link);
+  const next = await planNext(ana, id, 'second');
+  await eventually(async () => (await ana.room(next))?.members?.map(({ name }) => name)).toContain('Ben');
+  await open.sync.stopSharing();
+  await ana.write(next, 'third');
+  await eventually(() => ben.words(next)).toBe('second third');
+  const stranger = await startDevice('Stranger');
+  await stranger.join(link);
+  await eventually(() => stranger.room(id)).toMatchObject({ ended: 'deleted' });
+  await eventually(async () => (await stranger.room(id))?.invite.series).toBeUndefined();
+  expect(await stranger.words(next)).toBeNull();
+});

@@ -1,0 +1,52 @@
+// Which words a user takes for confidential, judged by the screen alone: those that have stood nowhere but in items with a
+// lock, and in what belongs to such items. A word stays secret whatever becomes of its item.
+
+import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
+
+export interface Secrets {
+  /** For each word, the items, proposals and files in which it has stood. */
+  readonly places: Map<string, Set<string>>;
+  readonly closed: Set<string>;
+  readonly words: Set<string>;
+  /** Of blocks that have been closed sessions. */
+  readonly titles: Set<string>;
+}
+
+export const noSecrets = (): Secrets => ({
+  places: new Map(),
+  closed: new Set(),
+  words: new Set(),
+  titles: new Set(),
+});
+
+/** Without its first letter, which an edit may have cut off. */
+export const wordsIn = (value: unknown): string[] =>
+  (typeof value === 'string' ? value : JSON.stringify(value)).match(/w\d+x/g) ?? [];
+
+export function watch({ places, closed, words, titles }: Secrets, record: MeetingRecord): void {
+  const note = (id: string, part: unknown): void => {
+    const json = JSON.stringify(part);
+    const mentioned = [...record.people, ...record.attachments].filter((one) => json.includes(`"${one.id}"`));
+    for (const word of wordsIn([part, mentioned])) places.set(word, (places.get(word) ?? new Set()).add(id));
+  };
+  const visit = (item: RecordItem, inherited: boolean): void => {
+    const { id, confidential, slots } = item;
+    if (inherited || confidential) closed.add(id);
+    const guests = record.people.filter(({ guestOf }) => guestOf.includes(id));
+    note(id, [{ ...item, slots: [] }, guests, record.attachments.filter((file) => file.item === id)]);
+    for (const slot of slots) visit(slot, inherited || confidential);
+  };
+  for (const { title, items } of record.days.flatMap(({ blocks }) => blocks)) {
+    for (const item of items) visit(item, false);
+    if (items.length === 0) continue;
+    for (const word of wordsIn(title))
+      titles[items.every((one) => one.confidential) ? 'add' : 'delete'](word);
+  }
+  for (const _ of record.proposals)
+    for (const { id, item, mergedInto, splitFrom } of record.proposals)
+      if (closed.has(item ?? mergedInto ?? '') || (item === null && closed.has(splitFrom ?? '')))
+        closed.add(id);
+  for (const proposal of record.proposals)
+    note(proposal.id, [proposal, record.comments.filter((comment) => comment.proposal === proposal.id)]);
+  for (const [word, ids] of places) if ([...ids].every((id) => closed.has(id))) words.add(word);
+}

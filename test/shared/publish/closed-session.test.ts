@@ -1,0 +1,82 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import * as Y from 'yjs';
+import { printedRecord } from '../../../renderer/features/history/printed-record.ts';
+import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
+import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
+import { buildPrintable } from '../../../shared/publish/build-printable.ts';
+import { writeIcs } from '../../../shared/publish/calendar/write-ics.ts';
+import { exportName } from '../../../shared/publish/export-copy.ts';
+import { summarize } from '../../../shared/publish/mail/summary.ts';
+import { defaultPublishOptions, PUBLISH_WHATS } from '../../../shared/publish/publish-options.ts';
+import { publicationOf } from '../../../shared/publish/published.ts';
+import { redact } from '../../../shared/publish/redact.ts';
+import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
+import { withoutInvites } from '../../../shared/publish/without-invites.ts';
+import { reopen } from './export-samples.ts';
+import { NOW } from './sample-record.ts';
+
+const file = new URL('../../fixtures/export/closed-session.quorum', import.meta.url);
+const { record } = reopen('closed-session.quorum', readFileSync(file));
+const minutes = defaultPublishOptions('minutes', NOW);
+
+function edited(edit: (doc: Y.Doc) => unknown) {
+  const doc = new Y.Doc();
+  writeRecord(doc, record);
+  edit(doc);
+  return readRecord(doc);
+}
+
+test.each(PUBLISH_WHATS)('%s: no invite, and nothing of a deleted confidential item', (what) => {
+  const deleted = edited((doc) => removeItem(doc, 'closed' as never));
+  expect(renderWebPage(deleted, defaultPublishOptions(what, NOW))).not.toMatch(/ZZ|INVITEKEY/);
+});
+
+test('an invite is found in any form, and a version number is none', () => {
+  const key = `v2.A${'b3x_'.repeat(15)}`;
+  const forms = [
+    key,
+    `quorum:${key}`,
+    `https://x.example/?u=%23%2Fjoin%2F${key}`,
+    `${key}\n${'b3x_'.repeat(9)}`,
+  ];
+  const runs = [key.slice(0, 9), key.slice(9)].map((text) => ({ type: 'text', text }));
+  expect(JSON.stringify(withoutInvites([forms, runs]))).not.toContain('b3x_');
+  expect(withoutInvites('Ship v2.1 today')).toBe('Ship v2.1 today');
+});
+
+test.each(PUBLISH_WHATS)('%s with confidential items says so, and only then', (what) => {
+  for (const confidential of [true, false]) {
+    const options = { ...defaultPublishOptions(what, NOW), confidential };
+    const copy = redact(record, options);
+    const places = [
+      buildPrintable(record, options).footer[0],
+      summarize(copy).subject,
+      exportName('pdf', record, options),
+    ];
+    expect(places.map((text) => /confidential/i.test(text))).toEqual(places.map(() => confidential));
+    expect(writeIcs(copy).includes('CLASS:CONFIDENTIAL')).toBe(confidential);
+  }
+});
+
+test('file names carry date and version', () => {
+  const published = {
+    ...record,
+    publications: [{ id: 'v', at: NOW, by: '', ...publicationOf(record) }] as never,
+  };
+  const changed = { ...published, meta: { ...record.meta, title: 'Board' } };
+  expect([record, published, changed].map((each) => exportName('pdf', each, minutes))).toEqual([
+    'Trustees, 2027-02-03, minutes, draft.pdf',
+    'Trustees, 2027-02-03, minutes, v1.pdf',
+    'Board, 2027-02-03, minutes, v1 changed.pdf',
+  ]);
+  expect(exportName('quorum', published, minutes)).toBe(
+    'Trustees, 2027-02-03, minutes, v1, confidential.quorum',
+  );
+});
+
+test('a version is printed without what was marked since', () => {
+  const version = edited((doc) => editItem(doc, 'closed' as never, { confidential: false }));
+  expect(JSON.stringify(printedRecord(version, []))).toContain('ZZTITLE');
+  expect(JSON.stringify(printedRecord(version, [record]))).not.toContain('ZZ');
+});
