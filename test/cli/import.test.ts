@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { Attachment } from '../../shared/domain/meeting.ts';
+import { stripMetadata } from '../../shared/publish/pictures/strip-metadata.ts';
 import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
 import { documentBytes, importDocument, summaryOf } from '../shared/import/documents.ts';
 import { runQuorum } from './run-quorum.ts';
@@ -66,5 +67,6 @@ test('reopens a web page with its pictures', async () => {
   const { attachments } = await importDocument('d.quorum', bundle);
   const { opened } = await convert('d.quorum', bundle, 'd.html');
   expect(opened.attachments.size).toBeGreaterThan(0);
-  for (const hash of opened.attachments.keys()) expect(attachments.has(hash)).toBe(true);
+  const printed = [...attachments.values()].map((bytes) => stripMetadata(bytes)?.bytes);
+  for (const bytes of opened.attachments.values()) expect(printed).toContainEqual(bytes);
 });
