@@ -4,10 +4,11 @@ import { CORE_TESTS, PARALLEL_TESTS, PURE_TESTS, SHELL_TESTS, SYSTEM_TESTS } fro
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
 // Timeouts are there to catch hangs; a busy machine must not fail a test.
-const unit = { testTimeout: 60_000, expect: { poll: { timeout: 20_000 } } };
-const system = { ...unit, fileParallelism: false, hookTimeout: 120_000 };
+const patient = { testTimeout: 60_000, expect: { poll: { timeout: 20_000 } } };
+const unit = { ...patient, setupFiles: ['test/setup.ts'] };
+const system = { ...patient, fileParallelism: false, hookTimeout: 120_000 };
 const parallel = {
-  ...unit,
+  ...patient,
   testTimeout: 120_000,
   hookTimeout: 120_000,
   maxWorkers: 2,
@@ -26,7 +27,6 @@ export default defineConfig({
       {
         ...unit,
         name: 'fast',
-        setupFiles: ['test/patient-waits.ts'],
         include: ['test/**/*.test.{ts,tsx}'],
         exclude: [...PURE_TESTS, ...SYSTEM_TESTS],
       },

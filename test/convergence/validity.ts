@@ -3,6 +3,7 @@
 
 import { expect } from 'vitest';
 import * as Y from 'yjs';
+import { canonicalId } from '../../shared/doc/duplicates/copies.ts';
 import { readRecord } from '../../shared/doc/record.ts';
 import { isRemoved } from '../../shared/doc/removal.ts';
 import { readOrder } from '../../shared/doc/rows.ts';
@@ -56,7 +57,8 @@ function expectShownOnce(
   for (const [id, entity] of rootOf(doc, root)) {
     if (!(entity instanceof Y.Map)) continue;
     const removed = isRemoved(entity as Entity);
-    if (!removed) expect(ids).toContain(id);
+    // What two people added alike is shown once.
+    if (!removed) expect(ids).toContain(canonicalId(doc, root, id));
     else if (ids.includes(id)) expect(holds(id)).toBe(true);
   }
 }

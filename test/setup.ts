@@ -1,0 +1,12 @@
+// Runs before each unit test file.
+import fc from 'fast-check';
+import { vi } from 'vitest';
+
+// The same commit gives the same result. QUORUM_SEED tries other cases.
+fc.configureGlobal({ seed: Number(process.env.QUORUM_SEED ?? 1) });
+
+// Vitest's waits give up after one second, which a busy machine exceeds, and have no setting for that.
+const patient = (options = {}) => (typeof options === 'number' ? options : { timeout: 20_000, ...options });
+const { waitFor, waitUntil } = vi;
+vi.waitFor = (check, options) => waitFor(check, patient(options));
+vi.waitUntil = (check, options) => waitUntil(check, patient(options));
