@@ -73,6 +73,8 @@ test('D69: a word takes one correction, the same one once, and rivals are disput
       const before = wordsIn(any(peers).outline);
       const [place, habit] = [1 + pick(3), pick(1000)];
       for (const peer of peers) {
+        // A new correction: typing on without moving the caret would continue the last one.
+        peer.selectRange(1);
         // Those who share a habit make the same fix.
         const own = pick(3) === 0 ? picker(habit) : pick;
         for (let left = 1 + own(2); left > 0; left -= 1) {
