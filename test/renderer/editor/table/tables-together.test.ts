@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { toEditorDoc } from '../../../../renderer/editor/binding/render.ts';
 import { EditWriter } from '../../../../renderer/editor/binding/writer.ts';
+import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { schemaExtensions } from '../../../../renderer/editor/schema.ts';
 import * as change from '../../../../renderer/editor/table/change-table.ts';
 import { type CellPlace, cellAt } from '../../../../renderer/editor/table/place.ts';
@@ -93,7 +94,11 @@ describe('two people in one table', () => {
         const [table] = one?.doc.content ?? [];
         const widths = table?.type === 'table' ? table.content.map((row) => row.content.length) : [];
         expect(new Set(widths).size).toBe(1);
-        for (const word of words) expect(plainText(one?.doc ?? [])).toContain(word);
+        // Two answers in one cell are a conflict, which offers both.
+        const offered = findFindings(docs[0].getXmlFragment('text')).flatMap(({ versions }) =>
+          versions.map(({ parts }) => parts.join('')),
+        );
+        for (const word of words) expect([plainText(one?.doc ?? []), ...offered].join('\n')).toContain(word);
       }),
       { numRuns: 60 },
     );
