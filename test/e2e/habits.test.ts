@@ -247,6 +247,29 @@ test('Print leaves confidential rows out of Actions and the task report', async 
   }
 });
 
+test('Print leaves them out of a version and of Planned vs. actual', async () => {
+  const meeting = page.url().replace(/\/actions.*$/, '');
+  const hidden = ['Secret', 'Budget'];
+  await page.goto(`${meeting}/history`);
+  await page.getByText('Full text').click();
+  await page.getByText('Later30x').waitFor();
+  expect((await printed([...hidden, ...LATER])).missing).toEqual(hidden);
+
+  await page.goto(`${meeting}/run`);
+  await page
+    .getByRole('button', { name: /^Start/ })
+    .first()
+    .click();
+  await page.getByRole('button', { name: 'Start today' }).click();
+  await page.getByRole('button', { name: /^Next/ }).waitFor();
+  // Sooner, the press would count as the second half of a double click.
+  await page.waitForTimeout(1000);
+  await page.getByRole('button', { name: /^Next/ }).click();
+  await page.goto(`${meeting}/run/times`);
+  await page.getByRole('rowheader', { name: 'Budget' }).waitFor();
+  expect((await printed([...hidden, 'Hiring'])).missing).toEqual(hidden);
+});
+
 test('a failure to save follows the user to other pages', async () => {
   await openView(page, 'Plan');
   await page.evaluate(() => {

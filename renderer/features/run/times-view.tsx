@@ -18,6 +18,7 @@ import {
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { redactReport } from '../../../shared/publish/redact-rows.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { HostError } from '../../platform/host.ts';
 import { itemTitle } from '../../session/agenda/item-title.ts';
@@ -29,6 +30,7 @@ import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { Empty } from '../../ui/empty.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
+import { useIsPrinting } from '../../ui/printing.ts';
 import { useToasts } from '../../ui/toast.tsx';
 import { CorrectTimes } from './correct-times.tsx';
 import { timesRows, timesWord } from './times-rows.ts';
@@ -45,6 +47,7 @@ export function TimesView() {
   const zone = useMeeting((meeting) => meeting.meta.timeZone) ?? ownZone;
   const run = useMemo(() => deriveRun(events), [events]);
   const report = useMemo(() => heldDays(reportRun(days, run, zone)), [days, run, zone]);
+  const isPrinting = useIsPrinting();
   return (
     <main className={styles.page} aria-label={t('run.times.title')}>
       <div className={styles.sheet}>
@@ -56,10 +59,10 @@ export function TimesView() {
           {report.length > 0 && <Ways report={report} zone={zone} />}
         </div>
         {report.length === 0 && <Empty title={t('run.times.empty')} text={t('run.times.emptyHint')} />}
-        {report.map((day) => (
+        {(isPrinting ? redactReport(report) : report).map((day) => (
           <Fragment key={day.day.id}>
             <DayTimes report={day} zone={zone} />
-            <CorrectTimes day={day.day} date={day.date} zone={zone} />
+            {!isPrinting && <CorrectTimes day={day.day} date={day.date} zone={zone} />}
           </Fragment>
         ))}
       </div>
