@@ -29,7 +29,7 @@ export function placePictures(page: Document, kept: ReadonlyMap<string, Attachme
     const isImage = element.localName === 'img';
     const emoji = isImage ? emojiOfImage(attrs) : null;
     const id = kept.get(src);
-    const size = sizeOf(attrs) ?? (element.localName === 'svg' ? 0 : Number.POSITIVE_INFINITY);
+    const size = sizeOf(attrs) ?? (isSvgIcon(element) ? 0 : Number.POSITIVE_INFINITY);
     if (emoji !== null) element.replaceWith(emoji);
     // Google Docs draws the box of a task.
     else if (attrs['aria-roledescription'] === 'checkbox') element.remove();
@@ -60,6 +60,17 @@ function figure(page: Document, id: AttachmentId, alt: string): Element {
 function sizeOf({ width = '', height = '' }: Readonly<Record<string, string>>): number | null {
   const isGiven = [width, height].every((side) => /^[\d.]+(?:px)?$/.test(side));
   return isGiven ? Math.max(Number.parseFloat(width), Number.parseFloat(height)) : null;
+}
+
+/** A drawing without a size may be a chart. It is an icon if it is marked as decoration, or has no words and no large canvas. */
+function isSvgIcon(element: Element): boolean {
+  if (element.localName !== 'svg') return false;
+  const sides = (element.getAttribute('viewBox') ?? '')
+    .trim()
+    .split(/[\s,]+/)
+    .slice(2);
+  const isLarge = sides.some((side) => Number(side) > LARGEST_ICON);
+  return element.getAttribute('aria-hidden') === 'true' || !(isLarge || element.querySelector('text'));
 }
 
 function fileOf(src: string): File | null {
