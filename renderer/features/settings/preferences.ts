@@ -98,15 +98,24 @@ export async function loadPreferences(
     onFailure(error);
   }
   let following = false;
+  // What is heard while writes are under way is older than what was typed since.
+  let writing = 0;
   values.watch(KEY, (kept) => {
     const next = readPreferences(kept);
-    if (kept === undefined || same(next, store.getState())) return;
+    if (writing > 0 || kept === undefined || same(next, store.getState())) return;
     following = true;
     store.setState(next);
     following = false;
   });
   store.subscribe((next) => {
-    if (!following) values.put(KEY, { ...next }).catch(onFailure);
+    if (following) return;
+    writing += 1;
+    void values
+      .put(KEY, { ...next })
+      .catch(onFailure)
+      .finally(() => {
+        writing -= 1;
+      });
   });
   return store;
 }

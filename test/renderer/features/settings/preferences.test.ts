@@ -94,3 +94,28 @@ test('the look is put on the page only where it differs from the system’s', ()
   applyLook(page, readPreferences({ clock: '24' }));
   expect(dataset).toEqual({ clock: '24' });
 });
+
+test('the echo of an earlier key does not take back a later one', async () => {
+  let tell = (_: unknown) => {};
+  const writes: (() => void)[] = [];
+  const store = await loadPreferences(
+    {
+      get: async () => undefined,
+      put: (_, value) =>
+        new Promise((done) =>
+          writes.push(() => {
+            tell(value);
+            done();
+          }),
+        ),
+      watch: (_, onChange) => {
+        tell = onChange;
+        return () => {};
+      },
+    },
+    () => {},
+  );
+  for (const name of ['An', 'Ann']) store.setState({ name });
+  writes[0]?.();
+  expect(store.getState().name).toBe('Ann');
+});
