@@ -11,6 +11,7 @@ import {
   type Line,
   type Overlap,
   offsetOf,
+  type Segment,
   type Strand,
 } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
@@ -46,9 +47,13 @@ export function replaceInLine(
   const previous =
     charsOf(line.spans, from - 1, from).find(exists) ?? charsOf(line.spans, 0, from).findLast(exists);
   // At a seam, the start of a word goes with the rest of it.
-  const [next] =
-    isSeparator(previous?.text ?? '') && line.segments.length > 1 ? charsOf(line.spans, from, from + 1) : [];
-  const following = next && line.segments.find(({ spans }) => offsetOf(spans.filter(isVisible), next) === 0);
+  const [replaced, rest] = [from, to].map((at) => charsOf(line.spans, at, at + 1)[0]);
+  const startedBy = (char: Char | undefined): Segment | undefined =>
+    char && line.segments.find(({ spans }) => offsetOf(spans.filter(isVisible), char) === 0);
+  const following =
+    isSeparator(previous?.text ?? '') && line.segments.length > 1
+      ? (startedBy(isSeparator(rest?.text ?? '') ? undefined : rest) ?? startedBy(replaced))
+      : undefined;
   const point = following ?? previous ?? line.segments[0];
   if (!point || !index.find(point.strand)) return null;
   const strands = [...new Set(line.segments.map(({ strand }) => strand))].flatMap(

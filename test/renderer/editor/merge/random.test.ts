@@ -34,6 +34,8 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
     const parted = viewOf(any(peers).content);
     const log = [`start ${any(peers).outline.join('¶')}`];
     const edits: Edit[] = [];
+    // An edit to disputed text decides for the version shown.
+    const decided: string[] = [];
     for (let left = 2 + pick(8); left > 0; left -= 1) {
       const who = pick(peers.length);
       let peer = peers[who] as Peer;
@@ -43,7 +45,9 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
       }
       const [name, command] = any(WEIGHTED);
       if (placesOf(peer).length === 0) continue;
+      const { offered } = peer;
       edits.push(perform(goAnywhere(peer, pick), command, word, pick));
+      if (peer.offered.length < offered.length) decided.push(...offered);
       log.push(`${who} ${name}: ${peer.outline.join('¶')}`);
       // The editor takes what happens within one task for one act.
       await Promise.resolve();
@@ -55,7 +59,7 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
     // Around a ring, so that most changes arrive through others.
     while (peers.map((to, i) => deliver(to, peers[(i + 1) % peers.length] as Peer)).includes(true));
     const reloaded = new Peer(any(peers).saved, newClient());
-    const found = violations(parted, edits, viewOf(reloaded.content), reloaded.offered);
+    const found = violations(parted, edits, viewOf(reloaded.content), [...reloaded.offered, ...decided]);
     if (found.length > 0)
       return {
         merges,
