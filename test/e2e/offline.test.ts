@@ -132,7 +132,17 @@ test('after an update, an offline reload never returns to the old release', {
   await server.serve(BUILD);
   await page.reload();
   await untilPdfEngine(page);
-  await (await app.context.newCDPSession(page)).send('Network.clearBrowserCache');
+  // The old worker may stay in charge until the browser stops it as idle. Until then, the HTTP cache has the scripts.
+  const chrome = await app.context.newCDPSession(page);
+  await chrome.send('ServiceWorker.enable');
+  await chrome.send('ServiceWorker.stopAllWorkers');
+  const workers = () =>
+    page.evaluate(async () => {
+      const { installing, waiting, active } = await navigator.serviceWorker.ready;
+      return [installing, waiting, active].map((worker) => worker?.state ?? null);
+    });
+  await expect.poll(workers, { timeout: 120_000 }).toEqual([null, null, 'activated']);
+  await chrome.send('Network.clearBrowserCache');
   await reloadOffline();
   await search(page, 'update');
   // The half-updated server had no PDF tools.
