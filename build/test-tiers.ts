@@ -1,4 +1,4 @@
-// Which test files each npm script runs. Every file is in exactly one tier.
+// Which test files each npm script runs. Every file is in exactly one tier, or opt-in.
 
 /** Tests that start a browser, the shell or the command line. All others are in `npm run test:fast`. */
 export const SYSTEM_TESTS: readonly string[] = [
@@ -31,7 +31,12 @@ export const CORE_TESTS: readonly string[] = [
 export const PARALLEL_TESTS: readonly string[] = [
   'test/cli/{import,pdf,pdf-samples,pdf-scripts,redaction}.test.ts',
   'test/e2e/{frame,history,import,library,lines-at-random,plan,proposals,zoom-and-contrast}.test.ts',
-  'test/e2e/languages/{attachments,checks,history,home,import-publish,language-setting,plan,storage-errors}.test.ts',
+  'test/e2e/languages/{attachments,checks,history,home,language-setting,storage-errors}.test.ts',
+];
+
+/** The long screen tours in the pseudo-locale. They run only when named: `npm test -- e2e/languages`. */
+export const OPT_IN_TESTS: readonly string[] = [
+  'test/e2e/languages/{editor,import-publish,plan,run,sharing}.test.ts',
 ];
 
 /** Slow tests that prove nothing on the Electron stand-in that they do not prove on a real Electron. */

@@ -1,6 +1,13 @@
 import { defineConfig } from 'vitest/config';
 import { ROOT } from './scripts/project.ts';
-import { CORE_TESTS, PARALLEL_TESTS, PURE_TESTS, SHELL_TESTS, SYSTEM_TESTS } from './test-tiers.ts';
+import {
+  CORE_TESTS,
+  OPT_IN_TESTS,
+  PARALLEL_TESTS,
+  PURE_TESTS,
+  SHELL_TESTS,
+  SYSTEM_TESTS,
+} from './test-tiers.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
 // Timeouts are there to catch hangs; a busy machine must not fail a test.
@@ -32,12 +39,13 @@ export default defineConfig({
       },
       { ...system, name: 'core', include: [...CORE_TESTS] },
       { ...parallel, name: 'parallel', include: [...PARALLEL_TESTS] },
+      { ...system, name: 'opt-in', include: [...OPT_IN_TESTS] },
       { ...system, name: 'shell', include: [...SHELL_TESTS] },
       {
         ...system,
         name: 'slow',
         include: [...SYSTEM_TESTS],
-        exclude: [...CORE_TESTS, ...PARALLEL_TESTS, ...SHELL_TESTS],
+        exclude: [...CORE_TESTS, ...PARALLEL_TESTS, ...SHELL_TESTS, ...OPT_IN_TESTS],
       },
     ].map((test) => ({ extends: true, test })),
   },

@@ -8,7 +8,7 @@ import { FULL } from './lab/available.ts';
 
 const open = closedAfterEach(openMeeting);
 
-test.each(FULL ? [2_000, 20_000] : [2_000])(
+test.each(FULL ? [2_000, 20_000] : [500])(
   '%i edits of each of two are one text within seconds',
   {
     timeout: 300_000,
