@@ -28,9 +28,12 @@ const task = (page: Page, text: string) =>
   page.getByRole('group', { name: /^Action item/ }).filter({ hasText: text });
 const REVIEW = 'Review of action items';
 
-/** A second passes first, or the press would count as a double click. */
+/**
+ * A second passes first, or the press would count as a double click. It is a real one: two browsers cannot be fast-forwarded
+ * at the same instant, and would correct the room's time by the difference.
+ */
 async function moveOn(name: RegExp): Promise<void> {
-  await Promise.all(apps.map(({ context }) => context.clock.fastForward(1000)));
+  await host.waitForTimeout(1000);
   await button(host, name).click();
 }
 
