@@ -4,6 +4,7 @@ import * as Y from 'yjs';
 import type { CharId } from '../text/crdt/char-ids.ts';
 import { purgeText } from '../text/crdt/purge.ts';
 import { PURGE } from './origins.ts';
+import { isRemoved } from './removal.ts';
 import { allTexts } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
 
@@ -11,7 +12,7 @@ import { checkVersion } from './upgrade.ts';
 export function purgeDeletedText(doc: Y.Doc, isDue: (deletion: CharId) => boolean = () => true): void {
   if (checkVersion(doc) !== 'current') return;
   doc.transact(() => {
-    for (const { text } of allTexts(doc)) purgeText(text, isDue);
+    for (const { entity, text } of allTexts(doc)) purgeText(text, isDue, isRemoved(entity));
   }, PURGE);
 }
 

@@ -3,12 +3,20 @@
 // the minutes, a new title, a move) keeps the entity. Undo clears the mark, and texts keep their identity throughout.
 
 import * as Y from 'yjs';
+import type { CharId } from '../text/crdt/char-ids.ts';
+import { CONTEXT, DELETION } from '../text/crdt/model.ts';
+import { recordId } from '../text/crdt/read/records.ts';
 import { ownClients } from './own-clients.ts';
 import { type Entity, REMOVED } from './schema.ts';
 
 /** For each Yjs client the clock up to which its changes to the entity were known. */
 interface RemovalMark {
   readonly seen: Readonly<Record<string, number>>;
+}
+
+interface Part {
+  readonly id: CharId;
+  readonly length: number;
 }
 
 export function markRemoved(entity: Entity): void {
@@ -52,7 +60,7 @@ export function decidedBy(entity: Entity): readonly number[] {
   return keeping.size === 0 && mark ? [mark.id.client] : [...keeping];
 }
 
-function isSeen({ id, length }: Y.Item, seen: Readonly<Record<string, unknown>>): boolean {
+function isSeen({ id, length }: Part, seen: Readonly<Record<string, unknown>>): boolean {
   return id.clock + length <= Number(seen[id.client] ?? 0);
 }
 
@@ -77,7 +85,7 @@ function ownClock(entity: Entity): Record<string, number> {
 }
 
 /** Visits what stands in the entity now, the mark itself excepted, until `visit` says no; whether it never did. */
-function eachPart(entity: Entity, visit: (part: Y.Item) => boolean): boolean {
+function eachPart(entity: Entity, visit: (part: Part) => boolean): boolean {
   const own = entity._item;
   const stack: Y.Item[] = own ? [own] : [];
   for (let part = stack.pop(); part; part = stack.pop()) {
@@ -85,7 +93,12 @@ function eachPart(entity: Entity, visit: (part: Y.Item) => boolean): boolean {
     if (!(part.content instanceof Y.ContentType)) continue;
     const type: Y.AbstractType<unknown> = part.content.type;
     for (const [key, field] of type._map) {
-      if (!field.deleted && (type !== entity || key !== REMOVED)) stack.push(field);
+      if (field.deleted || (type === entity && key === REMOVED)) continue;
+      // A record that a purge wrote again is no new edit.
+      const isRewritten =
+        field.origin && type instanceof Y.Text && [DELETION, CONTEXT].includes(key[0] ?? '');
+      if (!isRewritten) stack.push(field);
+      else if (!visit({ id: recordId(key), length: 1 })) return false;
     }
     for (let child = type._start; child; child = child.right) if (!child.deleted) stack.push(child);
   }

@@ -9,8 +9,11 @@ import { eraseChars } from './write/chars.ts';
 import { toCopies } from './write/context.ts';
 import { settle, settling } from './write/settle.ts';
 
-/** The text reads the same afterwards. Strands with an open conflict keep all versions. To be called in a transaction. */
-export function purgeText(text: SharedText, isDue: (deletion: Edit) => boolean): void {
+/**
+ * The text reads the same afterwards. Strands with an open conflict keep all versions. So do, in a removed item, those where
+ * edits overlap: settling them is an edit, which would bring it back. To be called in a transaction.
+ */
+export function purgeText(text: SharedText, isDue: (deletion: Edit) => boolean, isRemoved = false): void {
   const hasRecords = (child: unknown): boolean =>
     isStrandText(child) && [...child._map].some(([key, item]) => key[0] === DELETION && !item.deleted);
   if (!text.toArray().some(hasRecords)) return;
@@ -18,6 +21,7 @@ export function purgeText(text: SharedText, isDue: (deletion: Edit) => boolean):
   if (index.layout().unknown.length > 0) return;
   for (const strand of index.strands()) {
     const due = new Set(strand.edits.filter((edit) => !edit.isPurged && isDue(edit)).map(({ key }) => key));
+    if (isRemoved && strand.overlaps.length > 0) continue;
     const isOpen = strand.segments.some((segment) =>
       conflictsIn(index.doc, { segments: [segment] }).some(({ field }) => !field),
     );

@@ -1,6 +1,6 @@
 // Reads and validates the records among a strand's attributes, and notes on its characters which of them name each.
 
-import { isCount, isTuples } from '../char-ids.ts';
+import { type CharId, isCount, isTuples } from '../char-ids.ts';
 import { type Context, type Edit, LOST, type Move, RESTORATION, type Span } from '../model.ts';
 
 /** Bounds the work that one strand from a peer can cause: stretches times the records that name them. */
@@ -18,12 +18,18 @@ export function readEdit(key: string, value: unknown): Edit[] {
     : [];
 }
 
-/** `[seen, copies]`, under a key that holds its id. */
-export function readContext(key: string, value: unknown): Context[] {
-  const [client, clock] = key
+/** The id under which a deletion or context was first written. A purge writes it again, under the same key. */
+export function recordId(key: string): CharId {
+  const [client = Number.NaN, clock = Number.NaN] = key
     .slice(1)
     .split('.')
     .map((part) => Number.parseInt(part, 36));
+  return { client, clock };
+}
+
+/** `[seen, copies]`, under a key that holds its id. */
+export function readContext(key: string, value: unknown): Context[] {
+  const { client, clock } = recordId(key);
   const [seen, copies] = Array.isArray(value) ? value : [];
   const isCopy = (copy: unknown): boolean =>
     Array.isArray(copy) && isCount(copy[0]) && isCount(copy[1]) && typeof copy[2] === 'string';
