@@ -9,6 +9,7 @@ import { MAX_NODES, parseHtmlFragment } from '../tree/html-tree.ts';
 import type { Page } from '../tree/page.ts';
 import { readHtmlPage } from './html-page.ts';
 import { openOfficePackage } from './office-package.ts';
+import { isOwnExport, OWN_STYLES, withoutRepeats } from './quorum/own-word.ts';
 import { labelsAsAttributes, withLabels } from './word-numbers.ts';
 
 const STYLES = [
@@ -29,12 +30,16 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
   const { parts, archive } = openOfficePackage(bytes, writeNumbers);
   // Its Node build reads the first, its browser build the second.
   const input = { buffer: archive, arrayBuffer: archive };
-  const { value } = await mammoth.convertToHtml(input, {
-    styleMap: STYLES,
+  const isOwn = isOwnExport(strFromU8(parts.get('word/styles.xml') ?? new Uint8Array()));
+  const converted = await mammoth.convertToHtml(input, {
+    styleMap: isOwn ? [...STYLES, ...OWN_STYLES] : STYLES,
     includeEmbeddedStyleMap: false,
     externalFileAccess: false,
     convertImage: mammoth.images.imgElement(async () => ({ src: '' })),
   });
+  const { html: value, findings: repeats } = isOwn
+    ? withoutRepeats(converted.value)
+    : { html: converted.value, findings: [] };
   const page = readHtmlPage(
     labelsAsAttributes(value)
       .replace(MARGIN_LINE, '\n')
@@ -53,7 +58,7 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
   const findings = [...new Set([...inBody, ...margins])]
     .filter((text) => /\p{L}/u.test(text))
     .map((text): Finding => createFinding('leftover', null, text, message('import.finding.headerFooter')));
-  return [{ ...page, findings }];
+  return [{ ...page, findings: [...repeats, ...findings] }];
 }
 
 function writeNumbers(parts: Map<string, Uint8Array>): void {

@@ -15,10 +15,10 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   attendees:
     'teilnehmer|teilnehmende|teilnehmerinnen|teilnehmerliste|asistentes|participantes|roll call|check-in|sign-in|rollcall|in attendance|required attendees|optional attendees',
   apologies:
-    'entschuldigt|abwesend|abwesende|unentschuldigt|excuse|excusee|excuses|excusees|absents|absente|absentes|absents excuses|ausente|ausentes|excusados|disculpas|ausencias',
+    'entschuldigt|abwesend|abwesende|unentschuldigt|excuse|excusee|excuses|excusees|absents|absente|absentes|absents excuses|ausente|ausentes|excusados|disculpas|ausencias|ausencias justificadas',
   guests: 'gast|gaste|invites|invitados|observers',
   chair:
-    'leitung|sitzungsleitung|vorsitz|moderation|president de seance|presidence|preside|moderador|co-chairs',
+    'leitung|sitzungsleitung|vorsitz|moderation|president de seance|presidence|preside|moderador|moderacion|animation|co-chairs',
   scribe:
     'protokollfuhrung|protokollant|protokollantin|schriftfuhrer|schriftfuhrerin|secretaire|secretaire de seance|secretario|secretaria|notes by',
   agenda:
@@ -29,8 +29,13 @@ const SYNONYMS: Readonly<Record<string, string>> = {
     'aufgaben|nachste schritte|taches|actions a mener|tareas|acciones|proximos pasos|next steps|action points',
   action: 'aufgabe|tache|tarea|accion|action item',
   decisions: 'beschlusse|entscheidungen|releve de decisions|acuerdos|decisiones|decisions made|key decisions',
-  'next meeting': 'nachste sitzung|nachster termin|nachstes treffen|prochaine reunion|proxima reunion',
-  attachments: 'anlagen|anhange|pieces jointes|annexes|anexos',
+  'next meeting':
+    'nachste sitzung|nachster termin|nachstes treffen|prochaine reunion|proxima reunion|nachste sitzungen|prochaines reunions|proximas reuniones',
+  attachments: 'anlagen|anhange|pieces jointes|annexes|anexos|adjuntos',
+  proposals: 'themenvorschlage|propositions|propuestas',
+  'requested by': 'beantragt von|demande par|solicitado por',
+  'ways to join': 'to join|zugang|acces|acceso',
+  slides: 'folien|diapositives|diapositivas',
   contents: 'inhaltsverzeichnis|sommaire|table des matieres|indice',
   topic:
     'thema|titel|tagesordnungspunkt|sujet|titre|tema|asunto|titulo|session title|session name|talk title|agenda topic',

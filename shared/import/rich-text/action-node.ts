@@ -1,7 +1,7 @@
 import type { ActionId, NewId, PersonId } from '../../domain/ids.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import { message } from '../../i18n/message.ts';
-import type { ActionItemNode, ActionStatus, ProgressNote, RichInline } from '../../text/rich-text.ts';
+import type { ActionItemNode, ProgressNote, RichInline } from '../../text/rich-text.ts';
 import type { ResolveDate } from '../recognise/dates/dates.ts';
 import { type ActionText, deferral, readActionText } from '../recognise/outcomes/action-text.ts';
 import type { MentionRole, PeopleBook } from '../recognise/people/people-book.ts';
@@ -23,11 +23,12 @@ export interface TextContext {
   readonly later?: readonly string[];
 }
 
-/** Makes an action item of a line without its tick; `remarks` are lines nested below it. */
+type Status = Pick<ActionItemNode['attrs'], 'status' | 'deferredTo'>;
+
+/** Makes an action item of a line without its tick. */
 export function actionNode(
   line: readonly RichInline[],
   done: boolean,
-  remarks: readonly RichInline[][],
   at: number,
   context: TextContext,
 ): ActionItemNode {
@@ -45,7 +46,7 @@ export function actionNode(
       people.name(people.fullName(person), at, as);
   const assignees = parts.assignees.map(name('assignee'));
   const helpers = parts.helpers.map(name('helper'));
-  const notes = [...parts.notes.map(({ from, to }) => sliceInline(line, from, to)), ...remarks];
+  const notes = parts.notes.map(({ from, to }) => sliceInline(line, from, to));
   const { status, deferredTo } = statusOf(done, notes, line, at, context);
   if (assignees.length === 0) {
     report.find('action', at, text, message('import.finding.noAssignee'));
@@ -83,9 +84,9 @@ function statusOf(
   line: readonly RichInline[],
   at: number,
   context: TextContext,
-): { status: ActionStatus; deferredTo: string | null } {
-  const remarks = notes.map(inlineText);
-  const to = remarks.map(deferral).find((target) => target !== null) ?? null;
+): Status {
+  const noted = notedStatus(notes);
+  const to = noted.deferredTo;
   if (done) {
     if (to !== null) {
       const reason = message('import.finding.doneButDeferred', { target: to });
@@ -93,10 +94,20 @@ function statusOf(
     }
     return { status: 'done', deferredTo: null };
   }
-  if (to !== null) return { status: 'deferred', deferredTo: to };
-  if (line.every((node) => node.type === 'text' && node.marks?.some((mark) => mark.type === 'strike'))) {
+  if (
+    to === null &&
+    line.every((node) => node.type === 'text' && node.marks?.some((mark) => mark.type === 'strike'))
+  ) {
     return { status: 'cancelled', deferredTo: null };
   }
+  return noted;
+}
+
+/** What the remarks on an open action say of it. */
+export function notedStatus(notes: readonly (readonly RichInline[])[]): Status {
+  const remarks = notes.map(inlineText);
+  const to = remarks.map(deferral).find((target) => target !== null);
+  if (to) return { status: 'deferred', deferredTo: to };
   const started = remarks.some((remark) => /^(?:in progress|started|ongoing|under ?way)\b/i.test(remark));
   return { status: started ? 'in-progress' : 'open', deferredTo: null };
 }

@@ -31,7 +31,7 @@ export function lineBlocks(
     flush();
     const words = sliceInline(line, marker.length);
     context.report.read(at, marker.label, marker.kind);
-    if (marker.kind === 'action') blocks.push(actionNode(words, marker.done, [], at, context));
+    if (marker.kind === 'action') blocks.push(actionNode(words, marker.done, at, context));
     else {
       const attrs = { id: context.newId() as DecisionId, replaces: null };
       const decision: RichBlock = { type: 'decision', attrs, ...(words.length > 0 && { content: words }) };

@@ -1,0 +1,80 @@
+// Quorum's own Word export prints some things twice, and decorates its lines. This turns mammoth's HTML of one back into
+// plain minutes. It goes by bookmarks and styles, which outlast editing in Word.
+
+import { message } from '../../../i18n/message.ts';
+import { createFinding, type Finding } from '../../report/fidelity-report.ts';
+
+/** For mammoth. Link targets are listed for paper; the links themselves are in the text. */
+export const OWN_STYLES: readonly string[] = [
+  "p[style-name='Contents Entry'] => nav:fresh",
+  "p[style-name='Link Targets'] => !",
+];
+
+export function isOwnExport(styles: string): boolean {
+  return ['Contents Entry', 'Link Targets', 'Action Item'].every((name) =>
+    styles.includes(`w:val="${name}"`),
+  );
+}
+
+const CONTENTS = /<h2>[^<]*<\/h2>(?:<nav>.*?<\/nav>)+/s;
+const LINK_NOTE = /(?<=<a href="[^#][^>]*>(?:(?!<\/a>).){1,500}<\/a>)<sup>\d{1,3}<\/sup>/g;
+const SUMMARY =
+  /<h2><a id="(decisions|actions|questions|topics|cancelled|planned_actual|approval)"><\/a>([^<]*)<\/h2><table>(<thead>.*?<\/thead>)?(.*?)<\/table>/gs;
+const ACTION =
+  /(<p>)?<a id="action_\d+"><\/a>([☐☑☒]) <strong>A\d+<\/strong> (?:<strong>([^<]*):<\/strong> )?(.*?)(?:<\/p>|(?=<\/li>|<[uo]l>))/gs;
+const LABELLED =
+  /<a id="(decision|information|question|topic)_\d+"><\/a><strong>([^<]*)<\/strong> <strong>\w\d+<\/strong> /g;
+
+/** What follows an action's words, in the four languages. */
+const FACTS = {
+  carried: /^(?:carried from|übernommen aus|reprise de|procede de) (.+)$/,
+  state:
+    /^((?:Done|Erledigt|Terminé|Hecho|Cancelled|Gestrichen|Annulé|Cancelado|Overdue|Überfällig|En retard|Vencido)$|(?:In progress|In Arbeit|En cours|En curso)\b|(?:Deferred|Vertagt|Reporté|Aplazado)(?: |$).*)/,
+  due: /^(?:due|bis|pour\sle|para\sel)\s(\d.+|\p{L}+\.?\s\d.+)$/u,
+  helpers: /^(?:with|mit|avec|con) (.+)$/,
+} as const;
+
+export function withoutRepeats(html: string): { html: string; findings: Finding[] } {
+  const findings: Finding[] = [];
+  const anchors = new Set([...html.matchAll(/<a id="(\w+)">/g)].map(([, id]) => id));
+  const isRepeat = (row: string): boolean => anchors.has(/<a href="#(\w+)">/.exec(row)?.[1]);
+  const plain = html
+    .replace(CONTENTS, '')
+    .replace(LINK_NOTE, '')
+    .replace(SUMMARY, (whole, id: string, title: string, head = '', body: string) => {
+      const rows = body.match(/<tr>.*?<\/tr>/gs) ?? [];
+      // A row that somebody added in Word links to nothing.
+      const added = ['planned_actual', 'approval'].includes(id) ? [] : rows.filter((row) => !isRepeat(row));
+      if (added.length === rows.length) return whole;
+      findings.push(createFinding('furniture', null, title, message('import.finding.ownSummary')));
+      return added.length === 0 ? '' : `<h2>${title}</h2><table>${head}${added.join('')}</table>`;
+    })
+    .replace(ACTION, (_, isParagraph, tick: string, who = '', rest: string) =>
+      isParagraph ? `<ul><li>${actionLine(tick, who, rest)}</li></ul>` : actionLine(tick, who, rest),
+    )
+    .replace(LABELLED, (_, kind: string, label: string) => `${kind === 'decision' ? 'Decision' : label}: `);
+  return { html: plain, findings };
+}
+
+/** In the form that any page's action items are read in. */
+function actionLine(tick: string, who: string, rest: string): string {
+  const parts = rest.split(' · ');
+  const [carried, state, due, helpers] = Object.values(FACTS).map((fact) => {
+    const value = parts.length > 1 ? fact.exec(parts.at(-1) ?? '')?.[1] : undefined;
+    if (value !== undefined) parts.pop();
+    return value;
+  });
+  const target = /^(?:Deferred to|Vertagt auf|Reporté à|Aplazado a) (.+)/.exec(state ?? '')?.[1];
+  const isStarted = /^(?:In|En c)/.test(state ?? '');
+  const note = target ? `Deferred to ${target}` : isStarted ? 'In progress' : '';
+  const line = [
+    who && `${who}${helpers ? ` (with ${helpers})` : ''}`,
+    '—',
+    parts.join(' · '),
+    carried && `(carried from ${carried})`,
+    due && `(due ${due})`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+  return `${tick === '☑' ? tick : '☐'} ${tick === '☒' ? `<s>${line}</s>` : line}${note && `<ul><li>${note}</li></ul>`}`;
+}

@@ -1,0 +1,70 @@
+// Quorum's Word export, imported again.
+
+import { readFileSync } from 'node:fs';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
+import { exported, minuted, reopen, withMeta } from '../publish/export-samples.ts';
+import { action, para } from '../publish/sample-record.ts';
+import { importDocument } from './documents.ts';
+
+const PAGE = new URL('../../fixtures/pages/spring-review.md', import.meta.url);
+const spring = reopen('spring-review.md', readFileSync(PAGE)).record;
+
+function outcomes(record: MeetingRecord) {
+  const names = (ids: readonly string[]) => ids.map((id) => record.people.find((one) => one.id === id)?.name);
+  const { actions, decisions } = collectRegisters(record);
+  return {
+    topics: agendaItems(record.days).flatMap(({ kind, title }) => (kind === 'topic' ? title : [])),
+    decisions: decisions.map(({ decision }) => plainText([decision])),
+    actions: actions.map(({ action: { attrs, content } }) => [
+      plainText(content.slice(0, 1)),
+      names(attrs.assignees),
+      names(attrs.helpers),
+      attrs.due,
+      attrs.status,
+      attrs.deferredTo,
+      attrs.carriedFrom,
+    ]),
+  };
+}
+
+const again = async (record: MeetingRecord, edit = (xml: string) => xml) => {
+  const parts = unzipSync((await exported('docx', record, { approval: true })).bytes);
+  const xml = strToU8(edit(strFromU8(parts['word/document.xml'] ?? new Uint8Array())));
+  return importDocument('minutes.docx', zipSync({ ...parts, 'word/document.xml': xml }));
+};
+
+test.each(['en', 'de', 'fr', 'es'] as const)(
+  'topics, decisions and actions come back once, from %s',
+  async (language) => {
+    const { record, report } = await again(withMeta(spring, { language }));
+    expect(outcomes(record)).toEqual(outcomes(spring));
+    expect(report.findings.filter(({ message }) => message.includes('generates this table'))).toHaveLength(4);
+  },
+);
+
+test('a cancelled action stays so, and an action keeps a dot of its own', async () => {
+  const record = minuted(
+    para('Talk.'),
+    action('a', 'paint the door', { status: 'cancelled' }),
+    action('b', 'buy salt · pepper', { due: '2026-03-01' as never }),
+  );
+  expect(outcomes((await again(record)).record).actions).toEqual(outcomes(record).actions);
+});
+
+test('a row that was added to the summary in Word is kept', async () => {
+  const { record } = await again(minuted(action('a', 'paint the door')), (xml) =>
+    xml.replace(/<w:tr>(?:(?!<w:tr>).)*?paint the door.*?<\/w:tr>/s, (row) =>
+      row.concat(
+        row.replace('paint the door', 'oil the gate').replace(/<\/?w:(hyperlink|bookmark\w+)[^>]*>/g, ''),
+      ),
+    ),
+  );
+  expect(outcomes(record).actions.map(([text]) => text)).toEqual([
+    'paint the door',
+    expect.stringContaining('oil the gate'),
+  ]);
+});
