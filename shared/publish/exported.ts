@@ -12,7 +12,8 @@ export interface ExportWarning {
     | 'not-in-pack'
     | 'named-only'
     | 'recipient-left-out'
-    | 'paper-unreadable';
+    | 'paper-unreadable'
+    | 'no-history';
   /** The character, or the name of the font, picture, file or person. */
   readonly subject: string;
 }
@@ -35,6 +36,7 @@ const MESSAGES: Readonly<Record<ExportWarning['code'], MessageKey>> = {
   'named-only': 'publish.warning.namedOnly',
   'recipient-left-out': 'publish.warning.recipients',
   'paper-unreadable': 'publish.warning.pdfs',
+  'no-history': 'publish.warning.noHistory',
 };
 const MAX_NAMED = 12;
 

@@ -25,7 +25,9 @@ async function openFile(page: Page, bytes: Uint8Array): Promise<void> {
   });
 }
 
-test('a returned file merges, and one without history asks', { timeout: 120_000 }, async () => {
+test('a returned file merges, also without deleted text, and one without history asks', {
+  timeout: 120_000,
+}, async () => {
   const [anna, ben] = [await newPerson(), await newPerson()];
   await anna.getByText('sample meeting').last().click();
   await openFile(ben, await exportAs(anna, 'Quorum file'));
@@ -37,6 +39,8 @@ test('a returned file merges, and one without history asks', { timeout: 120_000 
     await openView(page, 'Run');
     await appendToMinutes(page, text);
   }
+  await exportAs(ben, 'Quorum file');
+  await ben.getByRole('switch', { name: 'Deleted text' }).press('Space');
   const returned = await exportAs(ben, 'Quorum file');
   await openFile(anna, returned);
   await anna.getByRole('heading', { name: /^Merged into/ }).waitFor();

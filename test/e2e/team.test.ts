@@ -1,12 +1,13 @@
 // A team in different places and at different hours, each with a browser of their own, on networks that pass only HTTPS.
 
+import { unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { ServedApp } from '../../build/scripts/serve.ts';
 import { attach, keptChecksum, makeFile } from '../net/app/files.ts';
 import type { App } from './support/app.ts';
 import { blockTransport } from './support/block-transport.ts';
-import { minutesOf, openView } from './support/meeting.ts';
+import { exportAs, minutesOf, openView } from './support/meeting.ts';
 import {
   button,
   go,
@@ -142,6 +143,13 @@ describe('a distributed team', { timeout: 120_000 }, () => {
     await go(cy, item);
     await cy.getByText('Typed live.').waitFor();
     expect(await cy.locator('[contenteditable="true"]').count()).toBe(0);
+    await writeAndDelete(ana, 'The door code is 73915.');
+    await write(ana, ' Sorry.');
+    await cy.getByText('Sorry.').waitFor();
+    const saved = Object.entries(unzipSync(await exportAs(cy, 'Quorum file')));
+    const history = Buffer.from(saved.find(([name]) => name.startsWith('history/'))?.[1] ?? []).toString();
+    expect([history.includes('Sorry.'), history.includes('3915')]).toEqual([true, false]);
+    await go(cy, item);
 
     await toggleOffline(ben);
     await write(ben, ' Written on the train.');

@@ -54,7 +54,7 @@ const meetingSchema = v.object({
   begun: flag,
   day: text,
   person: text,
-  omitHistory: flag,
+  omitDeleted: flag,
 });
 
 export type Part = keyof v.InferOutput<typeof parts>;

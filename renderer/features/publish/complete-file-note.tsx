@@ -13,8 +13,8 @@ import styles from './publish-view.module.css';
 export function CompleteFileNote(props: {
   readonly format: CompleteFormat;
   readonly record: MeetingRecord;
-  readonly omitHistory: boolean;
-  readonly onOmitHistory: (omit: boolean) => void;
+  readonly omitDeleted: boolean;
+  readonly onOmitDeleted: (omit: boolean) => void;
 }) {
   const { host } = useServices();
   const readOnly = useReadOnly();
@@ -32,10 +32,10 @@ export function CompleteFileNote(props: {
       </p>
       {props.format === 'quorum' && !readOnly && (
         <Switch
-          label={t('publish.option.history')}
-          description={t(props.omitHistory ? 'publish.option.historyOff' : 'publish.option.historyOn')}
-          checked={!props.omitHistory}
-          onChange={(on) => props.onOmitHistory(!on)}
+          label={t('publish.option.deleted')}
+          description={t(props.omitDeleted ? 'publish.option.deletedOff' : 'publish.option.deletedOn')}
+          checked={!props.omitDeleted}
+          onChange={(on) => props.onOmitDeleted(!on)}
         />
       )}
       {props.format === 'json' && (

@@ -48,7 +48,7 @@ export function PublishView(props: PublishViewProps) {
 function Publish(props: PublishViewProps & { readonly choices: Choices; readonly choose: Choose }) {
   const { record, choices, choose, pdfWished } = props;
   const { now, ownZone } = useServices();
-  const saving = useSave(record, choices.meeting.omitHistory);
+  const saving = useSave(record, choices.meeting.omitDeleted);
   const withdrawConfidential = (): void => {
     if (choices.meeting.confidential) choose('meeting', { confidential: false });
   };
@@ -103,8 +103,8 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
             <CompleteFileNote
               format={format}
               record={record}
-              omitHistory={choices.meeting.omitHistory ?? false}
-              onOmitHistory={(omitHistory) => choose('meeting', { omitHistory })}
+              omitDeleted={choices.meeting.omitDeleted ?? false}
+              onOmitDeleted={(omitDeleted) => choose('meeting', { omitDeleted })}
             />
           )}
           <MissingList record={record} what={partsKey(options.what)} itemPath={props.itemPath} />

@@ -68,7 +68,8 @@ async function streamBundle(record: MeetingRecord, { files, history }: SaveParts
   // Before anything is awaited, while the document still says what the record does.
   const edits = history ? historyEntries(history, record) : [];
   const entries = new Map<string, ZipEntry>();
-  const warnings: ExportWarning[] = [];
+  const warnings: ExportWarning[] =
+    history && edits.length === 0 ? [{ code: 'no-history', subject: '' }] : [];
   for (const { sha256, name } of record.attachments) {
     if (!sha256 || entries.has(sha256)) continue;
     const bytes = await files.read(sha256);

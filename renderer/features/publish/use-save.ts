@@ -19,11 +19,11 @@ export interface Saving {
   cancel(): void;
 }
 
-export function useSave(record: MeetingRecord, omitHistory = false): Saving {
+export function useSave(record: MeetingRecord, isDeletedLeftOut = false): Saving {
   const { host, now } = useServices();
   const { id, doc, versions, files } = useOpenMeeting();
-  // The edit history holds deleted text, which is not for a viewer to take away.
-  const hasHistory = !useReadOnly() && !omitHistory;
+  // Deleted text is not for a viewer to take away.
+  const omitDeleted = useReadOnly() || isDeletedLeftOut;
   const { show } = useToasts();
   const [stage, setStage] = useState<Saving['stage']>(null);
   const [problem, setProblem] = useState('');
@@ -45,7 +45,7 @@ export function useSave(record: MeetingRecord, omitHistory = false): Saving {
         format,
         record,
         { ...options, now: now() },
-        { host, files, progress, ...(hasHistory && { history: { id, doc } }) },
+        { host, files, progress, history: { id, doc, omitDeleted } },
       );
       if (outcome === 'cancelled') return false;
       // What was handed out can be found again in history. Nobody waits for that.

@@ -1,6 +1,7 @@
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
+import { restoreWithheld } from '../../../shared/doc/without-deleted.ts';
 import { PeerChange } from '../../sync/validation/peer-change.ts';
 import { createUpdateValidator } from '../../sync/validation/update-validator.ts';
 
@@ -30,11 +31,14 @@ export function applyHistory(doc: Y.Doc, state: Uint8Array): Applied {
   const done = (): void => {
     seen.accepted = true;
   };
+  const before = Y.encodeStateAsUpdate(doc);
   validator.take({ change: FROM_FILE, update: state, asked: true, done });
   const version = checkVersion(doc);
   if (version === 'newer') return 'newer-version';
   if (!seen.accepted || version === 'empty' || version === 'broken' || checkDocument(doc).length > 0)
     return 'invalid';
   upgrade(doc);
-  return seen.changed ? 'changed' : 'unchanged';
+  const clock = Y.getState(doc.store, doc.clientID);
+  restoreWithheld(doc, [before, state]);
+  return seen.changed || Y.getState(doc.store, doc.clientID) > clock ? 'changed' : 'unchanged';
 }

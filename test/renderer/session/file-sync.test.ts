@@ -79,13 +79,13 @@ test('a new meeting takes the history only if its id is free and it matches the 
   expect(await canAdopt(library, present(history), { ...record, days: [] })).toBe(false);
 });
 
-test('no history goes with a redacted copy, or one that hides a deleted confidential item', async () => {
+test('no history goes with a redacted copy, and none holds a deleted confidential item', async () => {
   const { mine, item } = await start();
   editItem(mine.doc, item, { confidential: true });
   expect(historyEntries(mine, readRecord(mine.doc))).toHaveLength(1);
   expect(historyEntries(mine, withoutConfidential(readRecord(mine.doc)))).toEqual([]);
   removeItem(mine.doc, item);
-  expect(historyEntries(mine, readRecord(mine.doc))).toEqual([]);
+  expect(Buffer.from(present((await bundleOf(mine)).history ?? null).state).includes('Budget')).toBe(false);
 });
 
 test('text that is kept only for undo stays out of the file', async () => {

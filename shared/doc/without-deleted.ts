@@ -1,0 +1,117 @@
+// A meeting's history without what was deleted from it, for a file that still merges (RULES.md, D131 and D132).
+
+import * as Y from 'yjs';
+import { foldName } from '../domain/people/person-search.ts';
+import { readRichText } from '../text/crdt/read/read-rich-text.ts';
+import { withholdText } from '../text/crdt/withhold.ts';
+import { VALUE_FIELDS } from './check-document.ts';
+import { purgeDeletedText } from './purge.ts';
+import { readRecord } from './record.ts';
+import { isRemoved } from './removal.ts';
+import {
+  ENTITY_ROOTS,
+  type Entity,
+  type EntityRoot,
+  entityOf,
+  REMOVED,
+  rootOf,
+  TEXT_FIELDS,
+} from './schema.ts';
+import { fragment, writeRichText } from './texts.ts';
+import { checkVersion } from './upgrade.ts';
+
+/** What a deleted entity keeps: where it stood and what it belonged to. None of it is typed by a user. */
+const STRUCTURE = [
+  ...[REMOVED, 'order', 'day', 'block', 'parent', 'kind', 'state', 'confidential'],
+  ...['item', 'mergedInto', 'splitFrom', 'proposal', 'person', 'distinctFrom'],
+];
+/** These are also hidden with what they belong to (D43). */
+const DEPENDENT: readonly EntityRoot[] = ['comments', 'attendance'];
+const NAMED: readonly EntityRoot[] = ['people', 'next'];
+const NO_DELETIONS = Uint8Array.of(0);
+
+/** The document as one update. `null` where it would not read the same without deleted text, or some cannot be taken out. */
+export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null {
+  if (checkVersion(doc) !== 'current') return null;
+  const [ids, values] = [new Set<unknown>(), new Set<unknown>()];
+  const json = JSON.stringify(readRecord(doc), (key, value: unknown) => {
+    (key === 'id' ? ids : values).add(value);
+    return value;
+  });
+  const isShown = (value: string): boolean => values.has(value);
+  const folded = foldName(json);
+  const copy = decode(Y.encodeStateAsUpdate(doc));
+  purgeDeletedText(copy);
+  const deletions = deletionsOf(copy);
+  const isClean = copy.transact((transaction) =>
+    entitiesOf(copy).every(({ root, id, entity }) => {
+      const isGone = (isRemoved(entity) || DEPENDENT.includes(root)) && !ids.has(id);
+      const texts = TEXT_FIELDS[root].flatMap((field) => fragment(entity.get(field)) ?? []);
+      if (!texts.every((text) => withholdText(transaction, text, isGone ? null : isShown))) return false;
+      // The name under which somebody was added.
+      const addedAs = entity.get('addedAs');
+      if (NAMED.includes(root) && typeof addedAs === 'string' && !folded.includes(addedAs))
+        entity.delete('addedAs');
+      for (const [field, value] of [...entity])
+        if (isGone && !STRUCTURE.includes(field) && !(value instanceof Y.AbstractType)) entity.delete(field);
+      // Yjs keeps the key of a deleted entry, and a ticket is a key.
+      const tickets = entity.get('tickets');
+      return !(tickets instanceof Y.Map) || [...tickets._map.keys()].every(isShown);
+    }),
+  );
+  // What was withheld is not listed as deleted, so whoever has it already keeps it.
+  const state = withDeletions(copy, deletions);
+  return isClean && JSON.stringify(readRecord(decode(state))) === json ? state : null;
+}
+
+/**
+ * After `doc` has merged two states: where one had an entity removed that is shown after all, that state may have been without
+ * its content. Writes again what the other one has of it.
+ */
+export function restoreWithheld(doc: Y.Doc, states: readonly [Uint8Array, Uint8Array]): void {
+  const sides = states.map((state) => decode(state));
+  for (const [i, side] of sides.entries()) {
+    const other = sides[1 - i] as Y.Doc;
+    let whole: Y.Doc | undefined;
+    for (const { root, id, entity: removed } of entitiesOf(side)) {
+      const [entity, source] = [entityOf(doc, root, id), entityOf(other, root, id)];
+      if (!entity || !source || isRemoved(entity) || !(isRemoved(removed) || DEPENDENT.includes(root)))
+        continue;
+      for (const field of VALUE_FIELDS[root])
+        if (!entity.has(field) && source.has(field)) entity.set(field, source.get(field));
+      for (const field of TEXT_FIELDS[root]) {
+        whole ??= decode(Y.encodeStateAsUpdate(other), withDeletions(side, NO_DELETIONS));
+        const [text, all] = [fragment(entity.get(field)), fragment(entityOf(whole, root, id)?.get(field))];
+        if (text && all) writeRichText(text, readRichText(all).doc);
+      }
+    }
+  }
+}
+
+function entitiesOf(doc: Y.Doc): { root: EntityRoot; id: string; entity: Entity }[] {
+  return ENTITY_ROOTS.flatMap((root) =>
+    [...rootOf(doc, root).keys()].flatMap((id) => {
+      const entity = entityOf(doc, root, id);
+      return entity ? { root, id, entity } : [];
+    }),
+  );
+}
+
+function decode(...updates: readonly Uint8Array[]): Y.Doc {
+  const doc = new Y.Doc();
+  for (const update of updates) Y.applyUpdate(doc, update);
+  return doc;
+}
+
+/** An update is its structs and then its delete set. Without structs, the first part is one byte. */
+function deletionsOf(doc: Y.Doc): Uint8Array {
+  return Y.encodeStateAsUpdate(doc, Y.encodeStateVector(doc)).subarray(1);
+}
+
+function withDeletions(doc: Y.Doc, deletions: Uint8Array): Uint8Array<ArrayBuffer> {
+  const structs = Y.encodeStateAsUpdate(doc).subarray(0, -deletionsOf(doc).length);
+  const update = new Uint8Array(structs.length + deletions.length);
+  update.set(structs);
+  update.set(deletions, structs.length);
+  return update;
+}
