@@ -152,7 +152,7 @@ test('a pack appends the attached PDFs in agenda order with bookmarks, and names
   );
   expect(warnings).toEqual([
     { code: 'file-missing', subject: 'Away.pdf' },
-    { code: 'paper-unreadable', subject: '1 Broken.pdf' },
+    { code: 'paper-unreadable', subject: 'Broken.pdf' },
   ]);
 });
 

@@ -3,20 +3,21 @@
 import {
   degrees,
   grayscale,
-  PDFArray,
   PDFDocument,
   type PDFFont,
   PDFName,
   type PDFPage,
-  PDFRawStream,
   StandardFonts,
 } from '@cantoo/pdf-lib';
 import type { Exported, ExportWarning } from '../exported.ts';
 import type { Translate } from '../labels/labels.ts';
-import { stripMetadata } from '../pictures/strip-metadata.ts';
+import { copyPagesWithLayers } from './paper-layers.ts';
 import { attachLinks, type Bookmark, detachLinks, embeddedFileNames } from './paper-links.ts';
+import { stripPhotos } from './paper-photos.ts';
 
 export interface PackPaper {
+  /** Of its file. */
+  readonly name: string;
   /** Of its bookmark. */
   readonly title: string;
   readonly bytes: Uint8Array;
@@ -33,15 +34,16 @@ export async function writePack(
   papers: readonly PackPaper[],
   writeAgenda: (pagesAfter: number) => Promise<Exported>,
   t: Translate,
+  isConfidential: boolean,
 ): Promise<Exported> {
   const opened: OpenPaper[] = [];
   const warnings: ExportWarning[] = [];
   for (const paper of papers) {
     const open = await openPaper(paper).catch(() => null);
     if (open) opened.push(open);
-    else warnings.push({ code: 'paper-unreadable', subject: paper.title });
+    else warnings.push({ code: 'paper-unreadable', subject: paper.name });
     for (const name of open ? embeddedFileNames(open.source) : [])
-      warnings.push({ code: 'not-in-pack', subject: `${name} (${paper.title})` });
+      warnings.push({ code: 'not-in-pack', subject: `${name} (${paper.name})` });
   }
   const pagesAfter = opened.reduce((sum, { source }) => sum + source.getPageCount(), 0);
   const agenda = await writeAgenda(pagesAfter);
@@ -49,11 +51,12 @@ export async function writePack(
   const font = await pack.embedFont(StandardFonts.Helvetica);
   let number = pack.getPageCount();
   const total = number + pagesAfter;
+  const mark = isConfidential ? `${t('confidential')} · ` : '';
   for (const { title, source, bookmarks } of opened) {
-    const pages = await pack.copyPages(source, source.getPageIndices());
+    const pages = await copyPagesWithLayers(pack, source);
     for (const page of pages) {
       number += 1;
-      stamp(pack.addPage(page), `${t('page')} ${number} ${t('pageOf')} ${total}`, font);
+      stamp(pack.addPage(page), `${mark}${t('page')} ${number} ${t('pageOf')} ${total}`, font);
     }
     attachLinks(pack, pages, title, bookmarks);
   }
@@ -76,16 +79,7 @@ async function openPaper({ title, bytes }: PackPaper): Promise<OpenPaper> {
     page.getCropBox();
     page.getRotation();
   }
-  // A photo that was put into a PDF still has its EXIF. Viewers ignore the orientation there.
-  for (const [ref, object] of source.context.enumerateIndirectObjects()) {
-    if (!(object instanceof PDFRawStream)) continue;
-    const filter = object.dict.lookup(PDFName.of('Filter'));
-    const isJpeg = (filter instanceof PDFArray ? filter.lookup(0) : filter) === PDFName.of('DCTDecode');
-    const photo = isJpeg ? stripMetadata(object.contents) : null;
-    if (!photo) continue;
-    object.dict.delete(PDFName.of('Metadata'));
-    source.context.assign(ref, PDFRawStream.of(object.dict, photo.bytes));
-  }
+  stripPhotos(source);
   return { title, source, bookmarks: detachLinks(source) };
 }
 

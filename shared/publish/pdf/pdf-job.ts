@@ -25,7 +25,7 @@ export async function preparePdf(
   copy: Copy,
   read: ReadAttachment,
 ): Promise<{ job: PdfJob; warnings: readonly ExportWarning[] }> {
-  const { record, options } = copy;
+  const { record, options, isConfidential } = copy;
   const order = [...agendaItems(record.days).map(({ id }) => id), null];
   const files = record.attachments
     .filter(({ name }) => options.what === 'pack' && previewOf(name) === 'pdf')
@@ -42,11 +42,12 @@ export async function preparePdf(
     .map(({ name }) => ({ code: 'not-in-pack', subject: name }));
   for (const { name, item, sha256: hash } of files) {
     const bytes = hash === null ? null : await read(hash);
-    if (bytes) papers.push({ title: words(' ', (item && copy.itemNumbers.get(item)) ?? '', name), bytes });
+    if (bytes)
+      papers.push({ name, title: words(' ', (item && copy.itemNumbers.get(item)) ?? '', name), bytes });
     else warnings.push({ code: 'file-missing', subject: name });
   }
   const embedded = options.embed && !isExtract(options.what) ? bundleOf(copy) : null;
-  return { job: { document: layOut(copy), now: options.now, embedded, papers }, warnings };
+  return { job: { document: layOut(copy), now: options.now, embedded, papers, isConfidential }, warnings };
 }
 
 /** Pictures go in as they are printed, which may be scaled down. Other attachments are only listed. */

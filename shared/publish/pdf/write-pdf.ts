@@ -2,7 +2,7 @@
 // with its WebAssembly build in a worker.
 
 import { strToU8 } from 'fflate';
-import { EMBEDDED_NAME, EMBEDDED_TYPE } from '../../domain/files/embedded-meeting.ts';
+import { EMBEDDED_NAME, EMBEDDED_TYPE, LEGACY_MARKER } from '../../domain/files/embedded-meeting.ts';
 import type { Instant } from '../../domain/time.ts';
 import type { Exported, ExportWarning } from '../exported.ts';
 import { cleanText } from '../html-text.ts';
@@ -14,7 +14,7 @@ import { PAPER_SIZES, paginate } from '../layout/pages.ts';
 import type { PackPaper } from './append-papers.ts';
 import { declareAccessible } from './declare-accessible.ts';
 import { createFontPicker, type ReadFont } from './fonts.ts';
-import { openPdf } from './pdf-objects.ts';
+import { EMBEDDED_FILE, openPdf } from './pdf-objects.ts';
 import { TEMPLATE } from './template.ts';
 import { rebuildTextLayer } from './text-layer/rebuild-text-layer.ts';
 import { createTypstData, mapInOrder } from './typst-data.ts';
@@ -27,6 +27,8 @@ export interface PdfJob {
   readonly embedded: Uint8Array | null;
   /** PDFs to append. */
   readonly papers: readonly PackPaper[];
+  /** The papers' pages then say so too. */
+  readonly isConfidential: boolean;
 }
 
 export type PdfStage = 'fonts' | 'layout' | 'papers';
@@ -53,7 +55,7 @@ export async function writePdf(job: PdfJob, typesetter: Typesetter): Promise<Exp
   if (job.papers.length === 0) return writeOwnPages(0);
   typesetter.onStage?.('papers');
   const { writePack } = await import('./append-papers.ts');
-  return writePack(job.papers, writeOwnPages, translator(job.document.language));
+  return writePack(job.papers, writeOwnPages, translator(job.document.language), job.isConfidential);
 }
 
 async function typeset(
@@ -110,6 +112,8 @@ async function typeset(
   typesetter.onStage?.('layout');
   const pdf = openPdf(await typesetter.compile(TEMPLATE, files, fontFiles));
   rebuildTextLayer(pdf, fonts.shapedFonts());
+  for (const file of embedded ? pdf.all(EMBEDDED_FILE) : [])
+    pdf.write({ ...file, entries: `${file.entries}\n  ${LEGACY_MARKER}` });
   // Other people's pages are not tagged, so a pack does not claim PDF/UA.
   if (papers.length === 0) declareAccessible(pdf, doc.mainLanguage);
   return { bytes: pdf.save(), warnings };

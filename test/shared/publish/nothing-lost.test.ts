@@ -9,10 +9,12 @@ import { getDocument } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import PostalMime from 'postal-mime';
 import { expect, test } from 'vitest';
 import { redraw } from '../../../electron/cli/redraw.ts';
+import { renderOutput } from '../../../electron/cli/render-output.ts';
 import { bytesOfAddress, readPicture } from '../../../shared/publish/images.ts';
 import { fitPicture } from '../../../shared/publish/pictures/fit-picture.ts';
+import { writeBundle } from '../../../shared/publish/write-bundle.ts';
 import { exported, minuted, reopen, withMeta } from './export-samples.ts';
-import { decision } from './sample-record.ts';
+import { decision, NOW } from './sample-record.ts';
 
 const fixture = (name: string) =>
   reopen(name, readFileSync(join(import.meta.dirname, '../../fixtures/export', name)));
@@ -82,6 +84,37 @@ test('a phone photo is upright and without EXIF in Word and PDF', async () => {
   expect(readPicture(inWord)).toMatchObject({ width: 540, height: 960 });
   for (const bytes of [inWord, (await exported('pdf', meeting, { embed: true })).bytes])
     expect(Buffer.from(bytes).includes('ZZPHONE')).toBe(false);
+});
+
+test('a GIF keeps its frames and loses comments and XMP', async () => {
+  const gif = (extensions: string) =>
+    Buffer.from(
+      `GIF89a\x01\0\x01\0\x80\0\0\0\0\0\xff\xff\xff!\xff\x0bNETSCAPE2.0\x03\x01\0\0\0${`${extensions}!\xf9\x04\0\x14\0\0\0,\0\0\0\0\x01\0\x01\0\0\x02\x02D\x01\0`.repeat(2)};`,
+      'latin1',
+    );
+  const tagged = gif('!\xfe\x05ZZGPS\0!\xff\x0bXMP DataXMP\x05ZZGPS\0');
+  expect(Buffer.from(bytesOfAddress((await fitPicture(tagged, redraw, false)) ?? ''))).toEqual(gif(''));
+});
+
+test('the meeting inside a PDF has no EXIF; a Quorum file has the original photo', async () => {
+  const meeting = fixture('phone-photo.quorum');
+  const hasExif = (name: string, bytes: Uint8Array) =>
+    [...reopen(name, bytes).attachments.values()].map((photo) => Buffer.from(photo).includes('ZZPHONE'));
+  expect(hasExif('m.pdf', (await exported('pdf', meeting, { embed: true })).bytes)).toEqual([false]);
+  expect(hasExif('m.quorum', writeBundle(meeting.record, meeting.attachments))).toEqual([true]);
+});
+
+test.each([
+  ['md', true, true],
+  ['json', true, true],
+  ['quorum', false, true],
+  ['quorum', true, false],
+])('a .%s file warns of files that it only names (bytes at hand: %s)', async (format, hasBytes, warns) => {
+  const meeting = { ...fixture('phone-photo.quorum'), ...(!hasBytes && { attachments: new Map() }) };
+  const warnings: string[] = [];
+  const command = { format, what: 'minutes', paper: 'A4', status: null, days: null } as never;
+  await renderOutput(meeting, command, NOW, (text) => warnings.push(text));
+  expect(warnings.includes('These files are named but not included: board.jpg.')).toBe(warns);
 });
 
 test('a pack has running page numbers, keeps bookmarks and links, and names what it leaves out', async () => {
