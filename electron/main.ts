@@ -17,6 +17,7 @@ import {
   session,
   shell,
 } from 'electron';
+import { DEFAULT_FOLDER_NAME } from './backups/backup-files.ts';
 import { backupHandlers } from './ipc/backup-handlers.ts';
 import { MEETING_EXTENSIONS } from './ipc/file-filters.ts';
 import { type FileHost, fileHandlers } from './ipc/file-handlers.ts';
@@ -62,7 +63,7 @@ else app.quit();
 /** A second profile must not rotate the backups of the first. */
 function defaultBackupFolder(): string {
   const hasOwnProfile = process.argv.some((argument) => argument.startsWith('--user-data-dir'));
-  return join(app.getPath(hasOwnProfile ? 'userData' : 'documents'), 'Quorum Backups');
+  return join(app.getPath(hasOwnProfile ? 'userData' : 'documents'), DEFAULT_FOLDER_NAME);
 }
 
 async function boot(): Promise<void> {

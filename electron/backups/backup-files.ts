@@ -1,7 +1,7 @@
 // Backups on disk, one folder per meeting. A file is the hex SHA-256 of the rest, a line of JSON (its label), and bytes.
 // File system errors are thrown.
 import { mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import * as v from 'valibot';
 import { fail, ok } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
@@ -15,15 +15,26 @@ import type { Answer, Payload } from '../../shared/ipc/contract.ts';
 import { type SaveFile, TEMPORARY_NAME } from '../services/save-file.ts';
 import { expiredBackups } from './rotation.ts';
 
+export const DEFAULT_FOLDER_NAME = 'Quorum Backups';
+const MEETING_FOLDER = /^quorum-meeting-([\w-]{1,64})$/;
 const HASH_LENGTH = 64;
 const MAX_LABEL_BYTES = 4096;
 
 const folderOf = (root: string, meeting: string): string => join(root, `quorum-meeting-${meeting}`);
 
+/** The folder of backups that the user means by `chosen`, which may be one level too deep or too high. */
+export async function findBackups(chosen: string): Promise<string> {
+  // A folder that cannot be read is reported when it is listed.
+  const names = await readdir(chosen).catch((): string[] => []);
+  if (names.some((name) => MEETING_FOLDER.test(name))) return chosen;
+  if (MEETING_FOLDER.test(basename(chosen))) return dirname(chosen);
+  return names.includes(DEFAULT_FOLDER_NAME) ? join(chosen, DEFAULT_FOLDER_NAME) : chosen;
+}
+
 export async function listBackups(root: string): Promise<MeetingBackups[]> {
   const all: MeetingBackups[] = [];
   for (const entry of await readdir(root, { withFileTypes: true })) {
-    const meeting = /^quorum-meeting-([\w-]{1,64})$/.exec(entry.name)?.[1];
+    const meeting = MEETING_FOLDER.exec(entry.name)?.[1];
     if (!meeting || !entry.isDirectory()) continue;
     const folder = folderOf(root, meeting);
     const { names, times } = await readFolder(folder);

@@ -4,7 +4,7 @@ import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { BackupChannel, BackupSource, BackupTarget } from '../../shared/ipc/backups.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
-import { listBackups, readBackup, removeBackups, writeBackup } from '../backups/backup-files.ts';
+import { findBackups, listBackups, readBackup, removeBackups, writeBackup } from '../backups/backup-files.ts';
 import { fileProblem } from '../services/file-problems.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
 import type { FileHost } from './file-handlers.ts';
@@ -57,7 +57,7 @@ export function backupHandlers(
       });
       const [folder] = filePaths;
       if (canceled || !folder) return ok(false);
-      if (target !== 'backups') chosen[target] = folder;
+      if (target !== 'backups') chosen[target] = target === 'restore' ? await findBackups(folder) : folder;
       const saved = target === 'backups' ? await settings.change({ backupFolder: folder }) : ok(null);
       return saved.ok ? ok(true) : saved;
     },

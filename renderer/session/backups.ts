@@ -1,5 +1,6 @@
 // The desktop app's backups: when they run, and how the last run went. The work is loaded on demand.
 import { createStore, type StoreApi } from 'zustand';
+import { dateLocale } from '../../shared/domain/calendar/display.ts';
 import type { MeetingId, NewId } from '../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../shared/domain/time.ts';
 import { errorText, t } from '../../shared/i18n/translate.ts';
@@ -11,7 +12,8 @@ import type { LibraryDb } from '../storage/library-db.ts';
 
 export interface BackupEntry extends MeetingBackups {
   readonly source: BackupSource;
-  readonly inLibrary: boolean;
+  /** `trash` is under Deleted meetings. `deleted` is not here either, and was deleted on purpose. */
+  readonly place: 'present' | 'trash' | 'deleted' | 'missing';
 }
 
 interface BackupStatus {
@@ -30,7 +32,16 @@ export interface Backups {
   restore(meeting: string, time: number, source?: BackupSource): Promise<Restored>;
 }
 
-export const isMissing = ({ inLibrary, label }: BackupEntry): boolean => !inLibrary && !label?.deleted;
+export const isMissing = ({ place }: BackupEntry): boolean => place === 'missing';
+
+/** With seconds where `others` has another backup of the same minute. */
+export function backupTime(time: number, others: readonly number[] = []): string {
+  const minute = (each: number): number => Math.floor(each / 60_000);
+  const timeStyle = others.some((each) => each !== time && minute(each) === minute(time))
+    ? 'medium'
+    : 'short';
+  return new Date(time).toLocaleString(dateLocale(), { dateStyle: 'medium', timeStyle });
+}
 
 const FIRST_AFTER_MS = 30_000;
 const EVERY_MS = 5 * 60_000;
@@ -71,9 +82,14 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
         }
       }),
     list: async (source = 'backups') => {
-      const present = new Set<string>(await db.meetings.toCollection().primaryKeys());
+      const rows = new Map((await db.meetings.toArray()).map((row) => [String(row.id), row]));
+      const placeOf = ({ meeting, label }: MeetingBackups): BackupEntry['place'] => {
+        const row = rows.get(meeting);
+        if (row) return row.deletedAt === null ? 'present' : 'trash';
+        return label?.deleted ? 'deleted' : 'missing';
+      };
       return (await folder.list(source))
-        .map((entry) => ({ ...entry, source, inLibrary: present.has(entry.meeting) }))
+        .map((entry) => ({ ...entry, source, place: placeOf(entry) }))
         .sort((a, b) => (b.times[0] ?? 0) - (a.times[0] ?? 0));
     },
     dateOf: async ({ source, meeting, label, times: [time = 0] }) => {
@@ -84,7 +100,14 @@ export function createBackups(db: LibraryDb, folder: BackupFolder, now: () => nu
     restore: (meeting, time, source = 'backups') =>
       enqueue(async () => {
         const { restoreMeeting } = await import('../storage/backups/restore.ts');
-        const restored = await restoreMeeting(db, reader(source, meeting), meeting as MeetingId, time, newId);
+        const restored = await restoreMeeting(db, reader(source, meeting), meeting as MeetingId, time, {
+          newId,
+          title: (title) =>
+            t('desktop.restore.copyTitle', {
+              title: title || t('common.untitledMeeting'),
+              time: backupTime(time),
+            }),
+        });
         await updateIndex(db);
         return restored;
       }),

@@ -10,7 +10,6 @@ import { watchMeeting } from '../../shared/doc/read-meeting.ts';
 import { repairDocument } from '../../shared/doc/repair-document.ts';
 import type { EventId, MeetingId } from '../../shared/domain/ids.ts';
 import type { Meeting } from '../../shared/domain/meeting.ts';
-import type { Instant } from '../../shared/domain/time.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { OpenMode } from '../storage/library.ts';
 import type { OpenError } from '../storage/open-error.ts';
@@ -76,7 +75,7 @@ export async function openMeeting(
   let isClosed = false;
   const mayEdit = (): boolean => !isClosed && access.store.getState().kind === 'edit';
   const guard = guardUnsaved(host, stored);
-  const session = startSession(stored, now, (presses) => {
+  const session = startSession(stored, services, (presses) => {
     const open = { doc, meeting: session.parts.meeting, sync };
     return (
       access.store.getState().kind === 'edit' && takeBackPresses(open, { ...services, me: me() }, presses)
@@ -182,12 +181,14 @@ async function repair(doc: Y.Doc, versions: OwnVersions, health: Health): Promis
 
 function startSession(
   stored: StoredMeeting,
-  now: () => Instant,
+  { host, now }: SyncServices,
   takeBack: (presses: readonly EventId[]) => boolean,
 ): { parts: Pick<OpenMeeting, 'meeting' | 'saving' | 'undo'>; finish: () => Promise<void> } {
   const { doc } = stored;
   const off = createDisposer();
   const keeper = createSummaryKeeper(stored, doc, now);
+  // The backup at quit takes its title and date from the summary.
+  off.add(host.onClosing(() => keeper.finish().then(() => true)));
 
   const mirror = watchMeeting(doc, (next) => {
     const { meta, run } = meeting.getState();

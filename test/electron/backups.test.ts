@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
@@ -97,6 +97,34 @@ test('an export of c126677e is listed with its dates, restored, and never writte
   }
   expect(globSync('**', { cwd: source })).toEqual(before);
   expect(globSync('Quorum Backups/*/*.backup', { cwd: app.userData }).length).toBeGreaterThan(2);
+});
+
+test('an export does not hide a failed backup, and the backup at quit has the title just typed', async () => {
+  const [disk, other] = [temporaryFolder(), temporaryFolder()];
+  app = await launchApp({ renderer });
+  const page = await app.page();
+  await press(page, 'Start now');
+  await openView(page, 'Plan');
+  const plan = new URL(page.url()).hash;
+  await go(page, '#/settings');
+  await answerOpenDialog(app, disk);
+  await press(page, 'Change folder');
+  await page.getByText(disk).waitFor();
+  rmSync(disk, { recursive: true });
+  await press(page, 'Back up now');
+  await page.getByText('is missing').waitFor();
+  await answerOpenDialog(app, other);
+  await press(page, 'Export everything');
+  await page.getByText('Exported.').waitFor();
+  expect.soft(await page.getByText('is missing').count()).toBe(1);
+
+  mkdirSync(disk);
+  await go(page, plan);
+  await page.getByRole('heading', { level: 1 }).getByRole('button').click();
+  await page.locator('input:focus, textarea:focus').fill('Last words');
+  await app.quit();
+  const newest = globSync('*/*.backup', { cwd: disk }).sort().at(-1) ?? '';
+  expect(/"title":"(.*?)"/.exec(readFileSync(join(disk, newest), 'latin1'))?.[1]).toBe('Last words');
 });
 
 test('a database that does not open leads to safe mode, which restores beside it', async () => {

@@ -1,9 +1,12 @@
 // Adds a backup to the library. Never overwrites: a meeting that is already here comes back as an unshared copy.
 import * as Y from 'yjs';
+import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId, NewId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { putBlob } from '../blobs.ts';
+import { crc32 } from '../checksum.ts';
 import type { KeptRow, LibraryDb, MeetingRow, SnapshotRow } from '../library-db.ts';
 import { buildFacts } from '../meeting-summary.ts';
 import { type Archive, decodeArchive, partNames } from './archive.ts';
@@ -16,6 +19,14 @@ export interface Restored extends RestoredSharing {
   readonly id: MeetingId;
   /** Attachments that could not be restored. They do not keep the minutes from coming back. */
   readonly lostFiles: number;
+  /** Where it came back as a copy. */
+  readonly copyTitle?: string;
+}
+
+/** For a meeting that is already here. */
+interface CopyNames {
+  readonly newId: NewId;
+  title(original: string): string;
 }
 
 export async function restoreMeeting(
@@ -23,10 +34,10 @@ export async function restoreMeeting(
   read: ReadBackup,
   original: MeetingId,
   time: number,
-  newId: NewId,
+  copy: CopyNames,
 ): Promise<Restored> {
   const archive = decodeArchive(await read(`${time}.backup`));
-  const id = (await db.meetings.get(original)) ? (newId() as MeetingId) : original;
+  const id = (await db.meetings.get(original)) ? (copy.newId() as MeetingId) : original;
   let lostFiles = 0;
   for (const attachment of archive.attachments) {
     try {
@@ -42,6 +53,7 @@ export async function restoreMeeting(
     }
   }
   const restoreSharing = await prepareSharing(db, id, id !== original, archive);
+  const renamed = id === original ? null : renameCopy(archive, copy);
   const tables = [
     db.meetings,
     db.updates,
@@ -54,23 +66,45 @@ export async function restoreMeeting(
   const sharing = await db.transaction('rw', tables, async () => {
     await db.meetings.add({ ...archive.meeting, id, deletedAt: null } as MeetingRow);
     await addHistory(db, id, archive);
+    if (renamed) {
+      const { bytes } = renamed;
+      await db.updates.add({ meeting: id, at: time as Instant, bytes, crc: crc32(bytes) });
+    }
     return restoreSharing();
   });
-  return { id, lostFiles, ...sharing };
+  return { id, lostFiles, ...sharing, ...(renamed && { copyTitle: renamed.title }) };
 }
 
 /** The meeting's first day, for a backup whose label does not give it. */
 export async function readDate(read: ReadBackup, id: MeetingId, time: number): Promise<CalendarDate | null> {
-  const { snapshots, updates } = decodeArchive(await read(`${time}.backup`));
+  const doc = documentOf(decodeArchive(await read(`${time}.backup`)));
+  const { firstDay } = buildFacts(id, readRecord(doc), time as Instant);
+  doc.destroy();
+  return firstDay;
+}
+
+function documentOf({ snapshots, updates }: Archive): Y.Doc {
   const base = snapshots.at(-1);
   const doc = new Y.Doc();
   doc.transact(() => {
     if (base) Y.applyUpdateV2(doc, base.bytes);
     for (const { seq, bytes } of updates) if (seq > (base?.through ?? 0)) Y.applyUpdate(doc, bytes);
   });
-  const { firstDay } = buildFacts(id, readRecord(doc), time as Instant);
-  doc.destroy();
-  return firstDay;
+  return doc;
+}
+
+/** The edit that tells a copy from its original; `null` for a document that this version must not write to. */
+function renameCopy(archive: Archive, copy: CopyNames): { title: string; bytes: Uint8Array } | null {
+  const doc = documentOf(archive);
+  try {
+    if (!['current', 'older'].includes(checkVersion(doc))) return null;
+    const title = copy.title(readRecord(doc).meta.title);
+    const before = Y.encodeStateVector(doc);
+    editMeta(doc, { title });
+    return { title, bytes: Y.encodeStateAsUpdate(doc, before) };
+  } finally {
+    doc.destroy();
+  }
 }
 
 /** Log positions are counted across the library, so the backup's are mapped, in order, onto fresh ones. */

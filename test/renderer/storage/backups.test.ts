@@ -1,16 +1,23 @@
 // Backups from a real library, through the shell's handlers, to real files and back.
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import * as Y from 'yjs';
 import { expiredBackups } from '../../../electron/backups/rotation.ts';
 import { backupHandlers } from '../../../electron/ipc/backup-handlers.ts';
 import { diskWriter, saveFile } from '../../../electron/services/save-file.ts';
 import { openSettings } from '../../../electron/services/settings-file.ts';
-import { type Backups, createBackups, scheduleBackups } from '../../../renderer/session/backups.ts';
+import {
+  type Backups,
+  backupTime,
+  createBackups,
+  scheduleBackups,
+} from '../../../renderer/session/backups.ts';
 import { PART_BYTES } from '../../../renderer/storage/backups/archive.ts';
 import { getBlob, putBlob } from '../../../renderer/storage/blobs.ts';
+import { crc32 } from '../../../renderer/storage/checksum.ts';
 import { compact } from '../../../renderer/storage/compaction.ts';
 import { readSigningKeys } from '../../../renderer/storage/keys/signing-keys.ts';
 import { unlockKeys } from '../../../renderer/storage/keys/unlock-keys.ts';
@@ -18,6 +25,8 @@ import type { LibraryDb } from '../../../renderer/storage/library-db.ts';
 import { loadMeeting } from '../../../renderer/storage/load-meeting.ts';
 import { createSettings } from '../../../renderer/storage/settings.ts';
 import { listVersions, readVersion } from '../../../renderer/storage/versions.ts';
+import { createMeeting } from '../../../shared/doc/commands/meeting.ts';
+import { readRecord } from '../../../shared/doc/record.ts';
 import type { BackupChannel, BackupFolder } from '../../../shared/ipc/backups.ts';
 import { checkPayload } from '../../../shared/ipc/payload-checks.ts';
 import { createSigner } from '../../../shared/relay/signing.ts';
@@ -31,10 +40,11 @@ async function setUp() {
   onTestFinished(() => rmSync(root, { recursive: true, force: true }));
   const settings = await openSettings(join(root, 'settings.json'), saveFile);
   await settings.change({ backupFolder: root });
+  const chosen = { folder: root };
   const writer = { ...diskWriter };
   const handlers = backupHandlers(
     {
-      dialog: { showOpenDialog: async () => ({ filePaths: [root] }) } as never,
+      dialog: { showOpenDialog: async () => ({ filePaths: [chosen.folder] }) } as never,
       windowOf: () => ({}) as never,
       saveFile: (path, bytes) => saveFile(path, bytes, writer),
     },
@@ -63,6 +73,7 @@ async function setUp() {
   return {
     backupsOf,
     root,
+    chosen,
     writer,
     db,
     fresh,
@@ -108,6 +119,44 @@ test('a meeting that is still here is restored as an unshared copy', async () =>
   expect([await storedText(db), await storedText(db, id)]).toEqual(['abc', 'ab']);
   expect(await db.settings.get(`room:${id}`)).toBeUndefined();
 });
+
+test('a copy is named after its backup, and the original keeps its title', async () => {
+  const { db, doc, backups } = await setUp();
+  createMeeting(doc, { title: 'Board', timeZone: null, createdAt: now() });
+  const bytes = Y.encodeStateAsUpdate(doc);
+  await db.updates.add({ meeting: MEETING, at: now(), bytes, crc: crc32(bytes) });
+  await compact(db, MEETING, { minRows: 1 });
+  await backups.run('backups');
+  const { id, copyTitle } = await backups.restore(MEETING, now());
+  const loaded = await Promise.all([MEETING, id].map((each) => loadMeeting(db, each)));
+  expect(loaded.map((each) => each && readRecord(each.doc).meta.title)).toEqual(['Board', copyTitle]);
+  expect(copyTitle).toMatch(/^Board \(backup of .*\d{4}.*\)$/);
+});
+
+test('the list says where a meeting is now', async () => {
+  const { db, backups, restorer } = await setUp();
+  await backups.run('backups');
+  await db.meetings.update(MEETING, { deletedAt: now() });
+  const places = async () => [(await backups.list())[0]?.place, (await restorer.list())[0]?.place];
+  expect(await places()).toEqual(['trash', 'missing']);
+  await backups.run('backups');
+  expect(await places()).toEqual(['trash', 'deleted']);
+  await restorer.restore(MEETING, now());
+  expect(await places()).toEqual(['trash', 'present']);
+});
+
+test.each(['', 'Quorum Backups', `Quorum Backups/quorum-meeting-${MEETING}`])(
+  'backups are found from the folder Documents/%s',
+  async (below) => {
+    const { root, chosen, backups, restorer } = await setUp();
+    await backups.run('backups');
+    const name = `quorum-meeting-${MEETING}`;
+    cpSync(join(root, name), join(root, 'Documents', 'Quorum Backups', name), { recursive: true });
+    chosen.folder = join(root, 'Documents', below);
+    await restorer.folder.choose('restore');
+    expect(await restorer.restore(MEETING, now(), 'restore')).toMatchObject({ id: MEETING });
+  },
+);
 
 test('only a change makes a new backup, and old ones rotate', async () => {
   const { db, doc, backups, files } = await setUp();
@@ -159,7 +208,7 @@ test('a damaged backup adds nothing; a lost attachment is counted', async () => 
   for (let at = 0; at < whole.length; at += 23) {
     for (const bytes of [flipBit(whole, at), whole.subarray(0, at)]) {
       writeFileSync(path, bytes);
-      expect(await restorer.list()).toMatchObject([{ inLibrary: false }]);
+      expect(await restorer.list()).toMatchObject([{ place: 'missing' }]);
       await expect(restorer.restore(MEETING, now())).rejects.toThrow('damaged');
     }
   }
@@ -265,4 +314,10 @@ test('a profile that already shares gets the key, name and hosting of a backup, 
   await backupsOf(third).restore(MEETING, (await restorer.list())[0]?.times[0] ?? 0);
   const read = ['identity.key', 'preferences', 'hosting.restored'].map(createSettings(third).get);
   expect(await Promise.all(read)).toEqual([old, { name: 'Ines' }, { [MEETING]: relays }]);
+});
+
+test('backups of one minute are told apart by their seconds', () => {
+  const times = [now() + 10_000, now() + 20_000];
+  expect(new Set(times.map((time) => backupTime(time, times))).size).toBe(2);
+  expect(backupTime(now(), [now(), now() + 60_000])).toBe(backupTime(now()));
 });

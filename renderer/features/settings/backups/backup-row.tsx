@@ -1,14 +1,11 @@
 import { useState } from 'react';
-import { dateLocale, formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import type { BackupEntry } from '../../../session/backups.ts';
+import { type BackupEntry, backupTime } from '../../../session/backups.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Select } from '../../../ui/select.tsx';
 import styles from './backups.module.css';
-
-export const backupTime = (time: number): string =>
-  new Date(time).toLocaleString(dateLocale(), { dateStyle: 'medium', timeStyle: 'short' });
 
 export const backupTitle = ({ label }: BackupEntry): string =>
   label ? label.title || t('common.untitledMeeting') : t('desktop.restore.unknown');
@@ -26,14 +23,14 @@ export function BackupRow(props: {
   const time = entry.times.find((each) => each === chosen) ?? entry.times[0] ?? 0;
   const date = props.date && formatDate(props.date, 'shortWithYear');
   const title = [backupTitle(entry), date].filter(Boolean).join(', ');
-  const state = entry.inLibrary ? t('desktop.restore.present') : t('desktop.restore.missing');
+  const isHere = entry.place === 'present' || entry.place === 'trash';
   return (
     <li className={styles.entry} aria-label={title}>
       <span className={styles.title}>
         {backupTitle(entry)}
         <span className={styles.note}>
           {date && `${date} · `}
-          {entry.label?.deleted ? t('desktop.restore.deleted') : state}
+          {t(`desktop.restore.place.${entry.place}`)}
         </span>
       </span>
       {isDeleting ? (
@@ -45,12 +42,12 @@ export function BackupRow(props: {
           <Select
             label={t('desktop.restore.backupOf', { title })}
             hideLabel
-            items={entry.times.map((each) => ({ id: String(each), label: backupTime(each) }))}
+            items={entry.times.map((each) => ({ id: String(each), label: backupTime(each, entry.times) }))}
             value={String(time)}
             onChange={(id) => setChosen(Number(id))}
           />
           <Button isPending={busy} onPress={() => props.onRestore(time)}>
-            {entry.inLibrary ? t('desktop.restore.copy') : t('common.restore')}
+            {isHere ? t('desktop.restore.copy') : t('common.restore')}
           </Button>
         </>
       )}

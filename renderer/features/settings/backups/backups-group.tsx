@@ -2,11 +2,10 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { BackupSettings } from '../../../../shared/ipc/backups.ts';
-import type { Backups } from '../../../session/backups.ts';
+import { type Backups, backupTime } from '../../../session/backups.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Switch } from '../../../ui/switch.tsx';
 import { Group, Row } from '../settings-rows.tsx';
-import { backupTime } from './backup-row.tsx';
 import styles from './backups.module.css';
 import { RestoreDialog } from './restore-dialog.tsx';
 import { useTask } from './use-task.ts';
@@ -17,6 +16,9 @@ export function BackupsGroup({ backups }: { readonly backups: Backups }) {
   const [settings, setSettings] = useState<BackupSettings | null>(null);
   const [isRestoring, setRestoring] = useState(false);
   const task = useTask();
+  const exporting = useTask();
+  // The status holds a failure, until a later backup succeeds.
+  const backUp = (): Promise<void> => backups.run('backups').catch(console.warn);
   useEffect(() => void folder.settings(null).then(setSettings, console.error), [folder]);
   const change = (work: () => Promise<unknown>): void =>
     void task.run(async () => {
@@ -54,13 +56,23 @@ export function BackupsGroup({ backups }: { readonly backups: Backups }) {
         label={problem ? t('desktop.backup.failed') : t('desktop.backup.status')}
         hint={<span role="status">{task.message || problem || lastRun}</span>}
       >
-        <Button isPending={task.busy} onPress={() => change(() => backups.run('backups'))}>
+        <Button isPending={task.busy} onPress={() => change(backUp)}>
           {t('desktop.backup.now')}
         </Button>
       </Row>
-      <Row label={t('desktop.backup.restoreOrMove')} hint={t('desktop.backup.exportHint')}>
+      <Row
+        label={t('desktop.backup.restoreOrMove')}
+        hint={
+          <>
+            {t('desktop.backup.exportHint')}{' '}
+            <span role="status" className={styles.outcome}>
+              {exporting.message}
+            </span>
+          </>
+        }
+      >
         <div className={styles.buttons}>
-          <Button isPending={task.busy} onPress={() => void task.run(exportAll)}>
+          <Button isPending={exporting.busy} onPress={() => void exporting.run(exportAll)}>
             {t('desktop.backup.exportAll')}
           </Button>
           <Button onPress={() => setRestoring(true)}>{t('desktop.restore.open')}</Button>

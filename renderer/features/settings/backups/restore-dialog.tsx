@@ -42,10 +42,11 @@ export function RestoreDialog(props: {
     for (const entry of wanted) {
       try {
         const restored = await backups.restore(entry.meeting, time ?? entry.times[0] ?? 0, entry.source);
-        const { lostFiles, lostKeys } = restored;
+        const { lostFiles, lostKeys, copyTitle } = restored;
         for (const kind of HOSTING_NOTES) if (restored[kind]) hosted[kind] += 1;
         count += 1;
         hasRestored.current = true;
+        if (copyTitle) problems.push(t('desktop.restore.copyNamed', { title: copyTitle }));
         if (lostKeys) problems.push(t('desktop.restore.lostKeys', { title: backupTitle(entry) }));
         if (lostFiles > 0)
           problems.push(t('desktop.restore.lostFiles', { title: backupTitle(entry), count: lostFiles }));
