@@ -57,7 +57,10 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
   );
   const findings = [...new Set([...inBody, ...margins])]
     .filter((text) => /\p{L}/u.test(text))
-    .map((text): Finding => createFinding('leftover', null, text, message('import.finding.headerFooter')));
+    .map(
+      (text): Finding =>
+        createFinding(isOwn ? 'furniture' : 'leftover', null, text, message('import.finding.headerFooter')),
+    );
   return [{ ...page, findings: [...repeats, ...findings] }];
 }
 

@@ -1,7 +1,7 @@
 // Lines of running text to blocks: a line that begins with a tick or label is an action item or a decision of its own, the
 // others are one paragraph with breaks.
 
-import type { DecisionId } from '../../domain/ids.ts';
+import type { DecisionId, RemarkId } from '../../domain/ids.ts';
 import type { RichBlock, RichInline } from '../../text/rich-text.ts';
 import { IMPLIED_DECISION, markerOf } from '../recognise/outcomes/text-markers.ts';
 import { actionNode, type TextContext } from './action-node.ts';
@@ -32,7 +32,10 @@ export function lineBlocks(
     const words = sliceInline(line, marker.length);
     context.report.read(at, marker.label, marker.kind);
     if (marker.kind === 'action') blocks.push(actionNode(words, marker.done, at, context));
-    else {
+    else if (marker.kind !== 'decision') {
+      const attrs = { id: context.newId() as RemarkId, kind: marker.kind, settled: false };
+      blocks.push({ type: 'remark', attrs, content: words });
+    } else {
       const attrs = { id: context.newId() as DecisionId, replaces: null };
       const decision: RichBlock = { type: 'decision', attrs, ...(words.length > 0 && { content: words }) };
       const content = marker.label === IMPLIED_DECISION ? words : line;

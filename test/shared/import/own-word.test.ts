@@ -7,7 +7,7 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { collectRegisters, plainText } from '../../../shared/domain/registers/registers.ts';
 import { exported, minuted, reopen, withMeta } from '../publish/export-samples.ts';
-import { action, para } from '../publish/sample-record.ts';
+import { action, para, remark } from '../publish/sample-record.ts';
 import { importDocument } from './documents.ts';
 
 const PAGE = new URL('../../fixtures/pages/spring-review.md', import.meta.url);
@@ -67,4 +67,32 @@ test('a row that was added to the summary in Word is kept', async () => {
     'paint the door',
     expect.stringContaining('oil the gate'),
   ]);
+});
+
+test('a one-day meeting keeps its titles, first names, questions and parked topics, and gains no details', async () => {
+  const people = ['Jonas', 'Ana'].map((name) => ({
+    ...spring.people[0],
+    id: name,
+    name,
+    kind: 'named',
+    apology: null,
+  }));
+  const meeting = {
+    ...minuted(
+      action('a', 'book the test', { assignees: ['Jonas', 'Ana'] as never }),
+      remark('q', 'question', 'Who pays?'),
+      remark('t', 'topic', 'The roof'),
+    ),
+    people,
+  } as unknown as MeetingRecord;
+  const { record } = await again(meeting);
+  expect(outcomes(record)).toEqual(outcomes(meeting));
+  const lines = agendaItems(record.days).flatMap(({ minutes }) => minutes.content);
+  expect(
+    lines.flatMap((line) => (line.type === 'remark' ? [[line.attrs.kind, plainText([line])]] : [])),
+  ).toEqual([
+    ['question', 'Who pays?'],
+    ['topic', 'The roof'],
+  ]);
+  expect(JSON.stringify(record.logistics)).not.toMatch(/Draft|Page/);
 });

@@ -18,12 +18,13 @@ export function isOwnExport(styles: string): boolean {
 
 const CONTENTS = /<h2>[^<]*<\/h2>(?:<nav>.*?<\/nav>)+/s;
 const LINK_NOTE = /(?<=<a href="[^#][^>]*>(?:(?!<\/a>).){1,500}<\/a>)<sup>\d{1,3}<\/sup>/g;
+const ITEM_NUMBER = /<a id="item_\d+"><\/a>\d+(?= )/g;
 const SUMMARY =
   /<h2><a id="(decisions|actions|questions|topics|cancelled|planned_actual|approval)"><\/a>([^<]*)<\/h2><table>(<thead>.*?<\/thead>)?(.*?)<\/table>/gs;
 const ACTION =
-  /(<p>)?<a id="action_\d+"><\/a>([☐☑☒]) <strong>A\d+<\/strong> (?:<strong>([^<]*):<\/strong> )?(.*?)(?:<\/p>|(?=<\/li>|<[uo]l>))/gs;
+  /(<p>)?(?:<a id="\w+"><\/a>)*([☐☑☒]) (?:<a id="\w+"><\/a>)*<strong>A\d+<\/strong> (?:<strong>([^<]*):<\/strong> )?(.*?)(?:<\/p>|(?=<\/li>|<[uo]l>))/gs;
 const LABELLED =
-  /<a id="(decision|information|question|topic)_\d+"><\/a><strong>([^<]*)<\/strong> <strong>\w\d+<\/strong> /g;
+  /<a id="(decision|information|question|topic)_\d+"><\/a><strong>[^<]*<\/strong> <strong>\w\d+<\/strong> /g;
 
 /** What follows an action's words, in the four languages. */
 const FACTS = {
@@ -41,6 +42,7 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
   const plain = html
     .replace(CONTENTS, '')
     .replace(LINK_NOTE, '')
+    .replace(ITEM_NUMBER, '$&.')
     .replace(SUMMARY, (whole, id: string, title: string, head = '', body: string) => {
       const rows = body.match(/<tr>.*?<\/tr>/gs) ?? [];
       // A row that somebody added in Word links to nothing.
@@ -52,7 +54,7 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
     .replace(ACTION, (_, isParagraph, tick: string, who = '', rest: string) =>
       isParagraph ? `<ul><li>${actionLine(tick, who, rest)}</li></ul>` : actionLine(tick, who, rest),
     )
-    .replace(LABELLED, (_, kind: string, label: string) => `${kind === 'decision' ? 'Decision' : label}: `);
+    .replace(LABELLED, (_, kind: string) => (kind === 'decision' ? 'Decision: ' : `[${kind}] `));
   return { html: plain, findings };
 }
 
@@ -68,7 +70,7 @@ function actionLine(tick: string, who: string, rest: string): string {
   const isStarted = /^(?:In|En c)/.test(state ?? '');
   const note = target ? `Deferred to ${target}` : isStarted ? 'In progress' : '';
   const line = [
-    who && `${who}${helpers ? ` (with ${helpers})` : ''}`,
+    who && `${asNames(who)}${helpers ? ` (with ${asNames(helpers)})` : ''}`,
     '—',
     parts.join(' · '),
     carried && `(carried from ${carried})`,
@@ -77,4 +79,9 @@ function actionLine(tick: string, who: string, rest: string): string {
     .filter(Boolean)
     .join(' ');
   return `${tick === '☑' ? tick : '☐'} ${tick === '☒' ? `<s>${line}</s>` : line}${note && `<ul><li>${note}</li></ul>`}`;
+}
+
+/** A single word counts as a name only as a mention. */
+function asNames(list: string): string {
+  return list.replace(/(?<=^|, )[^\s,]+(?=,|$)/g, '@$&');
 }

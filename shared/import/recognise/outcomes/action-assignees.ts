@@ -73,7 +73,8 @@ function readPeople(
     /[\s,(]+(?:with(?: help (?:from|of))?|helped by|assisted by|supported by)\s+([^()]+?)\)?\s*$/i.exec(text);
   const own = splitNames(withOthers ? text.slice(0, withOthers.index) : text);
   const others = withOthers ? splitNames(withOthers[1] ?? '') : null;
-  const isPerson = (name: string): boolean => context.isKnown(name) || (loose && looksLikeName(name));
+  const isPerson = (name: string): boolean =>
+    context.isKnown(name) || (loose && looksLikeName(name, text.includes(`@${name}`)));
   const isFine = (found: typeof own): boolean =>
     found.names.length > 0 &&
     found.rest.length === 0 &&
