@@ -2,6 +2,7 @@
 
 import * as Y from 'yjs';
 import type { CharId } from '../text/crdt/char-ids.ts';
+import { DELETION } from '../text/crdt/model.ts';
 import { purgeText } from '../text/crdt/purge.ts';
 import { PURGE } from './origins.ts';
 import { isRemoved } from './removal.ts';
@@ -9,18 +10,26 @@ import { allTexts } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
 
 /** `isDue` is given the id of each deletion. The meeting reads the same afterwards. */
-export function purgeDeletedText(doc: Y.Doc, isDue: (deletion: CharId) => boolean = () => true): void {
+export function purgeDeletedText(
+  doc: Y.Doc,
+  isDue: (deletion: CharId) => boolean = () => true,
+  inConflicts = false,
+): void {
   if (checkVersion(doc) !== 'current') return;
   doc.transact(() => {
-    for (const { entity, text } of allTexts(doc)) purgeText(text, isDue, isRemoved(entity));
+    for (const { entity, text } of allTexts(doc))
+      purgeText(text, { isDue, isRemoved: isRemoved(entity), inConflicts });
   }, PURGE);
 }
 
 /** A step whose deletion was purged would take back its new words without bringing back the old: undo ends there. */
 export function endUndoAtPurge(manager: Y.UndoManager): void {
   manager.doc.on('afterTransaction', (transaction: Y.Transaction) => {
-    if (transaction.origin !== PURGE) return;
-    Y.iterateDeletedStructs(transaction, transaction.deleteSet, ({ id }) => {
+    if (transaction.local && transaction.origin !== PURGE) return;
+    Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
+      const { id } = struct;
+      // Somebody else's purge shows in the deletion records that it writes again.
+      if (!transaction.local && !(struct instanceof Y.Item && struct.parentSub?.[0] === DELETION)) return;
       for (const stack of [manager.undoStack, manager.redoStack])
         stack.splice(0, stack.findLastIndex(({ insertions }) => Y.isDeleted(insertions, id)) + 1);
     });

@@ -2,8 +2,11 @@
 
 import * as Y from 'yjs';
 import { foldName } from '../domain/people/person-search.ts';
+import { conflictsIn } from '../text/crdt/conflicts.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
+import { layoutOf } from '../text/crdt/read/text-index.ts';
 import { withholdText } from '../text/crdt/withhold.ts';
+import { textOf } from '../text/runs.ts';
 import { VALUE_FIELDS } from './check-document.ts';
 import { purgeDeletedText } from './purge.ts';
 import { readRecord } from './record.ts';
@@ -17,7 +20,7 @@ import {
   rootOf,
   TEXT_FIELDS,
 } from './schema.ts';
-import { fragment, writeRichText } from './texts.ts';
+import { allTexts, fragment, writeRichText } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
 
 /** What a deleted entity keeps: where it stood and what it belonged to. None of it is typed by a user. */
@@ -41,8 +44,7 @@ export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null
   const isShown = (value: string): boolean => values.has(value);
   const folded = foldName(json);
   const copy = decode(Y.encodeStateAsUpdate(doc));
-  purgeDeletedText(copy);
-  const deletions = deletionsOf(copy);
+  purgeDeletedText(copy, () => true, true);
   const isClean = copy.transact((transaction) =>
     entitiesOf(copy).every(({ root, id, entity }) => {
       const isGone = (isRemoved(entity) || DEPENDENT.includes(root)) && !ids.has(id);
@@ -60,8 +62,20 @@ export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null
     }),
   );
   // What was withheld is not listed as deleted, so whoever has it already keeps it.
-  const state = withDeletions(copy, deletions);
-  return isClean && JSON.stringify(readRecord(decode(state))) === json ? state : null;
+  const state = withDeletions(copy, deletionsOf(doc));
+  const read = decode(state);
+  return isClean && JSON.stringify(readRecord(read)) === json && rivalsIn(read, ids) === rivalsIn(doc, ids)
+    ? state
+    : null;
+}
+
+/** The versions of all open conflicts in the entities that are shown. */
+function rivalsIn(doc: Y.Doc, shown: ReadonlySet<unknown>): string {
+  const lines = allTexts(doc)
+    .filter(({ id }) => shown.has(id))
+    .flatMap(({ text }) => layoutOf(text).lines);
+  const readings = lines.flatMap((line) => conflictsIn(doc, line)).flatMap((conflict) => conflict.readings);
+  return JSON.stringify(readings.map(({ chars, value }) => JSON.stringify([textOf(chars), value])).sort());
 }
 
 /**

@@ -9,25 +9,45 @@ import { eraseChars } from './write/chars.ts';
 import { toCopies } from './write/context.ts';
 import { settle, settling } from './write/settle.ts';
 
-/**
- * The text reads the same afterwards. Strands with an open conflict keep all versions. So do, in a removed item, those where
- * edits overlap: settling them is an edit, which would bring it back. To be called in a transaction.
- */
-export function purgeText(text: SharedText, isDue: (deletion: Edit) => boolean, isRemoved = false): void {
+export interface PurgeScope {
+  readonly isDue: (deletion: Edit) => boolean;
+  /** The text's item is removed. Strands where edits overlap are then left: settling them is an edit, and would bring it back. */
+  readonly isRemoved: boolean;
+  /** Also in strands with an open conflict, all but its versions. That can decide the conflict, so the caller has to check. */
+  readonly inConflicts: boolean;
+}
+
+/** The text reads the same afterwards. To be called in a transaction. */
+export function purgeText(text: SharedText, { isDue, isRemoved, inConflicts }: PurgeScope): void {
   const hasRecords = (child: unknown): boolean =>
     isStrandText(child) && [...child._map].some(([key, item]) => key[0] === DELETION && !item.deleted);
   if (!text.toArray().some(hasRecords)) return;
   const index = indexOf(text);
   if (index.layout().unknown.length > 0) return;
   for (const strand of index.strands()) {
-    const due = new Set(strand.edits.filter((edit) => !edit.isPurged && isDue(edit)).map(({ key }) => key));
+    // The record of a purge may have come by file, without the erasure.
+    const stored = new Set(
+      strand.spans
+        .flatMap(({ ghost, marker, hiddenBy }) => (ghost || marker ? [] : hiddenBy))
+        .map(({ key }) => key),
+    );
+    const due = new Set(
+      strand.edits
+        .filter((edit) => (!edit.isPurged || stored.has(edit.key)) && isDue(edit))
+        .map(({ key }) => key),
+    );
     if (isRemoved && strand.overlaps.length > 0) continue;
     const isOpen = strand.segments.some((segment) =>
       conflictsIn(index.doc, { segments: [segment] }).some(({ field }) => !field),
     );
-    if (isOpen || !strand.spans.some(({ hiddenBy }) => hiddenBy.some(({ key }) => due.has(key)))) continue;
+    if (
+      (isOpen && !inConflicts) ||
+      !strand.spans.some(({ hiddenBy }) => hiddenBy.some(({ key }) => due.has(key)))
+    )
+      continue;
     // Edits agree only as long as their versions can be read.
-    for (const overlap of strand.overlaps) settle(index, strand, overlap, overlap.shown);
+    for (const overlap of strand.overlaps)
+      if (overlap.versions.length === 0) settle(index, strand, overlap, overlap.shown);
     const settled = index.strand(strand.id);
     settling(index, [settled], () => erase(index, settled, due));
   }
@@ -35,10 +55,13 @@ export function purgeText(text: SharedText, isDue: (deletion: Edit) => boolean, 
 
 function erase(
   index: TextIndex,
-  { id, spans, edits, contexts, texts }: Strand,
+  { id, spans, edits, contexts, texts, overlaps }: Strand,
   due: ReadonlySet<string>,
 ): void {
-  const chars = charsOf(spans);
+  const rivals = new Set(
+    overlaps.flatMap(({ versions }) => versions.flatMap(({ chars }) => chars.map(keyOf))),
+  );
+  const chars = charsOf(spans).filter((char) => !rivals.has(keyOf(char)));
   const gone = chars.filter(({ hiddenBy }) => hiddenBy.some(({ key }) => due.has(key)));
   eraseChars(
     index,

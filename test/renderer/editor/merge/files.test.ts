@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
 // Files without deleted text, between people who work in the real editor.
 import { expect, test } from 'vitest';
+import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { applyHistory } from '../../../../renderer/session/file-sync/apply-history.ts';
+import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { metaOf } from '../../../../shared/doc/schema.ts';
 import { upgrade } from '../../../../shared/doc/upgrade.ts';
 import { encodeWithoutDeleted } from '../../../../shared/doc/without-deleted.ts';
@@ -46,4 +48,37 @@ test('D69: rival corrections that meet by file are a conflict', () => {
   expect(ana.outline.join()).toMatch(/^Pay (2,500|1,800) today$/);
   expect(JSON.stringify(ana.content)).toContain('disputed');
   expect(recipientOf(ana).offered).toEqual(ana.offered);
+});
+
+test('D132: whoever corrected a line that the sender deleted keeps all of it, and can send the conflict back', () => {
+  const ana = new Peer(startWith(['First', 'The second line stays here.']), 1);
+  const ben = recipientOf(ana);
+  ana.select('The second line stays here.').press('Backspace');
+  ben.select('stays').type('remains');
+  applyHistory(ben.doc, fileOf(ana));
+  applyHistory(ana.doc, fileOf(ben));
+  expect(textIn(ben)).not.toContain('tays');
+  for (const peer of [ana, ben]) {
+    expect(peer.outline).toEqual(['First', 'The second line remains here.']);
+    expect(JSON.stringify(peer.content)).toContain('disputed');
+  }
+});
+
+test('undo ends at a deletion that came back purged, and a purge here still erases it', () => {
+  const ana = new Peer(startWith(['Start']), 1);
+  asOneStep(ana.editor.state, () =>
+    ana.after('Start').type(' with the door code 73915, and a long enough rest of the line'),
+  );
+  ana.select('73915').press('Backspace');
+  const ben = recipientOf(ana);
+  applyHistory(ana.doc, fileOf(ben.after('line').type('!')));
+  ana.editor.commands.undo();
+  expect(ana.outline).toEqual(['Start with the door code , and a long enough rest of the line!']);
+
+  const cem = new Peer(startWith(['The code is 73915 for now']), 3);
+  applyHistory(cem.select('73915').press('Backspace').doc, fileOf(cem));
+  const stored = () => Buffer.from(new Peer(cem.saved, 4).saved.update).includes('3915');
+  expect(stored()).toBe(true);
+  purgeDeletedText(cem.doc);
+  expect(stored()).toBe(false);
 });
