@@ -133,3 +133,18 @@ export function LeaveQuestion({ onClose }: { readonly onClose: () => void }) {
     </Question>
   );
 }
+
+/** For a meeting whose sharing has ended for this device. */
+export function KeepQuestion({ onClose }: { readonly onClose: () => void }) {
+  const sync = useSync();
+  return (
+    <Question
+      title={t('share.ended.keepTitle')}
+      act={t('share.ended.keepConfirm')}
+      onClose={onClose}
+      run={() => sync.leaveRoom()}
+    >
+      <p>{t('share.ended.keepEffect')}</p>
+    </Question>
+  );
+}

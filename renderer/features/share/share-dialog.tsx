@@ -10,7 +10,7 @@ import { FirstShare } from './first-share.tsx';
 import { InvitePart } from './invite-part.tsx';
 import { MemberList } from './member-list.tsx';
 import { NamePart } from './name-part.tsx';
-import { LeaveQuestion, ResetQuestion, StopQuestion } from './room-questions.tsx';
+import { KeepQuestion, LeaveQuestion, ResetQuestion, StopQuestion } from './room-questions.tsx';
 import styles from './share-dialog.module.css';
 import { useMeetingPoint } from './use-meeting-point.ts';
 import { WaysPart } from './ways-part.tsx';
@@ -26,7 +26,7 @@ export interface ShareDialogProps {
 export function ShareDialog(props: ShareDialogProps) {
   const room = useStore(useSync().room, ({ room }) => room);
   const point = useMeetingPoint();
-  const [asks, setAsks] = useState<Member | 'reset' | 'stop' | 'leave' | null>(null);
+  const [asks, setAsks] = useState<Member | 'reset' | 'stop' | 'leave' | 'keep' | null>(null);
   const close = () => setAsks(null);
   const { onClose } = props;
   const wasShared = useRef(room !== null);
@@ -49,7 +49,7 @@ export function ShareDialog(props: ShareDialogProps) {
               {t(`share.ended.${room.ended}`)} {t('share.ended.keepHint')}
             </p>
             <div>
-              <Button onPress={() => setAsks('leave')}>{t('share.ended.keep')}</Button>
+              <Button onPress={() => setAsks('keep')}>{t('share.ended.keep')}</Button>
             </div>
           </div>
         ) : room ? (
@@ -80,7 +80,7 @@ export function ShareDialog(props: ShareDialogProps) {
           <FirstShare point={point} relay={props.relay} settingsHref={props.settingsHref} />
         )}
       </Dialog>
-      {asks !== null && asks !== 'stop' && asks !== 'leave' && (
+      {asks !== null && asks !== 'stop' && asks !== 'leave' && asks !== 'keep' && (
         <ResetQuestion
           remove={asks === 'reset' ? null : asks}
           isSeries={room?.invite.series !== undefined}
@@ -88,6 +88,7 @@ export function ShareDialog(props: ShareDialogProps) {
         />
       )}
       {asks === 'stop' && <StopQuestion isSeries={room?.invite.series !== undefined} onClose={close} />}
+      {asks === 'keep' && <KeepQuestion onClose={close} />}
       {asks === 'leave' && <LeaveQuestion onClose={close} />}
     </>
   );

@@ -127,7 +127,10 @@ export function watchSeries(
         // Under the same key as in the series, so that removing this device from one removes it from all.
         return { ...rest, room: room && { self: device.id, ...room } };
       };
-      if (all.has(meeting)) await updateMemory(library, meeting, (memory) => enter(memory, true));
+      // The user may have left it, or stopped sharing it, since `all` was read.
+      const hasLeft = ({ room }: RoomMemory): boolean => !room && Boolean(all.get(meeting)?.room);
+      if (all.has(meeting))
+        await updateMemory(library, meeting, (memory) => (hasLeft(memory) ? {} : enter(memory, true)));
       else await library.join(meeting, title, (kept, had) => enter(readRoomMemory(kept, meeting), had));
       joined.add(meeting);
       await library.settings.update(TAKEN, (kept) => [...new Set([...asList(kept), name, meeting])]);
