@@ -18,6 +18,7 @@ export function useFollowUp(openMeeting: MeetingId | null, preferences: Preferen
     (): FollowUpContext => ({
       services,
       openMeeting,
+      onMarked: (count) => toasts.show({ text: t('app.markedLater', { count }), tone: 'warn' }),
       // Without the tasks' wording: the screen may be shared, and a task confidential.
       onDue: ({ length }) => {
         const title = t('app.due.title', { count: length });

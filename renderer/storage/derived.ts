@@ -19,7 +19,7 @@ export interface Derived {
 }
 
 /** Goes up when what is derived changes its form: everything that was kept in another form is made anew. */
-export const DERIVED_FORM = 8;
+export const DERIVED_FORM = 9;
 
 export function derive(id: MeetingId, record: MeetingRecord, updatedAt: Instant): Derived {
   return {

@@ -6,7 +6,7 @@ import { readAttendance } from '../attendance/attendance.ts';
 import { type ItemAttendance, itemAttendance } from '../attendance/room-words.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
 import type { MeetingRecord, Person } from '../meeting.ts';
-import { confidentialItems } from '../plan/confidential.ts';
+import { confidentialItems, withOwnMarks } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { deriveRun } from '../run/run-state.ts';
 import type { CalendarDate, TimeZone } from '../time.ts';
@@ -70,6 +70,8 @@ export interface RegisterLines {
   readonly actions: readonly ActionLine[];
   readonly decisions: readonly DecisionLine[];
   readonly remarks: readonly RemarkLine[];
+  /** Its items, proposals, days and blocks. */
+  readonly topics?: readonly { readonly id: string; readonly confidential: boolean }[];
 }
 
 /** Among those of other meetings. */
@@ -107,7 +109,18 @@ export function registerLines(record: MeetingRecord): RegisterLines {
       const place = places.get(item);
       return place ? [{ ...remark.attrs, ...place, number, text }] : [];
     }),
+    topics: topicsOf(record),
   };
+}
+
+function topicsOf(record: MeetingRecord): NonNullable<RegisterLines['topics']> {
+  const { days, proposals } = withOwnMarks(record);
+  const hidden = confidentialItems(days);
+  const others = [...proposals, ...days, ...days.flatMap(({ blocks }) => blocks)];
+  return [
+    ...agendaItems(days).map(({ id }) => ({ id, confidential: hidden.has(id) })),
+    ...others.map(({ id, confidential = false }) => ({ id, confidential })),
+  ];
 }
 
 function placesOf(record: MeetingRecord): ReadonlyMap<ItemId, ItemOfLine> {

@@ -67,13 +67,15 @@ const overwrite =
 
 const link = (s: Scope) => [{ type: 'link', attrs: { href: `https://example.org/${s.word()}` } }] as const;
 
+export const MARK_LATE: Edit = (s) => items.editItem(s.doc, item(s), { confidential: true });
+
 /** Also done by the colleague, who is offline. */
 export const COMMON: Readonly<Record<string, Edit>> = {
   type: write((s) => para(`${s.word()} ${s.word()} ${s.word()}`)),
   correct: overwrite((s) => s.word()),
   'delete words': overwrite(() => ''),
   rename: (s) => items.editItem(s.doc, item(s), { title: s.word(), tickets: [s.word()] }),
-  'mark late': (s) => items.editItem(s.doc, item(s), { confidential: true }),
+  'mark late': MARK_LATE,
   'delete item': (s) => items.removeItem(s.doc, item(s)),
 };
 

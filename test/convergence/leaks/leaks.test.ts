@@ -5,14 +5,19 @@ import { strToU8 } from 'fflate';
 import * as prng from 'lib0/prng';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
+import { applyLateMarks } from '../../../shared/doc/commands/late-marks.ts';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { restoreVersion } from '../../../shared/doc/restore-version.ts';
 import { seedRecord } from '../../../shared/doc/seed-record.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
 import { carryOver, findLeftOver } from '../../../shared/domain/series/carry-over.ts';
+import { lateMarks } from '../../../shared/domain/series/late-marks.ts';
+import { nextMeetingId } from '../../../shared/domain/series/next-id.ts';
 import { planAgain } from '../../../shared/domain/series/plan-again.ts';
 import { type ExportHost, exportCopy } from '../../../shared/publish/export-copy.ts';
 import { EXPORT_FORMATS, FORMAT_IDS, isRedacted } from '../../../shared/publish/export-formats.ts';
@@ -21,7 +26,7 @@ import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts'
 import { date, fork, meet } from '../../shared/doc/peers.ts';
 import { reopen, unzipped } from '../../shared/publish/export-samples.ts';
 import { day, emptyRecord, item, NOW } from '../../shared/publish/sample-record.ts';
-import { COMMON, EDITS, PLACING } from './edits.ts';
+import { COMMON, EDITS, MARK_LATE, PLACING } from './edits.ts';
 import { noSecrets, type Secrets, watch, wordsIn } from './secrets.ts';
 
 const FIRST = Number(process.env.QUORUM_SEED ?? 1);
@@ -52,6 +57,16 @@ async function defaultExports(record: MeetingRecord): Promise<string> {
     }
   // The letters of base64 are no words.
   return texts.filter((text) => !text.startsWith('X-Unsent')).join('\n');
+}
+
+/** What the app does between two meetings when it is next opened. */
+function passOnMarks(last: Y.Doc, next: Y.Doc): void {
+  const id = 'last' as MeetingId;
+  const registers = [
+    { ...registerLines(readRecord(last)), meeting: id },
+    { ...registerLines(readRecord(next)), meeting: nextMeetingId(id) },
+  ];
+  applyLateMarks(next, lateMarks(registers, registers, date('2026-03-11')));
 }
 
 interface Week {
@@ -101,7 +116,7 @@ function* play(seed: number): Generator<Week> {
       steps.push('restore');
     } else {
       yield week();
-      const record = readRecord(doc);
+      const [last, record] = [doc, readRecord(doc)];
       const agenda = pick(2) ? 'all' : 'frame';
       const dates = [date('2026-03-17')];
       const next = planAgain(
@@ -121,8 +136,14 @@ function* play(seed: number): Generator<Week> {
           newId,
         ),
       );
-      [colleague, version, undo] = [copyOf(doc), fork(doc), createUndoManager(doc)];
       steps.push(`next week (${agenda})`);
+      if (pick(2) === 0) {
+        for (let marks = 0; marks < 3; marks += 1) edit(last, { mark: MARK_LATE });
+        watch(secrets, readRecord(last));
+        passOnMarks(last, doc);
+        steps.push('mark last week');
+      }
+      [colleague, version, undo] = [copyOf(doc), fork(doc), createUndoManager(doc)];
     }
     watch(secrets, readRecord(doc));
     if (pick(10) === 0) version = fork(doc);

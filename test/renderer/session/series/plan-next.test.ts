@@ -219,6 +219,7 @@ test('a carried task is reminded of once a day, and closed or reopened everywher
   const followUp = startFollowUp(() => ({
     services,
     openMeeting: null,
+    onMarked: () => {},
     onDue: (tasks) => reminders.push(`${clock.today} ${tasks.length}`),
   }));
   onTestFinished(followUp.dispose);
@@ -239,6 +240,51 @@ test('a carried task is reminded of once a day, and closed or reopened everywher
     await readRegisters(services.library);
     await followUp.check();
   }
+});
+
+test('D130: a late mark reaches the planned meeting; what is unmarked there stays so until the next mark', async () => {
+  const record = weekly([CHART]);
+  const { library, services, edit, plan } = await computer(record);
+  await plan({});
+  const mark = (meeting: MeetingId, id: string, confidential: boolean) =>
+    edit(meeting, (to) => editItem(to, id as ItemId, { confidential }));
+  const locked = async () => {
+    const { days, proposals } = await library.read(SECOND);
+    return [...agendaItems(days), ...proposals].filter((part) => part.confidential).map(({ title }) => title);
+  };
+  const told: number[] = [];
+  const launch = async () => {
+    const followUp = startFollowUp(() => ({
+      services,
+      openMeeting: null,
+      onDue: () => {},
+      onMarked: (count) => told.push(count),
+    }));
+    onTestFinished(followUp.dispose);
+    await readRegisters(library);
+    await followUp.check();
+    return followUp;
+  };
+  const [news = '', budget = ''] = agendaItems(record.days).map(({ title }) => title);
+
+  // Marked while the app was not looking.
+  await mark(FIRST, NEWS, true);
+  const first = await launch();
+  await expect.poll(() => told).toEqual([3]);
+  expect(await locked()).toEqual([news, REVIEW_TITLE, 'The new office']);
+  first.dispose();
+
+  await mark(SECOND, NEWS, false);
+  const second = await launch();
+  await mark(FIRST, 'budget', true);
+  await expect.poll(() => told).toEqual([3, 1]);
+  expect(await locked()).toEqual([REVIEW_TITLE, budget, 'The new office']);
+
+  await mark(FIRST, NEWS, false);
+  await readRegisters(library);
+  await second.check();
+  await mark(FIRST, NEWS, true);
+  await expect.poll(locked).toContain(news);
 });
 
 test('the review of action items is named in the language that the minutes are written in', async () => {
