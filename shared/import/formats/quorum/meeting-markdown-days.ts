@@ -5,7 +5,14 @@ import type { Block, Day, ItemKind, RecordItem } from '../../../domain/meeting.t
 import { parseClock } from '../../../domain/plan/plan-times.ts';
 import type { CalendarDate } from '../../../domain/time.ts';
 import { oneLine } from '../../tree/html-text.ts';
-import { blockText, field, fieldsOf, type MarkdownSection, sectionsOf } from './meeting-markdown-fields.ts';
+import {
+  blockText,
+  confidentialMark,
+  field,
+  fieldsOf,
+  type MarkdownSection,
+  sectionsOf,
+} from './meeting-markdown-fields.ts';
 import { type MarkdownTextContext, markdownText, namesIn } from './meeting-markdown-text.ts';
 import { type MarkdownBlock, unmask } from './meeting-markdown-tree.ts';
 
@@ -27,8 +34,9 @@ export function readMarkdownDay(
 ): Day<RecordItem> {
   const id = context.newId() as DayId;
   const { intro, sections } = sectionsOf(section.blocks.map(headingForMark), 3);
-  for (const block of intro) context.lost(block.line, blockText(block));
-  return { id, ...head, blocks: sections.map((block) => readBlock(block, context)) };
+  const mark = confidentialMark(fieldsOf(intro[0]));
+  for (const block of intro.slice(mark.confidential ? 1 : 0)) context.lost(block.line, blockText(block));
+  return { id, ...head, ...mark, blocks: sections.map((block) => readBlock(block, context)) };
 }
 
 /** In a one-day meeting, a comment starts a block that has no title. */
@@ -42,12 +50,14 @@ function readBlock(section: MarkdownSection, context: MarkdownDayContext): Block
   const { intro, sections } = sectionsOf(section.blocks, 4);
   const [facts, ...others] = intro;
   const fields = fieldsOf(facts);
-  for (const block of fields.has('moderators') ? others : intro) context.lost(block.line, blockText(block));
+  for (const block of fields.has('moderators') || fields.has('confidential') ? others : intro)
+    context.lost(block.line, blockText(block));
   const title = unmask(section.heading);
   return {
     id,
     title: title === 'Block' ? '' : title,
     moderators: namesIn(fields.get('moderators') ?? '').map(context.person),
+    ...confidentialMark(fields),
     items: nestSlots(sections.map((item) => readItem(item, context))),
   };
 }
@@ -76,7 +86,16 @@ function nestSlots(list: readonly Numbered[]): RecordItem[] {
   return tops.map(whole);
 }
 
-const FACTS = ['planned', 'start', 'duration', 'presenters', 'presenter note', 'tickets', 'cancelled'];
+const FACTS = [
+  'planned',
+  'start',
+  'duration',
+  'presenters',
+  'presenter note',
+  'tickets',
+  'cancelled',
+  'confidential',
+];
 
 function readItem(section: MarkdownSection, context: MarkdownDayContext): Numbered {
   const id = context.newId() as ItemId;
@@ -108,6 +127,7 @@ function readItem(section: MarkdownSection, context: MarkdownDayContext): Number
     duration: field(fields, 'duration'),
     cancelled: fields.has('cancelled') ? field(fields, 'cancelled') : section.isStruck ? '' : null,
     confidential: false,
+    ...confidentialMark(fields),
     tickets: namesIn(fields.get('tickets') ?? ''),
     slots: [],
     prep: markdownText(texts.prep, context),

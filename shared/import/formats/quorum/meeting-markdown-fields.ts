@@ -85,3 +85,10 @@ function splitField(text: string): [string, string] {
 export function field(fields: Fields, key: string): string {
   return unmask(fields.get(key) ?? '');
 }
+
+/** Anything but "no" counts, so that a slip of the hand publishes nothing. */
+export function confidentialMark(fields: ReadonlyMap<string, string>): { readonly confidential?: true } {
+  return fields.has('confidential') && field(fields, 'confidential').toLowerCase() !== 'no'
+    ? { confidential: true }
+    : {};
+}

@@ -7,6 +7,7 @@ import { BLANK_PERSON } from '../../../domain/people/blank-person.ts';
 import { nameKey } from '../../recognise/people/names.ts';
 import {
   blockText,
+  confidentialMark,
   dottedFields,
   field,
   listLines,
@@ -66,6 +67,7 @@ export function createMarkdownPeople(
                 remark: field(fields, 'remark'),
                 apology: fields.has('apology') ? field(fields, 'apology') : null,
                 timeZone: isTimeZone(zone) ? zone : null,
+                ...confidentialMark(fields),
               });
               guestNumbers.set(id, namesIn(fields.get('guest of') ?? ''));
             }

@@ -7,6 +7,7 @@ import { inlineText } from '../../rich-text/rich-inline.ts';
 import type { MarkdownDayContext } from './meeting-markdown-days.ts';
 import {
   blockText,
+  confidentialMark,
   dottedFields,
   field,
   fieldsOf,
@@ -77,6 +78,7 @@ function readProposal(
       mergedInto: other('merged into'),
       splitFrom: other('part of'),
       notes: markdownText(notes, context),
+      ...confidentialMark(fields),
     },
     comments: texts
       .filter(isComments)

@@ -21,6 +21,7 @@ import { oneLine } from '../../tree/html-text.ts';
 import { dayHeading, type MarkdownDayContext, readMarkdownDay } from './meeting-markdown-days.ts';
 import {
   blockText,
+  confidentialMark,
   dottedFields,
   field,
   fieldsOf,
@@ -204,6 +205,7 @@ function readAttachment(text: string, context: MarkdownDayContext): Attachment {
     size: /^\d{1,15}$/.test(size) ? Number(size) : null,
     sha256: /^[0-9a-f]{64}$/.test(sha256) ? sha256 : null,
     item: context.items.get(field(fields, 'item')) ?? null,
+    ...confidentialMark(fields),
   };
 }
 
