@@ -38,6 +38,7 @@ export function layOut(copy: Copy): Printable {
     paper: options.paper,
     title,
     status,
+    ...(copy.isConfidential && { classification: t('confidential') }),
     description: words(' · ', status, subtitle),
     authors: holdersOf('note-taker', context),
     masthead: [

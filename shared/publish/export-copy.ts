@@ -1,10 +1,10 @@
 // Writes a redacted copy of a meeting in any format. The app and the command line both export through this.
 
 import { strToU8 } from 'fflate';
-import { fileName } from '../domain/files/file-name.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { layOut } from './build-printable.ts';
 import { writeIcs } from './calendar/write-ics.ts';
+import { datedName } from './dated-name.ts';
 import { type FormatId, isRedacted, LAID_OUT, type RedactedFormat } from './export-formats.ts';
 import { type Exported, type ExportWarning, namedOnly } from './exported.ts';
 import { bytesOfAddress } from './images.ts';
@@ -21,7 +21,6 @@ import { type Copy, redact } from './redact.ts';
 import { writeMarkdown } from './render-markdown.ts';
 import { writeWebPage } from './render-web-page.ts';
 import { countConfidential } from './without-confidential.ts';
-import { withoutInvites } from './without-invites.ts';
 import { writeTable } from './write-table.ts';
 
 /** What differs between Node and the app: where files are, and where the two large writers run. */
@@ -117,9 +116,9 @@ export function exportName(format: FormatId, record: MeetingRecord, options: Pub
   const published = hasMinutes(what) && latestPublished(record);
   const version =
     published && (published.isAmended ? t('fileAmended', published.version) : `v${published.version}`);
+  const first = record.days.find(({ id }) => !isRedacted(format) || days === null || days.includes(id));
   const parts = [
-    fileName(withoutInvites(record.meta.title), t('untitledMeeting')),
-    record.days.find(({ id }) => !isRedacted(format) || days === null || days.includes(id))?.date,
+    datedName(record.meta.title, first?.date, t('untitledMeeting')),
     language === 'en' ? content : t(content),
     hasMinutes(what) && (version || t('fileDraft')),
     (options.confidential || !isRedacted(format)) &&

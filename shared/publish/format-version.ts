@@ -1,7 +1,8 @@
 // The version that a meeting's JSON or Markdown declares: the lowest that can hold it, so that older releases open every
 // file that they read correctly, and ask for an update otherwise.
 
-import type { MeetingRecord } from '../domain/meeting.ts';
+import type { Markable, MeetingRecord } from '../domain/meeting.ts';
+import { agendaItems } from '../domain/plan/find-item.ts';
 
 const MARKS_SINCE_2: ReadonlySet<unknown> = new Set([
   'underline',
@@ -10,6 +11,16 @@ const MARKS_SINCE_2: ReadonlySet<unknown> = new Set([
   'subscript',
   'disputed',
 ]);
+
+/** Readers of version 1 would make confidential parts public. */
+export function markdownFormatVersion(record: MeetingRecord): 1 | 2 {
+  const parts = [...agendaItems(record.days), ...record.proposals, ...markableSince2(record)];
+  return parts.some(({ confidential }) => confidential) ? 2 : textFormatVersion(record);
+}
+
+function markableSince2({ people, attachments, days }: MeetingRecord): readonly Markable[] {
+  return [...people, ...attachments, ...days, ...days.flatMap(({ blocks }) => blocks)];
+}
 
 export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
   return hasNewMark([days, proposals]) ? 2 : 1;
@@ -26,8 +37,7 @@ export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
       ? event.to > (pressedAt.get(event.event) ?? event.to)
       : event.type === 'undo' && event.reset,
   );
-  const { people, attachments, days } = record;
-  const parts = [...people, ...attachments, ...days, ...days.flatMap(({ blocks }) => blocks)];
+  const parts = markableSince2(record);
   return hasNewEvent || parts.some(({ confidential }) => confidential) ? 2 : textFormatVersion(record);
 }
 

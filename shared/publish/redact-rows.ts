@@ -14,7 +14,7 @@ export function redactLines<T extends { readonly confidential?: boolean }>(
 /** Planned vs. actual times without confidential items. The totals stay those of the whole day. */
 export function redactReport(report: readonly ReportDay[]): readonly ReportDay[] {
   const hidden = confidentialItems(report.map(({ day }) => day));
-  return report.map((day) => ({
+  return withoutInvites(report).map((day) => ({
     ...day,
     blocks: day.blocks
       .filter(({ block }) => !isClosedSession(block))

@@ -6,6 +6,7 @@ import { filesInTexts } from '../domain/files/text-files.ts';
 import type { DayId, DecisionId, ItemId } from '../domain/ids.ts';
 import type { Language } from '../domain/language.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
+import { withOwnMarks } from '../domain/plan/confidential.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
 import { collectRegisters, itemNumbers } from '../domain/registers/registers.ts';
 import { type HeldTimes, heldTimes } from '../domain/run/held-times.ts';
@@ -58,7 +59,12 @@ export interface Copy {
   decisionNumber(id: DecisionId): number | null;
 }
 
-export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
+export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
+  const typed = {
+    ...(chosen.status && { status: chosen.status }),
+    ...(chosen.footer && { footer: chosen.footer }),
+  };
+  const options = { ...chosen, ...withoutInvites(typed) };
   const language = meetingLanguage(meeting, options.fallbackLanguage);
   const t = translator(language);
   const disputed = labelDisputes(meeting, language);
@@ -67,7 +73,8 @@ export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
   const status = options.status ?? statusWords(meeting, options.what, t);
   const whole = options.dialIn ? labelled : withoutAccess(labelled);
   const open = options.confidential ? whole : withoutConfidential(whole);
-  const { record, leftOut } = cutRecord(open, options, t);
+  // A proposal or a guest outlasts the day of the item that made it confidential.
+  const { record, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
   const shown = filesInTexts(record);
   const { actions, decisions, remarks } = collectRegisters(whole);
   const lineNumbers = new Map<RichBlock, number>([
@@ -95,7 +102,7 @@ export function redact(meeting: MeetingRecord, options: PublishOptions): Copy {
     leftOut: [
       ...leftOut,
       ...(whole === labelled ? [] : [t('omitDialIn')]),
-      ...(labelled === disputed ? [] : [t('omitInvites')]),
+      ...(labelled === disputed && withoutInvites(typed) === typed ? [] : [t('omitInvites')]),
     ],
     hasAllItems: open === whole && record.days.length === whole.days.length,
     pictures: open.attachments.filter(({ id }) => shown.has(id)),

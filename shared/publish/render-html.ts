@@ -44,7 +44,9 @@ export function renderMain(doc: Printable): string {
   const masthead = doc.masthead.map((text) => `<span>${escapeHtml(text)}</span>`).join('');
   const [, footer] = doc.footer;
   return [
-    '<main>',
+    doc.classification
+      ? `<main class="classified"><p class="classification">${escapeHtml(doc.classification)}</p>`
+      : '<main>',
     `<header>${renderBlocks(doc.logo ? [doc.logo] : [])}<p class="running">${masthead}</p></header>`,
     renderBlocks(doc.blocks),
     footer && `<footer>${escapeHtml(footer)}</footer>`,

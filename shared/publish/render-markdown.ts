@@ -14,13 +14,14 @@ import type {
 } from '../domain/meeting.ts';
 import type { RunRole } from '../domain/run/run-event.ts';
 import { isEmptyText } from './cut-record.ts';
-import { textFormatVersion } from './format-version.ts';
+import { markdownFormatVersion } from './format-version.ts';
 import { timesTable } from './layout/annex.ts';
 import { textOf, textOfSpans } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import { roleLine } from './layout/roles.ts';
 import { dateOf, dayTimes, itemTimes, stampWords } from './layout/times.ts';
 import {
+  confidentialWord,
   fieldList,
   joinParts,
   type MarkdownScene,
@@ -61,7 +62,7 @@ export function writeMarkdown(copy: Copy): string {
     numberOfItem: (id) => (id === null ? '' : (context.referTo(id)?.number ?? '')),
   };
   const parts = [
-    `${markOf(textFormatVersion(record))}\n# ${fieldText(record.meta.title) || 'Untitled meeting'}`,
+    `${markOf(markdownFormatVersion(record))}\n# ${fieldText(record.meta.title) || 'Untitled meeting'}`,
     `*${fieldText(copy.status)}, ${stampWords(options.now, copy.zone, copy.locale)}*`,
     renderFacts(context, scene),
     titled('## Ways to join', record.logistics.map(renderWay)),
@@ -151,6 +152,7 @@ function renderPerson(person: Person, scene: Scene): string {
     ['apology', person.apology ?? ''],
     ['time zone', person.timeZone ?? ''],
     ['guest of', guestOf.join(', ')],
+    ['confidential', confidentialWord(person)],
     ['present', attended === null || attended.came ? (attended?.words ?? '') : 'no'],
   ]).concat(apologised);
 }
@@ -169,6 +171,7 @@ function renderProposal(proposal: RecordProposal, record: MeetingRecord, scene: 
     `### ${fieldText(proposal.title) || 'Untitled proposal'}`,
     fieldList([
       ['State', proposal.state],
+      ['Confidential', confidentialWord(proposal)],
       ['Requested by', people(proposal.requestedBy, scene)],
       ['Request note', fieldText(proposal.requestNote)],
       ['Presenters', people(proposal.presenters, scene)],
@@ -204,6 +207,7 @@ function renderAttachment(file: Attachment, scene: Scene): string {
     ['size', file.size === null ? '' : String(file.size)],
     ['sha256', file.sha256 ?? ''],
     ['item', scene.numberOfItem(file.item)],
+    ['confidential', confidentialWord(file)],
   ]);
 }
 

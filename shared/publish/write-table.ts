@@ -3,11 +3,13 @@
 
 import { type Cell, writeCsv } from '../domain/files/csv.ts';
 import type { ItemId } from '../domain/ids.ts';
+import { confidentialItems } from '../domain/plan/confidential.ts';
 import { collectRegisters } from '../domain/registers/registers.ts';
 import { MINUTE } from '../domain/time.ts';
 import { words } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import type { Copy } from './redact.ts';
+import { withoutConfidential } from './without-confidential.ts';
 
 type Rows = readonly (readonly Cell[])[];
 
@@ -18,10 +20,14 @@ export function writeTable(copy: Copy): string {
   return `\uFEFF${writeCsv(rowsOf(createContext(copy)))}`;
 }
 
+/** Ends a cell of each row that other copies leave out. */
+const MARK = '[confidential]';
+
 const ATTENDED = { whole: 'present', part: 'partly present', none: 'absent' } as const;
 
 /** One row for each person and date. */
 function attendanceRows({ record, sittings, clock }: Context): Rows {
+  const open = new Set(withoutConfidential(record).people.map(({ id }) => id));
   const planned = record.days.length > 0 ? record.days : [{ date: null }];
   const days = sittings.length > 0 ? sittings : planned.map(({ date }) => ({ date, attended: null }));
   const rows = days.flatMap(({ date, attended }) =>
@@ -45,7 +51,7 @@ function attendanceRows({ record, sittings, clock }: Context): Rows {
           clock(times[0]?.from ?? null),
           clock(left),
           minutes,
-          notes,
+          words(' ', notes, open.has(id) ? '' : MARK),
         ],
       ];
     }),
@@ -56,39 +62,36 @@ function attendanceRows({ record, sittings, clock }: Context): Rows {
   ];
 }
 
-function itemName(id: ItemId, { referTo }: Context): string {
-  const item = referTo(id);
-  return item ? `${item.number} ${item.title}` : '';
+function itemNamer({ referTo, record }: Context): (id: ItemId) => string {
+  const hidden = confidentialItems(record.days);
+  return (id) => {
+    const item = referTo(id);
+    return words(' ', item ? `${item.number} ${item.title}` : '', hidden.has(id) ? MARK : '');
+  };
 }
 
 function actionRows(context: Context): Rows {
   const { record, options, namesOf, lineNumber } = context;
+  const itemName = itemNamer(context);
   const rows = collectRegisters(record).actions.flatMap(({ action, text, item }) => {
     const { assignees, helpers, due, status } = action.attrs;
     if (options.person && ![...assignees, ...helpers].includes(options.person)) return [];
     return [
-      [
-        `A${lineNumber(action)}`,
-        text,
-        namesOf(assignees),
-        namesOf(helpers),
-        due,
-        status,
-        itemName(item, context),
-      ],
+      [`A${lineNumber(action)}`, text, namesOf(assignees), namesOf(helpers), due, status, itemName(item)],
     ];
   });
   return [['No.', 'Action', 'Assigned to', 'With', 'Due', 'State', 'Item'], ...rows];
 }
 
 function decisionRows(context: Context): Rows {
+  const itemName = itemNamer(context);
   const { decisions } = collectRegisters(context.record);
   return [
     ['No.', 'Decision', 'Item'],
     ...decisions.map(({ decision, text, item }) => [
       `D${context.lineNumber(decision)}`,
       text,
-      itemName(item, context),
+      itemName(item),
     ]),
   ];
 }

@@ -60,7 +60,7 @@ pre { padding: 0.6em 0.8em; white-space: pre-wrap; margin: 0.4em 0; }
 figure { margin: 0.6em 0; }
 img { display: block; max-width: 100%; max-height: 22cm; object-fit: contain; object-position: left; }
 hr { border: 0; border-top: 1px solid var(--line); margin: 0.7em 0; }
-@media screen { .note, .links { display: none; } }
+@media screen { .note, .links, .classification { display: none; } }
 @media screen and (max-width: 40em) {
   html { background: #fff; }
   main { margin: 0; padding: 1.4em 1.1em 3em; box-shadow: none; }
@@ -76,6 +76,9 @@ hr { border: 0; border-top: 1px solid var(--line); margin: 0.7em 0; }
 @media print {
   html { font-size: 10pt; background: none; }
   main { max-width: none; margin: 0; padding: 0; box-shadow: none; }
+  /* A fixed box repeats on every page, and cloned padding keeps the text clear of it. */
+  .classified { padding-top: 2.2em; -webkit-box-decoration-break: clone; box-decoration-break: clone; }
+  .classification { position: fixed; inset: 0 0 auto; margin: 0; text-align: center; font-weight: 600; }
   tr, figure, .task, .strong, .dotted { break-inside: avoid; }
   h2, h3, h4, h5, h6, .heading, .section, .label { break-after: avoid; }
   .scroll { overflow: visible; }

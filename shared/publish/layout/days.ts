@@ -56,7 +56,11 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
     const facts = dim(
       words(' · ', isMissed ? '' : times, presentersOf(item, context), item.tickets.join(', ')),
     );
-    const aside = joined(' · ', [bold(isMissed ? t('notReached') : cancellation(item, context)), facts]);
+    const aside = joined(' · ', [
+      bold(item.confidential ? t('confidential') : ''),
+      bold(isMissed ? t('notReached') : cancellation(item, context)),
+      facts,
+    ]);
     return [
       {
         type: 'heading',

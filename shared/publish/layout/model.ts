@@ -15,6 +15,8 @@ export interface Printable {
   readonly paper: Paper;
   readonly title: string;
   readonly status: string;
+  /** "Confidential", for every page of a copy that includes such items. */
+  readonly classification?: string;
   readonly description: string;
   readonly authors: readonly string[];
   /** The line above the title: series on one side, status and date on the other. */

@@ -49,11 +49,13 @@ export function summarize(copy: Copy): Summary {
     ]),
   ];
   const extract = isExtract(options.what) && lists[0]?.title;
-  const name = extract && copy.isConfidential ? `${t('confidential')} · ${extract}` : extract || status;
-  const subject = textOfSpans(joined(', ', [`${name}: ${title}`, meetingDates(context)]));
   const edits = options.mail ?? {};
+  const subject =
+    edits.subject ?? textOfSpans(joined(', ', [`${extract || status}: ${title}`, meetingDates(context)]));
+  const mark = t('confidential');
+  const lacksMark = copy.isConfidential && !subject.toLowerCase().startsWith(mark.toLowerCase());
   return {
-    subject: cleanText(edits.subject ?? subject).replace(/\s+/gu, ' '),
+    subject: cleanText(lacksMark ? `${mark} · ${subject}` : subject).replace(/\s+/gu, ' '),
     ...writeBody(edits.text === undefined ? lines : editedLines(lines, edits.text)),
   };
 }

@@ -1,7 +1,7 @@
 // The days of a meeting as Markdown: a section a day, a block, an item, with its facts as a list and its texts below.
 
 import type { PersonId } from '../../domain/ids.ts';
-import type { Block, Day, ItemKind, RecordItem } from '../../domain/meeting.ts';
+import type { Block, Day, ItemKind, Markable, RecordItem } from '../../domain/meeting.ts';
 import { formatClock, planDay } from '../../domain/plan/plan-times.ts';
 import type { CalendarDate, TimeZone } from '../../domain/time.ts';
 import type { RichDoc } from '../../text/rich-text.ts';
@@ -33,6 +33,7 @@ export function renderDayMarkdown(day: Day<RecordItem>, number: number, scene: M
   };
   return joinParts([
     scene.isOneDay ? '## Agenda' : `## Day ${number}: ${scene.dateOf(day)}${title}`,
+    fieldList([['Confidential', confidentialWord(day)]]),
     ...day.blocks.map((block) => renderBlock(block, timesOf, scene)),
   ]);
 }
@@ -46,7 +47,10 @@ function renderBlock(
     scene.isOneDay && block.title === ''
       ? '<!-- section -->'
       : `### ${block.title === '' ? 'Block' : fieldText(block.title)}`,
-    fieldList([['Moderators', people(block.moderators, scene)]]),
+    fieldList([
+      ['Moderators', people(block.moderators, scene)],
+      ['Confidential', confidentialWord(block)],
+    ]),
     ...block.items.flatMap(withSlots).map((item) => renderItem(item, timesOf(item), scene)),
   ]);
 }
@@ -68,6 +72,7 @@ function renderItem(item: RecordItem, { planned, actual }: ItemTimes, scene: Mar
   const title = fieldText(item.title).replace(/^(Round|Break|Close):/u, '$1\\:');
   const struck = item.cancelled === null || title === '' ? title : `~~${title}~~`;
   const facts = fieldList([
+    ['Confidential', confidentialWord(item)],
     ['Planned', planned],
     ['Actual', actual],
     ['Start', item.start === null ? '' : formatClock(item.start)],
@@ -98,6 +103,8 @@ export function people(ids: readonly PersonId[], { nameOf }: Pick<MarkdownScene,
     .filter((name) => name !== '')
     .join(', ');
 }
+
+export const confidentialWord = ({ confidential }: Markable): string => (confidential ? 'yes' : '');
 
 /** `- Key: value` for each value there is. */
 export function fieldList(fields: readonly (readonly [key: string, value: string])[]): string {

@@ -22,6 +22,7 @@ import { planAgain } from '../../../shared/domain/series/plan-again.ts';
 import { type ExportHost, exportCopy } from '../../../shared/publish/export-copy.ts';
 import { EXPORT_FORMATS, FORMAT_IDS, isRedacted } from '../../../shared/publish/export-formats.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
+import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { date, fork, meet } from '../../shared/doc/peers.ts';
 import { reopen, unzipped } from '../../shared/publish/export-samples.ts';
@@ -179,6 +180,13 @@ test('D130: no confidential or deleted word reaches a default export', {
     const reopened = reopen('meeting.json', strToU8(writeMeetingJson(record))).record;
     const { bytes } = await exportCopy('html', reopened, defaultPublishOptions('minutes', NOW), HOST);
     expect(wordsIn(Buffer.from(bytes).toString()).filter(isSecret), steps).toEqual([]);
+    // So does whoever imports a copy that includes the confidential items.
+    const full = { ...defaultPublishOptions('minutes', NOW), confidential: true };
+    const imported = reopen('copy.md', (await exportCopy('md', record, full, HOST)).bytes).record;
+    expect(
+      wordsIn(renderMarkdown(imported, { ...full, confidential: false })).filter(isSecret),
+      steps,
+    ).toEqual([]);
     withheld += [...shown].filter(isSecret).length;
   }
   expect(withheld).toBeGreaterThan(SERIES);

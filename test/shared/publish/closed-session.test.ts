@@ -2,10 +2,14 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { printedRecord } from '../../../renderer/features/history/printed-record.ts';
+import { timesRows } from '../../../renderer/features/run/times-rows.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
+import { reportRun } from '../../../shared/domain/run/run-report.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { writeIcs } from '../../../shared/publish/calendar/write-ics.ts';
+import { datedName } from '../../../shared/publish/dated-name.ts';
 import { exportName } from '../../../shared/publish/export-copy.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions, PUBLISH_WHATS } from '../../../shared/publish/publish-options.ts';
@@ -14,7 +18,7 @@ import { redact } from '../../../shared/publish/redact.ts';
 import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { withoutInvites } from '../../../shared/publish/without-invites.ts';
 import { reopen } from './export-samples.ts';
-import { NOW } from './sample-record.ts';
+import { emptyRecord, NOW } from './sample-record.ts';
 
 const file = new URL('../../fixtures/export/closed-session.quorum', import.meta.url);
 const { record } = reopen('closed-session.quorum', readFileSync(file));
@@ -43,6 +47,29 @@ test('an invite is found in any form, and a version number is none', () => {
   const runs = [key.slice(0, 9), key.slice(9)].map((text) => ({ type: 'text', text }));
   expect(JSON.stringify(withoutInvites([forms, runs]))).not.toContain('b3x_');
   expect(withoutInvites('Ship v2.1 today')).toBe('Ship v2.1 today');
+});
+
+const INVITE = `https://quorum.example.org/#/join/v2.A${'b3x_'.repeat(15)}`;
+
+test.each(['footer', 'status'])('an invite in the %s is left out, and the copy says so', (field) => {
+  const page = renderWebPage(emptyRecord(), { ...minutes, [field]: `Live: ${INVITE}` });
+  expect(page).toContain('Live: https://quorum.example.org/#/join/…');
+  expect(page).toContain('invite links');
+  expect(page).not.toContain('b3x_');
+});
+
+test('the times table and the names of files have no invite, and the names carry the date', () => {
+  const { days } = edited((doc) =>
+    editItem(doc, record.days[0]?.blocks[0]?.items[0]?.id as never, { title: INVITE }),
+  );
+  const zone = 'UTC' as never;
+  const rows = JSON.stringify(timesRows(reportRun(days, deriveRun([]), zone), zone));
+  expect(rows).toContain('#/join/…');
+  expect(rows).not.toContain('b3x_');
+  expect(datedName(`Q1: ${INVITE}`, days[0]?.date, '')).toBe(
+    'Q1 https quorum.example.org # join …, 2027-02-03',
+  );
+  expect(datedName('', null, 'Meeting')).toBe('Meeting');
 });
 
 test.each(PUBLISH_WHATS)('%s with confidential items says so, and only then', (what) => {
