@@ -125,9 +125,9 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
         <SendDialog
           record={record}
           options={sending === 'minutes' ? minutesOptions : pdfOptions}
-          onClose={() => {
+          onClose={(madeCopy) => {
             setSending(null);
-            withdrawConfidential();
+            if (madeCopy) withdrawConfidential();
           }}
         />
       )}

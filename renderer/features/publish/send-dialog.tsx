@@ -30,7 +30,8 @@ import { useSave } from './use-save.ts';
 export function SendDialog(props: {
   readonly record: MeetingRecord;
   readonly options: PublishOptions;
-  readonly onClose: () => void;
+  /** `madeCopy`: something was copied, saved or handed to the mail app. */
+  readonly onClose: (madeCopy: boolean) => void;
 }) {
   const { record, options } = props;
   const { host } = useServices();
@@ -42,31 +43,37 @@ export function SendDialog(props: {
   const copy = { ...usual, options: { ...options, mail: edits } };
   const unreachable = unreachableOf(usual);
   const invalid = edits.to === undefined ? [] : unreachableOf(copy);
+  // The edited text may hold what was marked confidential or deleted since, so it goes nowhere until the user has decided.
   const isOutdated = edits.basis !== undefined && edits.basis !== original.text;
+  const madeCopy = useRef(false);
   const toField = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const copyFormatted = (): void => {
     const { html, markdown } = summarize(copy);
     void copyRichText(html, markdown).then(report);
   };
 
+  const done = (result: MessageKey): void => {
+    madeCopy.current = true;
+    setStatus(result);
+  };
   const report = (copied: boolean): void =>
-    setStatus(copied ? 'publish.send.copied' : 'publish.send.copyFailed');
+    copied ? done('publish.send.copied') : setStatus('publish.send.copyFailed');
   const openMailApp = (): void => {
     const { href, isShortened } = mailtoLink(copy);
     if (invalid.length > 0) toField.current?.focus();
     else if (!fitsMailto(href)) setStatus('publish.send.tooMany');
     else {
       host.openExternal(href);
-      setStatus(isShortened ? 'publish.send.shortened' : 'publish.send.opened');
+      done(isShortened ? 'publish.send.shortened' : 'publish.send.opened');
     }
   };
   const saveDraft = async (): Promise<void> => {
     if (invalid.length > 0) toField.current?.focus();
-    else if (await saving.save('eml', copy.options)) setStatus('publish.send.draftSaved');
+    else if (await saving.save('eml', copy.options)) done('publish.send.draftSaved');
   };
   const close = (): void => {
     saving.cancel();
-    props.onClose();
+    props.onClose(madeCopy.current);
   };
   return (
     <Dialog
@@ -76,12 +83,19 @@ export function SendDialog(props: {
       onOpenChange={(isOpen) => !isOpen && close()}
       footer={
         <div className={styles.ways}>
-          <Button onPress={copyFormatted}>{t('publish.send.copy')}</Button>
-          <Button onPress={() => void copyText(summarize(copy).markdown).then(report)}>
+          <Button isDisabled={isOutdated} onPress={copyFormatted}>
+            {t('publish.send.copy')}
+          </Button>
+          <Button
+            isDisabled={isOutdated}
+            onPress={() => void copyText(summarize(copy).markdown).then(report)}
+          >
             {t('publish.send.copyMarkdown')}
           </Button>
-          <Button onPress={openMailApp}>{t('publish.send.withoutPdf')}</Button>
-          <Button variant="primary" autoFocus onPress={() => void saveDraft()}>
+          <Button isDisabled={isOutdated} onPress={openMailApp}>
+            {t('publish.send.withoutPdf')}
+          </Button>
+          <Button variant="primary" autoFocus isDisabled={isOutdated} onPress={() => void saveDraft()}>
             {t('publish.send.saveDraft')}
           </Button>
         </div>
@@ -112,6 +126,11 @@ export function SendDialog(props: {
           label={t('publish.send.subject')}
           maxLength={MAX_SUBJECT}
           value={edits.subject ?? original.subject}
+          description={
+            usual.isConfidential
+              ? t('publish.send.subjectMark', { mark: usual.t('confidential') })
+              : undefined
+          }
           onChange={(subject) => setEdits({ ...edits, subject })}
         />
         <TextField
@@ -128,9 +147,16 @@ export function SendDialog(props: {
             tone={isOutdated ? 'warn' : 'neutral'}
             role="status"
             actions={
-              <Button size="sm" onPress={() => setEdits({})}>
-                {t('publish.send.discard')}
-              </Button>
+              <>
+                {isOutdated && (
+                  <Button size="sm" onPress={() => setEdits({ ...edits, basis: original.text })}>
+                    {t('publish.send.keep')}
+                  </Button>
+                )}
+                <Button size="sm" onPress={() => setEdits({})}>
+                  {t('publish.send.discard')}
+                </Button>
+              </>
             }
           >
             {isOutdated ? t('publish.send.outdated') : t('publish.send.edited')}
