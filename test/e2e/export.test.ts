@@ -1,4 +1,5 @@
 // Exporting from the app: redaction in every format, the same PDF as the command line, kept choices, sending.
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -112,6 +113,61 @@ test('ending the meeting offers a draft and the summary', async () => {
   await page.keyboard.press('Escape');
 });
 
+test('an edited summary is not sent unseen after the meeting has changed', async () => {
+  const copy = page.getByRole('button', { name: 'Copy summary', exact: true });
+  await openView(page, 'Plan');
+  await press('Actions for Budget');
+  await page.getByRole('menuitem', { name: 'Mark as confidential' }).click();
+  await openView(page, 'Run');
+  await page.getByRole('link', { name: 'Send minutes' }).click();
+  await page.getByText('The meeting has changed since you edited').waitFor();
+  expect(await copy.isDisabled()).toBe(true);
+  await press('Keep edits');
+  await copy.click();
+  expect(await clipboard('text/plain')).toContain('Hello');
+  await page.keyboard.press('Escape');
+});
+
+test('closing Send keeps a confidential mail and its edits, until a copy has been made', async () => {
+  const isOn = () => page.getByRole('switch', { name: 'Confidential items' }).isChecked();
+  await toggle('Confidential items');
+  await press('Send or copy summary');
+  await page.getByLabel('Subject').fill('For the board');
+  await page.keyboard.press('Escape');
+  await expect.poll(() => page.getByRole('dialog').count()).toBe(0);
+  expect(await isOn()).toBe(true);
+  await press('Send or copy summary');
+  expect(await page.getByLabel('Subject').inputValue()).toBe('For the board');
+  await press('Copy as Markdown');
+  await page.getByText('Summary copied.').waitFor();
+  await page.keyboard.press('Escape');
+  await expect.poll(isOn).toBe(false);
+});
+
+test('tables and the archive of files are named with the date', async () => {
+  const { meta, days } = sample('secret.quorum').record;
+  const saved = async (act: () => Promise<void>, content: string) => {
+    const [download] = await Promise.all([page.waitForEvent('download'), act()]);
+    expect(download.suggestedFilename()).toBe(`${meta.title}, ${days[0]?.date}, ${content}`);
+  };
+  const saveCsv = () =>
+    press('Export').then(() => page.getByRole('menuitem', { name: 'Save as CSV' }).click());
+  await openView(page, 'Actions');
+  await saved(saveCsv, 'action items.csv');
+  await openView(page, 'Run');
+  await page.getByRole('link', { name: 'Planned vs. actual' }).click();
+  await saved(saveCsv, 'times.csv');
+  await page.getByText(/times.csv, without \d confidential rows/).waitFor();
+  await openView(page, 'Plan');
+  await page
+    .getByRole('button', { name: '1 file' })
+    .first()
+    .click();
+  await saved(() => press('Save all as zip'), 'files.zip');
+  await page.keyboard.press('Escape');
+  await openView(page, 'Publish');
+});
+
 test('the preview can be cancelled, and a failed export says why and saves nothing', async () => {
   await openView(page, 'Plan');
   await page.reload();
@@ -141,6 +197,19 @@ test('the browser makes the same PDF as the command line', async () => {
   const inBrowser = await exportAs(page, 'PDF');
   const { bytes } = await exported('pdf', sample('awkward.quorum'), { now });
   expect(inBrowser.equals(bytes)).toBe(true);
+});
+
+test('a web page with confidential items says so on each printed page', async () => {
+  const paper = await app.context.newPage();
+  await paper.setContent(await exportedText('html', sample('secret.quorum'), { confidential: true }));
+  await paper.addStyleTag({ content: '@page { size: 148mm 100mm; }' });
+  const pdf = await paper.pdf({ preferCSSPageSize: true });
+  const pages = execFileSync('pdftotext', ['-layout', '-', '-'], { input: pdf, encoding: 'utf8' })
+    .split('\f')
+    .slice(0, -1);
+  expect(pages.length).toBeGreaterThan(2);
+  expect(pages.map((text) => text.trim().split('\n')[0])).toEqual(pages.map(() => 'Confidential'));
+  await paper.close();
 });
 
 test('the web page fits a phone', async () => {

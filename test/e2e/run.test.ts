@@ -487,8 +487,9 @@ describe('the agenda', () => {
     expect(await violations()).toEqual([]);
     await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
     const saved = page.waitForEvent('download');
-    await button('Save CSV').click();
-    expect((await saved).suggestedFilename()).toBe('Platform leads, spring review, times.csv');
+    await button('Export').click();
+    await page.getByRole('menuitem', { name: 'Save as CSV' }).click();
+    expect((await saved).suggestedFilename()).toBe('Platform leads, spring review, 2026-03-10, times.csv');
     await page.getByRole('link', { name: 'Back to the meeting' }).click();
     await minutes().waitFor();
   });

@@ -10,13 +10,14 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { type MeetingRegister, registerLines } from '../../../shared/domain/registers/register-lines.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { datedName } from '../../../shared/publish/dated-name.ts';
 import type { EditMeeting } from '../../session/edit-stored.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useRegisters } from '../../session/use-registers.ts';
 import { cx } from '../../ui/cx.ts';
 import { ActionDetails } from './action-details.tsx';
-import { isOpen, meetingTitle } from './action-entry.ts';
+import { isOpen } from './action-entry.ts';
 import { ActionsPane } from './actions-pane.tsx';
 import styles from './actions-view.module.css';
 import { BY_DUE, type GroupBy } from './arrange-actions.ts';
@@ -140,7 +141,7 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
               onLook={setLook}
               places={itemPlaces(register.actions)}
               groups={GROUPS}
-              name={t('actions.file.actions', { title: meetingTitle(register) })}
+              name={t('actions.file.actions', { title: fileTitle(register) })}
             />
           ) : shown === 'decisions' ? (
             <MeetingDecisions register={register} others={others} write={write} />
@@ -173,7 +174,7 @@ function MeetingDecisions(props: {
       look={look}
       onLook={(change) => setLook((before) => ({ ...before, ...change }))}
       places={itemPlaces(register.decisions)}
-      name={t('actions.file.decisions', { title: meetingTitle(register) })}
+      name={t('actions.file.decisions', { title: fileTitle(register) })}
     />
   );
 }
@@ -193,4 +194,8 @@ function Filter(props: {
       <span className={cx(styles.count, props.late && styles.late)}>{props.count}</span>
     </button>
   );
+}
+
+function fileTitle({ title, firstDay }: MeetingRegister): string {
+  return datedName(title, firstDay, t('common.untitledMeeting'));
 }

@@ -1,9 +1,9 @@
 import { useCallback } from 'react';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { archivePaths } from '../../../shared/domain/files/archive-paths.ts';
-import { fileName } from '../../../shared/domain/files/file-name.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { errorText, formatList, t } from '../../../shared/i18n/translate.ts';
+import { datedName } from '../../../shared/publish/dated-name.ts';
 import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
 import { HostError } from '../../platform/host.ts';
 import { type ZipEntry, zipFiles } from '../../platform/zip-files.ts';
@@ -30,7 +30,8 @@ export function useSaveAll(): () => Promise<void> {
       else missing.push(name);
     }
     try {
-      const name = `${t('attachments.zip.name', { title: fileName(meta.title, t('common.untitledMeeting')) })}.zip`;
+      const title = datedName(meta.title, days[0]?.date, t('common.untitledMeeting'));
+      const name = `${t('attachments.zip.name', { title })}.zip`;
       const bytes = await zipFiles(entries);
       const outcome = await host.saveFile({ name, type: 'application/zip', bytes, fromOthers: true });
       if (outcome === 'cancelled') return;

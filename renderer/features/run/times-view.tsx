@@ -1,10 +1,9 @@
 // What was planned against what it took, for every day that had time. For looking back, and for planning the next one.
 
-import { ChevronLeft, Copy, Download } from 'lucide-react';
+import { ChevronLeft } from 'lucide-react';
 import { Fragment, useMemo } from 'react';
 import { Link } from 'wouter';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { writeCells, writeCsv } from '../../../shared/domain/files/csv.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import {
@@ -17,16 +16,14 @@ import {
 } from '../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
-import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { datedName } from '../../../shared/publish/dated-name.ts';
 import { redactReport } from '../../../shared/publish/redact-rows.ts';
-import { copyText } from '../../platform/copy-text.ts';
-import { HostError } from '../../platform/host.ts';
 import { itemTitle } from '../../session/agenda/item-title.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
 import { clockOf, endWord } from '../../session/run/pace-words.ts';
-import { forScripts } from '../../session/script-headings.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useTableExport } from '../../session/use-table-export.tsx';
 import { cx } from '../../ui/cx.ts';
 import { Empty } from '../../ui/empty.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
@@ -71,49 +68,21 @@ export function TimesView() {
 }
 
 function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonly zone: TimeZone }) {
-  const { host } = useServices();
-  const toasts = useToasts();
-  const title = useMeeting((meeting) => meeting.meta.title);
-  const copy = async () => {
-    const copied = await copyText(writeCells(timesRows(report, zone)));
-    toasts.show(
-      copied
-        ? { text: t('actions.export.copied', { hidden: 0 }), tone: 'ok' }
-        : { text: t('actions.export.copyFailed') },
-    );
-  };
-  const save = async (table: ReturnType<typeof timesRows>) => {
-    // The mark at the start tells spreadsheets that accents are UTF-8.
-    const bytes = new TextEncoder().encode(`\uFEFF${writeCsv(table)}`);
-    const safeTitle = title.replace(/[^\p{L}\p{N} ,-]+/gu, ' ').trim() || t('common.meeting');
-    const name = `${t('run.times.fileName', { title: safeTitle })}.csv`;
-    try {
-      if ((await host.saveFile({ name, type: 'text/csv', bytes })) === 'saved') {
-        toasts.show({ text: t('actions.export.saved', { name, hidden: 0 }), tone: 'ok' });
-      }
-    } catch (error) {
-      if (!(error instanceof HostError)) throw error;
-      toasts.show({ text: errorText(error), tone: 'warn' });
-    }
-  };
+  const title = useMeeting(({ meta, days }) =>
+    datedName(meta.title, days[0]?.date, t('common.untitledMeeting')),
+  );
+  const count = (days: readonly ReportDay[]): number =>
+    days.flatMap(({ blocks }) => blocks.flatMap(({ lines }) => lines)).length;
+  const items = useTableExport({
+    name: t('run.times.fileName', { title }),
+    table: 'times',
+    cells: () => timesRows(report, zone),
+    hidden: () => count(report) - count(redactReport(report)),
+    show: useToasts().show,
+  });
   return (
     <span className={styles.ways}>
-      <Button icon={<Copy size={16} />} onPress={copy}>
-        {t('run.times.copy')}
-      </Button>
-      <Button icon={<Download size={16} />} onPress={() => save(timesRows(report, zone))}>
-        {t('run.times.save')}
-      </Button>
-      <MenuButton
-        label={t('actions.export.menu')}
-        items={[
-          {
-            id: 'scripts',
-            label: t('actions.export.saveForScripts'),
-            onAction: () => void save(forScripts('times', () => timesRows(report, zone))),
-          },
-        ]}
-      />
+      <MenuButton label={t('actions.export.menu')} items={items} />
     </span>
   );
 }
