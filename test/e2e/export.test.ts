@@ -159,10 +159,7 @@ test('tables and the archive of files are named with the date', async () => {
   await saved(saveCsv, 'times.csv');
   await page.getByText(/times.csv, without \d confidential rows/).waitFor();
   await openView(page, 'Plan');
-  await page
-    .getByRole('button', { name: '1 file' })
-    .first()
-    .click();
+  await page.getByRole('button', { name: '1 file' }).first().click();
   await saved(() => press('Save all as zip'), 'files.zip');
   await page.keyboard.press('Escape');
   await openView(page, 'Publish');

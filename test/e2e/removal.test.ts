@@ -118,4 +118,9 @@ test('a removed editor’s changes reach nobody, and everyone else keeps theirs'
   await cy.getByText('Cy, removed.').waitFor();
   expect(await cy.getByText(/Ben, cut off|Dee, offline/).count()).toBe(0);
   await untilLinked(ben, 2);
+
+  await button(cy, 'Share').click();
+  await button(cy, 'Keep as my own copy…').click();
+  await button(cy, 'Keep copy').click();
+  await cy.getByText('The owner removed you from this meeting.').first().waitFor({ state: 'detached' });
 });

@@ -8,6 +8,14 @@ import { eventually, startTeam } from './team.ts';
 vi.setConfig({ testTimeout: 120_000 });
 beforeEach(() => void testPage());
 
+function signal() {
+  let resolve = (): void => {};
+  const promise = new Promise<void>((done) => {
+    resolve = done;
+  });
+  return { promise, resolve };
+}
+
 test('the owner can edit and share a meeting of a series again after its sharing has stopped', async () => {
   const { ana, ben, id, open, invite } = await startTeam();
   await open.sync.inviteFor({ role: 'edit', scope: 'series' });
@@ -18,7 +26,7 @@ test('the owner can edit and share a meeting of a series again after its sharing
   await eventually(() => settings.get('series.taken')).toContain(next);
 
   // The series gets new keys first. Hold its new watcher halfway through the list until the meeting has left its room.
-  const [halfway, stopped] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const [halfway, stopped] = [signal(), signal()];
   const update = settings.update.bind(settings);
   vi.spyOn(settings, 'update').mockImplementation(async (key, change) => {
     if (key === 'series.taken') {
