@@ -46,13 +46,22 @@ export function strandIdOf(text: Y.Text): string {
   return overlayOf(text)?.line ?? (text._item ? keyOf(text._item.id) : '');
 }
 
-function noteChanges({ changed }: Y.Transaction, only?: TextIndex): void {
-  for (const [type, keys] of changed) {
+/** Grows with everything that a transaction inserts or deletes. */
+function progressOf({ doc, deleteSet }: Y.Transaction): number {
+  let sum = 0;
+  for (const client of doc.store.clients.keys()) sum += Y.getState(doc.store, client);
+  for (const ranges of deleteSet.clients.values()) for (const { len } of ranges) sum += len;
+  return sum;
+}
+
+function noteChanges(transaction: Y.Transaction, only?: TextIndex): void {
+  for (const [type, keys] of transaction.changed) {
     let child: object | null = null;
     for (let at: typeof type | null = type; at; child = at, at = at.parent) {
       const index = indexes.get(at);
       if (!index || (only && index !== only)) continue;
-      if (isStrandText(child)) index.invalidate(strandIdOf(child));
+      if (isStrandText(child) && !index.hasRead(strandIdOf(child), transaction))
+        index.invalidate(strandIdOf(child));
       if (!isStrandText(child) || keys.has(OVERLAY)) index.invalidateList(child);
     }
   }
@@ -67,6 +76,8 @@ export class TextIndex {
   #unknown: readonly string[] = [];
   /** Changed strands as the layout knows them. */
   #stale = new Map<string, Strand | undefined>();
+  /** How far its transaction had got when a strand with overlaps was read. Those are slow to read again. */
+  #readAt = new WeakMap<Y.Transaction, WeakMap<Strand, number>>();
   #isListed = false;
   #isLaidOut = false;
   #layout: Layout | null = null;
@@ -102,9 +113,23 @@ export class TextIndex {
   }
 
   strand(id: string): Strand {
-    const strand = this.#strands.get(id) ?? readStrand(this.source(id));
+    const known = this.#strands.get(id);
+    if (known) return known;
+    const strand = readStrand(this.source(id));
     this.#strands.set(id, strand);
+    const transaction = strand.overlaps.length > 0 && this.doc._transaction;
+    if (transaction) {
+      const read = this.#readAt.get(transaction) ?? new WeakMap<Strand, number>();
+      this.#readAt.set(transaction, read.set(strand, progressOf(transaction)));
+    }
     return strand;
+  }
+
+  /** Whether a strand is known to have been read after all that a transaction has done so far. */
+  hasRead(id: string, transaction: Y.Transaction): boolean {
+    const strand = this.#strands.get(id);
+    const progress = strand && this.#readAt.get(transaction)?.get(strand);
+    return progress !== undefined && progress === progressOf(transaction);
   }
 
   find(id: string): Strand | null {

@@ -2,7 +2,7 @@
 // that balance, and show what its writer never saw. So what it disturbs is written down as it was shown.
 
 import { textOf } from '../../runs.ts';
-import { keyOf, toRanges } from '../char-ids.ts';
+import { keyOf, sameId, toRanges } from '../char-ids.ts';
 import { isVanished } from '../merge/history.ts';
 import { wordAcross } from '../merge/seams.ts';
 import { virtual } from '../merge/versions.ts';
@@ -135,11 +135,11 @@ function pointBefore({ spans, segments }: Strand, ghost: Char): InsertionPoint {
 
 /** `strand` is as it was before the edit. */
 function keepOverlaps(index: TextIndex, strand: Strand): void {
-  const keysOf = (chars: readonly Char[]): string => chars.map(keyOf).join();
   const isSame = (a: Overlap, b: Overlap): boolean =>
     a.versions.length === b.versions.length &&
-    keysOf(a.shown) === keysOf(b.shown) &&
-    a.chars.some((char) => b.chars.some((other) => keyOf(char) === keyOf(other)));
+    a.shown.length === b.shown.length &&
+    a.shown.every((char, i) => sameId(char, b.shown[i] as Char)) &&
+    a.chars.some((char) => b.chars.some((other) => sameId(char, other)));
   let open = strand.overlaps;
   for (let pass = 0; pass < MAX_PASSES; pass += 1) {
     const now = index.strand(strand.id);
