@@ -67,7 +67,7 @@ function append<L>(parent: TreeNode<L>, type: string, fields: Fields = {}): Tree
   return node;
 }
 
-/** A progress note goes to the action that it names, wherever that is now; failing that, to one directly above. */
+/** A progress note goes to the action that it names, wherever that is now. One that names none goes to an action directly above. */
 function attachNotes<L extends { readonly fields: Fields }>(
   lines: readonly L[],
 ): { blocks: L[]; notes: Map<L, L[]> } {
@@ -77,7 +77,8 @@ function attachNotes<L extends { readonly fields: Fields }>(
   const blocks: L[] = [];
   for (const line of lines) {
     if (notes.has(line)) byId.set(lineId(line.fields), line);
-    const owner = line.fields.type === 'progressNote' && (byId.get(line.fields.of) ?? blocks.at(-1));
+    const { type, of } = line.fields;
+    const owner = type === 'progressNote' && (of ? byId.get(of) : blocks.at(-1));
     ((owner && notes.get(owner)) || blocks).push(line);
   }
   return { blocks, notes };

@@ -5,7 +5,6 @@ import { readWriters } from '../../../shared/doc/writers.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { attrsOf } from '../../../shared/text/build-tree.ts';
-import { keyOf } from '../../../shared/text/crdt/char-ids.ts';
 import {
   type Conflict,
   conflictsIn,
@@ -20,11 +19,11 @@ import {
 } from '../../../shared/text/crdt/duplicates.ts';
 import { say } from '../../../shared/text/crdt/merge/sequence.ts';
 import {
-  charsOf,
   DELETED_BY_OLD_APP,
   isVisible,
   type Line,
   LOST,
+  offsetOf,
   type SharedText,
 } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
@@ -56,12 +55,16 @@ export interface Finding {
 
 type NameOf = (client: number) => string;
 
+/** How many characters of its line are quoted on each side of a version. */
+const CONTEXT = 60;
+
 const TITLES: Readonly<Record<Conflict['kind'], MessageKey>> = {
   'same-words': 'editor.review.sameWords',
   'deleted-line': 'editor.review.deletedLine',
   'moved-away': 'editor.review.movedAway',
   'old-app': 'editor.review.oldApp',
   field: 'editor.review.sameField',
+  reworded: 'editor.review.reworded',
 };
 
 export function findFindings(text: SharedText): Finding[] {
@@ -95,16 +98,24 @@ export function findFindings(text: SharedText): Finding[] {
 }
 
 function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: NameOf): Omit<Finding, 'line'> {
-  const disputed = new Set([...conflict.chars, ...(conflict.readings[0]?.chars ?? [])].map(keyOf));
-  const chars = charsOf(line.segments.flatMap(({ spans }) => spans));
-  const start = chars.findIndex((char) => disputed.has(keyOf(char)));
-  const [before = '', after = ''] = [chars.slice(0, start), chars.slice(start)].map((part) =>
-    textOf(part.filter((char) => isVisible(char) && !disputed.has(keyOf(char)))),
+  const spans = line.segments.flatMap((segment) => segment.spans);
+  const ends = [conflict.chars, conflict.readings[0]?.chars ?? []].flatMap((chars) =>
+    chars.map((char) => offsetOf(spans, char)).filter((offset) => offset >= 0),
   );
+  const start = ends.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  const end = ends.reduce((a, b) => Math.max(a, b), start) + 1;
+  let [before, after, at] = ['', '', 0];
+  for (const span of spans) {
+    if (isVisible(span)) {
+      before += span.text.slice(0, Math.max(0, start - at));
+      after += span.text.slice(Math.max(0, end - at));
+    }
+    at += span.text.length;
+  }
   const partsOf = ({ chars: own, value }: Reading): Version['parts'] =>
     conflict.field
       ? [`${textOf(line.spans)}: `, fieldWords(line, conflict.field, value), '']
-      : [before, say(own).replaceAll(new RegExp(`${LOST}+`, 'g'), '…'), after];
+      : [lastWords(before), say(own).replaceAll(new RegExp(`${LOST}+`, 'g'), '…'), firstWords(after)];
   return {
     key: conflict.key,
     title: t(TITLES[conflict.kind]),
@@ -117,6 +128,26 @@ function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: Na
     })),
     choices: [],
   };
+}
+
+function firstWords(text: string): string {
+  const chars = [...text.slice(0, 2 * CONTEXT + 1)];
+  return chars.length > CONTEXT
+    ? `${chars
+        .slice(0, CONTEXT)
+        .join('')
+        .replace(/ \S{0,20}$/, ' ')}…`
+    : text;
+}
+
+function lastWords(text: string): string {
+  const chars = [...text.slice(-2 * CONTEXT - 1)];
+  return chars.length > CONTEXT
+    ? `…${chars
+        .slice(-CONTEXT)
+        .join('')
+        .replace(/^\S{0,20} /, ' ')}`
+    : text;
 }
 
 function fieldWords({ fields }: Line, name: string, value: unknown): string {

@@ -30,7 +30,7 @@ export interface Reading {
 
 export interface Conflict {
   readonly key: string;
-  readonly kind: 'same-words' | 'moved-away' | 'deleted-line' | 'old-app' | 'field';
+  readonly kind: 'same-words' | 'moved-away' | 'deleted-line' | 'old-app' | 'field' | 'reworded';
   readonly segment: Segment;
   /** The disputed characters, hidden ones included. */
   readonly chars: readonly Char[];
@@ -43,9 +43,10 @@ export function conflictsIn(doc: Y.Doc, { segments }: Pick<Line, 'segments'>): C
   return segments.flatMap((segment, i) => [
     ...(isDeleted(segment) && !segment.isEmpty && !isDisputed(segment) ? [deletedLine(doc, segment)] : []),
     ...segment.overlaps.filter(({ versions }) => versions.length > 0).map((one) => ofOverlap(segment, one)),
-    ...(i === 0 ? segment.conflicts : []).map(({ name, versions }): Conflict => {
+    ...(i === 0 ? segment.conflicts : []).map(({ name, versions, isReworded }): Conflict => {
       const readings = versions.map(({ client, value }) => ({ client, value, chars: [] }));
-      return { key: `${segment.id}/${name}`, kind: 'field', segment, chars: [], field: name, readings };
+      const kind = isReworded ? 'reworded' : 'field';
+      return { key: `${segment.id}/${name}`, kind, segment, chars: [], field: name, readings };
     }),
   ]);
 }
@@ -77,7 +78,9 @@ function ofOverlap(segment: Segment, { chars, versions }: Overlap): Conflict {
     chars.some(({ edits }) => edits?.some((edit) => edit.kind === 'cut' && edit.client === client));
   const isMoved = versions.some((version) => version.chars.length === 0 && isCut(version.client));
   const kind = isMoved ? 'moved-away' : isDeleted(segment) ? 'deleted-line' : 'same-words';
-  return { key: `${segment.id}/${keyOf(chars[0] as Char)}`, kind, segment, chars, readings: versions };
+  // Named after a character, which it keeps when its line is split or joined.
+  const first = chars.find(({ marker }) => !marker) ?? (chars[0] as Char);
+  return { key: `${segment.strand}/${keyOf(first)}`, kind, segment, chars, readings: versions };
 }
 
 /** Somebody wrote in an empty line that another deleted, or an app on schema 1 deleted what was edited here. */

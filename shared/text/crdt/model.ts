@@ -83,6 +83,8 @@ export interface Overlap {
 export interface FieldConflict {
   readonly name: string;
   readonly versions: readonly { readonly client: number; readonly value: unknown }[];
+  /** The second value was never written: it stands for words that the writer of the first had not seen. */
+  readonly isReworded?: boolean;
 }
 
 /** The part of a strand between two split markers: a line, or a part of one. */

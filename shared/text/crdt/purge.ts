@@ -38,7 +38,7 @@ export function purgeText(text: SharedText, { isDue, isRemoved, inConflicts }: P
     );
     if (isRemoved && strand.overlaps.length > 0) continue;
     const isOpen = strand.segments.some((segment) =>
-      conflictsIn(index.doc, { segments: [segment] }).some(({ field }) => !field),
+      conflictsIn(index.doc, { segments: [segment] }).some(({ kind }) => kind !== 'field'),
     );
     if (
       (isOpen && !inConflicts) ||

@@ -1,5 +1,5 @@
 // The fields of a line. Most are last-writer-wins. Yjs would drop the loser's value, so the fields that people dispute have a
-// key for each writer, and lists of people a key for each member. The plain key holds what the line was made with, or what
+// key for each writer, and lists of people a key for each writer and member. The plain key holds what the line was made with, or what
 // an older release wrote.
 
 import type * as Y from 'yjs';
@@ -10,7 +10,7 @@ import type { History } from './history.ts';
 
 /** Stored as `name@client`: the clock of the write, and the value. Undo writes an old entry back, clock and all. */
 export const MULTI_VALUE: readonly string[] = ['due', 'status', 'deferredTo'];
-/** Stored as `name:member`: its place in the list, or `null` once it is removed. */
+/** Stored likewise as `name@client:member`. The value is the place in the list, or `null` once it is removed. */
 export const SETS: readonly string[] = ['assignees', 'helpers'];
 
 export interface FieldWrite extends CharId {
@@ -24,12 +24,11 @@ export interface FieldWrite extends CharId {
 /** `key` is without its marker. */
 export function readFieldWrite(key: string, value: unknown, { lastId }: Y.Item): FieldWrite {
   const { client, clock } = lastId;
-  const [, name = key, sign, rest = ''] = /^(\w+)([@:])(.+)$/.exec(key) ?? [];
-  if (sign === ':' && SETS.includes(name))
-    return { client, clock, name, value, member: rest, isPlain: false };
-  if (sign === '@' && MULTI_VALUE.includes(name) && Array.isArray(value) && isCount(value[0]))
-    return { client: Number.parseInt(rest, 36) || 0, clock: value[0], name, value: value[1], isPlain: false };
-  return { client, clock, name: key, value, isPlain: true };
+  const [, name = '', writer = '', member] = /^(\w+)@(\w+)(?::(.+))?$/.exec(key) ?? [];
+  if (!(member ? SETS : MULTI_VALUE).includes(name) || !Array.isArray(value) || !isCount(value[0]))
+    return { client, clock, name: key, value, isPlain: true };
+  const id = { client: Number.parseInt(writer, 36) || 0, clock: value[0] };
+  return { ...id, name, value: value[1], ...(member && { member }), isPlain: false };
 }
 
 export function mergeFields(
@@ -48,10 +47,12 @@ export function mergeFields(
       .sort((a, b) => b.client - a.client || b.clock - a.clock);
     const knows = (a: FieldWrite, b: FieldWrite): boolean =>
       a.client === b.client ? a.clock > b.clock : (history?.viewOf(a).sees(b) ?? false);
-    const heads = own.filter((write) => !own.some((other) => knows(other, write)));
+    const heads = own.filter(
+      (write) => !own.some((other) => other.member === write.member && knows(other, write)),
+    );
     const [shown = own[0] as FieldWrite] = heads;
     writers[name] = shown;
-    fields[name] = SETS.includes(name) ? mergeSet(fields[name], own) : shown.value;
+    fields[name] = SETS.includes(name) ? mergeSet(fields[name], heads) : shown.value;
     const versions = heads.filter(
       (write, i) => heads.findIndex(({ value }) => sameValue(value, write.value)) === i,
     );
@@ -61,9 +62,11 @@ export function mergeFields(
   return { fields, writers, conflicts };
 }
 
-function mergeSet(plain: unknown, writes: readonly FieldWrite[]): readonly unknown[] | null {
+/** Adding a member wins over a removal by somebody who had not seen that. */
+function mergeSet(plain: unknown, heads: readonly FieldWrite[]): readonly unknown[] | null {
   const places = new Map<unknown, unknown>(Array.isArray(plain) ? plain.map((member, i) => [member, i]) : []);
-  for (const { member, value } of writes) if (member !== undefined) places.set(member, value);
+  const removalsFirst = heads.toSorted((a, b) => Number(a.value !== null) - Number(b.value !== null));
+  for (const { member, value } of removalsFirst) if (member !== undefined) places.set(member, value);
   const members = [...places].filter(([, place]) => typeof place === 'number');
   members.sort(
     ([a, first], [b, second]) => Number(first) - Number(second) || (String(a) < String(b) ? -1 : 1),

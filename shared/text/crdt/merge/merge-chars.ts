@@ -4,6 +4,7 @@ import { type Char, type Edit, LOST, type Overlap, type Span, VISIBLE } from '..
 import { spansOf, unitsOf } from '../units.ts';
 import { type History, NOW } from './history.ts';
 import { findOverlaps } from './overlaps.ts';
+import type { Placed } from './sequence.ts';
 
 /** Hides what no record hides: an erased character, or a version that is not the one shown. */
 const LEFT_OUT: readonly Edit[] = [
@@ -24,14 +25,18 @@ export function mergeChars(
   });
   const chars = isShared ? unitsOf(summed) : [];
   const overlaps = findOverlaps(history, chars);
-  if (overlaps.length === 0) return { spans: summed, overlaps };
+  return { spans: overlaps.length === 0 ? summed : showOverlaps(chars, overlaps), overlaps };
+}
+
+/** `overlaps` are in order. */
+export function showOverlaps(chars: readonly Char[], overlaps: readonly Placed[]): Span[] {
   let at = 0;
   const parts = overlaps.flatMap((overlap) => {
     const before = chars.slice(at, overlap.range[0]);
     at = overlap.range[1];
     return [before, show(overlap)];
   });
-  return { spans: spansOf([...parts, chars.slice(at)].flat()), overlaps };
+  return spansOf([...parts, chars.slice(at)].flat());
 }
 
 function isLost({ ghost, text }: Span): boolean {

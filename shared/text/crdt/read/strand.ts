@@ -1,33 +1,32 @@
 // Reads and validates one strand: its segments with their fields, its records and its moves.
 
 import type * as Y from 'yjs';
-import { type Fields, isContainer, LAYOUT_FIELDS, LINE_TYPES } from '../../flatten.ts';
+import { isContainer, LAYOUT_FIELDS, LINE_TYPES } from '../../flatten.ts';
 import { nodeRule } from '../../rich-text-check.ts';
 import type { CharId } from '../char-ids.ts';
 import { OVERLAY, overlayOf, weaveOverlays } from '../legacy/overlay.ts';
+import { contestedAction, withRewording } from '../merge/action-edits.ts';
 import { findEpochs, wasTypedInTurns } from '../merge/epochs.ts';
 import { type FieldWrite, MULTI_VALUE, mergeFields, readFieldWrite } from '../merge/fields.ts';
 import { History } from '../merge/history.ts';
-import { mergeChars } from '../merge/merge-chars.ts';
+import { mergeChars, showOverlaps } from '../merge/merge-chars.ts';
 import {
   CONTEXT,
   type Context,
   DELETED_BY_OLD_APP,
   DELETION,
   type Edit,
-  isVisible,
   MOVE,
   type Move,
-  type Overlap,
-  offsetOf,
-  REJOINED,
   RESTORATION,
   type Segment,
   type Span,
   type Strand,
   type StrandSource,
 } from '../model.ts';
+import { unitsOf } from '../units.ts';
 import { annotate, readContext, readEdit, readMove } from './records.ts';
+import { toSegments } from './segments.ts';
 import { readSpans } from './spans.ts';
 
 const ATTRIBUTES = new Set([...LINE_TYPES].flatMap((type) => Object.keys(nodeRule(type)?.attrs ?? {})));
@@ -81,15 +80,25 @@ export function readStrand(source: StrandSource): Strand {
   const clients = [...clocks.keys()];
   const epochs = isShared ? findEpochs({ doc, clients, isInTurns, spans: stored, edits, contexts }) : [];
   const history = isShared || stored.some((span) => span.edits) ? new History(epochs, edits) : null;
-  const { spans, overlaps } = history
-    ? mergeChars(history, stored, isShared)
-    : { spans: stored, overlaps: [] };
+  let { spans, overlaps } = history ? mergeChars(history, stored, isShared) : { spans: stored, overlaps: [] };
 
   const replaced = woven?.isDisputed && { state: DELETED_BY_OLD_APP };
   const base = legacy?.fields ?? overlay?.fields;
-  const segments = toSegments(id, spans, overlaps, (marker) =>
-    mergeFields({ ...(marker === '' && base), ...replaced }, fields.get(marker) ?? [], history),
-  );
+  const fieldsOf = (marker: string): ReturnType<typeof mergeFields> =>
+    mergeFields({ ...(marker === '' && base), ...replaced }, fields.get(marker) ?? [], history);
+  let segments = toSegments(id, spans, overlaps, fieldsOf);
+  if (history && isShared && writes.some(({ isPlain }) => !isPlain)) {
+    const detailsOf = ({ marker }: Segment): FieldWrite[] =>
+      fields.get(marker?.marker ?? '')?.filter(({ isPlain }) => !isPlain) ?? [];
+    const emptied = segments.filter((segment) => segment.isEmpty && segment.overlaps.length === 0);
+    const chars = emptied.length > 0 ? unitsOf(spans) : [];
+    const contested = emptied.flatMap((one) => contestedAction(history, chars, one, detailsOf(one)));
+    if (contested.length > 0) {
+      [spans, overlaps] = [showOverlaps(chars, contested), [...overlaps, ...contested]];
+      segments = toSegments(id, spans, overlaps, fieldsOf);
+    }
+    segments = segments.map((segment) => withRewording(history, segment, detailsOf(segment)));
+  }
   const read = { after, segments, spans, edits, contexts, clocks, overlaps, moves, unknown: [...unknown] };
   return { id, child, legacy, texts, ...read };
 }
@@ -133,8 +142,8 @@ function isKnown(name: string, value: unknown): boolean {
 }
 
 /** Whether it matters who had seen a write. */
-function isCausal({ name }: FieldWrite): boolean {
-  return name === 'join' || MULTI_VALUE.includes(name);
+function isCausal({ name, isPlain }: FieldWrite): boolean {
+  return !isPlain || name === 'join' || MULTI_VALUE.includes(name);
 }
 
 /** An app on schema 1 sets a due date on the old element, and that is a rival of one set here. */
@@ -176,61 +185,4 @@ function lastClocks(spans: readonly Span[], others: readonly CharId[]): Map<numb
   for (const { client, clock, text } of spans) note(client, clock + Math.max(0, text.length - 1));
   for (const { client, clock } of others) note(client, clock);
   return clocks;
-}
-
-/** A marker is named after the character behind it, so two people who split at one place make one split. */
-function toSegments(
-  strand: string,
-  spans: readonly Span[],
-  overlaps: readonly Overlap[],
-  fieldsOf: (marker: string) => Pick<Segment, 'fields' | 'writers' | 'conflicts'>,
-): Segment[] {
-  const segments: Segment[] = [];
-  const markers = new Map<string, Span[]>();
-  for (const span of spans)
-    if (span.marker && !markers.get(span.marker)?.push(span)) markers.set(span.marker, [span]);
-  let marker: Span | null = null;
-  let own: Span[] = [];
-  const close = (next: string): void => {
-    const name = marker?.marker ?? '';
-    const id = marker ? `${strand}/${name}` : strand;
-    const { fields, writers, conflicts } = fieldsOf(name);
-    const begun = overlaps.filter(({ shown, chars }) => {
-      const first = [...shown, ...chars].find(
-        (char) => !char.marker && (!char.ghost || shown.includes(char)),
-      );
-      return first && offsetOf(own, first) >= 0;
-    });
-    const isEmpty = !own.some(isVisible);
-    const joined = marker ? joinOf(id, fields, markers.get(name) ?? []) : fields;
-    segments.push({
-      id,
-      end: `${strand}/${next}`,
-      strand,
-      marker,
-      fields: joined,
-      writers,
-      conflicts,
-      overlaps: begun,
-      spans: own,
-      isEmpty,
-    });
-  };
-  for (const span of spans) {
-    if (!span.marker) {
-      if (!span.ghost || isVisible(span)) own.push(span);
-    } else if (span === (markers.get(span.marker)?.find(isVisible) ?? markers.get(span.marker)?.[0])) {
-      close(span.marker);
-      [marker, own] = [span, []];
-    }
-  }
-  close('');
-  return segments;
-}
-
-/** A segment's id is also the end of the one before it, which it continues where its marker is hidden. */
-function joinOf(id: string, fields: Fields, markers: readonly Span[]): Fields {
-  if (markers.some(isVisible)) return fields.join === id && !fields.seam ? { ...fields, join: null } : fields;
-  const isOld = markers.some(({ hiddenBy }) => hiddenBy.some(({ key }) => key === 'join'));
-  return { ...fields, join: id, seam: isOld ? null : REJOINED };
 }

@@ -40,8 +40,12 @@ export function noteContext(
       !char.ghost &&
       !deleted.has(keyOf(char)),
   );
+  // A status is about all the words of an action.
+  const statuses = strand.segments
+    .flatMap(({ writers }) => writers.status ?? [])
+    .filter(({ client }) => strand.clocks.has(client));
   const ops = isLocal
-    ? near.flatMap((char) => [...(char.ghost ? [] : [char]), ...(char.edits ?? [])])
+    ? [...near.flatMap((char) => [...(char.ghost ? [] : [char]), ...(char.edits ?? [])]), ...statuses]
     : others.map(([client, clock]) => ({ client, clock }));
   const wasUndone = isLocal && strand.edits.some((edit) => edit.kind === 'undo' && !view.sees(edit));
   const holds =

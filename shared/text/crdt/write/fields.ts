@@ -17,6 +17,10 @@ export function setFields(index: TextIndex, segment: Segment, fields: Fields): v
 export function writeField(index: TextIndex, segment: Segment, name: string, value: unknown): void {
   const write = (key: string, stored: () => unknown): void =>
     writableText(index, segment.strand).setAttribute(fieldKey(segment, key), stored());
+  const writeOwn = (suffix: string, own: unknown): void => {
+    noteContext(index, segment.strand);
+    write(`${name}@${index.doc.clientID.toString(36)}${suffix}`, () => [nextId(index).clock, own]);
+  };
   if (SETS.includes(name)) {
     const [old = [], members = []] = [segment.fields[name], value].map((list) =>
       Array.isArray(list) ? list : [],
@@ -25,13 +29,11 @@ export function writeField(index: TextIndex, segment: Segment, name: string, val
     // Adding at the end leaves the others alone, so that it does not undo somebody's removal.
     const isAppended = kept.every((member, i) => members[i] === member);
     const first = isAppended ? nextPlace(index, segment, name) : 0;
-    for (const member of old) if (!members.includes(member)) write(`${name}:${member}`, () => null);
+    for (const member of old) if (!members.includes(member)) writeOwn(`:${member}`, null);
     for (const [i, member] of members.entries())
-      if (!isAppended || i >= kept.length) write(`${name}:${member}`, () => first + i);
-  } else if (MULTI_VALUE.includes(name)) {
-    noteContext(index, segment.strand);
-    write(`${name}@${index.doc.clientID.toString(36)}`, () => [nextId(index).clock, value]);
-  } else if (name === 'join') writeJoin(index, segment, value);
+      if (!isAppended || i >= kept.length) writeOwn(`:${member}`, first + i);
+  } else if (MULTI_VALUE.includes(name)) writeOwn('', value);
+  else if (name === 'join') writeJoin(index, segment, value);
   else write(name, () => value);
 }
 
@@ -41,7 +43,7 @@ function nextPlace(index: TextIndex, segment: Segment, name: string): number {
   const { texts, legacy } = index.source(segment.strand);
   const values = texts.flatMap((text) =>
     Object.entries(text.getAttributes()).flatMap(([own, value]) =>
-      own.split(':')[0] === key ? [value] : [],
+      own === key ? [value] : own.startsWith(`${key}@`) && Array.isArray(value) ? [value[1]] : [],
     ),
   );
   const places = [...values, legacy?.fields[name]].map((value) =>

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { syncKey } from '../../../../renderer/editor/binding/sync-state.ts';
 import { deleteLines } from '../../../../renderer/editor/move/line-acts.ts';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
-import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { renewClient } from '../../../../shared/doc/own-clients.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
@@ -13,54 +12,10 @@ import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import { takeStep } from '../../../../shared/text/crdt/write/undo.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 import { picker } from '../at-random/hands.ts';
-import { Peer, startWith } from '../merge/peer.ts';
-import { expectShown } from '../merge/perform.ts';
+import { Peer } from '../merge/peer.ts';
 import { CORRECTIONS, OTHER_EDITS, wordsOf } from './acts.ts';
-import { LIMITS, type Meeting, playMeetings } from './seeds.ts';
-
-/** Odd and even seeds have opposite orders of client ids. */
-function gather(meeting: Meeting, lines: readonly string[], size: number) {
-  const { seed, pick, log } = meeting;
-  const start = startWith(lines, seed % 5 === 0 ? 1 : 2);
-  let clients = 0;
-  const newClient = () => 10_000 + (seed % 2 ? ++clients : --clients);
-  const peers = Array.from({ length: size }, () => new Peer(start, newClient()));
-  // Viewers hear from anybody at any time, and so get combinations that no editor has.
-  const viewers = Array.from({ length: 3 }, (_, i) => new Peer(start, 1 + i));
-  const any = <T>(list: readonly T[]) => list[pick(list.length)] as T;
-  const note = (peer: Peer, what: string) =>
-    log.push(
-      `${[...peers, ...viewers].indexOf(peer)} ${what}: ${[peer.marked.join('¶'), ...peer.offered].join(' | ')}`,
-    );
-  const deliver = (to: Peer, from: Peer, check = (_: Peer) => {}) => {
-    if (to === from || !to.receive(from)) return false;
-    meeting.merges += 1;
-    note(to, `hears ${peers.indexOf(from)}`);
-    check(to);
-    return true;
-  };
-  const meet = (check?: (peer: Peer) => void) => {
-    while (peers.map((to, i) => deliver(to, peers[(i + 1) % size] as Peer, check)).includes(true));
-    const reloaded = new Peer(any(peers).saved, 9);
-    for (const peer of peers) {
-      expect(peer.content).toEqual(reloaded.content);
-      expectShown(peer);
-    }
-    return reloaded;
-  };
-  const act = async (peer: Peer, name: string, run: () => unknown) => {
-    asOneStep(peer.editor.state, run);
-    note(peer, name);
-    expectShown(peer);
-    // The editor takes what happens within one task for one act.
-    await Promise.resolve();
-  };
-  const gossip = (check: (peer: Peer) => void) => {
-    for (const viewer of viewers) deliver(viewer, any(peers), check);
-    while (pick(3) === 0) deliver(any(peers), any(peers), check);
-  };
-  return { start, peers, any, newClient, gossip, meet, act };
-}
+import { gather } from './gather.ts';
+import { LIMITS, playMeetings } from './seeds.ts';
 
 const wordsIn = (lines: readonly string[]) =>
   lines.flatMap((line) => line.match(/[\p{L}\p{N}]+(?:,+[\p{L}\p{N}]+)*/gu) ?? []);
@@ -109,7 +64,7 @@ test('D69: a word takes one correction, the same one once, and rivals are disput
 );
 
 /** Meetings of long runs that reach cases which the first seeds do not. */
-const RARE = { words: [284, 381, 420, 620, 636], bullets: [281] };
+const RARE = { words: [284, 381, 420, 620, 636], bullets: [281], actions: [42, 114] };
 
 test('D69: every word shown is one that somebody left standing', LIMITS, () =>
   playMeetings(async (meeting) => {
@@ -259,4 +214,52 @@ test('D69: an action keeps everyone’s assignees, and rival due dates are dispu
       expect(meet().marked).toEqual(['@ call']);
     }
   }),
+);
+
+test(
+  'D69: an action is closed for the words it has, and deleted only with its details in sight',
+  LIMITS,
+  () =>
+    playMeetings(async (meeting) => {
+      const { pick } = meeting;
+      const { peers, any, meet, act } = gather(meeting, ['Start', '@ call', 'End'], 2 + pick(2));
+      const actionOf = (peer: Peer) => peer.content.content.find((node) => node.type === 'actionItem');
+      const set = (peer: Peer, patch: object) => editAction(peer.doc, peer.item, 'call' as never, patch);
+      const inAction = (peer: Peer) => peer.selectRange(peer.find('End') - 3);
+      let count = 0;
+      const acts = Object.entries<(peer: Peer) => unknown>({
+        tick: (peer) => set(peer, { status: actionOf(peer)?.attrs.status === 'done' ? 'open' : 'done' }),
+        date: (peer) => set(peer, { due: `${2027 + ++count}-01-04` }),
+        assign: (peer) => set(peer, { assignees: [`p${++count}`] }),
+        reword: (peer) => inAction(peer).type(` w${++count}`),
+        remove: (peer) => deleteLines(inAction(peer).editor),
+      });
+      for (let round = 0; round < 4 && actionOf(any(peers)); round += 1) {
+        const before = actionOf(any(peers))?.attrs;
+        for (const peer of peers) {
+          for (let left = pick(3); left > 0 && actionOf(peer); left -= 1) {
+            const [name, run] = any(acts);
+            await act(peer, name, () => run(peer));
+            if (pick(6) === 0) await act(peer, 'undo', () => peer.editor.commands.undo());
+          }
+        }
+        const left = peers.map((peer) => ({ attrs: actionOf(peer)?.attrs, text: peer.outline[1] }));
+        const merged = meet();
+        const isMarked = merged.marked.join().includes('«');
+        if (left.some(({ attrs }) => attrs && attrs.due !== before?.due))
+          expect(actionOf(merged)).toBeDefined();
+        if (actionOf(merged) && left.some(({ attrs }) => !attrs)) expect(isMarked, 'undeleted').toBe(true);
+        if (actionOf(merged)?.attrs.status === 'done' && before?.status !== 'done' && !isMarked)
+          expect(left.flatMap(({ attrs, text }) => (attrs?.status === 'done' ? text : []))).toContain(
+            merged.outline[1],
+          );
+        const judge = any(peers);
+        for (let most = 5; most > 0 && findFindings(judge.text).length > 0; most -= 1) {
+          const choice = any(any(findFindings(judge.text)).versions).choice;
+          await act(judge, 'choose', () => judge.doc.transact(() => choice?.apply(), syncKey));
+        }
+        const chosen = judge.outline;
+        expect(meet().marked).toEqual(chosen);
+      }
+    }, RARE.actions),
 );
