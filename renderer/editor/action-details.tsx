@@ -8,11 +8,13 @@ import { Popover } from 'react-aria-components/Popover';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { canonicalIds } from '../../shared/domain/people/aliases.ts';
+import { searchPeople } from '../../shared/domain/people/person-search.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../shared/text/rich-text.ts';
 import { Button, IconButton } from '../ui/button.tsx';
 import { ComboBox } from '../ui/combo-box.tsx';
 import { DateField } from '../ui/date-field.tsx';
+import { announce } from '../ui/live-region.tsx';
 import { Select } from '../ui/select.tsx';
 import { TextField } from '../ui/text-field.tsx';
 import styles from './editor.module.css';
@@ -30,9 +32,10 @@ export function ActionDetails(props: {
   readonly editor: Editor;
   readonly open: OpenDetails;
   readonly people: readonly Person[];
+  readonly addPerson: (name: string) => PersonId;
   readonly onClose: () => void;
 }) {
-  const { editor, people, onClose } = props;
+  const { editor, people, addPerson, onClose } = props;
   const anchor = useRef<Element>(props.open.anchor);
   const find = () => placeOf(editor, props.open);
   const shown = useEditorState(editor, () => JSON.stringify(find()?.attrs ?? null), 'null');
@@ -76,6 +79,7 @@ export function ActionDetails(props: {
         <PeopleField
           label={t('editor.action.assignees')}
           people={people}
+          addPerson={addPerson}
           ids={action.assignees}
           first
           onChange={(assignees) => set({ assignees })}
@@ -83,6 +87,7 @@ export function ActionDetails(props: {
         <PeopleField
           label={t('editor.action.helpers')}
           people={people}
+          addPerson={addPerson}
           ids={action.helpers}
           onChange={(helpers) => set({ helpers })}
         />
@@ -114,6 +119,7 @@ export function ActionDetails(props: {
 function PeopleField(props: {
   readonly label: string;
   readonly people: readonly Person[];
+  readonly addPerson: (name: string) => PersonId;
   readonly ids: readonly PersonId[];
   readonly onChange: (ids: readonly PersonId[]) => void;
   /** The field one comes to. */
@@ -124,6 +130,16 @@ function PeopleField(props: {
   // The field is made anew for the next name, and the focus stays in it.
   const [added, setAdded] = useState(false);
   const others = people.filter((person) => !ids.includes(person.id));
+  const add = (id: PersonId) => {
+    setAdded(true);
+    if (!ids.includes(id)) onChange([...ids, id]);
+  };
+  const addNamed = (text: string) => {
+    const name = text.trim();
+    const [first, second] = searchPeople(people, name);
+    if (second) announce(t('plan.picker.ambiguous'));
+    else if (name !== '') add(first?.id ?? props.addPerson(name));
+  };
   return (
     <div className={styles.people}>
       <ComboBox
@@ -137,11 +153,8 @@ function PeopleField(props: {
         value={null}
         placeholder={ids.length > 0 ? t('editor.action.addPerson') : t('editor.action.nobody')}
         autoFocus={props.first || added}
-        onChange={(id) => {
-          if (!id) return;
-          setAdded(true);
-          onChange([...ids, id]);
-        }}
+        onChange={(id) => id && add(id)}
+        onText={addNamed}
       />
       {ids.map((id) => {
         const name = people.find((person) => person.id === id)?.name ?? t('editor.action.removedPerson');

@@ -116,7 +116,13 @@ export function LiveEditor(props: TextEditorProps) {
         <LinkCard editor={editor} frame={frame} openLink={props.openLink} readTitle={props.readTitle} />
       )}
       {editor && details && (
-        <ActionDetails editor={editor} open={details} people={people} onClose={() => setDetails(null)} />
+        <ActionDetails
+          editor={editor}
+          open={details}
+          people={people}
+          addPerson={props.addPerson}
+          onClose={() => setDetails(null)}
+        />
       )}
     </div>
   );

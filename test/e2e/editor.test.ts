@@ -380,6 +380,16 @@ describe('action items', () => {
     await page.getByRole('group', { name: 'Action item, Jonas Lindqvist, due Mon 16 Mar, open' }).waitFor();
     expect(await stored()).toContain('due="2026-03-16"');
   });
+
+  test('take a name that is typed and entered, also a new one', async () => {
+    await press('Tab', 'Enter');
+    for (const name of ['Jonas', 'Zoe Park']) {
+      await page.getByRole('combobox', { name: 'Assigned to' }).and(page.locator(':focus')).waitFor();
+      await type(name);
+      await press('Enter');
+      await page.locator(`button[aria-label^="Remove ${name}"]`).waitFor();
+    }
+  });
 });
 
 describe('a caret that the browser puts beside the controls of a line', () => {
