@@ -127,6 +127,7 @@ test('a conflict shows both versions by name, Publish warns of it, and one click
   await toggleOffline(ines);
   const conflict = (page: Page) => page.getByRole('group', { name: 'Conflicting edits to the same words' });
   await conflict(tomo).waitFor();
+  await ines.getByRole('region', { name: 'Notice' }).getByText('Conflicting edits in Discussion.').waitFor();
   for (const version of [/Ines\s*Pay 25000 now/, /Tomo\s*Pay 30000 now/])
     await expect.poll(() => conflict(host).textContent()).toMatch(version);
   await minutesOf(host)

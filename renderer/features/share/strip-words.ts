@@ -6,7 +6,7 @@ import type { BanReason, Merge } from '../../session/sync-types.ts';
 
 export type SyncStrip =
   | { readonly kind: 'offline'; readonly since: Instant | null }
-  | { readonly kind: 'merged'; readonly merge: Merge }
+  | { readonly kind: 'merged'; readonly merge: Merge; readonly disputed?: readonly string[] }
   | { readonly kind: 'dropped'; readonly device: string; readonly name: string; readonly reason: BanReason }
   | { readonly kind: 'version'; readonly name: string; readonly version: 'older' | 'newer' };
 
@@ -28,12 +28,17 @@ export function stripWords(strip: SyncStrip): StripWords {
 
       // Where they are the ones who came back, it is clear whose changes these are.
       const people = authors.length > returned.length ? authors.length : 0;
+      const merged = t('share.notice.merged', { count: list.length, people });
+      const disputed = strip.disputed ?? [];
       return {
         lead:
           returned.length > 0
             ? t('share.notice.returned', { names: nameList(returned), count: returned.length })
             : t('share.notice.backOnline'),
-        text: t('share.notice.merged', { count: list.length, people }),
+        text:
+          disputed.length > 0
+            ? `${merged} ${t('share.notice.conflicts', { items: nameList(disputed) })}`
+            : merged,
       };
     }
     case 'dropped':

@@ -43,9 +43,10 @@ const TONES = { offline: 'neutral', merged: 'ok', dropped: 'warn', version: 'war
 function OneStrip(props: SyncStripsProps & { readonly strip: SyncStrip; readonly close: () => void }) {
   const { strip } = props;
   const { lead, text } = stripWords(strip);
-  const Icon = ICONS[strip.kind];
+  const hasConflicts = strip.kind === 'merged' && Boolean(strip.disputed?.length);
+  const Icon = hasConflicts ? TriangleAlert : ICONS[strip.kind];
   return (
-    <Strip tone={TONES[strip.kind]} icon={<Icon />} actions={<Acts {...props} />}>
+    <Strip tone={hasConflicts ? 'warn' : TONES[strip.kind]} icon={<Icon />} actions={<Acts {...props} />}>
       {lead && <strong>{lead}</strong>} {text}
     </Strip>
   );

@@ -1,5 +1,8 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { useSync } from '../../session/meeting-context.tsx';
+import { countConflicts } from '../../../shared/doc/conflicts.ts';
+import { itemsOf } from '../../../shared/doc/locate.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { useOpenMeeting } from '../../session/meeting-context.tsx';
 import type { MeetingSync } from '../../session/sync-types.ts';
 import { announce } from '../../ui/live-region.tsx';
 import { useWhenNoKey } from '../../ui/use-when-no-key.ts';
@@ -18,7 +21,7 @@ export interface ShownStrip {
 
 /** The strip that is due, by what happens to the room while it is on screen. */
 export function useSyncStrip(): ShownStrip {
-  const sync = useSync();
+  const { sync, doc, meeting } = useOpenMeeting();
   const [due, setDue] = useState<readonly { readonly strip: SyncStrip; readonly left: number }[]>([]);
   const held = useRef(false);
 
@@ -34,12 +37,16 @@ export function useSyncStrip(): ShownStrip {
       const { lead, text } = stripWords(strip);
       if (strip.kind !== 'offline') announce(`${lead} ${text}`.trim());
     };
-    const off = watchSync(sync, begin, end);
+    const disputedTitles = (): string[] =>
+      itemsOf(meeting.getState())
+        .filter(({ id }) => countConflicts(doc, id) > 0)
+        .map(({ title }) => title || t('common.untitledItem'));
+    const off = watchSync(sync, disputedTitles, begin, end);
     return () => {
       off();
       setDue([]);
     };
-  }, [sync]);
+  }, [sync, doc, meeting]);
 
   const waiting = due.length > 0;
   useEffect(() => {
@@ -73,6 +80,7 @@ export function useSyncStrip(): ShownStrip {
 /** Turns what happens in the stores into strips that begin and end. */
 function watchSync(
   sync: MeetingSync,
+  disputedTitles: () => readonly string[],
   begin: (strip: SyncStrip) => void,
   end: (kind: SyncStrip['kind']) => void,
 ): () => void {
@@ -94,7 +102,9 @@ function watchSync(
     }),
     sync.merges.subscribe(({ merges }, was) => {
       const merge = merges.at(-1);
-      if (merge?.worthAStrip && merge.id !== was.merges.at(-1)?.id) begin({ kind: 'merged', merge });
+      if (!merge || merge.id === was.merges.at(-1)?.id) return;
+      const disputed = disputedTitles();
+      if (merge.worthAStrip || disputed.length > 0) begin({ kind: 'merged', merge, disputed });
     }),
     sync.people.subscribe(({ people }, was) => {
       const other = people.find(
