@@ -1,5 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { useFilter } from 'react-aria-components/Autocomplete';
 import { Button } from 'react-aria-components/Button';
 import { ComboBox as RacComboBox } from 'react-aria-components/ComboBox';
 import { Input } from 'react-aria-components/Input';
@@ -31,10 +32,11 @@ export interface ComboBoxProps<Id extends string> {
   readonly className?: string | undefined;
 }
 
-/** A list that is searched by typing: zones, people. */
+/** A list that is searched by typing: zones, people. Enter takes the best result of `search`, else the only match. */
 export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
   const { label, items, onText, search } = props;
   const [typed, setTyped] = useState('');
+  const { contains } = useFilter({ sensitivity: 'base' });
   const chosen = items.find(({ id }) => id === props.value);
   // The field shows what is chosen: that is not being looked for.
   const wanted = typed === chosen?.label ? '' : typed;
@@ -43,6 +45,10 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
   // What is chosen stays in the list, unseen: the field has its text from there when the search is given up.
   const isOut = found && chosen && !found.some(({ id }) => id === chosen.id);
   const isFound = (label: string) => !isOut || label !== chosen.label;
+  const matchOf = (text: string): Choice<Id> | undefined => {
+    const matches = found?.slice(0, 1) ?? items.filter((item) => contains(item.label, text));
+    return matches.length === 1 && text !== chosen?.label ? matches[0] : undefined;
+  };
   return (
     <RacComboBox
       {...(props.hideLabel && { 'aria-label': label })}
@@ -70,9 +76,11 @@ export function ComboBox<Id extends string>(props: ComboBoxProps<Id>) {
               onKeyDown={(event) => {
                 const { value } = event.currentTarget;
                 const isChoosing = isOpen && event.currentTarget.hasAttribute('aria-activedescendant');
-                if (event.key !== 'Enter' || isChoosing || !onText || value === '') return;
-                event.preventDefault();
-                onText(value);
+                if (event.key !== 'Enter' || isChoosing || value === '') return;
+                const match = onText ? undefined : matchOf(value);
+                if (onText || match) event.preventDefault();
+                if (match) props.onChange(match.id);
+                else onText?.(value);
               }}
             />
             <Button aria-label={t('common.showSuggestions')} className={field.comboButton ?? ''}>

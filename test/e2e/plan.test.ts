@@ -531,7 +531,8 @@ describe('an agenda', () => {
     const field = page.getByRole('combobox', { name: 'Meeting time zone' });
     await expect.poll(() => field.evaluate((element) => element === document.activeElement)).toBe(true);
     await page.keyboard.type('phoenix');
-    await page.getByRole('option', { name: /^Phoenix/ }).click();
+    await page.getByRole('option', { name: /^Phoenix/ }).waitFor();
+    await page.keyboard.press('Enter');
     await page.getByRole('columnheader', { name: 'Berlin' }).waitFor();
     await plan()
       .getByText(/^Berlin, \d h later$/)
