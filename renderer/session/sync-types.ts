@@ -2,6 +2,7 @@
 // Made by open-meeting.ts, always there: a meeting that was never shared has `room: null` and is `alone`.
 
 import type { StoreApi } from 'zustand/vanilla';
+import type { Replaced } from '../../shared/doc/replaced-values.ts';
 import type { ItemId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { Invite, MemberRole } from '../../shared/invite/invite.ts';
@@ -132,7 +133,9 @@ export interface Merge {
   /** Names of those who came back; none where this computer was the one that had been away. */
   readonly returned: readonly string[];
   readonly changes: readonly MergedChange[];
-  /** False when small and soon: under 5 changes after less than a minute. */
+  /** Values of this computer that lost against one set apart. */
+  readonly replaced?: readonly Replaced[];
+  /** False when small and soon: under 5 changes after less than a minute, and none replaced. */
   readonly worthAStrip: boolean;
 }
 

@@ -16,6 +16,9 @@ export interface StripWords {
   readonly text: string;
 }
 
+/** Show changes lists them all. */
+const MAX_REPLACED = 3;
+
 export function stripWords(strip: SyncStrip): StripWords {
   switch (strip.kind) {
     case 'offline':
@@ -29,16 +32,17 @@ export function stripWords(strip: SyncStrip): StripWords {
       // Where they are the ones who came back, it is clear whose changes these are.
       const people = authors.length > returned.length ? authors.length : 0;
       const merged = t('share.notice.merged', { count: list.length, people });
-      const disputed = strip.disputed ?? [];
+      const [disputed, replaced] = [strip.disputed ?? [], strip.merge.replaced ?? []];
       return {
         lead:
           returned.length > 0
             ? t('share.notice.returned', { names: nameList(returned), count: returned.length })
             : t('share.notice.backOnline'),
-        text:
-          disputed.length > 0
-            ? `${merged} ${t('share.notice.conflicts', { items: nameList(disputed) })}`
-            : merged,
+        text: [
+          merged,
+          ...(disputed.length > 0 ? [t('share.notice.conflicts', { items: nameList(disputed) })] : []),
+          ...replaced.slice(0, MAX_REPLACED).map((one) => t('share.notice.replaced', { ...one })),
+        ].join(' '),
       };
     }
     case 'dropped':

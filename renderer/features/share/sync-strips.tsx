@@ -43,7 +43,8 @@ const TONES = { offline: 'neutral', merged: 'ok', dropped: 'warn', version: 'war
 function OneStrip(props: SyncStripsProps & { readonly strip: SyncStrip; readonly close: () => void }) {
   const { strip } = props;
   const { lead, text } = stripWords(strip);
-  const hasConflicts = strip.kind === 'merged' && Boolean(strip.disputed?.length);
+  const hasConflicts =
+    strip.kind === 'merged' && Boolean(strip.disputed?.length || strip.merge.replaced?.length);
   const Icon = hasConflicts ? TriangleAlert : ICONS[strip.kind];
   return (
     <Strip tone={hasConflicts ? 'warn' : TONES[strip.kind]} icon={<Icon />} actions={<Acts {...props} />}>

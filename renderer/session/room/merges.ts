@@ -3,6 +3,7 @@
 import * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { type Replaced, watchValues } from '../../../shared/doc/replaced-values.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import { compareRecords } from '../../../shared/domain/compare/compare-records.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
@@ -33,6 +34,7 @@ const PATIENCE = 20_000;
 
 interface Open {
   readonly before: MeetingRecord;
+  readonly findReplaced: () => readonly Replaced[];
   readonly clocks: ReadonlyMap<number, number>;
   readonly from: Set<string>;
   readonly apart: number;
@@ -49,14 +51,15 @@ export function watchMerges(options: MergeOptions): Dispose {
     if (timer !== null) clearTimeout(timer);
     timer = null;
     if (!open) return;
-    const { before, clocks, apart, returned } = open;
+    const { before, findReplaced, clocks, apart, returned } = open;
     open = null;
     const changes = compareRecords(before, readRecord(doc), WORDING);
     if (changes.length === 0) return;
     const authors = authorsSince(doc, clocks, user);
-    const worthAStrip = changes.length >= SMALL || apart >= SOON;
+    const replaced = findReplaced();
+    const worthAStrip = changes.length >= SMALL || apart >= SOON || replaced.length > 0;
     const names = [...(returned?.values() ?? [])].map(shownName);
-    onMerge({ id: newId(), at: now(), authors, returned: names, changes, worthAStrip });
+    onMerge({ id: newId(), at: now(), authors, returned: names, changes, replaced, worthAStrip });
   }
 
   const off = transport.onCatchUp({
@@ -76,6 +79,7 @@ export function watchMerges(options: MergeOptions): Dispose {
       options.beforeMerge();
       open = {
         before: readRecord(doc),
+        findReplaced: watchValues(doc),
         clocks: Y.decodeStateVector(Y.encodeStateVector(doc)),
         from: new Set([session]),
         apart,

@@ -2,6 +2,7 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as Y from 'yjs';
+import { stripWords } from '../../../../renderer/features/share/strip-words.ts';
 import { joinByInvite } from '../../../../renderer/session/join-meeting.ts';
 import { type OpenMeeting, openMeeting } from '../../../../renderer/session/open-meeting.ts';
 import { encodeClock } from '../../../../renderer/session/room/clock-wire.ts';
@@ -245,6 +246,21 @@ describe('a reconnect', () => {
     const saved = () => open.versions.list.getState().versions?.find(({ why }) => why === 'before-merge');
     await open.versions.restore((await vi.waitUntil(saved)).id);
     expect(open.meeting.getState().meta.title).toBe('Written apart');
+  });
+
+  test('names a title of this computer that lost against one given apart', async () => {
+    const { open, mesh } = await (await start()).openShared();
+    const theirs = Object.assign(new Y.Doc(), { clientID: 2 ** 32 });
+    Y.applyUpdate(theirs, Y.encodeStateAsUpdate(open.doc));
+    editMeta(theirs, { title: 'Theirs' });
+    editMeta(open.doc, { title: 'Mine' });
+    mesh.catchUp.begin(here('ines'));
+    Y.applyUpdate(open.doc, Y.encodeStateAsUpdate(theirs));
+    mesh.catchUp.end(here('ines'));
+    const notices = open.sync.merges
+      .getState()
+      .merges.map((merge) => stripWords({ kind: 'merged', merge }).text);
+    expect(notices).toEqual([expect.stringContaining('“Mine” was replaced by “Theirs”')]);
   });
 
   test('tells what came in, from whom, all who came back together', async () => {
