@@ -28,7 +28,8 @@ export function contestedAction(
   const deliberate = heads.filter(({ isUndo }) => !isUndo);
   const deletions = deliberate.length > 0 ? deliberate : heads;
   for (const write of writes.toSorted((a, b) => b.client - a.client || b.clock - a.clock)) {
-    const deletion = deletions.every((head) => isRival(history, head, write)) && deletions[0];
+    // The writer may have seen a deletion cancelled that an undo has put back in force.
+    const deletion = deletions.every(({ op }) => !history.viewOf(op).sees(write)) && deletions[0];
     const shown = own.filter((char) => history.shows(char, history.viewOf(write)));
     if (!deletion || shown.length === 0 || shown.some(({ ghost }) => ghost)) continue;
     const versions = [
@@ -47,10 +48,16 @@ export function withRewording(history: History, segment: Segment, writes: readon
   const closing = writes.find((write) => write === writers.status);
   if (!closing || conflicts.some(({ name }) => name === 'status')) return segment;
   const chars = unitsOf(spans);
-  const rival = history.heads(chars, NOW).find((head) => isRival(history, head, closing));
-  const seen = chars.filter((char) => history.shows(char, history.viewOf(closing)));
+  const view = history.viewOf(closing);
+  // An undo notes no view, and is a head only where somebody wrote on in the words.
+  const rival =
+    history.heads(chars, NOW).find((head) => isRival(history, head, closing))?.op ??
+    chars
+      .flatMap((char) => history.opsOn(char))
+      .find((op) => history.ownerOf(op) !== undefined && !view.sees(op));
+  const seen = chars.filter((char) => history.shows(char, view));
   if (!rival || wording(seen) === wording(chars.filter(isVisible))) return segment;
-  const versions = [closing, { client: rival.op.client, value: null }];
+  const versions = [closing, { client: rival.client, value: null }];
   const conflict: FieldConflict = { name: 'status', versions, isReworded: true };
   return { ...segment, conflicts: [...conflicts, conflict] };
 }
