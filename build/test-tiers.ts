@@ -34,9 +34,10 @@ export const PARALLEL_TESTS: readonly string[] = [
   'test/e2e/languages/{attachments,checks,history,home,language-setting,storage-errors}.test.ts',
 ];
 
-/** The long screen tours in the pseudo-locale. They run only when named: `npm test -- e2e/languages`. */
+/** Long screen tours and random runs. They run only when named, as in `npm test -- e2e/languages`, or in `npm run test:net`. */
 export const OPT_IN_TESTS: readonly string[] = [
   'test/e2e/languages/{editor,import-publish,plan,run,sharing}.test.ts',
+  'test/net/forks.test.ts',
 ];
 
 /** Slow tests that prove nothing on the Electron stand-in that they do not prove on a real Electron. */

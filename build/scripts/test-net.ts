@@ -17,6 +17,7 @@ process.exitCode = await run(bin('vitest'), [
   '--project=core',
   '--project=shell',
   '--project=slow',
+  '--project=opt-in',
   ...files,
   ...wanted,
 ]);
