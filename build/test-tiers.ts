@@ -15,7 +15,6 @@ export const CORE_TESTS: readonly string[] = [
   'test/cli/convert.test.ts',
   'test/e2e/actions.test.ts',
   'test/e2e/journey.test.ts',
-  'test/e2e/released-data.test.ts',
   'test/e2e/timer.test.ts',
   'test/e2e/together.test.ts',
   'test/electron/built-page.test.ts',
