@@ -20,12 +20,12 @@ import { now } from './platform/clock.ts';
 import { createHost } from './platform/create-host.ts';
 import { newId } from './platform/ids.ts';
 import { installServiceWorker, replaceOfflinePage } from './platform/offline/keep-app.ts';
-import { type Backups, createBackups } from './session/backups.ts';
+import { followHosting } from './session/access/follow-hosting.ts';
+import { createRelayService } from './session/access/relay-service.ts';
+import { startBackgroundSync } from './session/access/start-background.ts';
 import { loadIdentity } from './session/identity.ts';
-import { followHosting } from './session/sharing/follow-hosting.ts';
-import { createRelayService } from './session/sharing/relay-service.ts';
-import { startBackgroundSync } from './session/sharing/start-background.ts';
-import { guardWindow } from './session/unsaved-guard.ts';
+import { type Backups, createBackups } from './session/library/backups.ts';
+import { guardWindow } from './session/meeting/saving/unsaved-guard.ts';
 import { unlockKeys } from './storage/keys/unlock-keys.ts';
 import { createVault } from './storage/keys/vault.ts';
 import { leaveOldLog } from './storage/leave-old-log.ts';
@@ -79,7 +79,7 @@ async function start(root: Root): Promise<void> {
     );
   const me = { ...identity, name: '' };
   const relays = createRelayService(async () =>
-    (await import('./session/sharing/sync-hub.ts')).createSyncHub(library, host),
+    (await import('./session/access/sync-hub.ts')).createSyncHub(library, host),
   );
   const services = { library, relays, host, newId, now, ownZone: computerZone(), me, suggests: true };
   if (readTimerAddress(location.hash.slice(1)) === null) followHosting(services, relays);

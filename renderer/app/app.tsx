@@ -12,7 +12,7 @@ import { readTimerAddress } from '../../shared/ipc/timer-window.ts';
 import type { LibraryQuestion } from '../features/library/library-question.ts';
 import { useLibraryActs } from '../features/library/use-library-acts.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
-import { toWrite } from '../session/run/to-write.ts';
+import { toWrite } from '../session/meeting/run/to-write.ts';
 import { type Services, ServicesProvider, useServices } from '../session/services.tsx';
 import { languageStore } from '../ui/language.ts';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';

@@ -9,7 +9,7 @@ import { Input } from 'react-aria-components/Input';
 import { Menu, MenuItem, MenuSection } from 'react-aria-components/Menu';
 import { TextField } from 'react-aria-components/TextField';
 import { t } from '../../shared/i18n/translate.ts';
-import { useMeetings } from '../session/use-meetings.ts';
+import { useMeetings } from '../session/library/use-meetings.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { Kbd } from '../ui/kbd.tsx';
 import { useViewCommands } from '../ui/view-commands.tsx';

@@ -1,8 +1,8 @@
 // Which meeting is open, for what stands beside its frame: the palette finds its items, the window carries its title.
 
 import { createContext, type ReactNode, use, useEffect, useMemo, useState } from 'react';
-import { useOpenMeeting } from '../session/meeting-context.tsx';
-import type { OpenMeeting } from '../session/open-meeting.ts';
+import { useOpenMeeting } from '../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../session/meeting/open-meeting.ts';
 
 interface CurrentMeeting {
   readonly open: OpenMeeting | null;

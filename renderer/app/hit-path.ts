@@ -1,4 +1,4 @@
-import type { SearchHit } from '../session/use-search.ts';
+import type { SearchHit } from '../session/library/use-search.ts';
 import { meetingPath, wordsPath } from './paths.ts';
 
 /** Where something that was found is read: the line in the texts of its item, the proposal, or the plan of the meeting. */

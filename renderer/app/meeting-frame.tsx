@@ -16,15 +16,15 @@ import { SyncStrips } from '../features/share/sync-strips.tsx';
 import { useNotices } from '../features/timer/use-notices.ts';
 import { useTaskbar } from '../features/timer/use-taskbar.ts';
 import { useTimersAnswered } from '../features/timer/use-timers-answered.ts';
-import { EarlierTalkProvider } from '../session/earlier-talk.tsx';
 import {
   MeetingProvider,
   useAccess,
   useMeeting,
   useOpenMeeting,
   useSync,
-} from '../session/meeting-context.tsx';
-import { useKeptAwake } from '../session/run/use-kept-awake.ts';
+} from '../session/meeting/meeting-context.tsx';
+import { useKeptAwake } from '../session/meeting/run/use-kept-awake.ts';
+import { EarlierTalkProvider } from '../session/meeting/text/earlier-talk.tsx';
 import { useServices } from '../session/services.tsx';
 import { whenIdle } from '../session/when-idle.ts';
 import { BarSlotProvider } from '../ui/bar-slot.tsx';

@@ -3,7 +3,12 @@ import { useLocation } from 'wouter';
 import { t } from '../../shared/i18n/translate.ts';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { copyText } from '../platform/copy-text.ts';
-import { useMeeting, useOpenMeeting, useReadOnly, useUndoState } from '../session/meeting-context.tsx';
+import {
+  useMeeting,
+  useOpenMeeting,
+  useReadOnly,
+  useUndoState,
+} from '../session/meeting/meeting-context.tsx';
 import { Ellipsis } from '../ui/dots-icons.tsx';
 import { MenuButton } from '../ui/menu.tsx';
 import { KEYS } from '../ui/shortcuts.ts';

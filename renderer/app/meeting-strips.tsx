@@ -4,7 +4,7 @@
 import { Check, Lock, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { errorText, t } from '../../shared/i18n/translate.ts';
-import { useAccess, useOpenMeeting, useSaveState } from '../session/meeting-context.tsx';
+import { useAccess, useOpenMeeting, useSaveState } from '../session/meeting/meeting-context.tsx';
 import { Button } from '../ui/button.tsx';
 import { rich } from '../ui/rich-message.ts';
 import { Strip } from '../ui/strip.tsx';

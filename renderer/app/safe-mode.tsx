@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { t } from '../../shared/i18n/translate.ts';
 import { RestoreDialog } from '../features/settings/backups/restore-dialog.tsx';
-import type { Backups } from '../session/backups.ts';
+import type { Backups } from '../session/library/backups.ts';
 import { Button } from '../ui/button.tsx';
 import { Failure } from './failure.tsx';
 

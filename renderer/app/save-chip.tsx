@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { t } from '../../shared/i18n/translate.ts';
-import { useSaveWords } from '../session/use-save-words.ts';
+import { useSaveWords } from '../session/meeting/saving/use-save-words.ts';
 import { cx } from '../ui/cx.ts';
 import type { MeetingView } from './paths.ts';
 import styles from './save-chip.module.css';

@@ -6,7 +6,7 @@ import { t } from '../../shared/i18n/translate.ts';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { PeopleBar } from '../features/presence/people-bar.tsx';
 import { StatusChip } from '../features/share/status-chip.tsx';
-import { useMeeting } from '../session/meeting-context.tsx';
+import { useMeeting } from '../session/meeting/meeting-context.tsx';
 import { BarPlace } from '../ui/bar-slot.tsx';
 import { Button } from '../ui/button.tsx';
 import { Chip } from '../ui/chip.tsx';

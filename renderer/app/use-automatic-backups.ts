@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { t } from '../../shared/i18n/translate.ts';
-import { backUpIfEnabled, scheduleBackups } from '../session/backups.ts';
+import { backUpIfEnabled, scheduleBackups } from '../session/library/backups.ts';
 import { useServices } from '../session/services.tsx';
 import { useToasts } from '../ui/toast.tsx';
 

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../shared/i18n/translate.ts';
-import { isMissing } from '../session/backups.ts';
+import { isMissing } from '../session/library/backups.ts';
 import { useServices } from '../session/services.tsx';
 import { Button } from '../ui/button.tsx';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { t } from '../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../session/meeting-context.tsx';
+import { useOpenMeeting } from '../session/meeting/meeting-context.tsx';
 import { bindKeys } from '../ui/bind-keys.ts';
 import { announce } from '../ui/live-region.tsx';
 import { IS_MAC } from '../ui/shortcuts.ts';

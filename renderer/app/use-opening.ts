@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { MeetingId } from '../../shared/domain/ids.ts';
-import { type OpenMeeting, openMeeting } from '../session/open-meeting.ts';
-import { parkOrClose, takeParked } from '../session/parked-meeting.ts';
+import { type OpenMeeting, openMeeting } from '../session/meeting/open-meeting.ts';
+import { parkOrClose, takeParked } from '../session/meeting/parked-meeting.ts';
 import { useServices } from '../session/services.tsx';
 
 /** How a meeting is opened: as it is, or when it is damaged, what can be read of it or its whole copy. */

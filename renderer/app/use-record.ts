@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { readRecord } from '../../shared/doc/record.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
-import { useOpenMeeting } from '../session/meeting-context.tsx';
+import { useOpenMeeting } from '../session/meeting/meeting-context.tsx';
 
 const SETTLE = 150;
 

@@ -4,7 +4,7 @@ import { t } from '../../shared/i18n/translate.ts';
 import { KINDS } from '../features/search/kinds.tsx';
 import { Marked } from '../features/search/marked.tsx';
 import { writeQuery } from '../features/search/search-query.ts';
-import { useSearch } from '../session/use-search.ts';
+import { useSearch } from '../session/library/use-search.ts';
 import { useCurrentMeeting } from './current-meeting.tsx';
 import { hitPath } from './hit-path.ts';
 import { searchPath } from './paths.ts';

@@ -10,6 +10,7 @@ export interface Identity {
   readonly device: string;
 }
 
+export const MAX_NAME = 120;
 const KEY = 'identity';
 
 /** The same for all windows, also when two start for the first time at once. */
@@ -26,4 +27,12 @@ function readIdentity(kept: unknown): Identity | null {
 /** What `newId` gives, and nothing that could stand for something else in a list or an attribute. */
 export function isId(value: unknown): value is string {
   return typeof value === 'string' && /^[A-Za-z0-9_-]{1,64}$/.test(value);
+}
+
+/** One line of readable letters: no controls, no marks that turn the text around them. */
+export function cleanName(name: string): string {
+  return name
+    .replace(/[\p{Cc}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu, ' ')
+    .trim()
+    .slice(0, MAX_NAME);
 }

@@ -6,9 +6,9 @@ import type { NewId } from '../../shared/domain/ids.ts';
 import type { Instant, TimeZone } from '../../shared/domain/time.ts';
 import type { Host } from '../platform/host.ts';
 import type { Library } from '../storage/library.ts';
-import type { Backups } from './backups.ts';
+import type { RelayService } from './access/relay-service.ts';
 import type { Identity } from './identity.ts';
-import type { RelayService } from './sharing/relay-service.ts';
+import type { Backups } from './library/backups.ts';
 
 /** Who sits here. `name` is '' until they gave one. */
 export interface Me extends Identity {

@@ -4,6 +4,14 @@ import { findCycles, readSources, type Source } from './imports.ts';
 
 const sources = readSources();
 
+const BELOW_SESSION = ['renderer/stores', 'renderer/storage', 'renderer/sync', 'renderer/platform', 'shared'];
+const SESSION = [
+  ...['identity.ts', 'services.tsx', 'sync-types.ts', 'when-idle.ts'].map(
+    (file) => `renderer/session/${file}`,
+  ),
+  ...BELOW_SESSION,
+];
+
 /** Folder -> folders it may import besides itself. The longest matching folder decides. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'shared/base': [],
@@ -38,7 +46,11 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   ],
   'renderer/editor': ['renderer/ui', 'renderer/stores', 'renderer/platform', 'shared'],
   'renderer/ui': ['renderer/stores', 'shared/i18n', 'shared/domain', 'shared/text', 'shared/base'],
-  'renderer/session': ['renderer/stores', 'renderer/storage', 'renderer/sync', 'renderer/platform', 'shared'],
+  'renderer/session': BELOW_SESSION,
+  'renderer/session/library': SESSION,
+  'renderer/session/access': ['renderer/session/library', ...SESSION],
+  'renderer/session/series': ['renderer/session/access', 'renderer/session/library', ...SESSION],
+  'renderer/session/meeting': ['renderer/session', ...BELOW_SESSION],
   'renderer/stores': ['shared'],
   'renderer/storage': ['shared'],
   'renderer/sync': ['shared'],

@@ -3,7 +3,7 @@
 // passes; whoever is cut off goes on alone.
 
 import * as Y from 'yjs';
-import { appendPress, type Press } from '../../renderer/session/run/press.ts';
+import { appendPress, type Press } from '../../renderer/session/meeting/run/press.ts';
 import { addBlock } from '../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../shared/doc/commands/days.ts';
 import { addItem } from '../../shared/doc/commands/items.ts';
@@ -15,7 +15,7 @@ import type { RunEvent } from '../../shared/domain/run/run-event.ts';
 import { runOrder } from '../../shared/domain/run/run-order.ts';
 import { deriveRun, type RunState } from '../../shared/domain/run/run-state.ts';
 import type { Instant, TimeZone } from '../../shared/domain/time.ts';
-import { clockRoom, type Member } from '../renderer/session/room/clock-room.ts';
+import { clockRoom, type Member } from '../renderer/session/meeting/room/clock-room.ts';
 import { date, fork, meet, newId, present } from '../shared/doc/peers.ts';
 
 const SECOND = 1000;

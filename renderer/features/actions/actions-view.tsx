@@ -11,10 +11,10 @@ import { type MeetingRegister, registerLines } from '../../../shared/domain/regi
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { datedName } from '../../../shared/publish/dated-name.ts';
-import type { EditMeeting } from '../../session/edit-stored.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
+import type { EditMeeting } from '../../session/library/edit-stored.ts';
+import { useRegisters } from '../../session/library/use-registers.ts';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
-import { useRegisters } from '../../session/use-registers.ts';
 import { cx } from '../../ui/cx.ts';
 import { ActionDetails } from './action-details.tsx';
 import { isOpen } from './action-entry.ts';

@@ -5,8 +5,8 @@ import type { DecisionId } from '../../../shared/domain/ids.ts';
 import type { DecisionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { shownPhrases } from '../../session/people/attendance-phrases.ts';
-import { clockAt } from '../../session/people/people-words.ts';
+import { shownPhrases } from '../../session/meeting/people/attendance-phrases.ts';
+import { clockAt } from '../../session/meeting/people/people-words.ts';
 import { itemWords, meetingTitle } from './action-entry.ts';
 import { holdsAll, isIn, wordsOf } from './find-actions.ts';
 

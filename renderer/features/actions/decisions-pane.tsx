@@ -6,7 +6,7 @@ import { replaceDecision } from '../../../shared/doc/commands/actions.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { DecisionId, MeetingId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { EditMeeting } from '../../session/edit-stored.ts';
+import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { Empty } from '../../ui/empty.tsx';
 import { keyNames } from '../../ui/kbd.tsx';
 import { type Choice, Select } from '../../ui/select.tsx';

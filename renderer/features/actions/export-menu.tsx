@@ -1,8 +1,8 @@
 import type { Cell } from '../../../shared/domain/files/csv.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { redactLines } from '../../../shared/publish/redact-rows.ts';
-import type { ScriptTable } from '../../session/script-headings.ts';
-import { useTableExport } from '../../session/use-table-export.tsx';
+import type { ScriptTable } from '../../session/library/exports/script-headings.ts';
+import { useTableExport } from '../../session/library/exports/use-table-export.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 

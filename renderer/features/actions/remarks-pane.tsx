@@ -7,7 +7,7 @@ import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingRegister, RemarkLine } from '../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { LINE_KINDS, needsFollowUp } from '../../../shared/text/line-kinds.ts';
-import type { EditMeeting } from '../../session/edit-stored.ts';
+import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { Empty } from '../../ui/empty.tsx';
 import { settledLabel } from '../../ui/line-labels.ts';
 import { Tick } from '../../ui/tick.tsx';

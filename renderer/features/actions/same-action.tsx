@@ -3,7 +3,7 @@
 import { useId } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useRegisters } from '../../session/use-registers.ts';
+import { useRegisters } from '../../session/library/use-registers.ts';
 import styles from './action-details.module.css';
 import { type ActionEntry, meetingTitle } from './action-entry.ts';
 import { useRegister } from './register-context.ts';

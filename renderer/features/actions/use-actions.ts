@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
-import type { EditMeeting } from '../../session/edit-stored.ts';
+import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { type ActionEntry, actionEntries } from './action-entry.ts';
 import { type ActionGroup, arrangeActions } from './arrange-actions.ts';
 import { findActions, isShown, type Show } from './find-actions.ts';

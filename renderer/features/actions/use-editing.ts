@@ -4,7 +4,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { ActionLine } from '../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { EditMeeting } from '../../session/edit-stored.ts';
+import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { useToasts } from '../../ui/toast.tsx';
 import { type ActionEntry, meetingTitle } from './action-entry.ts';
 import { type ActionChange, applyChanges, changedLine, inverseOf } from './change-action.ts';

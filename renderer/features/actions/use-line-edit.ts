@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import type { EditMeeting } from '../../session/edit-stored.ts';
+import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { useToasts } from '../../ui/toast.tsx';
 import { type ActionEntry, meetingTitle } from './action-entry.ts';
 

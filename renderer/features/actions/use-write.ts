@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'react';
-import { type EditMeeting, editOpen, editStored } from '../../session/edit-stored.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { type EditMeeting, editOpen, editStored } from '../../session/library/edit-stored.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 
 /** For any meeting, open or not. */

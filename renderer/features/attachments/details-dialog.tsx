@@ -5,7 +5,7 @@ import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Select } from '../../ui/select.tsx';

@@ -7,7 +7,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import styles from './attachments.module.css';
 import { useAttach } from './use-attach.ts';
 

@@ -5,7 +5,7 @@ import { formatSize } from '../../../shared/domain/files/file-kinds.ts';
 import { IMPORT_SOURCE } from '../../../shared/domain/files/import-source.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { FileState } from '../../session/files.ts';
+import type { FileState } from '../../session/library/files/files.ts';
 
 /** "Slides · 2.3 MB · Mara Okafor · 11 March 2026", without what is not known. */
 export function aboutFile({ label, size, type, author, date, confidential }: Attachment): string {

@@ -4,8 +4,8 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
-import { type FileDesk, FileDeskProvider } from '../../session/file-desk.tsx';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { type FileDesk, FileDeskProvider } from '../../session/meeting/files/file-desk.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { TextImagesProvider } from '../../ui/text-images.tsx';
 import { useToasts } from '../../ui/toast.tsx';

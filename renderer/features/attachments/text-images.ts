@@ -6,8 +6,8 @@ import { mediaType, previewOf } from '../../../shared/domain/files/file-kinds.ts
 import type { AttachmentId, ItemId } from '../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { FileState } from '../../session/files.ts';
-import type { OpenMeeting } from '../../session/open-meeting.ts';
+import type { FileState } from '../../session/library/files/files.ts';
+import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import type { TextImage, TextImages } from '../../ui/text-images.tsx';
 import { whereabouts, whereWords } from './file-words.ts';
 

@@ -8,7 +8,7 @@ import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { HostError } from '../../platform/host.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { useUndoable } from './use-undoable.ts';

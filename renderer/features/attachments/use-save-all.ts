@@ -7,7 +7,7 @@ import { datedName } from '../../../shared/publish/dated-name.ts';
 import { withoutConfidential } from '../../../shared/publish/without-confidential.ts';
 import { HostError } from '../../platform/host.ts';
 import { type ZipEntry, zipFiles } from '../../platform/zip-files.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { type Whereabouts, whereabouts } from './file-words.ts';
 
 /** Where the bytes of a file are, as it changes. */

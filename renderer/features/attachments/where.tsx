@@ -1,6 +1,6 @@
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Meter } from '../../ui/meter.tsx';
 import styles from './attachments.module.css';

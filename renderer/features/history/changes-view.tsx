@@ -8,7 +8,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { copyText } from '../../platform/copy-text.ts';
-import { nameList } from '../../session/people/people-words.ts';
+import { nameList } from '../../session/meeting/people/people-words.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { ChangedWords } from '../../ui/changed-words.tsx';
 import { Chip } from '../../ui/chip.tsx';

@@ -7,8 +7,8 @@ import { readRecord } from '../../../shared/doc/record.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { errorText } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
-import { WORDING } from '../../session/wording.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { WORDING } from '../../session/meeting/wording.ts';
 import { NOW } from './selection.ts';
 
 export type Comparison =

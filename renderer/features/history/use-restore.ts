@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
-import type { UndoStep } from '../../session/undo.ts';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import type { UndoStep } from '../../session/meeting/undo.ts';
 import { announce } from '../../ui/live-region.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 

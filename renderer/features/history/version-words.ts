@@ -10,8 +10,8 @@ import { shownName } from '../../../shared/i18n/display-names.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, FORMAT_IDS } from '../../../shared/publish/export-formats.ts';
-import { clockAt, nameList } from '../../session/people/people-words.ts';
-import type { Version } from '../../session/versions.ts';
+import { clockAt, nameList } from '../../session/meeting/people/people-words.ts';
+import type { Version } from '../../session/meeting/versions.ts';
 
 /** Automatic versions are stored with English names ("version 2", "Web page"), whatever the language. */
 

@@ -6,9 +6,9 @@ import type { AttachmentId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { Attachment, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
-import { whyNotKept } from '../../session/attach-files.ts';
-import { applyHistory } from '../../session/file-sync/apply-history.ts';
-import { canAdopt } from '../../session/file-sync/merge-bundle.ts';
+import { applyHistory } from '../../session/library/file-sync/apply-history.ts';
+import { canAdopt } from '../../session/library/file-sync/merge-bundle.ts';
+import { whyNotKept } from '../../session/meeting/files/attach-files.ts';
 import type { Services } from '../../session/services.tsx';
 
 type MeetingShelf = ReturnType<Services['library']['shelf']>;

@@ -6,7 +6,7 @@ import { type FormEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { decodeInvite } from '../../../shared/invite/find-invite.ts';
-import { joinByInvite, prefetchConnection, reachRelays } from '../../session/join-meeting.ts';
+import { joinByInvite, prefetchConnection, reachRelays } from '../../session/meeting/room/join-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { NameField } from '../../ui/name-field.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Invite } from '../../../shared/invite/invite.ts';
-import { readRoomMemory, roomKey } from '../../session/room/room-memory.ts';
-import { isSameRoom } from '../../session/room/with-invite.ts';
+import { isSameRoom } from '../../session/access/with-invite.ts';
+import { readRoomMemory, roomKey } from '../../session/library/rooms/room-memory.ts';
 import { useServices } from '../../session/services.tsx';
 
 /** What of an invite's meeting is on this computer already. */

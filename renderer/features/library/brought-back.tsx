@@ -1,5 +1,5 @@
 import { t } from '../../../shared/i18n/translate.ts';
-import { useBroughtBack } from '../../session/use-brought-back.ts';
+import { useBroughtBack } from '../../session/library/use-brought-back.ts';
 import { Button } from '../../ui/button.tsx';
 import { rich } from '../../ui/rich-message.ts';
 import { Strip } from '../../ui/strip.tsx';

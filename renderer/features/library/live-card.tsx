@@ -7,9 +7,9 @@ import { type ClockPhase, clockAt, formatTimer } from '../../../shared/domain/ru
 import { elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import { type Duration, type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { paceWord } from '../../session/run/pace-words.ts';
+import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
+import { paceWord } from '../../session/meeting/run/pace-words.ts';
 import { useServices } from '../../session/services.tsx';
-import { useSharingStates } from '../../session/sharing/use-sharing-states.ts';
 import { cx } from '../../ui/cx.ts';
 import { behindPlan } from './arrange-meetings.ts';
 import styles from './live-card.module.css';

@@ -1,9 +1,9 @@
 import { Copy, LayoutTemplate, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { RoomMemory } from '../../session/room/room-memory.ts';
+import type { RoomMemory } from '../../session/library/rooms/room-memory.ts';
+import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useServices } from '../../session/services.tsx';
-import { useSharingStates } from '../../session/sharing/use-sharing-states.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { MenuButton } from '../../ui/menu.tsx';

@@ -1,5 +1,5 @@
 import { t } from '../../../shared/i18n/translate.ts';
-import { type RoomMemory, unsentIn } from '../../session/room/room-memory.ts';
+import { type RoomMemory, unsentIn } from '../../session/library/rooms/room-memory.ts';
 import { Chip } from '../../ui/chip.tsx';
 
 /** What is new and what is unsent in a shared meeting. Nothing when it is up to date. */

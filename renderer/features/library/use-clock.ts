@@ -3,8 +3,8 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { latestPress } from '../../../shared/domain/run/run-clock.ts';
 import type { RunState } from '../../../shared/domain/run/run-state.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { createSteadyClock } from '../../session/room/steady-clock.ts';
-import { clockMemory } from '../../session/run/timer-memory.ts';
+import { createSteadyClock } from '../../session/meeting/room/steady-clock.ts';
+import { clockMemory } from '../../session/meeting/run/timer-memory.ts';
 import { useServices } from '../../session/services.tsx';
 
 /** The time, read again every `every` ms on the full multiple, so that all seconds on screen change together. */

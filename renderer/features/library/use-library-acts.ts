@@ -9,7 +9,7 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
-import { deleteMeeting } from '../../session/delete-meeting.ts';
+import { deleteMeeting } from '../../session/series/delete-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import type { LibraryQuestion, TemplateSource } from './library-question.ts';

@@ -7,7 +7,7 @@ import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { canonicalId } from '../../../shared/doc/duplicates/copies.ts';
 import type { DayId, ItemId, ProposalId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';

@@ -1,5 +1,5 @@
 import { t } from '../../../shared/i18n/translate.ts';
-import { nameList } from '../../session/people/people-words.ts';
+import { nameList } from '../../session/meeting/people/people-words.ts';
 
 /** Names of the people who are here, by user. */
 export type Names = ReadonlyMap<string, string>;

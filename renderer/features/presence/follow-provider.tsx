@@ -6,11 +6,11 @@ import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
-import type { OpenMeeting } from '../../session/open-meeting.ts';
-import { type Follow, FollowContext, type FollowState } from '../../session/people/follow.ts';
-import { itemOf } from '../../session/people/people-words.ts';
-import { isPresent } from '../../session/people/use-people.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
+import { type Follow, FollowContext, type FollowState } from '../../session/meeting/people/follow.ts';
+import { itemOf } from '../../session/meeting/people/people-words.ts';
+import { isPresent } from '../../session/meeting/people/use-people.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
 
 const NOBODY: FollowState = { user: null, keeps: false };

@@ -2,8 +2,8 @@
 
 import { useEffect } from 'react';
 import { shownName } from '../../../shared/i18n/display-names.ts';
-import { useSync } from '../../session/meeting-context.tsx';
-import { isPresent } from '../../session/people/use-people.ts';
+import { useSync } from '../../session/meeting/meeting-context.tsx';
+import { isPresent } from '../../session/meeting/people/use-people.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
 import { announce } from '../../ui/live-region.tsx';
 import { changeWords, type Names } from './change-words.ts';

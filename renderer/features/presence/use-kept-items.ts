@@ -8,7 +8,7 @@ import type { Day } from '../../../shared/domain/meeting.ts';
 import { agendaLines } from '../../../shared/domain/plan/find-item.ts';
 import { shownName, shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 
 /** By then the name of who did it has come as well. Milliseconds. */

@@ -2,7 +2,7 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { CompleteFormat } from '../../../shared/publish/export-formats.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
-import { useReadOnly } from '../../session/meeting-context.tsx';
+import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Switch } from '../../ui/switch.tsx';

@@ -4,7 +4,7 @@ import { itemsOf } from '../../../shared/doc/locate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import styles from './publish-view.module.css';
 

@@ -2,7 +2,7 @@
 
 import { mediaType, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { ExportHost } from '../../../shared/publish/export-copy.ts';
-import type { MeetingFiles } from '../../session/files.ts';
+import type { MeetingFiles } from '../../session/library/files/files.ts';
 import { fitForPrint } from './print-images.ts';
 import { type Progress, runInWorker } from './worker/run-in-worker.ts';
 

@@ -10,9 +10,9 @@ import type { MeetingRecord, Publication } from '../../../shared/domain/meeting.
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { latestPublished, type Published, publicationOf } from '../../../shared/publish/published.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { publishedName } from '../../session/meeting/versions.ts';
 import { useServices } from '../../session/services.tsx';
-import { publishedName } from '../../session/versions.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { rich } from '../../ui/rich-message.ts';

@@ -11,7 +11,7 @@ import { DOCUMENT_STYLE } from '../../../shared/publish/html/html-style.ts';
 import type { Printable } from '../../../shared/publish/layout/model.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMain } from '../../../shared/publish/render-html.ts';
-import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { onPrint } from '../../ui/printing.ts';
 import { useTextImages } from '../../ui/text-images.tsx';

@@ -10,7 +10,7 @@ import { EXPORT_FORMATS, LAID_OUT, type RedactedFormat } from '../../../shared/p
 import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
 import { isExtract, type PublishOptions, type PublishWhat } from '../../../shared/publish/publish-options.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { Select } from '../../ui/select.tsx';
 import { Switch } from '../../ui/switch.tsx';

@@ -16,7 +16,7 @@ import { attachmentEntry, ENTRY_DATE, MEETING_ENTRY } from '../../../shared/publ
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import type { Host } from '../../platform/host.ts';
 import { type ZipEntry, zipFiles } from '../../platform/zip-files.ts';
-import { type HistorySource, historyEntries } from '../../session/file-sync/export-history.ts';
+import { type HistorySource, historyEntries } from '../../session/library/file-sync/export-history.ts';
 import { createExportHost, type FileSource } from './export-host.ts';
 import type { Progress } from './worker/run-in-worker.ts';
 

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
-import { meetingChoicesKey, seriesChoicesKey } from '../../session/publish-settings.ts';
+import { meetingChoicesKey, seriesChoicesKey } from '../../session/library/exports/publish-settings.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { type Choices, readChoices } from './choices.ts';

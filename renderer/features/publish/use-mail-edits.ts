@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import type { MailEdits, PublishOptions } from '../../../shared/publish/publish-options.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 
 interface KeptEdits extends MailEdits {
   /** The summary from which `text` was edited. */

@@ -8,7 +8,7 @@ import { exportCopy } from '../../../shared/publish/export-copy.ts';
 import type { RedactedFormat } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { createExportHost } from './export-host.ts';
 import type { Stage } from './worker/messages.ts';
 

@@ -4,7 +4,7 @@ import { errorText, t, translate } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { saveAs } from './save-as.ts';

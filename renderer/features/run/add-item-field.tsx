@@ -1,7 +1,7 @@
 import { memo, type ReactNode } from 'react';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useKeptEntry } from '../../session/use-kept-entry.ts';
+import { useKeptEntry } from '../../session/meeting/saving/use-kept-entry.ts';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './rail.module.css';
 import { useAgendaEdits } from './use-agenda-edits.ts';

@@ -1,5 +1,5 @@
 import { t } from '../../../shared/i18n/translate.ts';
-import { useSaveWords } from '../../session/use-save-words.ts';
+import { useSaveWords } from '../../session/meeting/saving/use-save-words.ts';
 import { cx } from '../../ui/cx.ts';
 import { Kbd } from '../../ui/kbd.tsx';
 import styles from './clock.module.css';

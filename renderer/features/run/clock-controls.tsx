@@ -5,7 +5,7 @@ import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import button from '../../ui/button.module.css';
 import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockBar } from '../../session/run/clock-bar.ts';
+import { clockBar } from '../../session/meeting/run/clock-bar.ts';
 import {
   clockTone,
   countingWord,
@@ -12,11 +12,11 @@ import {
   phaseWord,
   spokenPhase,
   timerName,
-} from '../../session/run/clock-words.ts';
-import { isOver, startWord, untilWord } from '../../session/run/moment-words.ts';
-import { type LiveClock, useClock } from '../../session/run/use-clock.ts';
-import type { RunFacts } from '../../session/run/use-run-facts.ts';
-import { useTick } from '../../session/run/use-tick.ts';
+} from '../../session/meeting/run/clock-words.ts';
+import { isOver, startWord, untilWord } from '../../session/meeting/run/moment-words.ts';
+import { type LiveClock, useClock } from '../../session/meeting/run/use-clock.ts';
+import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
+import { useTick } from '../../session/meeting/run/use-tick.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
 import { announce } from '../../ui/live-region.tsx';

@@ -9,8 +9,8 @@ import { type Correctable, turnsOf } from '../../../shared/domain/run/correction
 import type { CalendarDate, Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
-import { appendPress } from '../../session/run/press.ts';
+import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { appendPress } from '../../session/meeting/run/press.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

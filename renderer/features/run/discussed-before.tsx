@@ -2,7 +2,7 @@ import { History } from 'lucide-react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { earlierPath, useEarlierTalk } from '../../session/earlier-talk.tsx';
+import { earlierPath, useEarlierTalk } from '../../session/meeting/text/earlier-talk.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Popover } from '../../ui/popover.tsx';
 import styles from './discussed-before.module.css';

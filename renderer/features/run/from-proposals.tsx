@@ -3,7 +3,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { originWords, proposalsOf } from '../../../shared/domain/plan/proposal-lineage.ts';
 import { translate } from '../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import styles from './item-page.module.css';
 
 /** "proposed by Mara": opens it in the plan. */

@@ -3,7 +3,7 @@ import { editItem } from '../../../shared/doc/commands/items.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting-context.tsx';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
 import { useIsFinding } from './find-in-run.tsx';
 

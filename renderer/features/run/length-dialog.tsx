@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { formatDuration } from '../../../shared/domain/plan/estimate.ts';
 import { type Duration, minutes } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useClock } from '../../session/run/use-clock.ts';
+import { useClock } from '../../session/meeting/run/use-clock.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/text-field.tsx';

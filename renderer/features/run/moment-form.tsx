@@ -6,7 +6,7 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { type TimeRange, typedMoment } from '../../../shared/domain/run/corrections.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockOf } from '../../session/run/pace-words.ts';
+import { clockOf } from '../../session/meeting/run/pace-words.ts';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './length-dialog.module.css';

@@ -13,7 +13,7 @@ import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting, useSync } from '../../session/meeting-context.tsx';
+import { useOpenMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import form from './length-dialog.module.css';

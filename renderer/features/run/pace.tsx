@@ -7,9 +7,9 @@ import type { BreakAhead, DayProjection } from '../../../shared/domain/run/proje
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockOf, endWord, type PaceWord, paceWord } from '../../session/run/pace-words.ts';
-import { useProjection } from '../../session/run/use-projection.ts';
-import { useTick } from '../../session/run/use-tick.ts';
+import { clockOf, endWord, type PaceWord, paceWord } from '../../session/meeting/run/pace-words.ts';
+import { useProjection } from '../../session/meeting/run/use-projection.ts';
+import { useTick } from '../../session/meeting/run/use-tick.ts';
 import { Button } from '../../ui/button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { announce } from '../../ui/live-region.tsx';

@@ -7,7 +7,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../editor/text-editor.tsx';
 import type { TextEditorProps } from '../../editor/text-editor-props.ts';
 import { useIsEmpty } from '../../editor/use-is-empty.ts';
-import { useTextServices } from '../../session/use-text-services.ts';
+import { useTextServices } from '../../session/meeting/text/use-text-services.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import styles from './item-page.module.css';
 import { useRun } from './run-context.tsx';

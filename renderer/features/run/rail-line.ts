@@ -18,7 +18,7 @@ import {
 } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockOf, expectedWord } from '../../session/run/pace-words.ts';
+import { clockOf, expectedWord } from '../../session/meeting/run/pace-words.ts';
 
 type Tone = 'neutral' | 'ok' | 'warn' | 'over';
 

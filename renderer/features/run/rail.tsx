@@ -11,9 +11,9 @@ import { agendaItems, agendaLines } from '../../../shared/domain/plan/find-item.
 import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
-import { endOfDay } from '../../session/run/moment-words.ts';
-import { useProjection } from '../../session/run/use-projection.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { endOfDay } from '../../session/meeting/run/moment-words.ts';
+import { useProjection } from '../../session/meeting/run/use-projection.ts';
 import { Button } from '../../ui/button.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { AddItemField } from './add-item-field.tsx';

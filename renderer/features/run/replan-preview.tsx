@@ -3,7 +3,7 @@ import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { isMoved, type Replan } from '../../../shared/domain/run/replan.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockOf, endWord, nearestMinute } from '../../session/run/pace-words.ts';
+import { clockOf, endWord, nearestMinute } from '../../session/meeting/run/pace-words.ts';
 import { cx } from '../../ui/cx.ts';
 import { useConnected } from './people/use-connected.ts';
 import styles from './replan-dialog.module.css';

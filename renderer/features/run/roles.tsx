@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { RunRole } from '../../../shared/domain/run/run-event.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../session/meeting-context.tsx';
+import { useMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { announce } from '../../ui/live-region.tsx';
 import { Select } from '../../ui/select.tsx';

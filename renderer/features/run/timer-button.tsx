@@ -1,6 +1,6 @@
 import { MonitorUp } from 'lucide-react';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { IconButton } from '../../ui/button.tsx';
 import { KEYS } from '../../ui/shortcuts.ts';

@@ -8,7 +8,7 @@ import type { Duration, Instant, TimeZone } from '../../../shared/domain/time.ts
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { redactReport } from '../../../shared/publish/redact-rows.ts';
-import { itemTitle } from '../../session/agenda/item-title.ts';
+import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
 
 const HEAD: readonly MessageKey[] = [
   'common.date',

@@ -7,12 +7,12 @@ import { lastBlockOf } from '../../../shared/doc/commands/quick-start.ts';
 import { command } from '../../../shared/doc/entity.ts';
 import type { DayId, ItemId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { beforeClose } from '../../session/agenda/before-close.ts';
-import { stepTarget } from '../../session/agenda/move-target.ts';
-import { withMove } from '../../session/agenda/moved-days.ts';
-import { pinsAfterMove } from '../../session/agenda/pins-after-move.ts';
-import { parseQuickEntry } from '../../session/agenda/quick-entry.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { beforeClose } from '../../session/meeting/agenda/before-close.ts';
+import { stepTarget } from '../../session/meeting/agenda/move-target.ts';
+import { withMove } from '../../session/meeting/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../session/meeting/agenda/pins-after-move.ts';
+import { parseQuickEntry } from '../../session/meeting/agenda/quick-entry.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { announce } from '../../ui/live-region.tsx';
 

@@ -3,9 +3,9 @@
 import { useMemo } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { CaretSource, PeerCaret } from '../../editor/carets/caret-source.ts';
-import { useSync } from '../../session/meeting-context.tsx';
-import { useFollow } from '../../session/people/follow.ts';
-import { markOf } from '../../session/people/use-people.ts';
+import { useSync } from '../../session/meeting/meeting-context.tsx';
+import { useFollow } from '../../session/meeting/people/follow.ts';
+import { markOf } from '../../session/meeting/people/use-people.ts';
 import type { Caret, MeetingSync, PersonHere } from '../../session/sync-types.ts';
 
 /** Which text told the caret last: one that is left late takes away only its own. */

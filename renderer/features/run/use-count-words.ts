@@ -6,7 +6,7 @@ import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import type { Finder } from '../../editor/find/find-words.ts';
 import { knownLines } from '../../editor/find/known-lines.ts';
 import type { FoundItem } from '../../editor/find/use-steps.ts';
-import { useMeeting, useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 
 /**
  * Counts in the titles and texts of all items. A text is read once, and again after it has changed: while one types the

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Counting } from '../../session/run/clock-words.ts';
+import type { Counting } from '../../session/meeting/run/clock-words.ts';
 import { useServices } from '../../session/services.tsx';
 
 const KEY = 'run.counting';

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { findByName } from '../../../shared/domain/people/person-search.ts';
-import { useMeeting, useSync } from '../../session/meeting-context.tsx';
+import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useRun } from './run-context.tsx';
 

@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
-import { useMeeting } from '../../session/meeting-context.tsx';
+import { useMeeting } from '../../session/meeting/meeting-context.tsx';
 
 export function usePeople(): readonly Person[] {
   return useMeeting((meeting) => meeting.people);

@@ -22,11 +22,17 @@ import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { itemTitle } from '../../session/agenda/item-title.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
-import { appendPress, hasJustMoved, makeMove, type Press, resetPresses } from '../../session/run/press.ts';
-import { editTimes } from '../../session/run/timer-memory.ts';
-import type { RunFacts } from '../../session/run/use-run-facts.ts';
+import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import {
+  appendPress,
+  hasJustMoved,
+  makeMove,
+  type Press,
+  resetPresses,
+} from '../../session/meeting/run/press.ts';
+import { editTimes } from '../../session/meeting/run/timer-memory.ts';
+import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useServices } from '../../session/services.tsx';
 import { useTell } from './use-tell.ts';
 import type { FocusMinutes } from './use-typing-focus.ts';

@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 
 /** Says what was just done to the run, with its undo. `then` follows the undo, also where that is made by its key. */

@@ -5,7 +5,7 @@ import type { AgendaItem, Person } from '../../../shared/domain/meeting.ts';
 import { isMoved, type Replan } from '../../../shared/domain/run/replan.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
-import { clockOf, nearestMinute } from '../../session/run/pace-words.ts';
+import { clockOf, nearestMinute } from '../../session/meeting/run/pace-words.ts';
 import { speakersOf } from './people/expected-people.ts';
 
 /** "Wanda Ferro (11:20)", by the clocks of the meeting. */

@@ -13,7 +13,7 @@ import {
 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
-import type { HitKind } from '../../session/use-search.ts';
+import type { HitKind } from '../../session/library/use-search.ts';
 
 /** The kinds of what can be found, in the order in which they are offered. */
 export const KINDS: Readonly<Record<HitKind, { readonly name: MessageKey; readonly icon: ReactNode }>> = {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { MarkedText } from '../../session/use-search.ts';
+import type { MarkedText } from '../../session/library/use-search.ts';
 import styles from './marked.module.css';
 
 /** A text with what was asked for marked in it. */

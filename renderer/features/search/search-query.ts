@@ -2,7 +2,7 @@
 
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import type { HitKind, SearchQuestion } from '../../session/use-search.ts';
+import type { HitKind, SearchQuestion } from '../../session/library/use-search.ts';
 import { isKind } from './kinds.tsx';
 
 /** The last so many days, or a year as "2026". */

@@ -1,6 +1,6 @@
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { SearchAnswer, SearchHit, SearchProgress } from '../../session/use-search.ts';
+import type { SearchAnswer, SearchHit, SearchProgress } from '../../session/library/use-search.ts';
 
 /** "12 results", with a note if they are not exact matches. */
 export function foundWords({ total: count, match }: SearchAnswer): string {

@@ -6,8 +6,8 @@ import {
   type UpdateStatus,
 } from '../../../shared/ipc/shell.ts';
 import type { Shell } from '../../platform/host.ts';
-import type { Backups } from '../../session/backups.ts';
 import { useShellStatus } from '../../session/desktop/use-shell-status.ts';
+import type { Backups } from '../../session/library/backups.ts';
 import { Button } from '../../ui/button.tsx';
 import { keyNames } from '../../ui/kbd.tsx';
 import { Select } from '../../ui/select.tsx';

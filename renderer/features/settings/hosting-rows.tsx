@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 
-import { useLan } from '../../session/use-lan.ts';
+import { useLan } from '../../session/access/use-lan.ts';
 import { Button } from '../../ui/button.tsx';
 import { Row } from './settings-rows.tsx';
 

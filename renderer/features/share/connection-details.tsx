@@ -5,7 +5,7 @@ import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { formatNumber, t } from '../../../shared/i18n/translate.ts';
 import { copyText } from '../../platform/copy-text.ts';
 import { relayName } from '../../platform/relay-places.ts';
-import { useSync } from '../../session/meeting-context.tsx';
+import { useSync } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useToasts } from '../../ui/toast.tsx';

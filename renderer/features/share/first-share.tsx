@@ -4,7 +4,7 @@
 import { Server } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import { useSync } from '../../session/meeting-context.tsx';
+import { useSync } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { HostingWays } from './hosting-ways.tsx';

@@ -5,8 +5,8 @@ import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { LanHost } from '../../platform/host.ts';
 import { relayName } from '../../platform/relay-places.ts';
+import { useLan } from '../../session/access/use-lan.ts';
 import { useServices } from '../../session/services.tsx';
-import { useLan } from '../../session/use-lan.ts';
 import { Button } from '../../ui/button.tsx';
 import { Way } from './way.tsx';
 

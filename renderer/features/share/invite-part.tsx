@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { type Invite, roleOf, withSeries } from '../../../shared/invite/invite.ts';
 import { copyText } from '../../platform/copy-text.ts';
-import { useSync } from '../../session/meeting-context.tsx';
+import { useSync } from '../../session/meeting/meeting-context.tsx';
 import type { LinkChoice, Room } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { keyNames } from '../../ui/kbd.tsx';

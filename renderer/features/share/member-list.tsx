@@ -1,8 +1,8 @@
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../shared/invite/invite.ts';
-import { usePeopleHere } from '../../session/meeting-context.tsx';
-import { markOf } from '../../session/people/use-people.ts';
+import { usePeopleHere } from '../../session/meeting/meeting-context.tsx';
+import { markOf } from '../../session/meeting/people/use-people.ts';
 import { useServices } from '../../session/services.tsx';
 import type { Member, Room } from '../../session/sync-types.ts';
 import { Avatar } from '../../ui/avatar.tsx';

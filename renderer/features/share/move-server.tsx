@@ -4,7 +4,7 @@ import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { checkRelay, type RelayCheck } from '../../platform/check-relay.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { readRelaySetting } from '../../platform/relay-setting.ts';
-import { useSync } from '../../session/meeting-context.tsx';
+import { useSync } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';

@@ -1,6 +1,6 @@
 import { t } from '../../../shared/i18n/translate.ts';
-import { useIsOffline, usePeopleDetails } from '../../session/meeting-context.tsx';
-import { markOf, useSeconds } from '../../session/people/use-people.ts';
+import { useIsOffline, usePeopleDetails } from '../../session/meeting/meeting-context.tsx';
+import { markOf, useSeconds } from '../../session/meeting/people/use-people.ts';
 import { useServices } from '../../session/services.tsx';
 import { PersonRow } from './person-row.tsx';
 

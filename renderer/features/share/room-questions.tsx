@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useSync, useSyncStatus } from '../../session/meeting-context.tsx';
+import { useSync, useSyncStatus } from '../../session/meeting/meeting-context.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useSync } from '../../session/meeting-context.tsx';
+import { useSync } from '../../session/meeting/meeting-context.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

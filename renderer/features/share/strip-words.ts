@@ -1,7 +1,7 @@
 import type { Instant } from '../../../shared/domain/time.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { nameList } from '../../session/people/people-words.ts';
+import { nameList } from '../../session/meeting/people/people-words.ts';
 import type { BanReason, Merge } from '../../session/sync-types.ts';
 
 export type SyncStrip =

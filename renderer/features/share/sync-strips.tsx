@@ -4,8 +4,8 @@
 import { Check, TriangleAlert, WifiOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useSync } from '../../session/meeting-context.tsx';
-import { clockAt } from '../../session/people/people-words.ts';
+import { useSync } from '../../session/meeting/meeting-context.tsx';
+import { clockAt } from '../../session/meeting/people/people-words.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';

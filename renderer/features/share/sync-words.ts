@@ -2,7 +2,7 @@
 
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockAt, doubtWords } from '../../session/people/people-words.ts';
+import { clockAt, doubtWords } from '../../session/meeting/people/people-words.ts';
 import type { PersonHere, Room, SyncHint, SyncStatus } from '../../session/sync-types.ts';
 
 /** Seen beside the words: a full dot is live, half a dot connects, a ring is alone, a dashed ring is offline. */

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { useSync, useSyncStatus } from '../../session/meeting-context.tsx';
+import { useSync, useSyncStatus } from '../../session/meeting/meeting-context.tsx';
 import type { Room, SyncDetails, SyncStatus } from '../../session/sync-types.ts';
 import type { ChipFacts } from './sync-words.ts';
 import { useSteadyCount } from './use-steady-count.ts';

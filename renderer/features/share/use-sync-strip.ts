@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { countConflicts } from '../../../shared/doc/conflicts.ts';
 import { itemsOf } from '../../../shared/doc/locate.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import type { MeetingSync } from '../../session/sync-types.ts';
 import { announce } from '../../ui/live-region.tsx';
 import { useWhenNoKey } from '../../ui/use-when-no-key.ts';

@@ -4,7 +4,7 @@ import { ChevronLeft, RotateCw } from 'lucide-react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
 import { relayName } from '../../platform/relay-places.ts';
-import { useSync, useSyncStatus } from '../../session/meeting-context.tsx';
+import { useSync, useSyncStatus } from '../../session/meeting/meeting-context.tsx';
 import type { SyncStatus } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';

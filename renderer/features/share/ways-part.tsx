@@ -6,7 +6,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import { isLoopback, relayName } from '../../platform/relay-places.ts';
-import { usePeopleDetails, useSync } from '../../session/meeting-context.tsx';
+import { usePeopleDetails, useSync } from '../../session/meeting/meeting-context.tsx';
 import type { Room } from '../../session/sync-types.ts';
 import { HostingWays } from './hosting-ways.tsx';
 import { MoveServer } from './move-server.tsx';

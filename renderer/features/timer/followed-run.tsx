@@ -3,10 +3,10 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import type { FollowedMeeting } from '../../session/follow-meeting.ts';
-import { type RunFacts, useRunFacts } from '../../session/run/use-run-facts.ts';
-import { useRunTicker } from '../../session/run/use-run-ticker.ts';
-import { TickerContext } from '../../session/run/use-tick.ts';
+import type { FollowedMeeting } from '../../session/meeting/run/follow-meeting.ts';
+import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
+import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
+import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useServices } from '../../session/services.tsx';
 
 /** Lets what is in it tick with the room's time. */

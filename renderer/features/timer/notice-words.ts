@@ -4,8 +4,8 @@ import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import type { Clock } from '../../../shared/domain/run/run-clock.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { Told } from '../../session/run/calls.ts';
-import { clockOf } from '../../session/run/pace-words.ts';
+import type { Told } from '../../session/meeting/run/calls.ts';
+import { clockOf } from '../../session/meeting/run/pace-words.ts';
 
 /** `null` for phases that nobody has to hear of. */
 export function phaseNotice({ phase, remaining }: Clock, kind: AgendaItem['kind']): string | null {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { translate } from '../../../shared/i18n/translate.ts';
-import { type FollowedMeeting, followMeeting } from '../../session/follow-meeting.ts';
+import { type FollowedMeeting, followMeeting } from '../../session/meeting/run/follow-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 
 export interface Followed {

@@ -6,7 +6,7 @@ import { clockAt } from '../../../shared/domain/run/run-clock.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import type { Progress } from '../../../shared/ipc/contract.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 
 /** A bar of some forty pixels has no use for more. */

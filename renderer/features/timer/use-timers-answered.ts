@@ -11,10 +11,10 @@ import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../session/meeting-context.tsx';
-import { appendPress, hasJustMoved } from '../../session/run/press.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { appendPress, hasJustMoved } from '../../session/meeting/run/press.ts';
+import { answerTimers } from '../../session/meeting/run/timer-line.ts';
 import { useServices } from '../../session/services.tsx';
-import { answerTimers } from '../../session/timer-line.ts';
 import { useToasts } from '../../ui/toast.tsx';
 
 export function useTimersAnswered(): void {

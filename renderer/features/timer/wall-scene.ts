@@ -9,13 +9,13 @@ import { type Clock, formatTimer } from '../../../shared/domain/run/run-clock.ts
 import type { Duration, Instant } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { itemTitle } from '../../session/agenda/item-title.ts';
-import { type ClockBar, clockBar } from '../../session/run/clock-bar.ts';
-import { numerals, timerName } from '../../session/run/clock-words.ts';
-import { isOver, liveEnd, nextStart } from '../../session/run/moment-words.ts';
-import { clockOf } from '../../session/run/pace-words.ts';
-import type { LiveClock } from '../../session/run/use-clock.ts';
-import type { RunFacts } from '../../session/run/use-run-facts.ts';
+import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
+import { type ClockBar, clockBar } from '../../session/meeting/run/clock-bar.ts';
+import { numerals, timerName } from '../../session/meeting/run/clock-words.ts';
+import { isOver, liveEnd, nextStart } from '../../session/meeting/run/moment-words.ts';
+import { clockOf } from '../../session/meeting/run/pace-words.ts';
+import type { LiveClock } from '../../session/meeting/run/use-clock.ts';
+import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
 
 export interface WallScene {
   /** The ground and the colours; what they mean stands in `chip` as well. */

@@ -3,12 +3,12 @@ import { useStore } from 'zustand';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import type { DayProjection } from '../../../shared/domain/run/project-day.ts';
-import type { FollowedMeeting } from '../../session/follow-meeting.ts';
-import type { ClockBar } from '../../session/run/clock-bar.ts';
-import { useClock } from '../../session/run/use-clock.ts';
-import { useProjection } from '../../session/run/use-projection.ts';
-import type { RunFacts } from '../../session/run/use-run-facts.ts';
-import { useTick } from '../../session/run/use-tick.ts';
+import type { ClockBar } from '../../session/meeting/run/clock-bar.ts';
+import type { FollowedMeeting } from '../../session/meeting/run/follow-meeting.ts';
+import { useClock } from '../../session/meeting/run/use-clock.ts';
+import { useProjection } from '../../session/meeting/run/use-projection.ts';
+import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
+import { useTick } from '../../session/meeting/run/use-tick.ts';
 import styles from './wall.module.css';
 import { type WallScene, wallScene } from './wall-scene.ts';
 

@@ -11,7 +11,7 @@ import type { ActionLine, MeetingRegister } from '../../../shared/domain/registe
 import { statusUpdates } from '../../../shared/domain/series/carried-status.ts';
 import { type LateMark, lateMarks } from '../../../shared/domain/series/late-marks.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
-import { editStored } from '../edit-stored.ts';
+import { editStored } from '../library/edit-stored.ts';
 import type { SeriesServices } from './plan-next.ts';
 import { prepareUpcoming } from './prepare-upcoming.ts';
 

@@ -6,7 +6,7 @@ import type { MeetingRegister } from '../../../shared/domain/registers/register-
 import { isClosed } from '../../../shared/domain/series/carried-status.ts';
 import { nextMeetingId } from '../../../shared/domain/series/next-id.ts';
 import type { MeetingSummary } from '../../storage/meeting-summary.ts';
-import { readRoomMemory, roomKey } from '../room/room-memory.ts';
+import { readRoomMemory, roomKey } from '../library/rooms/room-memory.ts';
 import { carryLateActions, listMeetings, planNextStored, type SeriesServices } from './plan-next.ts';
 import { readPlanned } from './planned.ts';
 

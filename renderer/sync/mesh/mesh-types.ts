@@ -1,5 +1,5 @@
 // One room of a meeting: everybody who is connected, and what is known of them. Over it stand presence, status and the
-// shared clock (renderer/session); under it links (renderer/sync/link) and signal sockets.
+// shared clock (renderer/session/meeting/room); under it links (renderer/sync/link) and signal sockets.
 
 import type { Awareness } from 'y-protocols/awareness';
 import type * as Y from 'yjs';

@@ -4,10 +4,13 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { Dexie } from 'dexie';
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb';
 import { WebSocket } from 'ws';
-import { runPass } from '../../../renderer/session/sharing/background-pass.ts';
-import { createBackgroundSync } from '../../../renderer/session/sharing/background-sync.ts';
-import { updateMemory, watchSharedMeetings } from '../../../renderer/session/sharing/shared-meetings.ts';
-import { createSyncHub } from '../../../renderer/session/sharing/sync-hub.ts';
+import { runPass } from '../../../renderer/session/access/background-pass.ts';
+import { createBackgroundSync } from '../../../renderer/session/access/background-sync.ts';
+import { createSyncHub } from '../../../renderer/session/access/sync-hub.ts';
+import {
+  updateMemory,
+  watchSharedMeetings,
+} from '../../../renderer/session/library/rooms/shared-meetings.ts';
 import { openLibrary } from '../../../renderer/storage/library.ts';
 import { createMeeting } from '../../../shared/doc/commands/meeting.ts';
 import type { Instant } from '../../../shared/domain/time.ts';

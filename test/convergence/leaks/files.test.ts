@@ -3,7 +3,7 @@
 import * as prng from 'lib0/prng';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { applyHistory } from '../../../renderer/session/file-sync/apply-history.ts';
+import { applyHistory } from '../../../renderer/session/library/file-sync/apply-history.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { addPerson, editPerson } from '../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../shared/doc/origins.ts';

@@ -2,10 +2,10 @@
 // set, and a monotonic clock that may stand still in a sleep.
 
 import type * as Y from 'yjs';
-import { createClockCore } from '../../../renderer/session/room/clock-core.ts';
-import { followTimer } from '../../../renderer/session/run/follow-timer.ts';
-import { takeBackPresses } from '../../../renderer/session/run/press.ts';
-import { openUndo } from '../../../renderer/session/undo.ts';
+import { createClockCore } from '../../../renderer/session/meeting/room/clock-core.ts';
+import { followTimer } from '../../../renderer/session/meeting/run/follow-timer.ts';
+import { takeBackPresses } from '../../../renderer/session/meeting/run/press.ts';
+import { openUndo } from '../../../renderer/session/meeting/undo.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { fork, meet, newId } from '../../shared/doc/peers.ts';

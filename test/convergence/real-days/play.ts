@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest';
 import * as Y from 'yjs';
-import { appendPress, makeMove, resetPresses } from '../../../renderer/session/run/press.ts';
+import { appendPress, makeMove, resetPresses } from '../../../renderer/session/meeting/run/press.ts';
 import { addBlock } from '../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../shared/doc/commands/days.ts';
 import {
@@ -19,7 +19,7 @@ import { pressesToReset, turnsOf, typedMoment } from '../../../shared/domain/run
 import { gapBefore, type Move } from '../../../shared/domain/run/off-plan.ts';
 import { deriveRun, elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import type { Instant, TimeOfDay, TimeZone } from '../../../shared/domain/time.ts';
-import { mulberry } from '../../renderer/session/room/clock-room.ts';
+import { mulberry } from '../../renderer/session/meeting/room/clock-room.ts';
 import { date, newId, present } from '../../shared/doc/peers.ts';
 import { type Computer, createComputers, SETTLE } from './computers.ts';
 import { HOUR, MINUTE, type Stretch, spentOn, watchIn } from './truth.ts';

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { relayKeysOf } from '../../../renderer/sync/relay/keys.ts';
 import { removeTemporaryDatabases, temporaryDatabase } from '../../relay/support/temporary.ts';
-import { eventually, remoteAddress, startDevice } from '../../renderer/session/sharing/team.ts';
+import { eventually, remoteAddress, startDevice } from '../../renderer/session/access/team.ts';
 import { testPage } from '../../renderer/session/test-session.ts';
 import { findPostgres, startPostgres } from './postgres-server.ts';
 import { spawnRelay } from './relay-process.ts';

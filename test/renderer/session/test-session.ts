@@ -2,7 +2,7 @@
 
 import { onTestFinished, vi } from 'vitest';
 import type { Host } from '../../../renderer/platform/host.ts';
-import { type OpenMeeting, openMeeting } from '../../../renderer/session/open-meeting.ts';
+import { type OpenMeeting, openMeeting } from '../../../renderer/session/meeting/open-meeting.ts';
 import { type Library, openLibrary } from '../../../renderer/storage/library.ts';
 import { LibraryDb } from '../../../renderer/storage/library-db.ts';
 import { createMeeting } from '../../../shared/doc/commands/meeting.ts';

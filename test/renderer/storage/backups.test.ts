@@ -14,7 +14,7 @@ import {
   backupTime,
   createBackups,
   scheduleBackups,
-} from '../../../renderer/session/backups.ts';
+} from '../../../renderer/session/library/backups.ts';
 import { PART_BYTES } from '../../../renderer/storage/backups/archive.ts';
 import { getBlob, putBlob } from '../../../renderer/storage/blobs.ts';
 import { crc32 } from '../../../renderer/storage/checksum.ts';

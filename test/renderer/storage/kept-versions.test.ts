@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import * as Y from 'yjs';
-import { describeDamage } from '../../../renderer/session/health.ts';
+import { describeDamage } from '../../../renderer/session/library/health.ts';
 import { KEPT_ROWS } from '../../../renderer/storage/kept-versions.ts';
 import { type Library, openLibrary } from '../../../renderer/storage/library.ts';
 import { LibraryDb } from '../../../renderer/storage/library-db.ts';

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { createKey } from '../../../electron/security/keychain.ts';
-import { readRoomMemory } from '../../../renderer/session/room/room-memory.ts';
+import { readRoomMemory } from '../../../renderer/session/library/rooms/room-memory.ts';
 import { unlockKeys } from '../../../renderer/storage/keys/unlock-keys.ts';
 import { joinMeeting } from '../../../renderer/storage/meeting-rows.ts';
 import { createSettings } from '../../../renderer/storage/settings.ts';

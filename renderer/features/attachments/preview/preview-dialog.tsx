@@ -6,7 +6,7 @@ import { previewOf } from '../../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { formatNumber, t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { preloadPdfJs } from '../../../ui/pdf/pdf.ts';

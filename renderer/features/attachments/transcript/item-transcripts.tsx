@@ -3,8 +3,8 @@ import { isTranscript, transcriptDay } from '../../../../shared/domain/files/tra
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useFileDesk } from '../../../session/file-desk.tsx';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useFileDesk } from '../../../session/meeting/files/file-desk.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import styles from './transcript.module.css';
 import { TranscriptText } from './transcript-text.tsx';

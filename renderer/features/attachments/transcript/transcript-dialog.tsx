@@ -4,7 +4,7 @@ import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { transcriptDay } from '../../../../shared/domain/files/transcript.ts';
 import type { AttachmentId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting, useReadOnly } from '../../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Select } from '../../../ui/select.tsx';
 import { TextField } from '../../../ui/text-field.tsx';

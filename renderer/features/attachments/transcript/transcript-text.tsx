@@ -6,7 +6,7 @@ import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { type Message, message } from '../../../../shared/i18n/message.ts';
 import { t, translate } from '../../../../shared/i18n/translate.ts';
 import { readTranscript } from '../../../../shared/import/read-transcript.ts';
-import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useWhereabouts } from '../use-whereabouts.ts';
 import { Where } from '../where.tsx';
 import { formatOffset } from './offset.ts';

@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../../shared/import/open-file.ts';
-import { findExisting, mergeHistory } from '../../../session/file-sync/merge-bundle.ts';
+import { findExisting, mergeHistory } from '../../../session/library/file-sync/merge-bundle.ts';
 import { type Services, useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { ImportPage } from '../import-page.tsx';

@@ -4,7 +4,7 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { ItemId, NewId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
-import { parseQuickEntry } from '../../../session/agenda/quick-entry.ts';
+import { parseQuickEntry } from '../../../session/meeting/agenda/quick-entry.ts';
 import type { Plan } from '../plan-context.tsx';
 
 /**

@@ -8,7 +8,7 @@ import type { BlockId, DayId } from '../../../../shared/domain/ids.ts';
 import type { Block } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';

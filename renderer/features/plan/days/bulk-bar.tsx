@@ -5,7 +5,7 @@ import { Ban, Clock, Copy, MoveVertical, Trash2, X } from 'lucide-react';
 import { useContext } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { canShift } from '../logic/shift-starts.ts';
 import styles from './bulk-bar.module.css';

@@ -4,7 +4,7 @@ import { createContext } from 'react';
 import type { Place } from '../../../../shared/doc/commands/item-places.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
-import type { UndoStep } from '../../../session/undo.ts';
+import type { UndoStep } from '../../../session/meeting/undo.ts';
 import type { ItemMoves } from './use-item-moves.ts';
 import type { Select } from './use-selection.ts';
 

@@ -3,7 +3,7 @@ import type { DragEvent } from 'react';
 import { formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { usePlan } from '../plan-context.tsx';

@@ -10,7 +10,7 @@ import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { usePeopleAt } from '../../../session/people/use-people.ts';
+import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
 import { Chip } from '../../../ui/chip.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { PeerDots } from '../../../ui/peer-dots.tsx';

@@ -2,7 +2,7 @@ import { useContext } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { DayActsContext } from './day-acts.tsx';
 import { PlaceForm } from './place-form.tsx';
 

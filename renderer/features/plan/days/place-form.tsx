@@ -3,7 +3,7 @@ import type { BlockPlace } from '../../../../shared/doc/commands/item-places.ts'
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Select } from '../../../ui/select.tsx';
 import styles from '../plan-view.module.css';

@@ -6,9 +6,9 @@ import { namesOf, type PeopleById } from '../../../../shared/domain/people/perso
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { type PlaceChoice, placesIn } from '../../../session/agenda/move-target.ts';
-import { newItem } from '../../../session/agenda/moved-days.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { type PlaceChoice, placesIn } from '../../../session/meeting/agenda/move-target.ts';
+import { newItem } from '../../../session/meeting/agenda/moved-days.ts';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Select } from '../../../ui/select.tsx';
 import { previewMove } from '../logic/drag-preview.ts';
 import { usualPlace } from '../logic/usual-place.ts';

@@ -3,7 +3,7 @@
 
 import type { KeyboardEvent, MouseEvent } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import type { Step } from '../../../session/agenda/move-target.ts';
+import type { Step } from '../../../session/meeting/agenda/move-target.ts';
 import { shortcutKey } from '../../../ui/bind-keys.ts';
 import type { Select } from './use-selection.ts';
 

@@ -4,7 +4,7 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { addDays, wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { usePlan } from '../plan-context.tsx';
 

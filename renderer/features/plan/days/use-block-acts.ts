@@ -6,8 +6,8 @@ import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import type { BlockId, DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { withBlockAt } from '../../../session/agenda/moved-days.ts';
-import { pinsAfterMove } from '../../../session/agenda/pins-after-move.ts';
+import { withBlockAt } from '../../../session/meeting/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
 import { usePlan } from '../plan-context.tsx';
 
 export interface BlockActs {

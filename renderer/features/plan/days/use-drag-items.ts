@@ -8,7 +8,7 @@ import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { isSamePlace } from '../../../session/agenda/move-target.ts';
+import { isSamePlace } from '../../../session/meeting/agenda/move-target.ts';
 import { announce } from '../../../ui/live-region.tsx';
 import { type Dragged, type DragPreview, previewMove, previewProposal } from '../logic/drag-preview.ts';
 import { firstStart } from '../logic/first-start.ts';

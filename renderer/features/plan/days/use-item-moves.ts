@@ -11,10 +11,10 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { TimeOfDay } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../../session/agenda/day-plan.ts';
-import { findPlace, itemsAt, type Step, stepTarget } from '../../../session/agenda/move-target.ts';
-import { withMove } from '../../../session/agenda/moved-days.ts';
-import { pinsAfterMove } from '../../../session/agenda/pins-after-move.ts';
+import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
+import { findPlace, itemsAt, type Step, stepTarget } from '../../../session/meeting/agenda/move-target.ts';
+import { withMove } from '../../../session/meeting/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
 import { announce } from '../../../ui/live-region.tsx';
 import { usePlan } from '../plan-context.tsx';
 

@@ -6,7 +6,7 @@ import type { JoinWay } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { safeHref } from '../../../../shared/text/safe-href.ts';
 import { copyText } from '../../../platform/copy-text.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { announce } from '../../../ui/live-region.tsx';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { editJoinWay, moveJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
 import type { JoinWay, JoinWayKind } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Select } from '../../../ui/select.tsx';
 import { TextField } from '../../../ui/text-field.tsx';

@@ -4,7 +4,7 @@ import { readRecord } from '../../../../shared/doc/record.ts';
 import { isLanguage, LANGUAGE_NAMES, LANGUAGES } from '../../../../shared/domain/language.ts';
 import { currentTranslator, t } from '../../../../shared/i18n/translate.ts';
 import { meetingLanguage } from '../../../../shared/publish/labels/meeting-language.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Popover } from '../../../ui/popover.tsx';
 import { Select } from '../../../ui/select.tsx';

@@ -10,7 +10,7 @@ import { spreadDays } from '../../../../shared/domain/plan/shift-dates.ts';
 import { findLeftOver } from '../../../../shared/domain/series/carry-over.ts';
 import type { AgendaTaken } from '../../../../shared/domain/series/plan-again.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import type { SeriesMeeting } from '../../../session/series/neighbours.ts';
 import { defaultChoices, MAX_DAYS } from '../../../session/series/next-defaults.ts';
 import { useServices } from '../../../session/services.tsx';

@@ -9,14 +9,14 @@ import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { isDerivedId } from '../../../../shared/domain/series/next-id.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
+import { useMeetings } from '../../../session/library/use-meetings.ts';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import {
   datesWords,
   type NextEntry,
   neighboursOf,
   type SeriesMeeting,
 } from '../../../session/series/neighbours.ts';
-import { useMeetings } from '../../../session/use-meetings.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
 import { MenuButton } from '../../../ui/menu.tsx';

@@ -5,10 +5,10 @@ import { attendedWords } from '../../../../shared/domain/attendance/attendance-d
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
-import { shownPhrases } from '../../../session/people/attendance-phrases.ts';
-import { clockAt } from '../../../session/people/people-words.ts';
-import { useAttendedDays } from '../../../session/people/use-attended-days.ts';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
+import { clockAt } from '../../../session/meeting/people/people-words.ts';
+import { useAttendedDays } from '../../../session/meeting/people/use-attended-days.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';

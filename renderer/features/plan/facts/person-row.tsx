@@ -4,7 +4,7 @@ import { editPerson, removePerson, setGuestOf } from '../../../../shared/doc/com
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Person, PersonKind } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { IconButton } from '../../../ui/button.tsx';

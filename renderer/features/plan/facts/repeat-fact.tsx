@@ -13,9 +13,9 @@ import {
 } from '../../../../shared/domain/series/recurrence.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t, translate } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeetings } from '../../../session/library/use-meetings.ts';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { newSeriesName } from '../../../session/series/next-defaults.ts';
-import { useMeetings } from '../../../session/use-meetings.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Popover } from '../../../ui/popover.tsx';
 import { Select } from '../../../ui/select.tsx';

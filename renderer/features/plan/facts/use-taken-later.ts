@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { idsTaken } from '../../../../shared/domain/series/carry-over.ts';
-import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { neighboursOf, type SeriesMeeting } from '../../../session/series/neighbours.ts';
 import { useServices } from '../../../session/services.tsx';
 

@@ -15,7 +15,7 @@ import {
 } from '../../../../shared/domain/calendar/zones.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { InlineText } from '../../../ui/inline-text.tsx';

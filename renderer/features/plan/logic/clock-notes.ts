@@ -14,7 +14,7 @@ import { formatDuration } from '../../../../shared/domain/plan/estimate.ts';
 import { type CalendarDate, DAY_MINUTES, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../../session/agenda/day-plan.ts';
+import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
 import { differenceWords } from './slot-words.ts';
 
 /** Minutes by which the reader's clocks are ahead when the day begins; at noon where nothing says when. */

@@ -6,9 +6,9 @@ import type { AgendaItem, Day, Proposal } from '../../../../shared/domain/meetin
 import type { DayPlan, PlannedSlot } from '../../../../shared/domain/plan/plan-times.ts';
 import { presentersOf } from '../../../../shared/domain/plan/proposal-lineage.ts';
 import type { TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
-import { dayPlan } from '../../../session/agenda/day-plan.ts';
-import { newItem, withItemsAt, withStarts } from '../../../session/agenda/moved-days.ts';
-import { pinsAfterMove } from '../../../session/agenda/pins-after-move.ts';
+import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
+import { newItem, withItemsAt, withStarts } from '../../../session/meeting/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
 
 /** What is being dragged in this window. The browser hides the data of a drag until its drop; this is known before. */
 export type Dragged =

@@ -3,8 +3,8 @@ import type { BlockId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { pinnedFrom } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
-import { beforeClose } from '../../../session/agenda/before-close.ts';
-import { dayPlan } from '../../../session/agenda/day-plan.ts';
+import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
+import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
 
 /**
  * Where something new goes in a block: a start that is typed says it; without one it comes last, before the close.

@@ -7,9 +7,9 @@ import type { Day, Meeting } from '../../../../shared/domain/meeting.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import type { DayPlan } from '../../../../shared/domain/plan/plan-times.ts';
 import { MINUTE, type TimeZone, timeOfDay } from '../../../../shared/domain/time.ts';
-import { plannedStart } from '../../../session/agenda/day-plan.ts';
-import { findPlace } from '../../../session/agenda/move-target.ts';
-import type { PinChange } from '../../../session/agenda/pins-after-move.ts';
+import { plannedStart } from '../../../session/meeting/agenda/day-plan.ts';
+import { findPlace } from '../../../session/meeting/agenda/move-target.ts';
+import type { PinChange } from '../../../session/meeting/agenda/pins-after-move.ts';
 
 /** The slots of a round follow one another, and what has no start has none to move. */
 export function canShift(meeting: Meeting, items: readonly ItemId[]): boolean {

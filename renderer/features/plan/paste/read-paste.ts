@@ -17,7 +17,7 @@ import {
 } from '../../../../shared/import/paste-agenda.ts';
 import { type PastedProposals, readPastedProposals } from '../../../../shared/import/paste-proposals.ts';
 import type { KnownItem } from '../../../../shared/import/recognise/agenda/finish-proposal.ts';
-import { parseQuickEntry } from '../../../session/agenda/quick-entry.ts';
+import { parseQuickEntry } from '../../../session/meeting/agenda/quick-entry.ts';
 
 export interface PasteContext {
   readonly newId: NewId;

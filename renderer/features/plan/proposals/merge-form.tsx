@@ -9,7 +9,7 @@ import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { canMergeInto } from '../../../../shared/domain/plan/proposal-lineage.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { ComboBox } from '../../../ui/combo-box.tsx';
 import type { Choice } from '../../../ui/select.tsx';

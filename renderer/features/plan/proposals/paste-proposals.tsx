@@ -8,7 +8,7 @@ import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import styles from '../paste/paste.module.css';

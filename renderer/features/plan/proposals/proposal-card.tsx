@@ -8,7 +8,7 @@ import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import { cx } from '../../../ui/cx.ts';

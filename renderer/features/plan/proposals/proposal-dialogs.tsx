@@ -4,7 +4,7 @@
 import type { DayId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { PlaceForm } from '../days/place-form.tsx';

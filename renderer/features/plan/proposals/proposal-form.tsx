@@ -4,7 +4,7 @@ import { proposalNotes } from '../../../../shared/doc/texts.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
-import { useTextServices } from '../../../session/use-text-services.ts';
+import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { DraftField } from '../draft-field.tsx';
 import { PeopleField } from '../people-picker.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';

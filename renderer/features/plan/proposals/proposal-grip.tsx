@@ -4,8 +4,8 @@
 import type { KeyboardEvent } from 'react';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../../session/meeting-context.tsx';
-import type { UndoStep } from '../../../session/undo.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import type { UndoStep } from '../../../session/meeting/undo.ts';
 import { cx } from '../../../ui/cx.ts';
 import { GripDots } from '../../../ui/dots-icons.tsx';
 import { announce } from '../../../ui/live-region.tsx';

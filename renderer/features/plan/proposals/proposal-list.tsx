@@ -2,7 +2,7 @@ import { useCallback, useRef, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Kbd } from '../../../ui/kbd.tsx';
 import { usePlan } from '../plan-context.tsx';
 import type { ProposalGoal } from '../show-proposal.ts';

@@ -14,7 +14,7 @@ import { removeProposal, reopenProposal, unmarkProposal } from '../../../../shar
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { copyText } from '../../../platform/copy-text.ts';
-import { useOpenMeeting } from '../../../session/meeting-context.tsx';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx';

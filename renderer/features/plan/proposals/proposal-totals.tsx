@@ -8,8 +8,8 @@ import {
 } from '../../../../shared/domain/plan/estimate.ts';
 import { minutes } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../../session/agenda/day-plan.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import styles from './proposals.module.css';
 import type { Shown } from './shown-proposals.ts';
 

@@ -5,7 +5,7 @@ import { Lightbulb, Plus, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { Empty } from '../../../ui/empty.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';

@@ -5,7 +5,7 @@ import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { searchPeople } from '../../../../shared/domain/people/person-search.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useKeptEntry } from '../../../session/use-kept-entry.ts';
+import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
 import { Button } from '../../../ui/button.tsx';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
 import { announce } from '../../../ui/live-region.tsx';

@@ -6,7 +6,7 @@ import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting } from '../../../session/meeting-context.tsx';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { cx } from '../../../ui/cx.ts';
 import page from '../item-page.module.css';
 import { useRun } from '../run-context.tsx';

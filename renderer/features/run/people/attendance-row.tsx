@@ -4,8 +4,8 @@ import { OFF_AND_ON } from '../../../../shared/domain/attendance/attendance-phra
 import { formatTimes, readTimes } from '../../../../shared/domain/attendance/attendance-times.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../../session/meeting-context.tsx';
-import { clockOf } from '../../../session/run/pace-words.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Checkbox } from '../../../ui/checkbox.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';

@@ -3,9 +3,9 @@
 import { useStore } from 'zustand';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useFollow } from '../../../session/people/follow.ts';
-import { doingWords, doubtWords, itemOf } from '../../../session/people/people-words.ts';
-import { markOf, useSeconds } from '../../../session/people/use-people.ts';
+import { useFollow } from '../../../session/meeting/people/follow.ts';
+import { doingWords, doubtWords, itemOf } from '../../../session/meeting/people/people-words.ts';
+import { markOf, useSeconds } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
 import type { PersonHere } from '../../../session/sync-types.ts';
 import { Avatar } from '../../../ui/avatar.tsx';

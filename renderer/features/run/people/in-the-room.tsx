@@ -2,9 +2,9 @@
 
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useReadOnly } from '../../../session/meeting-context.tsx';
-import { nameList } from '../../../session/people/people-words.ts';
-import { clockOf } from '../../../session/run/pace-words.ts';
+import { useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { nameList } from '../../../session/meeting/people/people-words.ts';
+import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Kbd } from '../../../ui/kbd.tsx';
 import { KEYS } from '../../../ui/shortcuts.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useIsOffline, usePeopleHere, useSyncStatus } from '../../../session/meeting-context.tsx';
-import { clockAt, type WhereAbouts, wasWords } from '../../../session/people/people-words.ts';
+import { useIsOffline, usePeopleHere, useSyncStatus } from '../../../session/meeting/meeting-context.tsx';
+import { clockAt, type WhereAbouts, wasWords } from '../../../session/meeting/people/people-words.ts';
 import { useServices } from '../../../session/services.tsx';
 import type { PersonHere } from '../../../session/sync-types.ts';
 import { Avatar } from '../../../ui/avatar.tsx';

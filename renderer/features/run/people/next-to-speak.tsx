@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useOpenMeeting } from '../../../session/meeting-context.tsx';
-import { callsOf } from '../../../session/run/calls.ts';
-import { clockOf } from '../../../session/run/pace-words.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { callsOf } from '../../../session/meeting/run/calls.ts';
+import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import styles from '../clock.module.css';
 import { useRun } from '../run-context.tsx';

@@ -3,8 +3,8 @@
 
 import { useMemo } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useIsOffline, usePeopleHere } from '../../../session/meeting-context.tsx';
-import { isPresent } from '../../../session/people/use-people.ts';
+import { useIsOffline, usePeopleHere } from '../../../session/meeting/meeting-context.tsx';
+import { isPresent } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';

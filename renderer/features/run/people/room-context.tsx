@@ -13,7 +13,7 @@ import {
 import { type Attendance, readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting, useSync } from '../../../session/meeting-context.tsx';
+import { useMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
 import { bindKeys } from '../../../ui/bind-keys.ts';
 import { KEYS, toBinding } from '../../../ui/shortcuts.ts';
 import { useOffered } from '../../../ui/view-commands.tsx';

@@ -2,7 +2,7 @@ import type { Stretch } from '../../../../shared/domain/attendance/attendance.ts
 import { type ClockOf, timesWords } from '../../../../shared/domain/attendance/attendance-words.ts';
 import type { Attended } from '../../../../shared/domain/attendance/attended.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { shownPhrases } from '../../../session/people/attendance-phrases.ts';
+import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
 
 /** "14 present, Jonas from 10:40". If more than three missed part of the item, only two are named. */
 export function roomWords(

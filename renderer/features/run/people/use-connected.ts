@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import { foldName } from '../../../../shared/domain/people/person-search.ts';
-import { usePeopleHere } from '../../../session/meeting-context.tsx';
-import { isPresent } from '../../../session/people/use-people.ts';
+import { usePeopleHere } from '../../../session/meeting/meeting-context.tsx';
+import { isPresent } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
 import { usePeople } from '../use-names.ts';
 

@@ -1,6 +1,6 @@
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { itemTitle } from '../../../session/agenda/item-title.ts';
-import { useMeeting } from '../../../session/meeting-context.tsx';
+import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 
 export function useTitles(): (item: ItemId) => string | null {
   const days = useMeeting((meeting) => meeting.days);

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { BackupSettings } from '../../../../shared/ipc/backups.ts';
-import { type Backups, backupTime } from '../../../session/backups.ts';
+import { type Backups, backupTime } from '../../../session/library/backups.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Switch } from '../../../ui/switch.tsx';
 import { Group, Row } from '../settings-rows.tsx';

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { BackupSource } from '../../../../shared/ipc/backups.ts';
-import { type BackupEntry, type Backups, isMissing } from '../../../session/backups.ts';
+import { type BackupEntry, type Backups, isMissing } from '../../../session/library/backups.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { BackupRow, backupTitle } from './backup-row.tsx';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import type { BackupEntry, Backups } from '../../../session/backups.ts';
+import type { BackupEntry, Backups } from '../../../session/library/backups.ts';
 
 type Dates = Readonly<Record<string, CalendarDate | null>>;
 

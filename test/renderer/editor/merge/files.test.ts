@@ -2,7 +2,7 @@
 // Files without deleted text, between people who work in the real editor.
 import { expect, test } from 'vitest';
 import { asOneStep } from '../../../../renderer/editor/undo.ts';
-import { applyHistory } from '../../../../renderer/session/file-sync/apply-history.ts';
+import { applyHistory } from '../../../../renderer/session/library/file-sync/apply-history.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { metaOf } from '../../../../shared/doc/schema.ts';
 import { upgrade } from '../../../../shared/doc/upgrade.ts';

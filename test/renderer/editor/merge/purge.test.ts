@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
-import { purgeExpired } from '../../../../renderer/session/deleted-text.ts';
+import { purgeExpired } from '../../../../renderer/session/meeting/text/deleted-text.ts';
 import { copyMeeting } from '../../../../shared/doc/copy-meeting.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { Peer, startWith, sync } from './peer.ts';

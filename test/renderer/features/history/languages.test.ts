@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { versionTitle } from '../../../../renderer/features/history/version-words.ts';
-import { publishedName } from '../../../../renderer/session/versions.ts';
-import { WORDING } from '../../../../renderer/session/wording.ts';
+import { publishedName } from '../../../../renderer/session/meeting/versions.ts';
+import { WORDING } from '../../../../renderer/session/meeting/wording.ts';
 import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { editDay } from '../../../../shared/doc/commands/days.ts';
 import { moveItem } from '../../../../shared/doc/commands/items.ts';

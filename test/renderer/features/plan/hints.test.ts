@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { parsePastedPeople } from '../../../../renderer/features/plan/logic/pasted-people.ts';
 import { readPaste, readProposalPaste } from '../../../../renderer/features/plan/paste/read-paste.ts';
-import { parseQuickEntry } from '../../../../renderer/session/agenda/quick-entry.ts';
+import { parseQuickEntry } from '../../../../renderer/session/meeting/agenda/quick-entry.ts';
 import { spanOf } from '../../../../renderer/session/series/neighbours.ts';
 import { LANGUAGES } from '../../../../shared/domain/language.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';

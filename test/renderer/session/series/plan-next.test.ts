@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import * as Y from 'yjs';
-import { editStored } from '../../../../renderer/session/edit-stored.ts';
-import { readRegisters } from '../../../../renderer/session/read-registers.ts';
+import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
+import { readRegisters } from '../../../../renderer/session/library/read-registers.ts';
 import { startFollowUp } from '../../../../renderer/session/series/follow-up.ts';
 import { defaultChoices, type NextChoices } from '../../../../renderer/session/series/next-defaults.ts';
 import { listMeetings, planNext, planNextStored } from '../../../../renderer/session/series/plan-next.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { timesWord } from '../../../../renderer/features/run/times-rows.ts';
-import { endWord } from '../../../../renderer/session/run/pace-words.ts';
+import { endWord } from '../../../../renderer/session/meeting/run/pace-words.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { minutesOf, reportRun } from '../../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';

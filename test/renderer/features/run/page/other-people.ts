@@ -4,7 +4,7 @@ import * as Y from 'yjs';
 import { createStore } from 'zustand/vanilla';
 import { now } from '../../../../../renderer/platform/clock.ts';
 import { newId } from '../../../../../renderer/platform/ids.ts';
-import type { OpenMeeting } from '../../../../../renderer/session/open-meeting.ts';
+import type { OpenMeeting } from '../../../../../renderer/session/meeting/open-meeting.ts';
 import type {
   Caret,
   MeetingSync,

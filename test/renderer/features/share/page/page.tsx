@@ -28,8 +28,8 @@ import { now } from '../../../../../renderer/platform/clock.ts';
 import { createHost } from '../../../../../renderer/platform/create-host.ts';
 import type { Host } from '../../../../../renderer/platform/host.ts';
 import { newId } from '../../../../../renderer/platform/ids.ts';
-import { MeetingProvider } from '../../../../../renderer/session/meeting-context.tsx';
-import { openMeeting } from '../../../../../renderer/session/open-meeting.ts';
+import { MeetingProvider } from '../../../../../renderer/session/meeting/meeting-context.tsx';
+import { openMeeting } from '../../../../../renderer/session/meeting/open-meeting.ts';
 import { ServicesProvider } from '../../../../../renderer/session/services.tsx';
 import type {
   Merge,

@@ -12,8 +12,8 @@ import { PlanView } from '../../../../../../renderer/features/plan/plan-view.tsx
 import { now } from '../../../../../../renderer/platform/clock.ts';
 import { createHost } from '../../../../../../renderer/platform/create-host.ts';
 import { newId } from '../../../../../../renderer/platform/ids.ts';
-import { MeetingProvider } from '../../../../../../renderer/session/meeting-context.tsx';
-import { openMeeting } from '../../../../../../renderer/session/open-meeting.ts';
+import { MeetingProvider } from '../../../../../../renderer/session/meeting/meeting-context.tsx';
+import { openMeeting } from '../../../../../../renderer/session/meeting/open-meeting.ts';
 import { ServicesProvider } from '../../../../../../renderer/session/services.tsx';
 import { openLibrary } from '../../../../../../renderer/storage/library.ts';
 import { LiveRegion } from '../../../../../../renderer/ui/live-region.tsx';

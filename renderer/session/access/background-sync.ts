@@ -1,0 +1,127 @@
+// Keeps a watcher running for every shared meeting that is not open in this window, and one for every shared series.
+
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
+import { unsentIn } from '../library/rooms/room-memory.ts';
+import type { SharedMeeting } from '../library/rooms/shared-meetings.ts';
+import type { BackgroundContext } from './background-pass.ts';
+import { type MeetingWatcher, type Semaphore, watchClosedMeeting } from './meeting-watcher.ts';
+import { watchSeries } from './series-sync.ts';
+
+export interface BackgroundSync {
+  update(meetings: readonly SharedMeeting[], open: ReadonlySet<MeetingId>): void;
+}
+
+interface Job {
+  readonly relays: readonly string[];
+  /** When this changes, the job's watchers look again. */
+  readonly revision: string;
+  watch(relay: OnlineRelay): MeetingWatcher;
+}
+
+interface RunningJob {
+  revision: string;
+  readonly watchers: Set<MeetingWatcher>;
+  readonly stop: Dispose;
+}
+
+/** Meetings that load and catch up at the same time. */
+const CONCURRENCY = 2;
+
+export function createBackgroundSync(context: BackgroundContext): BackgroundSync {
+  const running = new Map<string, RunningJob>();
+  const acquire = createSemaphore(CONCURRENCY);
+  let current: readonly SharedMeeting[] = [];
+
+  function plan(open: ReadonlySet<MeetingId>): ReadonlyMap<string, Job> {
+    const jobs = new Map<string, Job>();
+    const keyChanges = current
+      .map(({ id, room, follows }) => [
+        id,
+        room?.invite.secret,
+        room?.invite.series?.secret,
+        room?.ended,
+        follows,
+      ])
+      .join();
+    for (const meeting of current) {
+      const { id, room, summary } = meeting;
+      if (!room || room.offline) continue;
+      const { secret, relays, series } = room.invite;
+      if (series)
+        jobs.set(`${bytesToHex(series.secret)} ${relays}`, {
+          relays,
+          revision: keyChanges,
+          watch: (relay) =>
+            watchLater(context.hub.inRoom(room), (hub) =>
+              watchSeries({ ...context, hub }, { series, relays, meetings: () => current }, relay),
+            ),
+        });
+      if (room.ended || open.has(id)) continue;
+      jobs.set(`${id} ${bytesToHex(secret)} ${room.joinedAt} ${relays}`, {
+        relays,
+        revision: `${summary.updatedAt} ${unsentIn(meeting)}`,
+        watch: (relay) => watchClosedMeeting(context, room, relay, acquire),
+      });
+    }
+    return jobs;
+  }
+
+  function start({ relays, revision, watch }: Job): RunningJob {
+    const watchers = new Set<MeetingWatcher>();
+    const stop = context.hub.pool.use(relays, (relay) => {
+      const watcher = watch(relay);
+      watchers.add(watcher);
+      return () => {
+        watchers.delete(watcher);
+        watcher.stop();
+      };
+    });
+    return { revision, watchers, stop };
+  }
+
+  return {
+    update: (meetings, open) => {
+      current = meetings;
+      const jobs = plan(open);
+      for (const [name, { stop }] of running) if (!jobs.has(name) && running.delete(name)) stop();
+      for (const [name, job] of jobs) {
+        const known = running.get(name) ?? start(job);
+        running.set(name, known);
+        if (known.revision !== job.revision) for (const watcher of known.watchers) watcher.recheck();
+        known.revision = job.revision;
+      }
+    },
+  };
+}
+
+function watchLater<T>(needed: Promise<T>, watch: (value: T) => MeetingWatcher): MeetingWatcher {
+  let watcher: MeetingWatcher | null = null;
+  let stopped = false;
+  needed.then((value) => {
+    if (!stopped) watcher = watch(value);
+  }, console.warn);
+  return {
+    recheck: () => watcher?.recheck(),
+    stop: () => {
+      stopped = true;
+      watcher?.stop();
+    },
+  };
+}
+
+function createSemaphore(size: number): Semaphore {
+  const holders = new Set<() => void>();
+  const waiting: (() => void)[] = [];
+  return () =>
+    new Promise((resolve) => {
+      const enter = (): void => {
+        holders.add(enter);
+        resolve(() => holders.delete(enter) && waiting.shift()?.());
+      };
+      if (holders.size < size) enter();
+      else waiting.push(enter);
+    });
+}

@@ -1,0 +1,67 @@
+// Keeps the page in step with what the desktop app hosts: the gateway for peer addresses, and this computer's own
+// addresses in the meetings that it hosts. Starts hosting for a restored meeting that its backup's computer hosted.
+
+import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
+import type { LanState } from '../../../shared/ipc/contract.ts';
+import { HOSTED_AT, TO_HOST } from '../../storage/meeting-rows.ts';
+import { setPeerGateway } from '../../sync/signal/ready-sockets.ts';
+import { fieldsOf } from '../library/rooms/read-room.ts';
+import { readMemories } from '../library/rooms/shared-meetings.ts';
+import type { Services } from '../services.tsx';
+import type { RelayService } from './relay-service.ts';
+
+const addressesOf = (kept: unknown): readonly string[] => (Array.isArray(kept) ? kept : []);
+
+export function followHosting(
+  { library, host, now }: Pick<Services, 'library' | 'host' | 'now'>,
+  relays: RelayService,
+): void {
+  let last = Promise.resolve();
+
+  const updateMeetings = async (current: readonly string[]): Promise<void> => {
+    const previous = addressesOf(await library.settings.get(HOSTED_AT));
+    const restored = fieldsOf(await library.settings.get(TO_HOST));
+    const hasRestored = Object.keys(restored).length > 0;
+    if (current.length === 0 || (previous.join() === current.join() && !hasRestored)) return;
+    for (const [id, { room }] of await readMemories(library)) {
+      const moved =
+        room && withNewAddresses(room.invite.relays, addressesOf(restored[id] ?? previous), current);
+      if (!moved || moved.join() === room.invite.relays.join()) continue;
+      const { setRelays } = await import('./manage-access.ts');
+      await setRelays(await relays.hub(), id, moved, now());
+    }
+    await library.settings.put(HOSTED_AT, current);
+    if (hasRestored)
+      await library.settings.update(TO_HOST, (kept) =>
+        Object.fromEntries(Object.entries(fieldsOf(kept)).filter(([id]) => !(id in restored))),
+      );
+  };
+
+  const follow = ({ addresses, peer }: LanState): void => {
+    setPeerGateway(peer?.gateway ?? null);
+    last = last.then(() => updateMeetings(addresses.map(({ relay }) => relay))).catch(console.warn);
+  };
+  const { lan } = host;
+  if (!lan) return;
+  lan.onChange(follow);
+  lan.state().then(follow, console.warn);
+  library.settings.watch(TO_HOST, (restored) => {
+    if (Object.keys(fieldsOf(restored)).length > 0) lan.start().then(follow, console.warn);
+  });
+}
+
+/**
+ * `null` for a meeting that was not hosted at the previous addresses. The first of them decides, because another host may
+ * share the others: a virtual adapter's address, or a default computer name.
+ */
+function withNewAddresses(
+  relays: readonly string[],
+  previous: readonly string[],
+  current: readonly string[],
+): readonly string[] | null {
+  if (!relays.includes(previous[0] ?? '')) return null;
+  return [...new Set([...relays.filter((relay) => !previous.includes(relay)), ...current])].slice(
+    0,
+    MAX_RELAYS,
+  );
+}

@@ -1,0 +1,134 @@
+// Follows what a meeting's log says about access: who has joined, new keys, removal, and a move to other relays.
+
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
+import { roleOf, withAccess } from '../../../shared/invite/invite.ts';
+import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
+import { decode, encode } from '../../../shared/relay/codec.ts';
+import { POLICY } from '../../../shared/relay/messages.ts';
+import type { Policy } from '../../../shared/relay/protocol.ts';
+import { roomIdOf } from '../../../shared/relay/signing.ts';
+import { relayKeysOf } from '../../sync/relay/keys.ts';
+import type { Payload } from '../../sync/relay/payloads.ts';
+import { type Member, mergeMembers, writeMemberRecord } from '../../sync/relay/records.ts';
+import type { RoomEnd, RoomLog } from '../../sync/relay/room-log.ts';
+import { endOf } from '../../sync/relay/room-log.ts';
+import { cleanName } from '../identity.ts';
+import { updateRoom } from '../library/rooms/shared-meetings.ts';
+import type { Me } from '../services.tsx';
+import type { Room } from '../sync-types.ts';
+import type { Checkpoint } from './checkpoints.ts';
+import type { SyncHub } from './sync-hub.ts';
+
+type Registration = Pick<Checkpoint, 'registeredAs' | 'registeredBy'>;
+
+export interface Membership {
+  registration(): Registration;
+  /** Adds this device to the member list, or renames it, if that is due. */
+  register(me: Me): void;
+}
+
+const MAX_SEALS = 20;
+
+export function followMembership(
+  { library, device }: SyncHub,
+  { invite, self = device.id, members }: Room,
+  log: RoomLog,
+  known: Registration | null,
+): Membership {
+  let registeredAs = self === device.id ? (known?.registeredAs ?? null) : null;
+  let registeredBy = known?.registeredBy;
+  let listedUser = members?.find(({ key }) => key === device.id)?.user;
+  let attempted: string | null = null;
+  let move: Extract<Payload, { type: 'relays' }> | null = null;
+
+  const update = (change: (room: Room) => Partial<Room>): void =>
+    void updateRoom(library, invite, change).catch(console.warn);
+
+  /** Only once caught up: a later entry may undo the move. */
+  function applyMove(): void {
+    if (!move || !log.live) return;
+    const { relays, revision } = move;
+    move = null;
+    update((room) =>
+      revision > (room.relaysRevision ?? 0)
+        ? { invite: { ...room.invite, relays }, relaysRevision: revision }
+        : {},
+    );
+  }
+
+  log.listen({
+    onReset: () => {
+      registeredAs = null;
+    },
+    onEntries: (entries) => {
+      const joined: Member[] = [];
+      for (const entry of entries) {
+        if (entry.type === 'member') joined.push({ ...entry.member, name: cleanName(entry.member.name) });
+        if (entry.type !== 'relays' || entry.revision <= (move?.revision ?? 0)) continue;
+        if (entry.relays.length > 0 && entry.relays.every(isRelayAddress)) move = entry;
+      }
+      const own = joined.findLast(({ key, role }) => key === device.id && role === roleOf(invite));
+      registeredAs = own?.name ?? registeredAs;
+      listedUser = own?.user ?? listedUser;
+      if (joined.length > 0)
+        update(({ members = [] }) => ({ members: mergeMembers([...members, ...joined]), self: device.id }));
+      applyMove();
+    },
+    onLive: () => {
+      attempted = null;
+      applyMove();
+    },
+  });
+
+  return {
+    registration: () => ({ registeredAs, registeredBy }),
+    register: (me) => {
+      const name = cleanName(me.name);
+      if (!log.live) return;
+      // A restored key is listed under the user of its backup. Corrected once only: that computer may still be in use.
+      const isMisattributed = registeredBy !== me.user && (listedUser ?? me.user) !== me.user;
+      registeredBy = me.user;
+      if (!isMisattributed && (name === registeredAs || name === attempted)) return;
+      attempted = name;
+      void log.append(
+        writeMemberRecord(log.keys, device, { key: device.id, user: me.user, name, role: roleOf(invite) }),
+      );
+    },
+  };
+}
+
+export function applyRoomEnd({ library, device }: SyncHub, { invite }: Room, end: RoomEnd): Promise<void> {
+  return updateRoom(library, invite, (room) => {
+    if (end.kind === 'deleted') return { ended: 'deleted' };
+    if (end.kind === 'excluded')
+      return { ended: room.members?.some(({ key }) => key === device.id) ? 'removed' : 'expired' };
+    const remaining = new Set(end.seal.readers.map((key) => bytesToHex(key)));
+    return {
+      invite: withAccess(room.invite, end.next),
+      members: (room.members ?? []).filter(({ key }) => remaining.has(key)),
+      seals: withSeal(room.seals, end.seal),
+    };
+  });
+}
+
+/** Stores a seal that came from a peer. A remaining member moves on only after reading the rest of the old log. */
+export async function adoptSeal(shared: SyncHub, room: Room, seal: Policy): Promise<void> {
+  const hub = await shared.inRoom(room);
+  const end = endOf(seal, hub.device);
+  if (end.kind !== 'rotated') return applyRoomEnd(hub, room, end);
+  return updateRoom(hub.library, room.invite, ({ seals }) => ({ seals: withSeal(seals, seal) }));
+}
+
+/** The seal of the room that this device has yet to move on from. */
+export function pendingSeal({ invite, seals }: Room): Policy | undefined {
+  return sealsOf(seals?.slice(-1)).find((seal) => roomIdOf(seal) === relayKeysOf(invite).room);
+}
+
+export function withSeal(seals: Room['seals'], seal: Policy): readonly string[] {
+  return [...new Set([...(seals ?? []), toBase64Url(encode(POLICY, seal))])].slice(-MAX_SEALS);
+}
+
+export function sealsOf(seals: Room['seals'] = []): readonly Policy[] {
+  return seals.flatMap((seal) => decode(POLICY, fromBase64Url(seal) ?? new Uint8Array()) ?? []);
+}

@@ -1,0 +1,191 @@
+// Keeps a stored meeting and one relay's log equal: document, attachments and members. Used by open sessions and by
+// background sync. A checkpoint is saved only after everything that it covers is on disk.
+
+import type { StoreApi } from 'zustand/vanilla';
+import type { Meeting } from '../../../shared/domain/meeting.ts';
+import type { Refusal } from '../../../shared/relay/protocol.ts';
+import { filesOf } from '../../storage/derived.ts';
+import type { StoredMeeting } from '../../storage/stored-meeting.ts';
+import { openBlobStore } from '../../sync/relay/blob-store.ts';
+import { createCoverage, restoreCoverage } from '../../sync/relay/coverage.ts';
+import { relayKeysOf } from '../../sync/relay/keys.ts';
+import { readLog } from '../../sync/relay/log-reader.ts';
+import { writeLog } from '../../sync/relay/log-writer.ts';
+import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
+import type { Replica } from '../../sync/relay/relay-transport.ts';
+import { deliverPolicy } from '../../sync/relay/room-admin.ts';
+import { openRoomLog } from '../../sync/relay/room-log.ts';
+import { SERVER, type StoreProblem } from '../../sync/transport.ts';
+import { NO_COPY } from '../library/files/files.ts';
+import { readRoomMemory, roomKey } from '../library/rooms/room-memory.ts';
+import { updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
+import type { Me } from '../services.tsx';
+import type { Room } from '../sync-types.ts';
+import { loadCheckpoint, saveCheckpoint } from './checkpoints.ts';
+import { applyRoomEnd, followMembership, pendingSeal, sealsOf } from './membership.ts';
+import type { SyncHub } from './sync-hub.ts';
+
+export interface OpenReplica extends Replica {
+  /** Nothing is left to send or being fetched. */
+  isIdle(): boolean;
+  /** Stops at once; resolves when the checkpoint is saved. */
+  close(): Promise<void>;
+}
+
+export interface ReplicaOptions {
+  readonly room: Room;
+  readonly stored: StoredMeeting;
+  readonly meeting: StoreApi<Meeting>;
+  readonly me: () => Me;
+  /** The open session, which counts its unsent changes itself. */
+  readonly session?: { readonly id: string; readonly isUrgent: () => boolean };
+  /** Only receives: the local document must not be passed on. */
+  readonly quarantined?: boolean;
+}
+
+const TICK_MS = 250;
+const CHECKPOINT_MS = 10_000;
+
+export async function openReplica(
+  shared: SyncHub,
+  relay: OnlineRelay,
+  options: ReplicaOptions,
+): Promise<OpenReplica> {
+  const hub = await shared.inRoom(options.room);
+  const { library, device } = hub;
+  const { room, stored, meeting, me, session } = options;
+  const { id, doc } = stored;
+  const keys = relayKeysOf(room.invite);
+  const [kept, isOtherDisk] = await Promise.all([
+    loadCheckpoint(library, room, relay),
+    hub.isOtherDisk(relay),
+  ]);
+  await stored.catchUp();
+  const coverage = kept && restoreCoverage(kept.coverage, doc);
+  const checkpoint = coverage && kept;
+  const cursor = checkpoint?.cursor ?? null;
+
+  const log = openRoomLog({ client: relay.client, keys, device, seal: pendingSeal(room) }, cursor);
+  const reader = readLog(doc, log, { cursor, coverage: coverage ?? createCoverage() });
+  const membership = followMembership(hub, room, log, checkpoint);
+  const isUrgent = session?.isUrgent ?? (() => true);
+  const writer =
+    keys.canWrite && !options.quarantined ? writeLog(log, reader, { doc, sender: me, isUrgent }) : null;
+  const serverId = `server-${relay.info.storeId}`;
+  const blobs = openBlobStore(log, {
+    server: { ...SERVER, session: serverId, device: isOtherDisk ? serverId : `${NO_COPY}${serverId}` },
+    shelf: library.shelf(id),
+    listed: () => (writer ? filesOf(meeting.getState()) : []),
+  });
+
+  let refusal: Refusal | 'offline' | null = null;
+  let through = checkpoint?.through ?? -1;
+  let savedSeq = 0;
+  let saved = { cursor, at: Number.NEGATIVE_INFINITY };
+  let marks: readonly (readonly [string, number])[] = [];
+  let ticking: Promise<void> | null = null;
+
+  const isComplete = (): boolean => writer?.complete === true && blobs.sent;
+
+  async function save(): Promise<void> {
+    const { cursor } = reader;
+    if (!cursor || stored.status.state === 'failed') return;
+    saved = { cursor, at: performance.now() };
+    if (isComplete()) through = stored.through();
+    const next = {
+      cursor,
+      through,
+      coverage: reader.coverage.toChanges(),
+      ...membership.registration(),
+    };
+    if ((await stored.settled()).state !== 'failed') await saveCheckpoint(library, room, relay, next);
+  }
+
+  /** Clears the unsent counts that other sessions and the task report left. */
+  async function confirmMarks(): Promise<void> {
+    const confirmed = new Map(marks);
+    await stored.catchUp();
+    if (!isComplete()) return;
+    await updateMemory(library, id, ({ unsent }) => ({
+      unsent: Object.fromEntries(Object.entries(unsent).filter(([by, count]) => confirmed.get(by) !== count)),
+    }));
+  }
+
+  async function tick(): Promise<void> {
+    const seq = reader.cursor?.seq ?? 0;
+    await stored.whenDurable();
+    savedSeq = seq;
+    if (marks.length > 0 && isOtherDisk && isComplete()) await confirmMarks();
+    if (log.live && reader.cursor !== saved.cursor && performance.now() - saved.at > CHECKPOINT_MS)
+      await save();
+  }
+
+  /** A relay that is new to this room, or was restored, may still have the previous rooms open. */
+  function deliverSeals(): void {
+    for (const seal of [room.seriesSeals, room.seals].flatMap((seals) => sealsOf(seals)))
+      deliverPolicy(relay.client, device, seal).catch(console.warn);
+  }
+
+  if (!cursor) deliverSeals();
+  log.listen({
+    onReset: () => {
+      through = -1;
+      deliverSeals();
+    },
+    onLive: () => {
+      refusal = null;
+      membership.register(me());
+      if (room.logRelay !== relay.address)
+        updateRoom(library, room.invite, () => ({ logRelay: relay.address })).catch(console.warn);
+    },
+    onInterrupted: (reason) => {
+      refusal = reason;
+    },
+    onEnd: (end) =>
+      void Promise.resolve(stored.whenDurable())
+        .then(() => applyRoomEnd(hub, room, end))
+        .catch(console.warn),
+  });
+  const offMemory = library.settings.watch(roomKey(id), (value) => {
+    marks = Object.entries(readRoomMemory(value, id).unsent).filter(([by]) => by !== session?.id);
+  });
+  const timer = setInterval(() => {
+    blobs.poll();
+    membership.register(me());
+    if (ticking) return;
+    ticking = tick()
+      .catch(console.warn)
+      .finally(() => {
+        ticking = null;
+      });
+  }, TICK_MS);
+
+  return {
+    address: relay.address,
+    log,
+    isOtherDisk,
+    files: blobs.channel,
+    onCatchUp: reader.onCatchUp,
+    sentSeq: () => (writer ? (writer.sent && blobs.sent ? writer.sentSeq : null) : log.live ? 0 : null),
+    savedSeq: () => savedSeq,
+    problem: () =>
+      reader.overflowed ? 'doc-too-big' : problemOf(refusal ?? writer?.refusal ?? blobs.refusal),
+    isIdle: () =>
+      log.live && !blobs.downloading && (!writer || (isComplete() && !(isOtherDisk && marks.length > 0))),
+    close: () => {
+      clearInterval(timer);
+      offMemory();
+      const saving = save().catch(console.warn);
+      writer?.dispose();
+      log.close();
+      return saving;
+    },
+  };
+}
+
+function problemOf(refusal: Refusal | 'offline' | null): StoreProblem | null {
+  if (refusal === null || refusal === 'offline') return null;
+  if (refusal === 'room-quota') return 'server-quota';
+  if (refusal === 'storage-full') return 'server-full';
+  return refusal === 'too-large' ? 'doc-too-big' : 'relay-refused';
+}

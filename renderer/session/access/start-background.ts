@@ -1,0 +1,59 @@
+// Starts background sync once there is something to sync, and keeps the host told whether anything is unsent.
+
+import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
+import { isLoopback } from '../../platform/relay-places.ts';
+import { unsentIn } from '../library/rooms/room-memory.ts';
+import { type SharedMeeting, watchSharedMeetings } from '../library/rooms/shared-meetings.ts';
+import type { Me, Services } from '../services.tsx';
+import type { BackgroundSync } from './background-sync.ts';
+import type { RelayService } from './relay-service.ts';
+import { canExtendSeries } from './series-link.ts';
+
+export function startBackgroundSync(
+  { library, host, now }: Pick<Services, 'library' | 'host' | 'now'>,
+  relays: RelayService,
+  me: () => Me,
+): Dispose {
+  const off = createDisposer();
+  let meetings: readonly SharedMeeting[] = [];
+  let background: BackgroundSync | null = null;
+  let loading: Promise<void> | null = null;
+  let retryNow = (): void => {};
+  let warns = false;
+
+  async function load(): Promise<void> {
+    const [hub, { createBackgroundSync }] = await Promise.all([relays.hub(), import('./background-sync.ts')]);
+    background = createBackgroundSync({ hub, me, now });
+    retryNow = hub.pool.retryNow;
+  }
+
+  function update(): void {
+    if (meetings.some(isAtRisk) !== warns) {
+      warns = !warns;
+      host.setUnsent(warns);
+    }
+    background?.update(meetings, new Set(relays.claimed.getState().map(({ id }) => id)));
+    if (loading || !meetings.some(({ room }) => room)) return;
+    loading = load().then(update, (error: unknown) => {
+      console.warn('Background sync could not start', error);
+      loading = null;
+    });
+  }
+
+  function show(all: readonly SharedMeeting[]): void {
+    meetings = all;
+    update();
+  }
+
+  off.add(() => show([]));
+  off.add(watchSharedMeetings(library, show));
+  off.add(relays.claimed.subscribe(update));
+  off.add(host.onResumed(() => (background ? retryNow() : update())));
+  return off.dispose;
+}
+
+/** Nobody on another computer waits for a meeting that is shared only on this one. */
+function isAtRisk(meeting: SharedMeeting, _: number, all: readonly SharedMeeting[]): boolean {
+  if (!meeting.room) return canExtendSeries(all.find(({ id }) => id === meeting.follows)?.room);
+  return unsentIn(meeting) > 0 && !meeting.room.invite.relays.every(isLoopback);
+}

@@ -1,0 +1,35 @@
+import { useEffect, useState } from 'react';
+import { errorText } from '../../../shared/i18n/translate.ts';
+import type { LanState } from '../../../shared/ipc/contract.ts';
+import type { LanHost } from '../../platform/host.ts';
+import { useServices } from '../services.tsx';
+
+export interface Lan {
+  /** `null` in a browser, and until the desktop app has answered. */
+  readonly state: LanState | null;
+  readonly busy: boolean;
+  /** Why the last change failed; '' if it did not. */
+  readonly problem: string;
+  change(action: (lan: LanHost) => Promise<unknown>): void;
+}
+
+/** What the desktop app hosts, live. */
+export function useLan(): Lan {
+  const { lan } = useServices().host;
+  const [state, setState] = useState<LanState | null>(null);
+  const [progress, setProgress] = useState({ busy: false, problem: '' });
+  useEffect(() => {
+    lan?.state().then(setState, console.error);
+    return lan?.onChange(setState);
+  }, [lan]);
+
+  const change: Lan['change'] = (action) => {
+    if (!lan) return;
+    setProgress({ busy: true, problem: '' });
+    action(lan).then(
+      () => setProgress({ busy: false, problem: '' }),
+      (error: unknown) => setProgress({ busy: false, problem: errorText(error) }),
+    );
+  };
+  return { state, ...progress, change };
+}

@@ -1,0 +1,47 @@
+// What accepting an invite changes about a meeting that may be shared already.
+
+import { equalBytes } from '@noble/ciphers/utils.js';
+import type { Instant } from '../../../shared/domain/time.ts';
+import { type Invite, type RoomAccess, withSeries } from '../../../shared/invite/invite.ts';
+import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
+import { readSecretOf } from '../../../shared/invite/room-keys.ts';
+import type { RoomMemory } from '../library/rooms/room-memory.ts';
+
+/** Also true of the edit link and the view link of one room. */
+export function isSameRoom(a: RoomAccess, b: RoomAccess): boolean {
+  return equalBytes(readSecretOf(a), readSecretOf(b));
+}
+
+/** In the same room an invite only adds: relays, the right to edit, the series. `had`: the meeting is not empty here. */
+export function withInvite(
+  memory: RoomMemory,
+  invite: Invite,
+  { had, now }: { readonly had: boolean; readonly now: Instant },
+): RoomMemory {
+  const { room, follows } = memory;
+  const held = room?.invite.series;
+  const series = held && invite.series ? stronger(held, invite.series) : (invite.series ?? held);
+  if (room && isSameRoom(room.invite, invite)) {
+    const relays = [...new Set([...invite.relays, ...room.invite.relays])].slice(0, MAX_RELAYS);
+    const merged = { ...stronger(room.invite, invite), title: invite.title, relays };
+    return { ...memory, room: { ...room, invite: withSeries(merged, series) } };
+  }
+  const sameOwner = room?.invite.owner && invite.owner && equalBytes(room.invite.owner, invite.owner);
+  const isGuest = room ? room.guest : follows === undefined;
+  return {
+    ...memory,
+    room: {
+      invite: sameOwner ? withSeries(invite, series) : invite,
+      joinedAt: now,
+      offline: false,
+      ...(isGuest && { guest: true }),
+    },
+    // Nobody in the new room is known to have anything of what is here.
+    unsent: had ? { ...memory.unsent, moved: 1 } : {},
+    confirmedAt: null,
+  };
+}
+
+function stronger<T extends RoomAccess>(held: T, offered: T): T {
+  return !isSameRoom(held, offered) || (held.writeKey && !offered.writeKey) ? offered : held;
+}

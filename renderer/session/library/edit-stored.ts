@@ -1,0 +1,108 @@
+// A command in a meeting that is not open here: the task report writes into the minutes this way. The meeting is opened for
+// as long as it takes. Other windows in which it is open get the change from the disk, and send it on if they are in its room.
+
+import type * as Y from 'yjs';
+import { fail, ok, type Result } from '../../../shared/base/result.ts';
+import { readRecord } from '../../../shared/doc/record.ts';
+import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { t, translate } from '../../../shared/i18n/translate.ts';
+import { derive } from '../../storage/derived.ts';
+import { storageError } from '../../storage/open-error.ts';
+import type { Services } from '../services.tsx';
+import { describeDamage } from './health.ts';
+import { noteOwnWriting } from './note-writer.ts';
+import { isReadOnly, readRoomMemory, roomKey } from './rooms/room-memory.ts';
+import { readMemory } from './rooms/shared-meetings.ts';
+
+export type EditServices = Pick<Services, 'library' | 'now' | 'newId' | 'me'>;
+
+export interface StoredEdit {
+  /** Others have the meeting too; they get the change through background sync. */
+  readonly shared: boolean;
+}
+
+/** Runs `act`, which says whether it found what it is about, in a meeting. Fails with a reason for the user. */
+export type EditMeeting = (
+  meeting: MeetingId,
+  act: (doc: Y.Doc) => boolean,
+) => Promise<Result<StoredEdit, string>>;
+
+/** The same for the meeting that is open: its session saves and sends. */
+export function editOpen(doc: Y.Doc): EditMeeting {
+  return async (_, act) => (act(doc) ? ok({ shared: false }) : fail(t('app.edit.gone')));
+}
+
+/** One after the other: each then sees, and keeps in the registers, what the one before it did. */
+let last: Promise<unknown> = Promise.resolve();
+
+/**
+ * The same in a meeting that is not open here; resolves when the change is on the disk. Where the disk refuses, it is kept in
+ * memory and tried again; every other failure leaves the meeting as it was.
+ */
+export function editStored(services: EditServices): EditMeeting {
+  return (id, act) => {
+    const edit = last.then(() => openAndEdit(services, id, act));
+    last = edit.catch(() => undefined);
+    return edit;
+  };
+}
+
+async function openAndEdit(
+  services: EditServices,
+  id: MeetingId,
+  act: (doc: Y.Doc) => boolean,
+): Promise<Result<StoredEdit, string>> {
+  const opened = await services.library.open(id);
+  if (!opened.ok) {
+    const { code, reason } = opened.error;
+    return fail(code === 'damaged' ? t('app.open.recoverFirst') : translate(reason));
+  }
+  const stored = opened.value;
+  const { doc } = stored;
+  try {
+    await stored.catchUp();
+    if (isReadOnly((await readMemory(services.library, id)).room)) return fail(t('app.edit.viewOnly'));
+    const refusal = refusalOf(doc);
+    if (refusal) return fail(refusal);
+    upgrade(doc);
+    const offWriting = noteOwnWriting(doc, () => services.me);
+    const found = act(doc);
+    offWriting();
+    if (!found) return fail(t('app.edit.gone'));
+    const { problem } = await stored.settled();
+    if (problem) return fail(t('app.edit.retrying', { problem: t(`app.save.problem.${problem.code}`) }));
+    await stored.putDerived(derive(id, readRecord(doc), services.now()));
+    return ok({ shared: await noteUnsent(services, id) });
+  } catch (error) {
+    console.error(error);
+    return fail(translate(storageError(error).reason));
+  } finally {
+    await stored.close();
+  }
+}
+
+/** Why nothing may be written into the document; '' where nothing speaks against it. */
+function refusalOf(doc: Y.Doc): string {
+  switch (checkVersion(doc)) {
+    case 'newer':
+      return t('app.readOnly.newer-version');
+    case 'empty':
+      return t('app.open.notSynced');
+    default: {
+      const wrong = describeDamage(doc);
+      return wrong && t('app.edit.repairFirst', { problem: wrong });
+    }
+  }
+}
+
+/** Counts the change as one that nobody else has, until the meeting has been connected. Whether it is shared at all. */
+async function noteUnsent({ library, newId }: EditServices, id: MeetingId): Promise<boolean> {
+  const isShared = (kept: unknown) => readRoomMemory(kept, id).room !== null;
+  if (!isShared(await library.settings.get(roomKey(id)))) return false;
+  await library.settings.update(roomKey(id), (kept) => {
+    const memory = readRoomMemory(kept, id);
+    return memory.room ? { ...memory, unsent: { ...memory.unsent, [newId()]: 1 } } : kept;
+  });
+  return true;
+}

@@ -1,0 +1,47 @@
+import * as Y from 'yjs';
+import { readRecord } from '../../../../shared/doc/record.ts';
+import { entityOf, rootOf } from '../../../../shared/doc/schema.ts';
+import { encodeWithoutDeleted } from '../../../../shared/doc/without-deleted.ts';
+import { historyEntry } from '../../../../shared/domain/files/bundle-history.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
+import { countConfidential } from '../../../../shared/publish/without-confidential.ts';
+import { ENTRY_DATE } from '../../../../shared/publish/write-bundle.ts';
+import { writeMeetingJson } from '../../../../shared/publish/write-meeting-json.ts';
+import type { ZipEntry } from '../../../platform/zip-files.ts';
+
+export interface HistorySource {
+  readonly id: MeetingId;
+  readonly doc: Y.Doc;
+  readonly omitDeleted?: boolean;
+}
+
+/**
+ * What to add to a bundle whose meeting.json is written from `record`. History holds the whole meeting, so there is
+ * none unless the record does too: a redacted copy cannot get it, whatever its caller intends.
+ */
+export function historyEntries(
+  { id, doc, omitDeleted }: HistorySource,
+  record: MeetingRecord,
+): readonly ZipEntry[] {
+  const json = writeMeetingJson(record);
+  if (json !== writeMeetingJson(readRecord(doc))) return [];
+  // A deleted item stays in the document. If it was confidential, nothing on screen would warn of it.
+  const isConfidential = (item: string): boolean =>
+    entityOf(doc, 'items', item)?.get('confidential') === true;
+  const hidesConfidential =
+    countConfidential(record) === 0 && [...rootOf(doc, 'items').keys()].some(isConfidential);
+  const state = omitDeleted || hidesConfidential ? encodeWithoutDeleted(doc) : encodeWhole(doc);
+  if (state === null) return [];
+  const path = historyEntry({ meeting: id, state }, new TextEncoder().encode(json));
+  return [{ path, bytes: new Blob([state]), date: ENTRY_DATE }];
+}
+
+/** A fresh document garbage-collects the deleted text that the open one keeps for undo. */
+function encodeWhole(doc: Y.Doc): Uint8Array<ArrayBuffer> {
+  const collected = new Y.Doc();
+  Y.applyUpdate(collected, Y.encodeStateAsUpdate(doc));
+  const state = new Uint8Array(Y.encodeStateAsUpdate(collected));
+  collected.destroy();
+  return state;
+}

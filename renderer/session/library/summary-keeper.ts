@@ -1,0 +1,59 @@
+// Keeps what lists, registers and search show of the open meeting up to date, off the typing path: once the meeting has been left in peace
+// for a moment, in idle time, and at the end.
+
+import type * as Y from 'yjs';
+import { readRecord } from '../../../shared/doc/record.ts';
+import type { Instant } from '../../../shared/domain/time.ts';
+import { derive } from '../../storage/derived.ts';
+import type { StoredMeeting } from '../../storage/stored-meeting.ts';
+import { whenIdle } from '../when-idle.ts';
+
+export interface SummaryKeeper {
+  /** The meeting changed: `soon` for what a list shows at once (title, run), `later` for words in texts. */
+  changed(when: 'soon' | 'later'): void;
+  /** Writes what is still to be written, and stops. */
+  finish(): Promise<void>;
+}
+
+/**
+ * Milliseconds. For words in texts all texts are read, which somebody who types would feel: that waits for a pause, but not
+ * for ever.
+ */
+const WAIT = { soon: 300, pause: 3_000, patience: 20_000 } as const;
+
+export function createSummaryKeeper(stored: StoredMeeting, doc: Y.Doc, now: () => Instant): SummaryKeeper {
+  const timers = new Map<keyof typeof WAIT, ReturnType<typeof setTimeout>>();
+  let changedAt: Instant | null = null;
+  let writing: Promise<void> = Promise.resolve();
+
+  function start(name: keyof typeof WAIT): void {
+    clearTimeout(timers.get(name));
+    timers.set(
+      name,
+      setTimeout(() => whenIdle(() => void write()), WAIT[name]),
+    );
+  }
+
+  function write(): Promise<void> {
+    for (const timer of timers.values()) clearTimeout(timer);
+    timers.clear();
+    if (changedAt === null) return writing;
+    const derived = derive(stored.id, readRecord(doc), changedAt);
+    changedAt = null;
+    writing = stored.putDerived(derived).catch((error: unknown) => {
+      // A list entry that is behind; the next start finds and renews it.
+      console.warn('The list entry of this meeting could not be kept', error);
+    });
+    return writing;
+  }
+
+  return {
+    changed: (when) => {
+      changedAt = now();
+      if (when === 'later') start('pause');
+      const latest = when === 'soon' ? 'soon' : 'patience';
+      if (!timers.has(latest)) start(latest);
+    },
+    finish: write,
+  };
+}

@@ -1,0 +1,38 @@
+import { useEffect, useMemo, useState } from 'react';
+import type { Instant } from '../../../shared/domain/time.ts';
+import { DELETED_KEPT } from '../../storage/library.ts';
+import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import { useServices } from '../services.tsx';
+
+export interface KeptMeetings {
+  readonly meetings: readonly MeetingSummary[];
+  /** Those that can still be restored, the last deleted first. */
+  readonly deleted: readonly MeetingSummary[];
+}
+
+/** The meetings and templates of this computer, live; `null` until the first answer. */
+export function useKeptMeetings(): KeptMeetings | null {
+  const { library } = useServices();
+  const [list, setList] = useState<readonly MeetingSummary[] | null>(null);
+  useEffect(() => library.watch(setList), [library]);
+  return useMemo(
+    () =>
+      list && {
+        meetings: list.filter(({ deletedAt }) => deletedAt === null),
+        deleted: list
+          .filter(({ deletedAt }) => deletedAt !== null)
+          .toSorted((a, b) => (b.deletedAt ?? 0) - (a.deletedAt ?? 0)),
+      },
+    [list],
+  );
+}
+
+/** The same without the deleted ones. */
+export function useMeetings(): readonly MeetingSummary[] | null {
+  return useKeptMeetings()?.meetings ?? null;
+}
+
+/** When a deleted meeting goes for good. */
+export function keptUntil(deletedAt: Instant): Instant {
+  return (deletedAt + DELETED_KEPT) as Instant;
+}

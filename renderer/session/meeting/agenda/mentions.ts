@@ -1,0 +1,68 @@
+// Names in a typed line: "@ruya", "@ben_osei", "@"Ben Osei"", "@Ben Osei", "by @ruya and @ben". Finds out who is meant and
+// gives the line back without them.
+
+import type { PersonId } from '../../../../shared/domain/ids.ts';
+import type { Person } from '../../../../shared/domain/meeting.ts';
+import { findByName, searchPeople } from '../../../../shared/domain/people/person-search.ts';
+
+export interface Mentions {
+  readonly people: readonly PersonId[];
+  /** Names nobody in the meeting has. */
+  readonly newPeople: readonly string[];
+  /** Names several people answer to. */
+  readonly unclear: readonly { readonly typed: string; readonly candidates: readonly Person[] }[];
+  /** The line without names, and without the "by" and "and" that led to them. */
+  readonly rest: string;
+}
+
+const MENTION =
+  /(^|\s)(?:(?:and|by|with|&)\s+)?@(?:"([^"]{1,80})"|([^\s@,;:"]{1,80})((?:[ ]\p{Lu}[\p{L}\p{M}'’.-]{0,40}){0,3}))[,;:]?/gu;
+
+export function readMentions(line: string, known: readonly Person[]): Mentions {
+  const people = new Set<PersonId>();
+  const newPeople = new Set<string>();
+  const unclear: { typed: string; candidates: readonly Person[] }[] = [];
+  const take = (typed: string) => {
+    const found = searchPeople(known, typed);
+    const [only] = found;
+    if (only && found.length === 1) people.add(only.id);
+    else if (found.length > 1) unclear.push({ typed, candidates: found });
+    else newPeople.add(typed);
+  };
+  const rest = line.replace(
+    MENTION,
+    (_all, before: string, quoted: string | undefined, bare = '', tail = '', at: number) => {
+      if (quoted !== undefined) {
+        take(quoted);
+        return before;
+      }
+      const first = bare.replaceAll('_', ' ');
+      const words = tail.split(' ').slice(1);
+      const count = surnames(first, words, known, hasWords(line.slice(0, at)));
+      take([first, ...words.slice(0, count)].join(' '));
+      return [before, ...words.slice(count)].join(' ');
+    },
+  );
+  return { people: [...people], newPeople: [...newPeople], unclear, rest: rest.trim() };
+}
+
+/**
+ * How many of the capitalised words behind a first name belong to it: those that make the full name of somebody known; of a
+ * new person all, if the title stands before the name ("Networks @Ada Lovelace", but "@ada Networks").
+ */
+function surnames(
+  first: string,
+  words: readonly string[],
+  known: readonly Person[],
+  isBehindTitle: boolean,
+): number {
+  for (let count = words.length; count > 0; count -= 1) {
+    if (findByName(known, [first, ...words.slice(0, count)].join(' '))) return count;
+  }
+  return isBehindTitle && /^\p{Lu}/u.test(first) ? words.length : 0;
+}
+
+/** A time and a length are no title. */
+function hasWords(text: string): boolean {
+  return /\p{L}{3,}/u.test(text.replace(/\b(?:hours?|hrs|mins?|minutes?|from|till|until)\b/gi, ''));
+}

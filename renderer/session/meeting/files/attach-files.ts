@@ -1,0 +1,116 @@
+// Keeping files with the open meeting. Every way in (button, drop, paste, a picture in a text) ends here: limits first,
+// then the bytes, and the entry in the meeting only once they are on the disk.
+
+import {
+  type AttachedFile,
+  attachFiles,
+  editAttachment,
+  type KeptFile,
+} from '../../../../shared/doc/commands/attachments.ts';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { fileKind, formatSize, mediaType } from '../../../../shared/domain/files/file-kinds.ts';
+import { renameFile } from '../../../../shared/domain/files/file-name.ts';
+import { MAX_FILE_SIZE, MAX_MEETING_FILES } from '../../../../shared/domain/files/file-pieces.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import type { Attachment } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { saveProblem } from '../../../storage/save-problem.ts';
+import type { Services } from '../../services.tsx';
+import type { OpenMeeting } from '../open-meeting.ts';
+
+const MB = 1024 * 1024;
+/** In megabytes. */
+const LARGEST_FILE = MAX_FILE_SIZE / MB;
+const MOST_OF_MEETING = MAX_MEETING_FILES / MB;
+
+export interface Attached {
+  readonly files: readonly AttachedFile[];
+  /** A sentence for each file that was not attached: why, and what to do. */
+  readonly problems: readonly string[];
+}
+
+type Open = Pick<OpenMeeting, 'id' | 'doc' | 'meeting' | 'access'>;
+type Keeping = Pick<Services, 'library' | 'newId' | 'now' | 'ownZone' | 'me'>;
+
+/** Attaches to an item, or to the meeting as a whole (`null`). What can be attached is, whatever becomes of the others. */
+export async function keepFiles(
+  open: Open,
+  services: Keeping,
+  files: readonly File[],
+  item: ItemId | null,
+): Promise<Attached> {
+  const { kept, problems } = await keepBytes(open, services, files);
+  return {
+    files: kept.length === 0 ? [] : attachFiles(open.doc, services.newId, kept, item),
+    problems,
+  };
+}
+
+/** Gives a file to an entry that was only listed, whatever the file is called. */
+export async function giveFile(
+  open: Open,
+  services: Keeping,
+  file: File,
+  listed: Attachment,
+): Promise<Attached> {
+  const { kept, problems } = await keepBytes(open, services, [file]);
+  const files = kept.flatMap(({ size, sha256, type }): AttachedFile[] => {
+    const name = renameFile(file.name, listed.name);
+    const isGiven = editAttachment(open.doc, listed.id, { name, size, sha256, type });
+    return isGiven ? [{ id: listed.id, how: 'given' }] : [];
+  });
+  return { files, problems };
+}
+
+async function keepBytes(
+  { id, meeting, access }: Open,
+  { library, now, ownZone, me }: Keeping,
+  files: readonly File[],
+): Promise<{ readonly kept: readonly KeptFile[]; readonly problems: readonly string[] }> {
+  const kept: KeptFile[] = [];
+  const problems: string[] = [];
+  for (const file of files) {
+    const name = file.name.trim() || t('attachments.untitled');
+    const refusal = refuse(name, file.size, totalSize([...meeting.getState().attachments, ...kept]));
+    if (refusal) {
+      problems.push(refusal);
+      continue;
+    }
+    const type = fileKind(name) === 'other' && file.type ? file.type : mediaType(name);
+    try {
+      const stored = await library.shelf(id).put(file, type);
+      kept.push({ ...stored, name, type, author: me.name, date: wallTime(now(), ownZone).date });
+    } catch (error) {
+      problems.push(whyNotKept(name, error));
+    }
+  }
+  if (access.getState().kind === 'edit') return { kept, problems };
+  return { kept: [], problems: [t('attachments.error.readOnly')] };
+}
+
+function refuse(name: string, size: number, before: number): string | null {
+  if (size > LARGEST_FILE * MB) {
+    return t('attachments.error.tooLarge', { name, size: formatSize(size), limit: LARGEST_FILE });
+  }
+  if (before + size > MOST_OF_MEETING * MB) {
+    return t('attachments.error.meetingFull', { name, limit: MOST_OF_MEETING });
+  }
+  return null;
+}
+
+/** In bytes. The same file in two places counts once, as it is kept once. */
+export function totalSize(files: readonly Pick<Attachment, 'sha256' | 'size'>[]): number {
+  const sizes = new Map(files.map(({ sha256, size }) => [sha256, sha256 === null ? 0 : (size ?? 0)]));
+  return [...sizes.values()].reduce((sum, size) => sum + size, 0);
+}
+
+/** Why the bytes of a file could not be kept, and what to do. */
+export function whyNotKept(name: string, error: unknown): string {
+  if (error instanceof DOMException && ['NotFoundError', 'NotReadableError'].includes(error.name)) {
+    return t('attachments.error.unreadable', { name });
+  }
+  const { code } = saveProblem(error);
+  return code === 'disk-full'
+    ? t('attachments.error.diskFull', { name })
+    : t('attachments.error.storage', { name });
+}

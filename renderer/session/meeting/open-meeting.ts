@@ -1,0 +1,233 @@
+// One open meeting: its document, the mirror that screens read, what is saved, undo, and whether it may be changed.
+// Made once when the address enters a meeting, disposed when it leaves it. Knows no screens.
+
+import type * as Y from 'yjs';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
+import { ok, type Result } from '../../../shared/base/result.ts';
+import { purgeDeletedText } from '../../../shared/doc/purge.ts';
+import { watchMeeting } from '../../../shared/doc/read-meeting.ts';
+import { repairDocument } from '../../../shared/doc/repair-document.ts';
+import type { EventId, MeetingId } from '../../../shared/domain/ids.ts';
+import type { Meeting } from '../../../shared/domain/meeting.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import type { OpenMode } from '../../storage/library.ts';
+import type { OpenError } from '../../storage/open-error.ts';
+import type { StoredMeeting } from '../../storage/stored-meeting.ts';
+import type { MeetingFiles } from '../library/files/files.ts';
+import { type Health, watchHealth } from '../library/health.ts';
+import { noteOwnWriting } from '../library/note-writer.ts';
+import { isReadOnly, NO_ROOM, readRoomMemory, roomKey } from '../library/rooms/room-memory.ts';
+import { createSummaryKeeper } from '../library/summary-keeper.ts';
+import type { MeetingSync } from '../sync-types.ts';
+import { type Access, type Spoilt, watchAccess } from './access.ts';
+import { keepDocument, takeDocument } from './recent-documents.ts';
+import { openSync, type SyncServices } from './room/meeting-sync.ts';
+import { takeBackPresses } from './run/press.ts';
+import { followSaving, type SaveState } from './saving/calm-saving.ts';
+import { guardUnsaved } from './saving/unsaved-guard.ts';
+import { purgeExpired } from './text/deleted-text.ts';
+import { keepLinesApart } from './text/part-lines.ts';
+import { openUndo, type Undo } from './undo.ts';
+import { type OwnVersions, openVersions, type Versions } from './versions.ts';
+
+export interface OpenMeeting {
+  readonly id: MeetingId;
+  readonly doc: Y.Doc;
+  /** The meeting without its texts. A mirror: commands change it, nobody sets it. */
+  readonly meeting: StoreApi<Meeting>;
+  readonly saving: StoreApi<SaveState>;
+  readonly undo: Omit<Undo, 'dispose'>;
+  readonly access: StoreApi<Access>;
+  readonly versions: Versions;
+  /** Working together; `alone` for a meeting that was never shared. */
+  readonly sync: MeetingSync;
+  /** The bytes of its attachments. */
+  readonly files: MeetingFiles;
+  /**
+   * Puts a spoilt document right from its last good state. Both are kept (`versions`). False: something of it stays spoilt. Rejects with the storage's error when they cannot be kept; then nothing is changed.
+   */
+  repair(): Promise<boolean>;
+  /** Resolves when the disk has answered. What it refused is kept in memory and found by the next `openMeeting`. */
+  dispose(): Promise<void>;
+}
+
+export async function openMeeting(
+  services: SyncServices,
+  id: MeetingId,
+  how: OpenMode = 'normal',
+): Promise<Result<OpenMeeting, OpenError>> {
+  const { library, host, now } = services;
+  const wholeCopy = how === 'whole-copy';
+  const kept = await takeDocument(library, id);
+  const [opened, remembered] = await Promise.all([
+    library.open(id, how, kept),
+    wholeCopy ? undefined : library.settings.get(roomKey(id)),
+  ]);
+  if (!opened.ok) return opened;
+  const stored = opened.value;
+  const { doc } = stored;
+  const memory = wholeCopy ? NO_ROOM : readRoomMemory(remembered, id);
+  let joined = memory.room;
+  const release = services.relays?.claim(id);
+  let spoilt: Spoilt | null = null;
+  const access = watchAccess(doc, { wholeCopy, room: () => joined, spoilt: () => spoilt });
+  let isClosed = false;
+  const mayEdit = (): boolean => !isClosed && access.store.getState().kind === 'edit';
+  const guard = guardUnsaved(host, stored);
+  const session = startSession(stored, services, (presses) => {
+    const open = { doc, meeting: session.parts.meeting, sync };
+    return (
+      access.store.getState().kind === 'edit' && takeBackPresses(open, { ...services, me: me() }, presses)
+    );
+  });
+  const { sync, files, me, pause, close } = openSync(services, {
+    stored,
+    memory,
+    wholeCopy,
+    meeting: session.parts.meeting,
+    beforeMerge: () => versions.keepBeforeMerge(),
+    waiting: () => access.store.getState().kind === 'waiting',
+  });
+  const offRoom = sync.room.subscribe(({ room }) => {
+    // What was deleted before anyone was invited is none of their business.
+    if (room && !joined && mayEdit()) purgeDeletedText(doc);
+    joined = room;
+    access.check();
+  });
+  const health = watchHealth(
+    doc,
+    () => access.store.getState().kind !== 'waiting' && !wholeCopy,
+    (found) => {
+      if (found === '' || !joined) judged(found, true);
+      else whetherKnown(stored).then((known) => health.problem === found && judged(found, known));
+    },
+  );
+  /** One that came spoilt stays connected: what repairs it comes from those who had it whole. */
+  function judged(words: string, known: boolean): void {
+    spoilt = words === '' ? null : { words, known };
+    pause(spoilt !== null && known && !isReadOnly(joined));
+    access.check();
+  }
+  const versions = openVersions({
+    ...{ library, stored, newId: services.newId, now: sync.clock.now, myName: () => me().name },
+    ...{ meeting: session.parts.meeting, undo: session.parts.undo, merges: sync.merges },
+  });
+  const offNewer = keepBeforeNewer(access.store, versions);
+  const offWriting = noteOwnWriting(doc, me);
+  const offLines = keepLinesApart(doc, mayEdit);
+  const purging = purgeExpired(library.settings, { id, doc, mayEdit }, now()).catch((error: unknown) =>
+    console.warn('Deleted text was not purged', error),
+  );
+  let closing: Promise<void> | undefined;
+  async function end(): Promise<void> {
+    isClosed = true;
+    health.dispose();
+    offNewer();
+    versions.dispose();
+    offWriting();
+    offLines();
+    offRoom();
+    await close();
+    await purging;
+    access.dispose();
+    await session.finish();
+    await stored.close();
+    guard.release();
+    release?.();
+  }
+  return ok({
+    id,
+    doc,
+    ...session.parts,
+    access: access.store,
+    versions,
+    sync,
+    files,
+    repair: () => repair(doc, versions, health),
+    dispose: () => {
+      if (closing) return closing;
+      closing = end();
+      if (!wholeCopy && session.parts.undo.isUsed()) keepDocument(library, id, { doc, closing });
+      return closing;
+    },
+  });
+}
+
+function whetherKnown(stored: StoredMeeting): Promise<boolean> {
+  return stored.hasGood().catch((error: unknown) => {
+    console.warn('Whether there is a good state is not known', error);
+    return true;
+  });
+}
+
+/** This Quorum cannot edit it any more from then on: the last state that it can is kept. Once, whatever goes on. */
+function keepBeforeNewer(access: StoreApi<Access>, versions: OwnVersions): Dispose {
+  const off = access.subscribe((next, before) => {
+    if (before.kind !== 'edit' || next.kind !== 'read-only' || next.reason !== 'newer-version') return;
+    off();
+    versions.keepForRepair(t('app.repair.newerVersion')).then((good) => good?.destroy(), console.error);
+  });
+  return off;
+}
+
+async function repair(doc: Y.Doc, versions: OwnVersions, health: Health): Promise<boolean> {
+  const good = await versions.keepForRepair(health.problem);
+  const left = repairDocument(doc, good);
+  good?.destroy();
+  health.check();
+  return left.length === 0;
+}
+
+function startSession(
+  stored: StoredMeeting,
+  { host, now }: SyncServices,
+  takeBack: (presses: readonly EventId[]) => boolean,
+): { parts: Pick<OpenMeeting, 'meeting' | 'saving' | 'undo'>; finish: () => Promise<void> } {
+  const { doc } = stored;
+  const off = createDisposer();
+  const keeper = createSummaryKeeper(stored, doc, now);
+  // The backup at quit takes its title and date from the summary.
+  off.add(host.onClosing(() => keeper.finish().then(() => true)));
+
+  const mirror = watchMeeting(doc, (next) => {
+    const { meta, run } = meeting.getState();
+    meeting.setState(next, true);
+    // Items that are moved one after the other would have all of the meeting read between any two.
+    if (next.meta !== meta || next.run !== run) keeper.changed('soon');
+  });
+  const meeting = createStore<Meeting>(() => mirror.current);
+  off.add(mirror.dispose);
+
+  const onUpdate = () => keeper.changed('later');
+  doc.on('update', onUpdate);
+  off.add(() => doc.off('update', onUpdate));
+
+  const { saving, dispose } = followSaving(stored);
+  off.add(dispose);
+
+  const undo = openUndo(doc, takeBack);
+  off.add(undo.dispose);
+  off.add(hurryWhenHidden(stored));
+
+  return {
+    parts: { meeting, saving, undo },
+    finish: async () => {
+      off.dispose();
+      await keeper.finish();
+    },
+  };
+}
+
+/** A hidden page may be frozen or thrown away without another word. */
+function hurryWhenHidden(stored: StoredMeeting): Dispose {
+  const onHide = () => {
+    if (document.visibilityState === 'hidden') stored.hurry();
+  };
+  document.addEventListener('visibilitychange', onHide);
+  window.addEventListener('pagehide', stored.hurry);
+  return () => {
+    document.removeEventListener('visibilitychange', onHide);
+    window.removeEventListener('pagehide', stored.hurry);
+  };
+}

@@ -1,0 +1,188 @@
+// One connection to a room: its transports and what runs on them. Fetched only when a meeting is in a room, with y-webrtc and all keys.
+
+import { Awareness } from 'y-protocols/awareness';
+import type * as Y from 'yjs';
+import type { Dispose } from '../../../../shared/base/disposer.ts';
+import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
+import { createExchange } from '../../../sync/blobs/exchange.ts';
+import { PROTOCOL } from '../../../sync/link/wire.ts';
+import type { RemotePeer } from '../../../sync/transport.ts';
+import type { ReplicaOptions } from '../../access/replica.ts';
+import type { SyncHub } from '../../access/sync-hub.ts';
+import type { FollowedFiles } from '../../library/files/files.ts';
+import type { Merge } from '../../sync-types.ts';
+import { withRelayedCopies } from './file-copies.ts';
+import { type MergeOptions, watchMerges } from './merges.ts';
+import type { SessionHere } from './people.ts';
+import { createPresence, type Place, type Presence } from './presence.ts';
+import { type PresenceState, readPresence } from './presence-state.ts';
+import type { RoomClock } from './room-clock.ts';
+import { openTransports, type Transports } from './transports.ts';
+
+export interface Connection extends Transports {
+  readonly presence: Presence;
+  /** The sessions of other computers. */
+  sessions(): readonly SessionHere[];
+  /** Of the whole document, about. */
+  readonly docBytes: number;
+  /** Says goodbye before it returns. */
+  leave(): Promise<void>;
+}
+
+export interface ConnectionOptions {
+  readonly hub: SyncHub | null;
+  readonly source: ReplicaOptions;
+  readonly session: string;
+  readonly place: Place;
+  readonly unsent: number;
+  readonly clock: RoomClock;
+  readonly files: Pick<FollowedFiles, 'connect'>;
+  readonly newId: () => string;
+  readonly apart: MergeOptions['apart'];
+  /** Somebody said something new of themselves. */
+  readonly onPresence: () => void;
+  readonly beforeMerge: () => void;
+  readonly onMerge: (merge: Merge) => void;
+}
+
+export interface Connector {
+  connect(options: ConnectionOptions): Connection;
+  dispose: Dispose;
+}
+
+/** One awareness for all stays in a room: others would not believe a second one that counts from the start again. */
+export function createConnector(doc: Y.Doc): Connector {
+  let awareness = new Awareness(doc);
+  return {
+    connect: (options) => {
+      // Yjs took another number, because somebody else wrote under this one; y-webrtc looks for that of the document.
+      if (awareness.clientID !== doc.clientID) {
+        awareness.destroy();
+        awareness = new Awareness(doc);
+      }
+      return openConnection(doc, awareness, options);
+    },
+    dispose: () => awareness.destroy(),
+  };
+}
+
+function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOptions): Connection {
+  const { hub, source, session, place, unsent, clock, newId } = options;
+  const { user, device, name } = source.me();
+  const presence = createPresence(awareness, { identity: { user, device }, name, place });
+  const transports = openTransports(hub, source, {
+    awareness,
+    // Yjs may have changed the document's number since, where somebody else wrote under it; presence goes by this one.
+    hello: {
+      protocol: PROTOCOL,
+      schema: SCHEMA_VERSION,
+      user,
+      device,
+      session,
+      client: awareness.clientID,
+      name,
+    },
+    unsent,
+  });
+  const { transport } = transports;
+  const others = watchOthers(awareness, options.onPresence);
+  const size = watchSize(doc);
+  const offClock = clock.connect(transport);
+  const offFiles = options.files.connect((parts) =>
+    withRelayedCopies(
+      createExchange({ way: transport.files, device, now: () => performance.now(), ...parts }),
+      transport.state,
+      device,
+      parts.onChange,
+    ),
+  );
+  const offMerges = watchMerges({
+    doc,
+    transport,
+    user,
+    newId,
+    now: clock.shared.now,
+    apart: options.apart,
+    beforeMerge: options.beforeMerge,
+    onMerge: options.onMerge,
+  });
+  const offHeard = transport.state.subscribe(({ peers }) => presence.setHeard(peers.length > 0));
+
+  return {
+    ...transports,
+    presence,
+    sessions: () =>
+      transport.state
+        .getState()
+        .peers.filter(({ hello }) => hello.device !== device)
+        .map((peer) => ({ peer, ...others.of(peer) })),
+    get docBytes() {
+      return size.bytes;
+    },
+    leave: () => {
+      offHeard();
+      offMerges();
+      offFiles();
+      offClock();
+      others.dispose();
+      size.dispose();
+      presence.dispose();
+      return transports.leave();
+    },
+  };
+}
+
+/** What others say of themselves, read once for each time they say it. */
+function watchOthers(awareness: Awareness, onChange: () => void) {
+  const read = new Map<number, { readonly state: PresenceState | null; readonly activeAt: number }>();
+  const nothing = { state: null, activeAt: 0 };
+
+  const onAwareness = (changed: { added: number[]; updated: number[]; removed: number[] }): void => {
+    const activeAt = performance.now();
+    const clients = [...changed.added, ...changed.updated, ...changed.removed];
+    for (const client of clients) {
+      if (client === awareness.clientID) continue;
+      const state = readPresence(awareness.getStates().get(client));
+      if (state) read.set(client, { state, activeAt });
+      else read.delete(client);
+    }
+    if (clients.some((client) => client !== awareness.clientID)) onChange();
+  };
+
+  awareness.on('change', onAwareness);
+  onAwareness({ added: [...awareness.getStates().keys()], updated: [], removed: [] });
+  return {
+    /** Only what somebody says of themselves: the link has proven who they are. */
+    of: ({ hello, presence }: RemotePeer) => {
+      const said = presence ? { ...presence, state: readPresence(presence.state) } : read.get(hello.client);
+      return said?.state?.user === hello.user ? said : nothing;
+    },
+    dispose: () => awareness.off('change', onAwareness),
+  };
+}
+
+/** Counted once; from then on what comes is added. */
+function watchSize(doc: Y.Doc): { readonly bytes: number; readonly dispose: Dispose } {
+  let bytes = countBytes(doc);
+  const onUpdate = (update: Uint8Array): void => {
+    bytes += update.length;
+  };
+  doc.on('update', onUpdate);
+  return {
+    get bytes() {
+      return bytes;
+    },
+    dispose: () => doc.off('update', onUpdate),
+  };
+}
+
+/** What each run of letters, or other part, takes beside its letters. */
+const PART_BYTES = 20;
+
+/** About. Encoding the document would tell exactly, and hold up the window of a large one for a moment. */
+function countBytes({ store }: Y.Doc): number {
+  let bytes = 0;
+  for (const parts of store.clients.values())
+    for (const part of parts) bytes += PART_BYTES + (part.deleted ? 0 : part.length);
+  return bytes;
+}

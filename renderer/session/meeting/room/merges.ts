@@ -1,0 +1,112 @@
+// What came in after a reconnect: the meeting before and after, compared. Several who come back at once are one merge.
+
+import * as Y from 'yjs';
+import type { Dispose } from '../../../../shared/base/disposer.ts';
+import { readRecord } from '../../../../shared/doc/record.ts';
+import { type Replaced, watchValues } from '../../../../shared/doc/replaced-values.ts';
+import { readWriters } from '../../../../shared/doc/writers.ts';
+import { compareRecords } from '../../../../shared/domain/compare/compare-records.ts';
+import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
+import type { Transport } from '../../../sync/transport.ts';
+import type { Merge } from '../../sync-types.ts';
+import { WORDING } from '../wording.ts';
+import type { Apart } from './people-here.ts';
+
+export interface MergeOptions {
+  readonly doc: Y.Doc;
+  readonly transport: Pick<Transport, 'onCatchUp'>;
+  readonly user: string;
+  readonly newId: () => string;
+  readonly now: () => Instant;
+  /** `null`: all that is here came with joining, and what comes now belongs to it. */
+  readonly apart: (user: string) => Apart | null;
+  readonly beforeMerge: () => void;
+  readonly onMerge: (merge: Merge) => void;
+}
+
+/** Small and soon is silent: fewer changes, after a shorter time. */
+const SMALL = 5;
+const SOON = 60_000;
+/** A catch-up that does not end (who came has gone again) is looked at all the same. */
+const PATIENCE = 20_000;
+
+interface Open {
+  readonly before: MeetingRecord;
+  readonly findReplaced: () => readonly Replaced[];
+  readonly clocks: ReadonlyMap<number, number>;
+  readonly from: Set<string>;
+  readonly apart: number;
+  /** Who came back, by user; `null` once this computer is known to be the one that did. */
+  readonly returned: ReadonlyMap<string, string> | null;
+}
+
+export function watchMerges(options: MergeOptions): Dispose {
+  const { doc, transport, user, newId, now, apart: apartFrom, onMerge } = options;
+  let open: Open | null = null;
+  let timer: ReturnType<typeof setTimeout> | null = null;
+
+  function finish(): void {
+    if (timer !== null) clearTimeout(timer);
+    timer = null;
+    if (!open) return;
+    const { before, findReplaced, clocks, apart, returned } = open;
+    open = null;
+    const changes = compareRecords(before, readRecord(doc), WORDING);
+    if (changes.length === 0) return;
+    const authors = authorsSince(doc, clocks, user);
+    const replaced = findReplaced();
+    const worthAStrip = changes.length >= SMALL || apart >= SOON || replaced.length > 0;
+    const names = [...(returned?.values() ?? [])].map(shownName);
+    onMerge({ id: newId(), at: now(), authors, returned: names, changes, replaced, worthAStrip });
+  }
+
+  const off = transport.onCatchUp({
+    begin: ({ session, user: other, name }) => {
+      const parted = apartFrom(other);
+      // The first copy of a joined meeting is no merge.
+      if (!parted || doc.store.clients.size === 0) return;
+      const { since, wasAway } = parted;
+      const apart = since === null ? SOON : now() - since;
+      const others = open ? open.returned : new Map<string, string>();
+      const returned = wasAway || !others ? null : new Map(others).set(other, name);
+      if (open) {
+        open.from.add(session);
+        open = { ...open, returned, apart: Math.max(open.apart, apart) };
+        return;
+      }
+      options.beforeMerge();
+      open = {
+        before: readRecord(doc),
+        findReplaced: watchValues(doc),
+        clocks: Y.decodeStateVector(Y.encodeStateVector(doc)),
+        from: new Set([session]),
+        apart,
+        returned,
+      };
+      timer = setTimeout(finish, PATIENCE);
+    },
+    end: ({ from }) => {
+      open?.from.delete(from.session);
+      if (open?.from.size === 0) finish();
+    },
+  });
+
+  return () => {
+    off();
+    if (timer !== null) clearTimeout(timer);
+  };
+}
+
+/** Names of the others behind the Yjs clients that wrote since. */
+function authorsSince(doc: Y.Doc, clocks: ReadonlyMap<number, number>, self: string): readonly string[] {
+  const writers = readWriters(doc);
+  const names = new Map<string, string>();
+  for (const [client, clock] of Y.decodeStateVector(Y.encodeStateVector(doc))) {
+    const writer = writers.get(client);
+    if (writer && writer.user !== self && clock > (clocks.get(client) ?? 0))
+      names.set(writer.user, writer.name);
+  }
+  return [...names.values()].map(shownName).sort((a, b) => a.localeCompare(b));
+}

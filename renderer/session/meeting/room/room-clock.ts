@@ -1,0 +1,89 @@
+// The room's clock of one open meeting (clock-core.ts) on real time and a real transport. It outlives connections: what was
+// taken over is carried on while offline.
+
+import type * as Y from 'yjs';
+import type { Dispose } from '../../../../shared/base/disposer.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import type { Hello } from '../../../sync/link/link-types.ts';
+import type { Transport, TransportState } from '../../../sync/transport.ts';
+import type { SharedClock } from '../../sync-types.ts';
+import { followTimer } from '../run/follow-timer.ts';
+import { clockMemory, editTimes } from '../run/timer-memory.ts';
+import { createClockCore } from './clock-core.ts';
+
+export interface RoomClock {
+  readonly shared: SharedClock;
+  /** Measures over this transport until it is disposed. */
+  connect(transport: Pick<Transport, 'state' | 'sendDatagram' | 'onDatagram'>): Dispose;
+  resume(): void;
+  readonly dispose: Dispose;
+}
+
+export type ClockMember = Pick<Hello, 'user' | 'device' | 'session'>;
+
+export function createRoomClock(
+  self: ClockMember,
+  wall: () => Instant,
+  { id, doc }: { readonly id: MeetingId; readonly doc: Y.Doc },
+): RoomClock {
+  const memory = clockMemory(id);
+  const isNew = memory.read() === null;
+  let send: ((session: string, bytes: Uint8Array) => void) | null = null;
+  const core = createClockCore({
+    name: nameOf(self),
+    mono: () => performance.now(),
+    wall,
+    memory,
+    send: (session, bytes) => send?.(session, bytes),
+  });
+
+  return {
+    shared: {
+      now: () => Math.round(core.now()) as Instant,
+      uncertaintyMs: core.uncertainty,
+      offsetMs: core.offset,
+    },
+    connect: (transport) => {
+      let timer: ReturnType<typeof setTimeout> | null = null;
+      const tick = () => {
+        if (timer !== null) clearTimeout(timer);
+        timer = setTimeout(tick, core.tick());
+      };
+      const meet = (state: TransportState) => {
+        const linked = (link: string) => link === 'open' || link === 'suspect' || link === 'restarting';
+        const peers = state.peers.map(({ hello, link }) => ({
+          session: hello.session,
+          name: nameOf(hello),
+          linked: linked(link),
+        }));
+        core.setPeers(
+          peers,
+          state.relays.some(({ state: at, members }) => at === 'up' && members === 1),
+        );
+      };
+      send = transport.sendDatagram;
+      meet(transport.state.getState());
+      tick();
+      const offState = transport.state.subscribe((state) => {
+        meet(state);
+        tick();
+      });
+      const offDatagram = transport.onDatagram((session, bytes) => core.receive(session, bytes));
+      return () => {
+        offState();
+        offDatagram();
+        if (timer !== null) clearTimeout(timer);
+        send = null;
+        core.setPeers([], false);
+      };
+    },
+    resume: core.resume,
+    dispose: followTimer(doc, core, editTimes(id), isNew),
+  };
+}
+
+/** Sorts by person, then by computer; two windows of one computer are told apart. */
+function nameOf({ user, device, session }: ClockMember): string {
+  return `${user} ${device} ${session}`;
+}

@@ -1,0 +1,248 @@
+// Connection status monitor of one open meeting: looks at the connection, the computer's network and the time, now,
+// when one of them changes, and twice a second while the meeting is in a room.
+
+import type * as Y from 'yjs';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Dispose } from '../../../../shared/base/disposer.ts';
+import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
+import { SERVER, type TransportState } from '../../../sync/transport.ts';
+import type { MemoryKeeper } from '../../library/rooms/memory-keeper.ts';
+import { isReadOnly, type RoomMemory, rememberPeople, unsentIn } from '../../library/rooms/room-memory.ts';
+import { countUnsent, type Unsent } from '../../library/rooms/unsent.ts';
+import type { Me } from '../../services.tsx';
+import type { PersonHere, Room, SyncDetails, SyncStatus } from '../../sync-types.ts';
+import type { Connection } from './connection.ts';
+import { type Apart, followPeople, samePeople } from './people-here.ts';
+import type { RoomClock } from './room-clock.ts';
+import { isHeard, NOT_SHARED, nextStatus, type StatusMemory } from './status.ts';
+import { detailsOf } from './sync-details.ts';
+import { meshWords, peopleWords, type SyncLog, statusWords } from './sync-log.ts';
+
+export interface StatusMonitor {
+  readonly status: StoreApi<SyncStatus>;
+  readonly people: StoreApi<{ readonly people: readonly PersonHere[] }>;
+  /** The connection that speaks from now on. */
+  connected(connection: Connection | null): void;
+  /** Stays out of the room because the document is spoilt. */
+  paused(paused: boolean): void;
+  /** Looks now. */
+  changed(): void;
+  /** Another room, or none. */
+  moved(inRoom: boolean): void;
+  /** Looking for the others begins anew. */
+  startOver(): void;
+  unsent(): number;
+  /** `null`: nothing here is this computer's own, nor was it ever known to be equal to another's. */
+  apart(user: string): Apart | null;
+  details(): SyncDetails;
+  /** Writes down what the next opening is to know. */
+  remember(): Promise<void>;
+  dispose: Dispose;
+}
+
+export interface StatusMonitorOptions {
+  readonly doc: Y.Doc;
+  readonly me: Me;
+  readonly session: string;
+  readonly memory: RoomMemory;
+  readonly keeper: MemoryKeeper;
+  readonly room: StoreApi<{ readonly room: Room | null }>;
+  readonly clock: RoomClock;
+  readonly log: SyncLog;
+  readonly waiting: () => boolean;
+  /** `null` while not known. */
+  readonly unsentFiles: () => number | null;
+}
+
+/** Milliseconds. */
+const CONFIRMED_EVERY = 10_000;
+const LOOK_EVERY = 500;
+
+export function createStatusMonitor(options: StatusMonitorOptions): StatusMonitor {
+  const { doc, me, session, memory, keeper, room, clock, log } = options;
+  const { now } = clock.shared;
+  let connection: Connection | null = null;
+  let paused = false;
+  let unsentFiles = 0;
+  let offMesh: Dispose | null = null;
+  let seenMesh: TransportState | null = null;
+  let state: StatusMemory = NOT_SHARED;
+  let confirmedAt = memory.confirmedAt;
+  const taken = new Set(Object.keys(memory.unsent));
+  const people = followPeople(memory.room ? memory.people : [], now());
+  const status = createStore<SyncStatus>(() => state.status);
+  let unsent: Unsent | null = memory.room ? count(unsentIn(memory)) : null;
+
+  function count(carried: number): Unsent {
+    return countUnsent(doc, {
+      carried,
+      onChange: (own) => {
+        keepUnsent(own);
+        changed();
+      },
+    });
+  }
+
+  /** Written at once: Home and the warning on quitting go by what is stored. */
+  function keepUnsent(edits: number): void {
+    const own = Math.max(edits, unsentFiles);
+    const change = (kept: RoomMemory): RoomMemory => {
+      const others = Object.entries(kept.unsent).filter(([key]) => key !== session && !taken.has(key));
+      return { ...kept, unsent: Object.fromEntries(own > 0 ? [...others, [session, own]] : others) };
+    };
+    keeper.change(change, 'now').catch(console.error);
+  }
+
+  /** False while the count is not known. */
+  function countFiles(): boolean {
+    const next = unsent && !isReadOnly(room.getState().room) ? options.unsentFiles() : 0;
+    if (next !== null && next !== unsentFiles) {
+      unsentFiles = next;
+      keepUnsent(unsent?.count ?? 0);
+    }
+    return next !== null;
+  }
+
+  function confirm({ forwarded }: TransportState): void {
+    if (!unsent || (unsent.count === 0 && !forwarded)) return;
+    if (!countFiles()) return;
+    unsent.confirm();
+    noteConfirmed();
+  }
+
+  /** To the minute is told; more often than every few seconds, it would only make screens render. */
+  function noteConfirmed(): void {
+    if (options.waiting()) return;
+    const at = now();
+    if (confirmedAt === null || at - confirmedAt >= CONFIRMED_EVERY) confirmedAt = at;
+  }
+
+  function changed(): void {
+    countFiles();
+    const mesh = connection?.transport.state.getState() ?? null;
+    const at = performance.now();
+    const { room: current } = room.getState();
+    const before = state.status;
+    const online = navigator.onLine !== false;
+    state = nextStatus(state, {
+      room: current,
+      mesh,
+      paused,
+      online,
+      user: me.user,
+      device: me.device,
+      schema: SCHEMA_VERSION,
+      docBytes: connection?.docBytes ?? 0,
+      unsent: isReadOnly(current) ? 0 : (unsent?.count ?? 0),
+      unsentFiles,
+      confirmedAt,
+      waiting: options.waiting(),
+      at,
+      now: now(),
+    });
+    if (current) lookAround(at);
+    if (mesh) log.add(...meshWords(seenMesh, mesh));
+    seenMesh = mesh;
+    if (confirmedAt === null && state.status.state === 'live' && state.status.unsent === 0) noteConfirmed();
+    log.add(...statusWords(before, state.status, liveNames()));
+    if (state.status === status.getState()) return;
+    if (before.state === 'live' && state.status.unsent === 0) noteConfirmed();
+    status.setState(state.status, true);
+  }
+
+  function connected(next: Connection | null): void {
+    offMesh?.();
+    offMesh = null;
+    connection = next;
+    if (!next) return;
+    offMesh = next.transport.state.subscribe((mesh) => {
+      if (mesh.unsent === 0) confirm(mesh);
+      changed();
+    });
+  }
+
+  function liveNames(): readonly string[] {
+    const { people: list } = people.store.getState();
+    return list.filter(({ liveness }) => liveness === 'live').map(({ name }) => name);
+  }
+
+  function lookAround(at: number): void {
+    const sessions = connection?.sessions() ?? [];
+    const before = people.store.getState().people;
+    people.update({
+      sessions,
+      hearing:
+        state.status.state !== 'offline' &&
+        (state.status.relayUp || sessions.some(({ peer }) => isHeard(peer, at))),
+      user: me.user,
+      schema: SCHEMA_VERSION,
+      at,
+      now: now(),
+    });
+    const after = people.store.getState().people;
+    if (after === before) return;
+    log.add(...peopleWords(before, after));
+    if (!samePeople(before, after)) keepSeen();
+  }
+
+  function keepSeen(): void {
+    const seen = people.seen();
+    keeper
+      .change((kept) => ({ ...kept, confirmedAt, people: rememberPeople(kept.people, seen) }), 'soon')
+      .catch(console.error);
+  }
+
+  let timer: ReturnType<typeof setInterval> | undefined;
+  // A meeting that is in no room wakes nobody.
+  const look = () => {
+    clearInterval(timer);
+    if (room.getState().room) timer = setInterval(changed, LOOK_EVERY);
+  };
+  const offRoom = room.subscribe(look);
+  look();
+  changed();
+
+  return {
+    status,
+    people: people.store,
+    connected: (next) => {
+      connected(next);
+      changed();
+    },
+    paused: (next) => {
+      paused = next;
+      changed();
+    },
+    changed,
+    moved: (inRoom) => {
+      // What was connected has no say in the new room while it is still being left.
+      connected(null);
+      unsent?.dispose();
+      unsent = inRoom ? count(1) : null;
+      confirmedAt = null;
+      state = NOT_SHARED;
+      keepUnsent(inRoom ? 1 : 0);
+      people.clear();
+      keeper.change((kept) => ({ ...kept, confirmedAt: null, people: [] }), 'soon').catch(console.error);
+    },
+    startOver: () => {
+      state = { ...state, triedSince: null, unreachedSince: null };
+    },
+    unsent: () => unsent?.count ?? 0,
+    apart: (user) => {
+      if (confirmedAt === null && !unsent?.count && (user !== SERVER.user || options.waiting())) return null;
+      return user === SERVER.user ? { since: confirmedAt, wasAway: true } : people.apart(user);
+    },
+    details: () => detailsOf(connection),
+    remember: async () => {
+      if (room.getState().room) keepSeen();
+      await keeper.flush();
+    },
+    dispose: () => {
+      offRoom();
+      clearInterval(timer);
+      offMesh?.();
+      unsent?.dispose();
+    },
+  };
+}

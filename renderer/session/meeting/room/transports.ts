@@ -1,0 +1,108 @@
+// Opens the transports of an open meeting: direct links where this device can have them, and every relay that is online.
+
+import type { Dispose } from '../../../../shared/base/disposer.ts';
+import { deriveRoomKeys } from '../../../../shared/invite/room-keys.ts';
+import { encode } from '../../../../shared/relay/codec.ts';
+import { POLICY } from '../../../../shared/relay/messages.ts';
+import { joinMesh } from '../../../sync/mesh/join-mesh.ts';
+import type { Mesh, MeshOptions } from '../../../sync/mesh/mesh-types.ts';
+import { relayKeysOf } from '../../../sync/relay/keys.ts';
+import type { OnlineRelay } from '../../../sync/relay/relay-pool.ts';
+import { createRelayTransport } from '../../../sync/relay/relay-transport.ts';
+import { readSeal } from '../../../sync/relay/seal-policy.ts';
+import type { Transport } from '../../../sync/transport.ts';
+import { createTransportGroup } from '../../../sync/transport-group.ts';
+import { adoptSeal, pendingSeal } from '../../access/membership.ts';
+import { openReplica, type ReplicaOptions } from '../../access/replica.ts';
+import type { SyncHub } from '../../access/sync-hub.ts';
+import { requiresKeyCheck } from '../../library/rooms/room-memory.ts';
+import { checkKeys } from './key-check.ts';
+
+export interface Transports {
+  readonly transport: Transport;
+  /** `null` for a viewer, in a sealed room, and in a browser without WebRTC. */
+  readonly mesh: Pick<Mesh, 'counters' | 'allow'> | null;
+  readonly kick: Mesh['kick'];
+  leave(): Promise<void>;
+}
+
+export function openTransports(
+  hub: SyncHub | null,
+  source: ReplicaOptions,
+  self: Pick<MeshOptions, 'awareness' | 'hello' | 'unsent'>,
+): Transports {
+  const { stored, room } = source;
+  const { secret, relays, writeKey } = room.invite;
+  const group = createTransportGroup();
+  const canLink = !writeKey && !pendingSeal(room) && (!hub || typeof RTCPeerConnection === 'function');
+  const mesh = canLink
+    ? joinMesh({
+        ...self,
+        doc: stored.doc,
+        whenDurable: stored.whenDurable,
+        keys: deriveRoomKeys(secret),
+        relays,
+        beforeSignal: () => (hub && hasLog ? checkKeys(group.state, () => requiresKeyCheck(checked)) : null),
+        onSeal,
+        now: () => performance.now(),
+      })
+    : null;
+  const isUrgent = (): boolean => group.state.getState().peers.some(({ path }) => path === 'server');
+  let hasLog = room.members !== undefined;
+  let checked = room;
+  let closing: Promise<unknown> = Promise.resolve();
+
+  function onSeal(bytes: Uint8Array): boolean {
+    const seal = readSeal(relayKeysOf(room.invite).room, bytes);
+    if (!hub || !seal) return false;
+    void mesh?.leave(bytes);
+    adoptSeal(hub, room, seal).catch(console.warn);
+    return true;
+  }
+
+  function attach(via: SyncHub, relay: OnlineRelay): Dispose {
+    let detach: Dispose = () => {};
+    let stopped = false;
+    hasLog = true;
+    checked = { ...room, logRelay: relay.address };
+    openReplica(via, relay, {
+      ...source,
+      session: { id: self.hello.session, isUrgent },
+    }).then((replica) => {
+      if (stopped) return void replica.close();
+      const transport = createRelayTransport(replica, { ...self, isUrgent });
+      const remove = group.add(transport);
+      replica.log.listen({ onSealed: (seal) => void mesh?.leave(encode(POLICY, seal)) });
+      detach = () => {
+        remove();
+        transport.dispose();
+        closing = Promise.all([closing, replica.close()]);
+      };
+    }, console.warn);
+    return () => {
+      stopped = true;
+      detach();
+    };
+  }
+
+  if (mesh) group.add(mesh);
+  const stopRelays = hub?.pool.use(relays, (relay) => attach(hub, relay), true);
+  // Signaling that is back means that the relay is.
+  mesh?.state.subscribe((next, before) => {
+    if (next.relays.some(({ state }, at) => state === 'up' && before.relays[at]?.state !== 'up') && hasLog)
+      hub?.pool.retryNow();
+  });
+
+  return {
+    transport: group,
+    mesh,
+    kick: (reason) => {
+      mesh?.kick(reason);
+      hub?.pool.retryNow();
+    },
+    leave: async () => {
+      stopRelays?.();
+      await Promise.all([mesh?.leave(), closing]);
+    },
+  };
+}

@@ -1,0 +1,64 @@
+// Whose turn is near: the items whose speakers are called, and what they were told. Every computer works it out by itself
+// from the same log and the same clock, so the chair sees what the speakers were told without a word between them.
+
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import type { Meeting } from '../../../../shared/domain/meeting.ts';
+import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { projectDay } from '../../../../shared/domain/run/project-day.ts';
+import { placeOf, runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
+import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
+import { type Instant, MINUTE, type TimeZone } from '../../../../shared/domain/time.ts';
+import type { OpenMeeting } from '../open-meeting.ts';
+
+export interface Told {
+  readonly start: Instant;
+  /** Not a call, but that the item comes later than they were told. */
+  readonly isPutOff: boolean;
+}
+
+export type Calls = ReadonlyMap<ItemId, Told>;
+
+/** Speakers are called so long before their item. */
+export const CALLED_BEFORE = 5 * MINUTE;
+/** A start that moves by less is not worth another word. */
+const MOVED = 3 * MINUTE;
+
+/**
+ * What the speakers have been told by now. Each item is called once; when it is put off after that, they are told so, and
+ * called again in time. The same map when there is nothing new.
+ */
+export function callSpeakers(before: Calls, starts: ReadonlyMap<ItemId, Instant>, now: Instant): Calls {
+  const news = [...starts].flatMap(([item, start]): [ItemId, Told][] => {
+    const told = before.get(item);
+    const isNear = start - now <= CALLED_BEFORE;
+    if (isNear) return !told || told.isPutOff ? [[item, { start, isPutOff: false }]] : [];
+    return told && start - told.start >= MOVED ? [[item, { start, isPutOff: true }]] : [];
+  });
+  return news.length === 0 ? before : new Map([...before, ...news]);
+}
+
+/** When the items to come of the running day are likely to start; none while no day runs. */
+export function startsToCome(
+  { days, run }: Pick<Meeting, 'days' | 'run'>,
+  zone: TimeZone,
+  now: Instant,
+): ReadonlyMap<ItemId, Instant> {
+  const state = deriveRun(run);
+  const day = placeOf(runOrder(days), state.item)?.day;
+  if (!day) return new Map();
+  const { items } = projectDay(day, planDay(day, zone), state, zone, now, usualPace(days, state));
+  return new Map(
+    [...items].flatMap(([id, { start, reached }]) => (reached ? [[id, start.low] as const] : [])),
+  );
+}
+
+const stores = new WeakMap<OpenMeeting, StoreApi<{ readonly calls: Calls }>>();
+
+/** The calls of an open meeting, for whoever makes them and whoever shows them. */
+export function callsOf(open: OpenMeeting): StoreApi<{ readonly calls: Calls }> {
+  const store = stores.get(open) ?? createStore(() => ({ calls: new Map() as Calls }));
+  stores.set(open, store);
+  return store;
+}

@@ -1,0 +1,88 @@
+// Moments of the run in words: when it starts, until when a break lasts, when the day ends. Pure.
+
+import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
+import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { instantOf, zoneLetters } from '../../../../shared/domain/calendar/zones.ts';
+import type { Day } from '../../../../shared/domain/meeting.ts';
+import { heldOn, heldTimes } from '../../../../shared/domain/run/held-times.ts';
+import { isOnTime } from '../../../../shared/domain/run/on-time.ts';
+import type { Expected } from '../../../../shared/domain/run/project-day.ts';
+import type { Clock } from '../../../../shared/domain/run/run-clock.ts';
+import { type Duration, type Instant, MINUTE } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { clockOf, endWord, expectedWord } from './pace-words.ts';
+import type { RunFacts } from './use-run-facts.ts';
+
+/** When what comes next is planned to start; `null` without a time. */
+export function nextStart({ next, plans, zone }: RunFacts): Instant | null {
+  if (!next) return null;
+  const start = plans.get(next.day.id)?.slots.get(next.item.id)?.start ?? null;
+  return start === null ? null : instantOf(next.day.date, start, zone);
+}
+
+/** Whether the last day has ended. What was left or skipped can still be started, but is nothing to wait for. */
+export function isOver(facts: RunFacts): boolean {
+  const { next, state, zone } = facts;
+  if (state.phase !== 'ended' || !next) return state.phase === 'ended';
+  const start = nextStart(facts) ?? instantOf(next.day.date, 0, zone);
+  return start < (state.stays.at(-1)?.end ?? 0);
+}
+
+/** What begins later than this has another date than planned, and is not late by the hour. */
+const ANOTHER_DAY = 12 * 60 * MINUTE;
+
+/** "Starts Wed 11 Mar 11:00"; once that has passed "Was due 11:00, 20 min late"; "Ended" after the last day. */
+export function startWord(facts: RunFacts, now: Instant): string | null {
+  const { next, plans, days } = facts;
+  if (isOver(facts)) return t('timer.ended');
+  if (!next) return null;
+  const { day } = next;
+  const start = plans.get(day.id)?.slots.get(next.item.id)?.start ?? null;
+  const date = days.length > 1 ? `${formatDate(day.date, 'short')} ` : '';
+  if (start === null) return date ? t('timer.starts', { when: date.trim() }) : null;
+  // In whole minutes, as clocks show them.
+  const late = Math.floor((now - (nextStart(facts) ?? now)) / MINUTE) * MINUTE;
+  if (late <= 0 || isOnTime(late)) return t('timer.starts', { when: date + formatClock(start) });
+  if (late > ANOTHER_DAY)
+    return t('timer.wasDue', { date: formatDate(day.date, 'short'), time: formatClock(start) });
+  return t('timer.wasDueLate', { time: formatClock(start), delay: endWord(late as Duration).text });
+}
+
+/** When a day ends, or did: with the planned time beside it where that is another one. */
+export function endOfDay(
+  { days, plans, state, zone }: Pick<RunFacts, 'days' | 'plans' | 'state' | 'zone'>,
+  day: Day,
+  expected: Expected | null,
+): { readonly verb: string; readonly time: string; readonly planned: string | null } | null {
+  const held = heldTimes(days, state, zone).get(day.id);
+  const ended = held?.sittings.at(-1)?.end ? held.end : null;
+  const date = held && ended ? held.date : heldOn(day, state, zone);
+  const { end = null, to = null } = plans.get(day.id) ?? {};
+  const planned = end === null ? null : formatClock(end);
+  const at = ended === null ? expected : { low: ended, likely: ended, high: ended };
+  const time = at && expectedWord(at, to === null ? null : momentOf(date, to, zone), zone, date);
+  const verb = ended !== null ? t('timer.ended') : time === null ? t('timer.ends') : t('timer.endsAbout');
+  if (time !== null) return { verb, time, planned };
+  return planned === null ? null : { verb, time: planned, planned: null };
+}
+
+/** When the live item is to end; `null` without a length. */
+export function liveEnd({ live, state }: RunFacts, { length, elapsed }: Clock): Instant | null {
+  if (!live || state.startedAt === null || length === null) return null;
+  const stay = elapsed - (state.done.get(live.item.id)?.spent ?? 0);
+  return (state.startedAt + (length - elapsed) + stay + state.pausedFor) as Instant;
+}
+
+/** "11:00 MST (19:00 here)": when the break that is live is to end. */
+export function untilWord(facts: RunFacts, clock: Clock): string | null {
+  const { live, state, zone, floating, ownZone } = facts;
+  const end = liveEnd(facts, clock);
+  if (!live || end === null) return null;
+  const date = heldOn(live.day, state, zone);
+  const there = clockOf(end, zone, date);
+  if (floating) return there;
+  const letters = zoneLetters(zone, end);
+  const here = clockOf(end, ownZone, date);
+  const time = letters ? `${there} ${letters}` : there;
+  return here === there ? time : t('timer.timeHere', { time, local: here });
+}

@@ -1,0 +1,101 @@
+import type * as Y from 'yjs';
+import { appendRunEvent, appendRunEvents } from '../../../../shared/doc/commands/run.ts';
+import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { readRun } from '../../../../shared/doc/read-run.ts';
+import { runOf } from '../../../../shared/doc/schema.ts';
+import type { EventId, ItemId } from '../../../../shared/domain/ids.ts';
+import type { Meeting } from '../../../../shared/domain/meeting.ts';
+import type { Move } from '../../../../shared/domain/run/off-plan.ts';
+import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
+import { pressTime } from '../../../../shared/domain/run/run-log.ts';
+import type { RunState } from '../../../../shared/domain/run/run-state.ts';
+import { isGoneOnFrom } from '../../../../shared/domain/run/went-on.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import type { Services } from '../../services.tsx';
+import type { SharedClock } from '../../sync-types.ts';
+
+export type Press = RunEvent extends infer E
+  ? E extends RunEvent
+    ? Omit<E, 'id' | 'at' | 'by'>
+    : never
+  : never;
+
+/** What a press needs of the open meeting. */
+export interface Pressed {
+  readonly doc: Y.Doc;
+  readonly meeting: { readonly getState: () => Pick<Meeting, 'run'> };
+  readonly sync: { readonly clock: Pick<SharedClock, 'now'> };
+}
+
+type Presser = Pick<Services, 'newId' | 'me'>;
+
+/** A second press within this time is the other half of a double click. */
+const ONE_CLICK = 700;
+
+/**
+ * Whether the run moved on so shortly ago that a press to move on is not meant. A start that lies ahead, by a computer whose
+ * clock was fast, is none.
+ */
+export function hasJustMoved({ startedAt }: Pick<RunState, 'startedAt'>, now: Instant): boolean {
+  return startedAt !== null && Math.abs(now - startedAt) < ONE_CLICK;
+}
+
+/** Puts a press of this person into the log, in the room's time and after every press that is known here. */
+export function appendPress(open: Pressed, services: Presser, press: Press): EventId {
+  const event = stamp(open, services, press);
+  appendRunEvent(open.doc, event);
+  return event.id;
+}
+
+/**
+ * Moves on from the live item. With `endedAt`, the item ended then and whatever follows starts now: the time between counts
+ * for no item.
+ */
+export function makeMove(
+  open: Pressed,
+  services: Presser,
+  from: ItemId,
+  move: Move,
+  endedAt?: Instant,
+): void {
+  const append = (press: Press) => appendPress(open, services, press);
+  open.doc.transact(() => {
+    if (endedAt === undefined) {
+      append({ ...move, from });
+      return;
+    }
+    append({ type: 'backdate', event: append({ type: 'end', from }), to: endedAt });
+    if (move.type !== 'end') append({ type: 'start', item: 'to' in move ? move.to : from });
+  }, LOCAL);
+}
+
+/** Clears these presses, as one step to undo. */
+export function resetPresses(open: Pressed, services: Presser, presses: readonly EventId[]): void {
+  appendRunEvents(open.doc, undosOf(open, services, presses, { reset: true }));
+}
+
+/** Takes back what was pressed at once; false where others went on from it, and all of it has to stay. */
+export function takeBackPresses(open: Pressed, services: Presser, presses: readonly EventId[]): boolean {
+  const undos = undosOf(open, services, presses);
+  if (isGoneOnFrom(open.meeting.getState().run, undos)) return false;
+  appendRunEvents(open.doc, undos);
+  return true;
+}
+
+function undosOf(
+  { doc, sync }: Pressed,
+  { newId, me }: Presser,
+  presses: readonly EventId[],
+  mark: { readonly reset?: true } = {},
+): readonly RunEvent[] {
+  const log = readRun(runOf(doc));
+  const targets = log.filter(({ id }) => presses.includes(id));
+  const at = Math.max(pressTime(log, sync.clock.now()), ...targets.map((target) => target.at + 1)) as Instant;
+  return presses.map((event) => ({ type: 'undo', event, ...mark, id: newId() as EventId, at, by: me.name }));
+}
+
+function stamp({ doc, sync }: Pressed, { newId, me }: Presser, press: Press): RunEvent {
+  // From the document: the mirror does not have the earlier presses of the same transaction yet.
+  const at = pressTime(readRun(runOf(doc)), sync.clock.now());
+  return { ...press, id: newId() as EventId, at, by: me.name } as RunEvent;
+}

@@ -1,0 +1,25 @@
+import { useMemo } from 'react';
+import type { Day } from '../../../../shared/domain/meeting.ts';
+import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { type DayProjection, projectDay } from '../../../../shared/domain/run/project-day.ts';
+import { usualPace } from '../../../../shared/domain/run/usual-pace.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import type { RunFacts } from './use-run-facts.ts';
+import { useTick } from './use-tick.ts';
+
+/** Projections are read to the minute: looking again this often is enough. */
+const LOOK_EVERY = 15_000;
+
+/** Where a day is heading; empty for a day on which nothing is live. */
+export function useProjection(
+  { state, days, plans, zone }: Pick<RunFacts, 'state' | 'days' | 'plans' | 'zone'>,
+  day: Day,
+): DayProjection {
+  const at = useTick((now) => Math.floor(now / LOOK_EVERY) * LOOK_EVERY) as Instant;
+  const plan = plans.get(day.id);
+  const pace = useMemo(() => usualPace(days, state), [days, state]);
+  return useMemo(
+    () => projectDay(day, plan ?? planDay(day, zone), state, zone, at, pace),
+    [day, plan, state, zone, at, pace],
+  );
+}

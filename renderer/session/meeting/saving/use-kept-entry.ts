@@ -1,0 +1,26 @@
+import { useState } from 'react';
+import type { Dispose } from '../../../../shared/base/disposer.ts';
+import { readEntry, writeEntry } from '../../../storage/kept-entries.ts';
+import { holdDraft } from '../../../stores/drafts.ts';
+import { useOpenMeeting } from '../meeting-context.tsx';
+
+type Lines = readonly string[];
+
+/** What the storage refused. It counts as a draft, so that no view says "Saved" and closing asks. */
+const refused = new Map<string, { readonly lines: Lines; readonly release: Dispose }>();
+
+/** Unsubmitted lines that are there again when their field is: after a look at another view, or a reload. */
+export function useKeptEntry(field: string): [Lines, (lines: Lines) => void] {
+  const { id } = useOpenMeeting();
+  const key = `${id}:${field}`;
+  const read = () => ({ key, lines: refused.get(key)?.lines ?? readEntry(id, field) });
+  const [held, setHeld] = useState(read);
+  const write = (lines: Lines): void => {
+    refused.get(key)?.release();
+    refused.delete(key);
+    if (!writeEntry(id, field, lines) && lines.join('') !== '')
+      refused.set(key, { lines, release: holdDraft({}) });
+    setHeld({ key, lines });
+  };
+  return [(held.key === key ? held : read()).lines, write];
+}

@@ -1,0 +1,22 @@
+import { useStore } from 'zustand';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { drafts } from '../../../stores/drafts.ts';
+import { useSaveState } from '../meeting-context.tsx';
+
+/** What is true about saving, in the words of the screen. */
+const WORDS = { saved: 'app.save.saved', saving: 'app.save.saving', failed: 'app.save.failed' } as const;
+
+export interface SaveWords {
+  readonly state: keyof typeof WORDS;
+  readonly words: string;
+}
+
+export function useSaveWords(): SaveWords {
+  const { state } = useSaveState();
+  const draft = useStore(
+    drafts,
+    (all) => all.length > 0 && (all.every(({ save }) => save) ? 'saving' : 'editing'),
+  );
+  if (draft && state !== 'failed') return { state: 'saving', words: t(`app.save.${draft}`) };
+  return { state, words: t(WORDS[state]) };
+}

@@ -1,0 +1,27 @@
+// When hidden text is erased for good: once nobody can need it for undo or for a merge.
+
+import * as Y from 'yjs';
+import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
+import { readClocks } from '../../../../shared/doc/written-since.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { purgeKey } from '../../../storage/meeting-rows.ts';
+import type { Settings } from '../../../storage/settings.ts';
+
+const RETENTION = 30 * 24 * 60 * 60 * 1000;
+
+/** Deletions carry no time, so each device notes a state vector, and purges what it covers 30 days later. */
+export async function purgeExpired(
+  settings: Pick<Settings, 'get' | 'put'>,
+  { id, doc, mayEdit }: { readonly id: MeetingId; readonly doc: Y.Doc; readonly mayEdit: () => boolean },
+  now: number,
+): Promise<void> {
+  const key = purgeKey(id);
+  const noted = await settings.get(key);
+  const [at, vector] = Array.isArray(noted) ? noted : [];
+  if (now - at < RETENTION || !mayEdit()) return;
+  if (vector instanceof Uint8Array) {
+    const clocks = readClocks(vector);
+    purgeDeletedText(doc, ({ client, clock }) => clock < (clocks.get(client) ?? 0));
+  }
+  await settings.put(key, [now, Y.encodeStateVector(doc)]);
+}

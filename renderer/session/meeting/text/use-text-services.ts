@@ -1,0 +1,39 @@
+import { useMemo } from 'react';
+import { addPerson } from '../../../../shared/doc/commands/people.ts';
+import { formatClock } from '../../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import { findByName } from '../../../../shared/domain/people/person-search.ts';
+import { findLaterIn } from '../../series/later-action.ts';
+import { useServices } from '../../services.tsx';
+import { useOpenMeeting } from '../meeting-context.tsx';
+import { isPresent } from '../people/use-people.ts';
+
+/** What each text of the open meeting asks of the outside while it is written. */
+export function useTextServices() {
+  const { id, doc, meeting, sync } = useOpenMeeting();
+  const { library, newId, host, now, ownZone, suggests } = useServices();
+  return useMemo(
+    () => ({
+      newId,
+      suggests,
+      openLink: (url: string) => host.openExternal(url),
+      readTitle: host.readTitle,
+      addPerson: (name: string) => addPerson(doc, newId, { name, kind: 'named' }),
+      findLater: findLaterIn(library, id),
+      here: () => {
+        const { people } = meeting.getState();
+        const names = sync.people
+          .getState()
+          .people.filter(isPresent)
+          .map(({ name }) => name);
+        return names.filter((name) => name.trim() !== '' && !findByName(people, name));
+      },
+      now: () => {
+        const zone = meeting.getState().meta.timeZone ?? ownZone;
+        const { minutes } = wallTime(sync.clock.now(), zone);
+        return { date: wallTime(now(), ownZone).date, time: formatClock(minutes) };
+      },
+    }),
+    [id, doc, meeting, sync, library, newId, host, now, ownZone, suggests],
+  );
+}

@@ -1,0 +1,134 @@
+// Undo and redo of what this person did to the meeting, for buttons and keys. What counts and what does not is the
+// document's affair (shared/doc/undo.ts).
+
+import type * as Y from 'yjs';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { LOCAL } from '../../../shared/doc/origins.ts';
+import { createUndoManager } from '../../../shared/doc/undo.ts';
+import type { EventId } from '../../../shared/domain/ids.ts';
+import { takeStep } from '../../../shared/text/crdt/write/undo.ts';
+import { isOwnEdit } from '../library/rooms/unsent.ts';
+
+export interface UndoState {
+  readonly canUndo: boolean;
+  readonly canRedo: boolean;
+}
+
+/** One thing that was done, to be taken back by name. */
+export type UndoStep = Y.UndoManager['undoStack'][number];
+
+export interface Undo {
+  /**
+   * Takes back what was done last; false when nothing came of it. A `step` is taken back alone: what was done since stays,
+   * also where it wrote over the step.
+   */
+  undo(step?: UndoStep): boolean;
+  /** What was done last. */
+  last(): UndoStep | null;
+  /** `then` follows once what was done last has been taken back, by whatever way: it leads to where that can be seen. */
+  whenUndone(then: () => void): void;
+  /** Does more of `step`, so that both are taken back together, if nothing was done since. Returns what it is part of. */
+  goOn(step: UndoStep | null, act: () => void): UndoStep | null;
+  /** Takes `step` back as if it had never been made: redo does not offer it. */
+  discard(step: UndoStep): void;
+  redo(): boolean;
+  /** Whether nothing was typed since what `way` would take: typing has an undo of its own, in its text. */
+  isNewest(way: 'undo' | 'redo'): boolean;
+  readonly state: StoreApi<UndoState>;
+  /** Whether anything was done or typed in this document. */
+  isUsed(): boolean;
+  /** Lets go of the session. The steps live as long as the document. */
+  dispose(): void;
+}
+
+/** Kept with a step: how much had been typed by then, and what follows its undo. */
+const TYPED = 'typed';
+const THEN = 'then';
+
+type Outcome = 'done' | 'nothing' | 'refused';
+
+/** Takes presses of the run back by others; false when they have to stay. */
+type TakeBack = (presses: readonly EventId[]) => boolean;
+
+const histories = new WeakMap<Y.Doc, (takeBack: TakeBack) => Undo>();
+
+/** Goes on from where the document's last session left off. */
+export function openUndo(doc: Y.Doc, takeBack: TakeBack): Undo {
+  const resume = histories.get(doc) ?? createHistory(doc);
+  histories.set(doc, resume);
+  return resume(takeBack);
+}
+
+function createHistory(doc: Y.Doc): (takeBack: TakeBack) => Undo {
+  let takeBack: TakeBack | null = null;
+  let pressed: Outcome = 'nothing';
+  const manager = createUndoManager(doc, (presses) => {
+    pressed = takeBack?.(presses) ? 'done' : 'refused';
+  });
+  // One command, one step: two quick clicks are two things to take back.
+  manager.captureTimeout = 0;
+  const state = createStore<UndoState>(() => ({ canUndo: false, canRedo: false }));
+  const tell = () => {
+    const next = { canUndo: manager.canUndo(), canRedo: manager.canRedo() };
+    const last = state.getState();
+    if (next.canUndo !== last.canUndo || next.canRedo !== last.canRedo) state.setState(next);
+  };
+  const take = (way: 'undo' | 'redo', step: UndoStep): Outcome => {
+    if (!manager[`${way}Stack`].includes(step)) return 'nothing';
+    pressed = 'nothing';
+    const isDone = takeStep(manager, way, step);
+    tell();
+    const outcome = isDone ? 'done' : pressed;
+    if (outcome === 'done') step.meta.get(THEN)?.();
+    return outcome;
+  };
+  /** Passes over what others have written over since, but never over a press: what was done last is not something else. */
+  const takeLast = (way: 'undo' | 'redo'): boolean => {
+    for (let step = manager[`${way}Stack`].at(-1); step; step = manager[`${way}Stack`].at(-1)) {
+      const outcome = take(way, step);
+      if (outcome !== 'nothing') return outcome === 'done';
+    }
+    return false;
+  };
+  let typed = 0;
+  const onTyping = (_: Uint8Array, origin: unknown, __: Y.Doc, { local }: Y.Transaction) => {
+    if (isOwnEdit(origin, local) && origin !== LOCAL && origin !== manager) typed += 1;
+  };
+  doc.on('update', onTyping);
+  manager.on('stack-item-added', ({ stackItem }) => stackItem.meta.set(TYPED, typed));
+  manager.on('stack-item-added', tell);
+  manager.on('stack-item-popped', tell);
+  manager.on('stack-cleared', tell);
+  const undo: Omit<Undo, 'dispose'> = {
+    undo: (step) => (step ? take('undo', step) === 'done' : takeLast('undo')),
+    last: () => manager.undoStack.at(-1) ?? null,
+    whenUndone: (then) => manager.undoStack.at(-1)?.meta.set(THEN, then),
+    discard: (step) => {
+      const { length } = manager.redoStack;
+      take('undo', step);
+      manager.redoStack.length = length;
+      tell();
+    },
+    isUsed: () => typed > 0 || manager.canUndo() || manager.canRedo(),
+    redo: () => takeLast('redo'),
+    isNewest: (way) => manager[`${way}Stack`].at(-1)?.meta.get(TYPED) === typed,
+    goOn: (step, act) => {
+      const before = manager.undoStack.at(-1) ?? null;
+      manager.captureTimeout = step !== null && step === before ? Number.POSITIVE_INFINITY : 0;
+      act();
+      manager.captureTimeout = 0;
+      const last = manager.undoStack.at(-1) ?? null;
+      return last === before ? step : last;
+    },
+    state,
+  };
+  return (own) => {
+    takeBack = own;
+    const dispose = () => {
+      if (takeBack !== own) return;
+      takeBack = null;
+      for (const step of [...manager.undoStack, ...manager.redoStack]) step.meta.delete(THEN);
+    };
+    return { ...undo, dispose };
+  };
+}

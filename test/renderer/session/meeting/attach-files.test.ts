@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { keepFiles } from '../../../../renderer/session/meeting/files/attach-files.ts';
+import { addAttachment } from '../../../../shared/doc/commands/attachments.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { refuseWrites } from '../../storage/test-db.ts';
+import { ME, newId, startTestSession, testPage } from '../test-session.ts';
+
+async function start() {
+  testPage();
+  const { library, id, now, open } = await startTestSession();
+  const services = { library, newId, now, ownZone: 'Europe/Berlin' as TimeZone, me: ME };
+  return { shelf: library.shelf(id), services, meeting: await open() };
+}
+
+/** A file that says it has this many bytes. None of them is read when it is refused in time. */
+function large(name: string, size: number): File {
+  const file = new File([], name);
+  Object.defineProperty(file, 'size', { value: size });
+  return file;
+}
+
+test('a file is listed with who attached it and when, once its bytes are on the disk', async () => {
+  const { shelf, services, meeting } = await start();
+  const { files, problems } = await keepFiles(meeting, services, [new File(['abc'], 'notes.txt')], null);
+  expect([files.length, problems]).toEqual([1, []]);
+  const [listed] = meeting.meeting.getState().attachments;
+  expect(listed).toMatchObject({
+    name: 'notes.txt',
+    type: 'text/plain',
+    size: 3,
+    author: ME.name,
+    date: '2026-03-10',
+    item: null,
+  });
+  expect(await (await shelf.get(listed?.sha256 ?? ''))?.text()).toBe('abc');
+});
+
+test('a file over the limits is refused unread, and the others are attached', async () => {
+  const { services, meeting } = await start();
+  const megabytes = 1024 * 1024;
+  addAttachment(meeting.doc, newId, { name: 'film', sha256: 'f'.repeat(64), size: 460 * megabytes });
+  const given = [
+    large('huge.mov', 51 * megabytes),
+    large('fits not.mov', 45 * megabytes),
+    new File(['abc'], 'notes.txt'),
+  ];
+  const { files, problems } = await keepFiles(meeting, services, given, null);
+  expect(files.length).toBe(1);
+  expect(problems).toEqual([
+    expect.stringContaining('huge.mov is 53.5 MB, over the 50 MB limit'),
+    expect.stringContaining('fits not.mov was not attached: a meeting can hold up to 500 MB'),
+  ]);
+});
+
+test('what the disk has no room for is not listed, and it is said what to do', async () => {
+  const { services, meeting } = await start();
+  const free = refuseWrites('QuotaExceededError');
+  const { files, problems } = await keepFiles(meeting, services, [new File(['abc'], 'notes.txt')], null);
+  free();
+  expect(files).toEqual([]);
+  expect(problems).toEqual([
+    'notes.txt could not be saved: the disk is full. Free some space, then try again.',
+  ]);
+  expect(meeting.meeting.getState().attachments).toEqual([]);
+});
