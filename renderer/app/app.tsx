@@ -169,7 +169,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   });
   useShortcuts(commands);
   useFocusKept();
-  useFollowUp(meetingId ?? null, preferences);
+  useFollowUp(preferences);
   useHostEvents(host, commands, toImport);
 
   return (

@@ -45,6 +45,7 @@ import { PdfOffer } from './offline/pdf-offer.tsx';
 import { HOME, historyPath, type MeetingPlace, meetingPath } from './paths.ts';
 import { TopBar } from './top-bar.tsx';
 import { useLineShown } from './use-line-shown.ts';
+import { useMarksTold } from './use-marks-told.ts';
 import { useMeetingKeys } from './use-meeting-keys.ts';
 import { useOpening } from './use-opening.ts';
 import { usePageTitle } from './use-page-title.ts';
@@ -144,6 +145,7 @@ function OpenFrame(props: MeetingFrameProps) {
   const title = useMeeting((meeting) => meeting.meta.title);
   usePageTitle(`${title || t('common.untitledMeeting')}, ${t(`common.view.${place.view}`)}`);
   useMeetingKeys();
+  useMarksTold();
   useTimersAnswered();
   useTaskbar();
   useNotices(

@@ -19,6 +19,7 @@ import { HOME, historyPath, type MeetingPlace } from './paths.ts';
 export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; readonly acts: LibraryActs }) {
   const { undo, meeting } = useOpenMeeting();
   const isTemplate = useMeeting((open) => open.meta.template);
+  const isSeries = useMeeting(({ meta }) => meta.kind !== undefined && meta.seriesId === place.id);
   const readOnly = useReadOnly();
   const { canUndo, canRedo } = useUndoState();
   const { show } = useToasts();
@@ -101,7 +102,7 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
             acts.remove(place.id, title);
           },
         },
-      ]}
+      ].filter(({ id }) => !(isSeries && ['copy', 'delete'].includes(id)))}
     />
   );
 }

@@ -16,8 +16,9 @@ export const SETTINGS = '/settings';
 export const JOIN = '/join';
 export const SEARCH = '/search';
 
-export function seriesPath(name: string): string {
-  return `/series/${encodeURIComponent(name)}`;
+/** By its id or its name. */
+export function seriesPath(key: string): string {
+  return `/series/${encodeURIComponent(key)}`;
 }
 
 /** The invite that an address carries, `null` for all other places. It is read once and goes from the address at once. */

@@ -2,6 +2,7 @@ import { Calendar, House, LayoutTemplate, Search, Settings, SquareCheck, TextSea
 import { Link } from 'wouter';
 import { t } from '../../shared/i18n/translate.ts';
 import type { MeetingSummary } from '../features/library/meeting-summary.ts';
+import type { ListedSeries } from '../session/series/series-list.ts';
 import { Avatar } from '../ui/avatar.tsx';
 import { Button } from '../ui/button.tsx';
 import { Kbd } from '../ui/kbd.tsx';
@@ -11,13 +12,13 @@ import styles from './place-nav.module.css';
 /** The places of the library, the series, and at the foot what is kept here and who one is. */
 export function PlaceNav(props: {
   readonly meetings: readonly MeetingSummary[];
+  readonly series: readonly ListedSeries[];
   readonly path: string;
   readonly name: string;
   readonly onSearch: () => void;
 }) {
-  const { path, name } = props;
+  const { path, name, series } = props;
   const meetings = props.meetings.filter(({ template }) => !template);
-  const series = seriesOf(meetings);
   return (
     <nav aria-label={t('app.nav.label')} className={styles.nav}>
       <div className={styles.brand}>
@@ -55,12 +56,12 @@ export function PlaceNav(props: {
       {series.length > 0 && <h3 className={styles.heading}>{t('app.nav.series')}</h3>}
       {series.map((entry) => (
         <Place
-          key={entry.name}
-          path={seriesPath(entry.name)}
+          key={entry.key}
+          path={seriesPath(entry.key)}
           at={path}
           icon={<Avatar name={entry.name} size="sm" className={styles.series} />}
-          name={entry.name}
-          live={entry.live}
+          name={entry.name || t('common.untitledMeeting')}
+          live={entry.meetings.some(({ live }) => live !== null)}
         />
       ))}
       <div className={styles.foot}>
@@ -102,23 +103,5 @@ function Place(props: {
       {props.live && <span className={styles.live}>{t('library.state.live')}</span>}
       {Boolean(props.count) && <span className={styles.count}>{props.count}</span>}
     </Link>
-  );
-}
-
-/** The series there are, by the date of their latest meeting. */
-function seriesOf(meetings: readonly MeetingSummary[]): readonly { name: string; live: boolean }[] {
-  const byName = new Map<string, { name: string; live: boolean; last: string }>();
-  for (const { series: name, live, lastDay } of meetings) {
-    if (!name) continue;
-    const known = byName.get(name);
-    const last = lastDay ?? '';
-    byName.set(name, {
-      name,
-      live: live !== null || (known?.live ?? false),
-      last: known && known.last > last ? known.last : last,
-    });
-  }
-  return [...byName.values()].toSorted(
-    (a, b) => b.last.localeCompare(a.last) || a.name.localeCompare(b.name),
   );
 }

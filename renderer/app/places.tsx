@@ -1,6 +1,6 @@
 // Which place the address asks for. Home and the lists are part of the first load; all else comes when it is asked for.
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
@@ -8,6 +8,7 @@ import { type LibraryPlace, LibraryView } from '../features/library/library-view
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { useKeptMeetings } from '../session/library/use-meetings.ts';
+import { type ListedSeries, listSeries } from '../session/series/series-list.ts';
 import { useServices } from '../session/services.tsx';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import styles from './app.module.css';
@@ -138,9 +139,10 @@ const PLACE_TITLES = {
 } as const;
 
 /** `null` for an address that is none of the library's. */
-function libraryPlace(path: string): LibraryPlace | null {
-  const series = readSeriesPath(path);
-  if (series !== null) return { kind: 'series', name: series };
+function libraryPlace(path: string, all: readonly ListedSeries[]): LibraryPlace | null {
+  const key = readSeriesPath(path);
+  const series = all.find((each) => each.key === key) ?? all.find(({ name }) => name === key);
+  if (key !== null) return { kind: 'series', key: series?.key ?? key, name: series?.name ?? key };
   if (path === HOME) return { kind: 'home' };
   if (path === MEETINGS) return { kind: 'meetings' };
   if (path === DELETED) return { kind: 'deleted' };
@@ -153,12 +155,19 @@ function LibraryPlaces(props: PlacesProps) {
   const kept = useKeptMeetings();
   const meetings = kept?.meetings;
   const restore = useBackupOffer(meetings?.every(({ template }) => template) ?? false);
-  const place = libraryPlace(path);
+  const series = useMemo(() => listSeries(kept?.all ?? []), [kept]);
+  const place = libraryPlace(path, series);
   const asked = readSearchPath(path);
   usePageTitle(asked === null ? titleOf(path, place) : t('search.title'));
   return (
     <div className={styles.library}>
-      <PlaceNav meetings={meetings ?? []} path={path} name={me.name} onSearch={props.onSearch} />
+      <PlaceNav
+        meetings={meetings ?? []}
+        series={series}
+        path={path}
+        name={me.name}
+        onSearch={props.onSearch}
+      />
       {asked !== null ? (
         <LazyView code={SEARCHING} props={{ asked, meetings: meetings ?? [] }} waiting={<Busy />} />
       ) : path === REPORT ? (

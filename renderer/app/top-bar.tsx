@@ -13,7 +13,7 @@ import { Chip } from '../ui/chip.tsx';
 import segmented from '../ui/segmented.module.css';
 import type { BesideMeeting } from './beside.ts';
 import { MeetingMenu } from './meeting-menu.tsx';
-import { HOME, MEETING_VIEWS, type MeetingPlace, meetingPath } from './paths.ts';
+import { HOME, MEETING_VIEWS, type MeetingPlace, meetingPath, seriesPath } from './paths.ts';
 import { SaveChip } from './save-chip.tsx';
 import styles from './top-bar.module.css';
 
@@ -27,16 +27,25 @@ export function TopBar(props: {
   const { beside, show, toggle } = props.beside;
   const title = useMeeting((meeting) => meeting.meta.title);
   const isTemplate = useMeeting((meeting) => meeting.meta.template);
+  const series = useMeeting(({ meta }) => (meta.kind && meta.seriesId === place.id ? place.id : null));
   return (
     <header className={styles.bar}>
-      <Link href={HOME} className={styles.back} aria-label={t('common.home')}>
+      <Link
+        href={series ? seriesPath(series) : HOME}
+        className={styles.back}
+        aria-label={t(series ? 'common.series' : 'common.home')}
+      >
         <ChevronLeft />
       </Link>
       <span className={styles.logo} aria-hidden>
         Q
       </span>
       <span className={styles.title}>{title || t('common.untitledMeeting')}</span>
-      {isTemplate ? <Chip tone="accent">{t('library.template')}</Chip> : <DatesChip />}
+      {isTemplate ? (
+        <Chip tone="accent">{t(series ? 'plan.standing.title' : 'library.template')}</Chip>
+      ) : (
+        <DatesChip />
+      )}
       {!isTemplate && (
         <nav aria-label={t('app.meetingViews')} className={styles.views}>
           {MEETING_VIEWS.map((view) => (
@@ -55,15 +64,17 @@ export function TopBar(props: {
       <SaveChip view={place.view} />
       <StatusChip isOpen={beside?.kind === 'connection'} onPress={() => toggle({ kind: 'connection' })} />
       <PeopleBar />
-      <Button
-        aria-label={t('app.share')}
-        icon={<Link2 />}
-        className={styles.share}
-        onPress={() => show({ kind: 'share' })}
-      >
-        <span className={styles.shareWord}>{t('app.share')}</span>
-      </Button>
-      {isTemplate && (
+      {!series && (
+        <Button
+          aria-label={t('app.share')}
+          icon={<Link2 />}
+          className={styles.share}
+          onPress={() => show({ kind: 'share' })}
+        >
+          <span className={styles.shareWord}>{t('app.share')}</span>
+        </Button>
+      )}
+      {isTemplate && !series && (
         <Button variant="primary" onPress={() => acts.newFrom({ kind: 'own', id: place.id })}>
           {t('library.templates.use')}
         </Button>

@@ -1,49 +1,41 @@
-import { useEffect, useEffectEvent, useState } from 'react';
-import type { MeetingId } from '../../shared/domain/ids.ts';
+import { useEffect, useEffectEvent } from 'react';
+import { createDisposer } from '../../shared/base/disposer.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { showNotice } from '../platform/system-notice.ts';
-import type { FollowUp, FollowUpContext } from '../session/series/follow-up.ts';
 import { useServices } from '../session/services.tsx';
 import { whenIdle } from '../session/when-idle.ts';
 import { useToasts } from '../ui/toast.tsx';
 import { REPORT } from './paths.ts';
 
-/** Runs the work between meetings for as long as this window is open. */
-export function useFollowUp(openMeeting: MeetingId | null, preferences: PreferencesStore): void {
-  const services = useServices();
+/** For as long as this window is open: reminds of due tasks, and gives series documents to meetings that lack one. */
+export function useFollowUp(preferences: PreferencesStore): void {
+  const current = useServices();
   const toasts = useToasts();
-  const [running, setRunning] = useState<FollowUp | null>(null);
-  const context = useEffectEvent(
-    (): FollowUpContext => ({
-      services,
-      openMeeting,
-      onMarked: (count) => toasts.show({ text: t('app.markedLater', { count }), tone: 'warn' }),
-      // Without the tasks' wording: the screen may be shared, and a task confidential.
-      onDue: ({ length }) => {
-        const title = t('app.due.title', { count: length });
-        const text = t('app.due.text');
-        toasts.show({ text: `${title}. ${text}`, subject: 'due-tasks' });
-        if (preferences.getState().notices) showNotice({ title, text, name: 'quorum:due', route: REPORT });
-      },
-    }),
-  );
+  const services = useEffectEvent(() => current);
+  // Without the tasks' wording: the screen may be shared, and a task confidential.
+  const onDue = useEffectEvent(({ length }: readonly unknown[]) => {
+    const title = t('app.due.title', { count: length });
+    const text = t('app.due.text');
+    toasts.show({ text: `${title}. ${text}`, subject: 'due-tasks' });
+    if (preferences.getState().notices) showNotice({ title, text, name: 'quorum:due', route: REPORT });
+  });
   useEffect(() => {
-    let started: FollowUp | null = null;
+    const off = createDisposer();
     let isMounted = true;
     whenIdle(() => {
-      import('../session/series/follow-up.ts').then(({ startFollowUp }) => {
+      Promise.all([
+        import('../session/series/reminders.ts'),
+        import('../session/series/adopt-meetings.ts'),
+      ]).then(([{ startReminders }, { keepAdopting }]) => {
         if (!isMounted) return;
-        started = startFollowUp(context);
-        setRunning(started);
+        off.add(startReminders(services, onDue).dispose);
+        off.add(keepAdopting(services));
       }, console.warn);
     });
     return () => {
       isMounted = false;
-      started?.dispose();
+      off.dispose();
     };
   }, []);
-  useEffect(() => {
-    if (openMeeting === null) void running?.check();
-  }, [running, openMeeting]);
 }

@@ -19,7 +19,8 @@ export function useOpening(id: MeetingId): {
   readonly opening: Opening;
   readonly reopen: (mode: OpeningMode) => void;
 } {
-  const { library, host, now, newId, me, relays } = useServices();
+  const { library, host, now, newId, me, relays, ownZone } = useServices();
+  const [zone] = useState(ownZone);
   const who = useRef(me);
   const [opening, setOpening] = useState<Opening>({ kind: 'busy' });
   const [attempt, setAttempt] = useState<{ readonly mode: OpeningMode }>({ mode: 'normal' });
@@ -37,7 +38,7 @@ export function useOpening(id: MeetingId): {
       return () => close(parked);
     }
     setOpening({ kind: 'busy' });
-    openMeeting({ library, host, now, newId, relays, me: who.current }, id, attempt.mode).then(
+    openMeeting({ library, host, now, newId, relays, ownZone: zone, me: who.current }, id, attempt.mode).then(
       (result) => {
         if (!result.ok) {
           if (!left) setOpening({ kind: 'failed', error: result.error });
@@ -60,6 +61,6 @@ export function useOpening(id: MeetingId): {
       left = true;
       if (opened) close(opened);
     };
-  }, [library, host, now, newId, relays, id, attempt]);
+  }, [library, host, now, newId, relays, zone, id, attempt]);
   return { opening, reopen: (mode) => setAttempt({ mode }) };
 }

@@ -1,10 +1,12 @@
 // What is kept of a meeting beside its document, so that lists, registers and search across meetings need not read every
 // document: caches, made of the meeting alone, thrown away and made anew at any time.
 
-import { labelDisputes } from '../../shared/domain/disputes.ts';
+import type * as Y from 'yjs';
+import { readRecord } from '../../shared/doc/record.ts';
+import { readRegister, readSeriesFacts } from '../../shared/doc/series/read-register.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
-import { type RegisterLines, registerLines } from '../../shared/domain/registers/register-lines.ts';
+import type { MeetingRegister } from '../../shared/domain/registers/register-lines.ts';
 import { type Passage, passagesOf } from '../../shared/domain/search/passages.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { LibraryDb, SummaryRow } from './library-db.ts';
@@ -12,19 +14,20 @@ import { buildFacts, type MeetingFacts } from './meeting-summary.ts';
 
 export interface Derived {
   readonly summary: MeetingFacts;
-  readonly register: RegisterLines;
+  readonly register: Omit<MeetingRegister, 'meeting'>;
   readonly passages: readonly Passage[];
   /** Content hashes of its files: their bytes stay as long as a meeting or a version lists them (unused-blobs.ts). */
   readonly files: readonly string[];
 }
 
 /** Goes up when what is derived changes its form: everything that was kept in another form is made anew. */
-export const DERIVED_FORM = 9;
+export const DERIVED_FORM = 10;
 
-export function derive(id: MeetingId, record: MeetingRecord, updatedAt: Instant): Derived {
+export function derive(id: MeetingId, doc: Y.Doc, updatedAt: Instant): Derived {
+  const record = readRecord(doc);
   return {
-    summary: buildFacts(id, record, updatedAt),
-    register: registerLines(labelDisputes(record)),
+    summary: { ...buildFacts(id, record, updatedAt), ...readSeriesFacts(id, doc, record) },
+    register: readRegister(id, doc, record),
     passages: passagesOf(record),
     files: filesOf(record),
   };

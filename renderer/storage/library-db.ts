@@ -3,7 +3,7 @@
 
 import { Dexie, type Table, type Transaction } from 'dexie';
 import type { MeetingId } from '../../shared/domain/ids.ts';
-import type { RegisterLines } from '../../shared/domain/registers/register-lines.ts';
+import type { MeetingRegister } from '../../shared/domain/registers/register-lines.ts';
 import type { Passage } from '../../shared/domain/search/passages.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { NO_VAULT, type SettingsVault } from './keys/settings-vault.ts';
@@ -38,7 +38,7 @@ export interface SummaryRow extends DerivedRow {
 
 /** Its action items and decisions. */
 export interface RegisterRow extends DerivedRow {
-  readonly register: RegisterLines;
+  readonly register: Omit<MeetingRegister, 'meeting'>;
 }
 
 /** What search looks through. */

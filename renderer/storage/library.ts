@@ -124,7 +124,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     init(doc);
     const bytes = Y.encodeStateAsUpdate(doc);
     const at = now();
-    const derived = derive(id, readRecord(doc), at);
+    const derived = derive(id, doc, at);
     doc.destroy();
     await db.transaction('rw', [db.meetings, db.updates, db.brought, ...derivedTables(db)], async () => {
       await db.meetings.add({ id, createdAt: at, deletedAt: null });

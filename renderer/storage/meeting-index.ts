@@ -3,15 +3,15 @@
 
 import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
-import { readRecord } from '../../shared/doc/record.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { DERIVED_FORM, derive, derivedTables, putDerived } from './derived.ts';
 import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
 import { loadMeeting } from './load-meeting.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
+import { membershipIn } from './membership.ts';
 
-/** Latest change first. Deleted meetings are in it, with `deletedAt`. */
+/** Latest change first. Deleted meetings are in it, with `deletedAt`, and so are series documents and task lists. */
 export function watchMeetings(
   db: LibraryDb,
   onChange: (list: readonly MeetingSummary[]) => void,
@@ -26,6 +26,7 @@ function readList(db: LibraryDb): Promise<readonly MeetingSummary[]> {
     // All of them, not one by one: a live query remembers every key that it asks for, and compares them with each change.
     const [meetings, rows] = await Promise.all([db.meetings.toArray(), db.summaries.toArray()]);
     const summaries = new Map(rows.map((row) => [row.id, row]));
+    const membershipOf = membershipIn(meetings, rows);
     return meetings
       .flatMap(({ id, deletedAt, invitedAs }) => {
         const row = summaries.get(id);
@@ -36,7 +37,8 @@ function readList(db: LibraryDb): Promise<readonly MeetingSummary[]> {
           invitedAs !== undefined && through === 0 && summary.title === '' && summary.dayCount === 0;
         // Of a list entry that was kept before there were templates.
         const template = summary.template ?? false;
-        return [{ ...summary, template, title: summary.title || (invitedAs ?? ''), deletedAt, waiting }];
+        const title = summary.title || (invitedAs ?? '');
+        return [{ ...summary, ...membershipOf(summary), template, title, deletedAt, waiting }];
       })
       .sort((a, b) => b.updatedAt - a.updatedAt);
   });
@@ -60,7 +62,7 @@ export async function refreshIndex(db: LibraryDb): Promise<void> {
     if (!(await isBehind(db, id, end.through))) continue;
     const loaded = await loadMeeting(db, id);
     if (!loaded) continue;
-    const derived = derive(id, readRecord(loaded.doc), end.at ?? createdAt);
+    const derived = derive(id, loaded.doc, end.at ?? createdAt);
     loaded.doc.destroy();
     made.push(async () => {
       // A window that has the meeting open may have been faster.

@@ -2,7 +2,6 @@
 // everything that belongs to it.
 
 import * as Y from 'yjs';
-import { readRecord } from '../../shared/doc/record.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { deleteDerived, derive, derivedTables, putDerived } from './derived.ts';
@@ -33,7 +32,7 @@ export interface Joining {
 
 /** One wait for the disk, and never a meeting without its room. Resolves with whether something of it was here. */
 export function joinMeeting(db: LibraryDb, id: MeetingId, { title, room, now }: Joining): Promise<boolean> {
-  const derived = derive(id, readRecord(new Y.Doc()), now);
+  const derived = derive(id, new Y.Doc(), now);
   const key = roomKey(id);
   const tables = [db.meetings, db.settings, db.updates, db.snapshots, ...derivedTables(db)];
   return db.transaction('rw', tables, async () => {

@@ -8,14 +8,15 @@ import { collectRegisters, plainText } from '../../shared/domain/registers/regis
 import { announcedPlan } from '../../shared/domain/run/announced-plan.ts';
 import { isMeetingOver } from '../../shared/domain/run/meeting-over.ts';
 import { deriveRun, type RunState } from '../../shared/domain/run/run-state.ts';
+import type { SeriesFacts } from '../../shared/domain/series/series-plan.ts';
 import type { CalendarDate, Duration, Instant, TimeZone } from '../../shared/domain/time.ts';
 import { latestPublished } from '../../shared/publish/published.ts';
 
-export interface MeetingSummary {
+export interface MeetingSummary extends SeriesFacts {
   readonly id: MeetingId;
   readonly title: string;
   readonly series: string;
-  /** Its recurrence rule, if it has one. */
+  /** The rule of a meeting that has no series document yet. */
   readonly repeat?: string;
   /** A pattern to make meetings from: listed apart, and never live. */
   readonly template: boolean;

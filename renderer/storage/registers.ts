@@ -5,12 +5,12 @@ import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../shared/domain/registers/register-lines.ts';
+import type { Registers } from '../../shared/domain/series/series-registers.ts';
 import { stampOf } from './derived.ts';
 import type { LibraryDb } from './library-db.ts';
+import { membershipIn } from './membership.ts';
 
-export interface AllRegisters {
-  /** The latest meeting first; templates are left out. */
-  readonly registers: readonly MeetingRegister[];
+export interface AllRegisters extends Registers {
   /** Meetings that are still to be read, after an update of Quorum or a crash. */
   readonly missing: number;
 }
@@ -20,18 +20,22 @@ interface Held {
   readonly register: MeetingRegister;
 }
 
-/** Calls with them now, and whenever they say something else. */
+/** What was read last, so that the next screen reads only what has changed since. */
+const lastRead = new WeakMap<LibraryDb, ReadonlyMap<MeetingId, Held>>();
+
+/** Calls with them now, and whenever they say something else. The latest meeting is first; templates are left out. */
 export function watchRegisters(
   db: LibraryDb,
   onChange: (all: AllRegisters) => void,
   onError: (error: unknown) => void,
 ): Dispose {
-  let held: ReadonlyMap<MeetingId, Held> = new Map();
+  let held: ReadonlyMap<MeetingId, Held> | undefined;
   let told: AllRegisters | null = null;
-  const subscription = liveQuery(() => readRegisters(db, held)).subscribe({
+  const subscription = liveQuery(() => readRegisters(db, held ?? lastRead.get(db) ?? new Map())).subscribe({
     next: ({ read, missing }) => {
       held = read;
-      const all = { registers: listed(read), missing };
+      lastRead.set(db, read);
+      const all = { ...listed(read), missing };
       if (told && isSame(told, all)) return;
       told = all;
       onChange(all);
@@ -44,15 +48,27 @@ export function watchRegisters(
 function readRegisters(db: LibraryDb, held: ReadonlyMap<MeetingId, Held>) {
   return db.transaction('r', db.meetings, db.summaries, db.registers, async () => {
     const [meetings, summaries] = await Promise.all([db.meetings.toArray(), db.summaries.toArray()]);
-    const stamps = new Map(summaries.map((row) => [row.id, stampOf(row)]));
+    const membershipOf = membershipIn(meetings, summaries);
+    const states = new Map(
+      summaries.map((row) => {
+        const membership = membershipOf(row.summary);
+        return [row.id, { membership, stamp: stampOf(row)?.concat(JSON.stringify(membership)) }];
+      }),
+    );
     const here = meetings.filter(({ deletedAt }) => deletedAt === null);
-    const due = here.filter(({ id }) => stamps.get(id) && stamps.get(id) !== held.get(id)?.stamp);
+    const due = here.filter(
+      ({ id }) => states.get(id)?.stamp && states.get(id)?.stamp !== held.get(id)?.stamp,
+    );
     const rows = await db.registers.bulkGet(due.map(({ id }) => id));
     const lines = new Map(rows.flatMap((row) => (row ? [[row.id, row.register]] : [])));
     const read = new Map<MeetingId, Held>();
     for (const { id, invitedAs = '' } of here) {
-      const [stamp, before, now] = [stamps.get(id), held.get(id)?.register, lines.get(id)];
-      const register = now ? { ...now, title: now.title || invitedAs, meeting: id } : before;
+      const [{ stamp, membership } = {}, before, now] = [
+        states.get(id),
+        held.get(id)?.register,
+        lines.get(id),
+      ];
+      const register = now ? { ...now, ...membership, title: now.title || invitedAs, meeting: id } : before;
       if (stamp && register)
         read.set(id, { stamp, register: before && says(before, register) ? before : register });
     }
@@ -65,16 +81,21 @@ function says(a: MeetingRegister, b: MeetingRegister): boolean {
   return a === b || JSON.stringify(a) === JSON.stringify(b);
 }
 
-function listed(held: ReadonlyMap<MeetingId, Held>): readonly MeetingRegister[] {
-  return [...held.values()]
-    .flatMap(({ register }) => (register.template ? [] : [register]))
-    .sort((a, b) => (b.firstDay ?? '').localeCompare(a.firstDay ?? ''));
+function listed(held: ReadonlyMap<MeetingId, Held>): Registers {
+  const all = [...held.values()].map(({ register }) => register);
+  return {
+    registers: all
+      .filter(({ template, kind, isUntouched }) => kind === 'tasks' || !(template || isUntouched))
+      .sort((a, b) => (b.firstDay ?? '').localeCompare(a.firstDay ?? '')),
+    series: all.filter(({ kind }) => kind === 'series'),
+  };
 }
 
 function isSame(a: AllRegisters, b: AllRegisters): boolean {
+  const [first, second] = [a, b].map(({ registers, series }) => [...registers, ...series]);
   return (
     a.missing === b.missing &&
-    a.registers.length === b.registers.length &&
-    a.registers.every((register, at) => register === b.registers[at])
+    first?.length === second?.length &&
+    (first ?? []).every((register, at) => register === second?.[at])
   );
 }

@@ -3,6 +3,7 @@ import type { Instant } from '../domain/time.ts';
 import { IMPORTED } from './origins.ts';
 import { purgeDeletedText } from './purge.ts';
 import { metaOf, rootOf, runOf } from './schema.ts';
+import { reviewEntriesOf } from './series/review-entries.ts';
 
 /**
  * Fills an empty document with the meeting of another, as a draft that has not run. A record would carry only what
@@ -17,7 +18,8 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
     const title = meta.get('title');
     meta.set('title', `${typeof title === 'string' ? title : ''} (copy)`.trim());
     meta.set('createdAt', createdAt);
-    meta.delete('repeat');
+    for (const name of ['repeat', 'seriesId', 'occurrence', 'kind', 'standing']) meta.delete(name);
+    reviewEntriesOf(to).clear();
     // The log of a run only grows; the copy begins its own. Who was there is asked anew, and nothing of it is published.
     runOf(to).delete(0, runOf(to).length);
     for (const root of ['attendance', 'publications'] as const) {

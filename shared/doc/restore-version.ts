@@ -37,15 +37,15 @@ const PLACE = ['order', 'block', 'parent'];
 /** The file of an entry. One that was only listed may have got it since. */
 const FILE = ['type', 'size', 'sha256'];
 
-/** All of the meeting. */
-export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId): void {
+/** All of the meeting, or its details and the entities of some `roots`. */
+export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots = RESTORED): void {
   const shown = readMeeting(version);
   const there = new Set(itemsOf(shown).map(({ id }): string => id));
   for (const day of shown.days) for (const { id } of [day, ...day.blocks]) there.add(id);
   const stays = spokenOf(readRecord(doc));
   keepingConfidential(doc, () => {
     restoreValues(metaOf(doc), metaOf(version), META);
-    const texts = RESTORED.flatMap((root) => {
+    const texts = roots.flatMap((root) => {
       for (const id of rootOf(doc, root).keys()) {
         const entity = entityOf(version, root, id) ? null : entityOf(doc, root, id);
         if (entity && !isRemoved(entity) && !stays.has(id) && root !== 'attachments') markRemoved(entity);

@@ -2,6 +2,7 @@
 // arrange.ts makes a Meeting of the rows. Texts are not looked at.
 
 import type * as Y from 'yjs';
+import type { MeetingId } from '../domain/ids.ts';
 import { isLanguage } from '../domain/language.ts';
 import type {
   AgendaItem,
@@ -25,7 +26,16 @@ import { membersOf } from './entity.ts';
 import * as read from './read-fields.ts';
 import { readRun } from './read-run.ts';
 import { isRemoved } from './removal.ts';
-import { ENTITY_ROOTS, type Entity, type EntityRoot, entityOf, metaOf, rootOf, runOf } from './schema.ts';
+import {
+  ENTITY_ROOTS,
+  type Entity,
+  type EntityRoot,
+  entityOf,
+  isEntityId,
+  metaOf,
+  rootOf,
+  runOf,
+} from './schema.ts';
 
 /** One entity as it stands in the document. `value` is ready to be shown, but for references and what is inside. */
 export interface Row<T = unknown> {
@@ -194,7 +204,8 @@ export function readKind(get: (field: string) => unknown): AgendaItem['kind'] {
 
 export function readMeta(doc: Y.Doc): MeetingMeta {
   const meta = metaOf(doc);
-  const language = meta.get('language');
+  const [language, kind, seriesId] = ['language', 'kind', 'seriesId'].map((name) => meta.get(name));
+  const occurrence = read.calendarDate(meta.get('occurrence'));
   return {
     title: read.text(meta.get('title')),
     series: read.text(meta.get('series')),
@@ -203,6 +214,9 @@ export function readMeta(doc: Y.Doc): MeetingMeta {
     createdAt: read.instant(meta.get('createdAt')) ?? (0 as Instant),
     ...(isLanguage(language) && { language }),
     ...(parseRecurrence(meta.get('repeat')) && { repeat: read.text(meta.get('repeat')) }),
+    ...(typeof seriesId === 'string' && isEntityId(seriesId) && { seriesId: seriesId as MeetingId }),
+    ...(occurrence && { occurrence }),
+    ...((kind === 'series' || kind === 'tasks') && { kind }),
   };
 }
 

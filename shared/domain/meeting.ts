@@ -11,6 +11,7 @@ import type {
   DayId,
   ItemId,
   JoinWayId,
+  MeetingId,
   NextMeetingId,
   PersonId,
   ProposalId,
@@ -50,8 +51,14 @@ export interface MeetingMeta {
   readonly createdAt: Instant;
   /** Of labels and dates in exports. Where it is missing, it is detected from the texts. */
   readonly language?: Language;
-  /** How the meeting repeats (series/recurrence.ts); absent if it does not. */
+  /** How it repeats (series/recurrence.ts), in a file and in a meeting that has no series document yet. */
   readonly repeat?: string;
+  /** The document of its series. */
+  readonly seriesId?: MeetingId;
+  /** Its regular date in that series, also after a move. */
+  readonly occurrence?: CalendarDate;
+  /** No meeting: a series document or a task list. Both are stored as templates. */
+  readonly kind?: 'series' | 'tasks';
 }
 
 /** What can be confidential for the sake of an item that it no longer belongs to (plan/confidential.ts). */

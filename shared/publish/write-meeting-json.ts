@@ -75,7 +75,7 @@ function itemFields(item: RecordItem, slots: ReadonlyMap<ItemId, PlannedSlot>): 
   };
 }
 
-const META: FieldOrder<MeetingMeta> = {
+const META: FieldOrder<Omit<MeetingMeta, 'kind' | 'occurrence' | 'seriesId'>> = {
   title: 1,
   series: 1,
   timeZone: 1,

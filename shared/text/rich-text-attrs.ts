@@ -9,7 +9,7 @@ export interface RichAttr {
   readonly check: (value: unknown) => boolean;
 }
 
-const STATUSES: readonly unknown[] = ['open', 'in-progress', 'done', 'deferred', 'cancelled'];
+export const STATUSES: readonly unknown[] = ['open', 'in-progress', 'done', 'deferred', 'cancelled'];
 const MAX_REFERENCES = 500;
 
 const isId = (value: unknown): boolean => typeof value === 'string' && /^[A-Za-z0-9_-]{1,128}$/.test(value);

@@ -74,8 +74,7 @@ export function actionView(host: ActionHost, { editor, node, getPos }: ViewProps
     details.disabled = !editor.isEditable;
   };
   const look = async () => {
-    const { id, status } = readAction(current);
-    const found = status === 'deferred' ? await host.findLater(id) : null;
+    const found = await host.findLater(readAction(current).id);
     if (found === later) return;
     later = found;
     show();

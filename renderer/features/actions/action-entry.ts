@@ -1,39 +1,38 @@
 // An action item as a row of a register, with the meeting it is of. Pure.
 
 import type { PersonId } from '../../../shared/domain/ids.ts';
-import { type ActionPlace, laterPlaces } from '../../../shared/domain/registers/later-places.ts';
 import type { ActionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import { type ActionPlace, copiedTasks, type Task, tasksOf } from '../../../shared/domain/registers/tasks.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 
-export interface ActionEntry extends ActionLine {
+export interface ActionEntry extends Task {
   /** Of all rows of all meetings. */
   readonly key: string;
-  readonly of: MeetingRegister;
-  /** Where it goes on, and is changed: a later meeting has taken it over. */
+  /** Where the task is tracked, if this line is only its history. */
   readonly later?: ActionPlace;
 }
 
-const known = new WeakMap<MeetingRegister, readonly ActionEntry[]>();
+const known = new WeakMap<Task, ActionEntry>();
 
-/**
- * Each action item once: where it stands now. One that goes on in a meeting of `others` says so. A register that is still the
- * same gives the same entries: rows and searches keep what they made of them.
- */
+/** A task that is still the same gives the same entry: rows and searches keep what they made of it. */
+export function entryOf(task: Task): ActionEntry {
+  const entry = known.get(task) ?? { ...task, key: `${task.of.meeting}/${task.id}` };
+  known.set(task, entry);
+  return entry;
+}
+
+/** Each task of `registers` once. One that is tracked in a meeting of `others` says so. */
 export function actionEntries(
   registers: readonly MeetingRegister[],
   others: readonly MeetingRegister[] = [],
 ): readonly ActionEntry[] {
-  const laterOf = laterPlaces([...registers, ...others]);
-  return registers.flatMap((of) => {
-    const entries =
-      known.get(of) ?? of.actions.map((line) => ({ ...line, key: `${of.meeting}/${line.id}`, of }));
-    known.set(of, entries);
-    return entries.flatMap((entry) => {
-      const later = laterOf({ of, line: entry });
-      if (!later) return entry;
-      return registers.includes(later.of) ? [] : { ...entry, later };
-    });
+  const copied = others.length === 0 ? null : copiedTasks([...registers, ...others]);
+  return tasksOf(registers).map((own) => {
+    const task = copied?.get(own.id) ?? own;
+    return registers.includes(task.of)
+      ? entryOf(task)
+      : { ...entryOf(own), later: { of: task.of, line: task } };
   });
 }
 

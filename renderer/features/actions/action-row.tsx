@@ -29,8 +29,7 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
   const { entry, selected, chosen, onChoose } = props;
   const { edit, readOnly, addressOf } = useRegister();
   const { key, text } = entry;
-  // A carried action can be ticked in any of its meetings, unless it was deferred to the later one.
-  const deferred = entry.status === 'deferred' ? entry.later : undefined;
+  const task = entry.later ? { ...entry, ...entry.later.line, of: entry.later.of } : entry;
   const tickets = ticketsOf(entry, addressOf).filter(({ href, title }) => href !== null || title !== '');
   return (
     <>
@@ -46,11 +45,11 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
       <td>
         <Tick
           label={t('actions.labelled', { label: t('common.status.done'), text })}
-          checked={(deferred?.line ?? entry).status === 'done'}
-          isDisabled={readOnly || deferred !== undefined}
+          checked={task.status === 'done'}
+          isDisabled={readOnly}
           onChange={(done) => {
             edit(
-              [toStatus(entry, done ? 'done' : 'open')],
+              [toStatus(task, done ? 'done' : 'open')],
               t('actions.labelled', { label: t(done ? 'common.status.done' : 'common.status.open'), text }),
             );
           }}

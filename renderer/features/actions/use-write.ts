@@ -9,9 +9,9 @@ export function useWriteStored(): EditMeeting {
   return useMemo(() => editStored({ library, now, newId, me }), [library, now, newId, me]);
 }
 
-/** For the open meeting. An offer to undo outlives the screen, and may outlive the session: then the disk is the way. */
+/** For the open meeting, and others. An offer to undo outlives the screen, and may outlive the session: then the disk is the way. */
 export function useWriteOpen(): EditMeeting {
-  const { doc } = useOpenMeeting();
+  const { id, doc } = useOpenMeeting();
   const stored = useWriteStored();
   const left = useRef(false);
   useEffect(() => {
@@ -22,6 +22,6 @@ export function useWriteOpen(): EditMeeting {
   }, []);
   return useMemo(() => {
     const open = editOpen(doc);
-    return (meeting, act) => (left.current ? stored : open)(meeting, act);
-  }, [doc, stored]);
+    return (meeting, act) => (left.current || meeting !== id ? stored : open)(meeting, act);
+  }, [id, doc, stored]);
 }

@@ -1,7 +1,7 @@
 // Puts the meetings of this computer in the order Home shows them. Pure: day and zone are passed in. It does not know
 // what a line of it looks like.
 
-import type { CalendarDate, Duration, Instant } from '../../../shared/domain/time.ts';
+import type { CalendarDate, Duration, Instant, TimeZone } from '../../../shared/domain/time.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
 
 export interface ArrangedMeetings {
@@ -16,7 +16,16 @@ export interface ArrangedMeetings {
   readonly past: readonly MeetingSummary[];
 }
 
-export function arrangeMeetings(list: readonly MeetingSummary[], today: CalendarDate): ArrangedMeetings {
+/** `todayIn`: a meeting is not past while it is still its day where it takes place. */
+export function arrangeMeetings(
+  list: readonly MeetingSummary[],
+  today: CalendarDate,
+  todayIn: (zone: TimeZone) => CalendarDate = () => today,
+): ArrangedMeetings {
+  const days = new Map(
+    [...new Set(list.map(({ timeZone }) => timeZone))].map((zone) => [zone, zone && todayIn(zone)]),
+  );
+  const isOver = (meeting: MeetingSummary): boolean => isPast(meeting, days.get(meeting.timeZone) ?? today);
   const meetings = list.filter((meeting) => !isTemplate(meeting));
   const live = meetings.filter((meeting) => meeting.live !== null);
   const rest = meetings.filter((meeting) => meeting.live === null);
@@ -24,11 +33,11 @@ export function arrangeMeetings(list: readonly MeetingSummary[], today: Calendar
   return {
     templates: templatesOf(list),
     live,
-    upcoming: dated.filter((meeting) => !isPast(meeting, today)).toSorted(byStart),
+    upcoming: dated.filter((meeting) => !isOver(meeting)).toSorted(byStart),
     undated: rest
       .filter((meeting) => meeting.firstDay === null)
       .toSorted((a, b) => b.updatedAt - a.updatedAt),
-    past: dated.filter((meeting) => isPast(meeting, today)).toSorted((a, b) => byStart(b, a)),
+    past: dated.filter(isOver).toSorted((a, b) => byStart(b, a)),
   };
 }
 

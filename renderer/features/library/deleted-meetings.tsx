@@ -31,14 +31,14 @@ export function DeletedMeetings(props: {
   return (
     <section aria-label={t('library.deleted.title')} className={lists.section}>
       <ul className={lists.list}>
-        {props.deleted.map(({ id, title, template, deletedAt }) => {
+        {props.deleted.map(({ id, title, template, kind, deletedAt }) => {
           const name = title || (template ? t('library.untitledTemplate') : t('common.untitledMeeting'));
           return (
             <li key={id} className={styles.row}>
               <div className={lists.text}>
                 <span className={lists.title}>{name}</span>
                 <div className={lists.second}>
-                  {template && `${t('library.template')} · `}
+                  {template && `${t(kind ? 'common.series' : 'library.template')} · `}
                   {deletedAt !== null &&
                     t('library.deleted.dates', {
                       deleted: dateOf(deletedAt),

@@ -1,12 +1,13 @@
 // Home (live, upcoming, past), all meetings, and the meetings of one series. What is done with a meeting comes from
 // outside (`acts`), and so do the addresses: it does not know the routes.
 
-import { ArrowDownToLine, Calendar, CalendarPlus, Link2, Play } from 'lucide-react';
+import { ArrowDownToLine, Calendar, Link2, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { comingMeetings, seriesKeyOf } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Empty } from '../../ui/empty.tsx';
@@ -36,10 +37,11 @@ export type LibraryPlace =
   | { readonly kind: 'meetings' }
   | { readonly kind: 'templates' }
   | { readonly kind: 'deleted' }
-  | { readonly kind: 'series'; readonly name: string };
+  | { readonly kind: 'series'; readonly key: string; readonly name: string };
 
 export interface LibraryViewProps {
   readonly meetings: readonly MeetingSummary[];
+  readonly all: readonly MeetingSummary[];
   /** Those that can still be restored. */
   readonly deleted: readonly MeetingSummary[];
   readonly place: LibraryPlace;
@@ -56,40 +58,35 @@ export function LibraryView(props: LibraryViewProps) {
   const { ownZone } = useServices();
   const now: Instant = useClock(60_000);
   const today = wallTime(now, ownZone).date;
+  const listed = [...meetings, ...comingMeetings(props.all, (zone) => wallTime(now, zone ?? ownZone).date)];
   const deletedLink = props.deleted.length > 0 && (
     <a href={props.deletedHref}>{t('library.deleted.title')}</a>
   );
-  if (place.kind !== 'templates' && place.kind !== 'deleted' && meetings.every(isTemplate))
+  if (place.kind !== 'templates' && place.kind !== 'deleted' && listed.every(isTemplate))
     return <FirstMeeting acts={acts} offer={props.offer} aside={deletedLink} />;
 
   const shown =
     place.kind === 'series'
-      ? meetings.filter((meeting) => meeting.series === place.name && !isTemplate(meeting))
-      : meetings;
-  const arranged = arrangeMeetings(shown, today);
-  const hrefOf = (meeting: MeetingSummary) => props.meetingHref(meeting, viewForDay(meeting, today));
-  const latest =
-    place.kind === 'series' ? (arranged.upcoming.at(-1) ?? arranged.live[0] ?? arranged.past[0]) : null;
+      ? listed.filter((meeting) => seriesKeyOf(meeting) === place.key && !isTemplate(meeting))
+      : listed;
+  const arranged = arrangeMeetings(shown, today, (zone) => wallTime(now, zone).date);
+  const hrefOf = (meeting: MeetingSummary) =>
+    props.meetingHref(
+      meeting,
+      viewForDay(meeting, meeting.timeZone ? wallTime(now, meeting.timeZone).date : today),
+    );
   return (
     <main className={styles.page}>
       <div className={styles.column}>
         <div className={styles.head}>
           <h1>{titleOf(place, today)}</h1>
           <div className={styles.actions}>
-            {latest ? (
-              <Button icon={<CalendarPlus />} onPress={() => acts.planNext(latest.id)}>
-                {t('library.planNext')}
-              </Button>
-            ) : (
-              <>
-                <Button icon={<Link2 />} onPress={acts.join}>
-                  {t('library.join')}
-                </Button>
-                <Button icon={<ArrowDownToLine />} onPress={acts.importFile}>
-                  {t('library.import')}
-                </Button>
-              </>
-            )}
+            <Button icon={<Link2 />} onPress={acts.join}>
+              {t('library.join')}
+            </Button>
+            <Button icon={<ArrowDownToLine />} onPress={acts.importFile}>
+              {t('library.import')}
+            </Button>
             {place.kind === 'home' && (
               <Button icon={<Play />} onPress={acts.startNow}>
                 {t('library.startNow')}

@@ -1,4 +1,4 @@
-import { Copy, LayoutTemplate, Trash } from 'lucide-react';
+import { CalendarOff, Copy, LayoutTemplate, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { RoomMemory } from '../../session/library/rooms/room-memory.ts';
@@ -106,28 +106,39 @@ function MeetingLine(props: {
         <MenuButton
           label={t('library.options', { title })}
           icon={<Ellipsis />}
-          items={[
-            {
-              id: 'duplicate',
-              label: t('library.duplicate'),
-              icon: <Copy />,
-              onAction: () => acts.duplicate(meeting.id),
-            },
-            {
-              id: 'template',
-              label: t('library.saveAsTemplate'),
-              icon: <LayoutTemplate />,
-              onAction: () => acts.saveAsTemplate(meeting.id),
-            },
-            {
-              id: 'delete',
-              label: t('common.delete'),
-              icon: <Trash />,
-              danger: true,
-              separated: true,
-              onAction: () => acts.remove(meeting.id, meeting.title),
-            },
-          ]}
+          items={
+            meeting.isUntouched
+              ? [
+                  {
+                    id: 'skip',
+                    label: t('library.skip'),
+                    icon: <CalendarOff />,
+                    onAction: () => acts.skip(meeting),
+                  },
+                ]
+              : [
+                  {
+                    id: 'duplicate',
+                    label: t('library.duplicate'),
+                    icon: <Copy />,
+                    onAction: () => acts.duplicate(meeting.id),
+                  },
+                  {
+                    id: 'template',
+                    label: t('library.saveAsTemplate'),
+                    icon: <LayoutTemplate />,
+                    onAction: () => acts.saveAsTemplate(meeting.id),
+                  },
+                  {
+                    id: 'delete',
+                    label: t('common.delete'),
+                    icon: <Trash />,
+                    danger: true,
+                    separated: true,
+                    onAction: () => acts.remove(meeting.id, meeting.title),
+                  },
+                ]
+          }
         />
       </span>
     </li>

@@ -9,10 +9,11 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
-import { deleteMeeting } from '../../session/series/delete-meeting.ts';
+import { deleteMeeting } from '../../session/library/delete-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import type { LibraryQuestion, TemplateSource } from './library-question.ts';
+import type { MeetingSummary } from './meeting-summary.ts';
 
 export interface LibraryActs {
   /** Creates a meeting and starts it. */
@@ -26,8 +27,8 @@ export interface LibraryActs {
   readonly openSample: () => void;
   /** Asks when the copy is to be, and what it takes along. */
   readonly duplicate: (id: MeetingId) => void;
-  /** Creates the meeting after this one, with its agenda and open actions. */
-  readonly planNext: (id: MeetingId) => void;
+  /** Skips a meeting of a series, for everybody. */
+  readonly skip: (meeting: MeetingSummary) => void;
   readonly saveAsTemplate: (id: MeetingId) => void;
   /** A copy of a template as one's own, open to be changed. */
   readonly adaptTemplate: (source: TemplateSource) => void;
@@ -60,10 +61,12 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
     };
     const remove = (id: MeetingId, title: string) =>
       told(async () => {
-        const { problem, unsent, restore } = await deleteMeeting(services, id);
-        const undo = told(restore, t('library.failed.restore'));
-        const words = t('library.toast.deleted', { title: title || t('common.untitledMeeting'), unsent });
-        show({ text: problem ? t('library.toast.stillDeferred', { deleted: words, problem }) : words, undo });
+        const unsent = await deleteMeeting(services, id);
+        const undo = told(() => library.restore(id), t('library.failed.restore'));
+        show({
+          text: t('library.toast.deleted', { title: title || t('common.untitledMeeting'), unsent }),
+          undo,
+        });
       }, t('library.failed.delete'))();
     return {
       startNow: told(async () => {
@@ -105,11 +108,21 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         onMade(await createSample(services));
       }, t('library.failed.create')),
       duplicate: (id) => onAsk({ kind: 'duplicate', id }),
-      planNext: (id) =>
+      skip: ({ seriesId, occurrence }) => {
+        if (!seriesId || !occurrence) return;
+        const skip = async (isSkipped: boolean): Promise<void> =>
+          (await import('../../session/series/edit-series.ts')).skipMeeting(
+            services,
+            seriesId,
+            occurrence,
+            isSkipped,
+          );
         told(async () => {
-          const { planNextStored } = await import('../../session/series/plan-next.ts');
-          onMade(await planNextStored(services, id));
-        }, t('library.failed.planNext'))(),
+          await skip(true);
+          const text = t('plan.repeat.skipped', { date: formatDate(occurrence, 'short') });
+          show({ text, undo: told(() => skip(false), t('library.failed.restore')) });
+        }, t('library.failed.skip'))();
+      },
       saveAsTemplate: (id) =>
         told(async () => {
           const { readSource, saveTemplate } = await import('./make-meetings.ts');

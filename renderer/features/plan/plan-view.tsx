@@ -52,6 +52,7 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
     if (addressed !== null) showProposal(addressed);
   }, [addressed, showProposal]);
   const isTemplate = useMeeting((meeting) => meeting.meta.template);
+  const isSeries = useMeeting((meeting) => meeting.meta.kind === 'series');
   const { doc } = useOpenMeeting();
   // A day that somebody else added too may have their id by now.
   const canonical = wanted && canonicalId(doc, 'days', wanted);
@@ -63,7 +64,9 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
           <main className={styles.main} aria-label={t('common.view.plan')} onFocus={tellRow}>
             <PlanHead onProposals={drawer.toggle} isOpen={drawer.isOpen} />
             {isTemplate && (
-              <p className={styles.quiet}>{t('plan.templateHint', { days: dayIds.length || 1 })}</p>
+              <p className={styles.quiet}>
+                {isSeries ? t('plan.standing.hint') : t('plan.templateHint', { days: dayIds.length || 1 })}
+              </p>
             )}
             <Facts />
             {day === null ? (

@@ -12,12 +12,12 @@ import {
   withSeries,
 } from '../../../shared/invite/invite.ts';
 import type { RelayClient } from '../../../shared/relay/client-types.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
 import { type Member, writeRecord } from '../../sync/relay/records.ts';
 import { deliverPolicy, post, RelayError, readEntries, rotateRoom } from '../../sync/relay/room-admin.ts';
 import { writeDeletion } from '../../sync/relay/seal-policy.ts';
 import { readSeriesEntries, writeSeriesEntry } from '../../sync/relay/series-entry.ts';
+import { listMeetings } from '../library/read-library.ts';
 import { readMemories, readMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { LinkChoice, Room } from '../sync-types.ts';
@@ -41,22 +41,17 @@ export async function inviteFor(
   );
 }
 
-/** A series begins with this meeting and takes in later ones that are already planned. Earlier ones stay private. */
+/** A series begins with this meeting and takes in its document and the later meetings. Earlier ones stay private. */
 async function startSeries({ library, device }: SyncHub, invite: Invite): Promise<RoomAccess | undefined> {
   if (!ownerSigner(invite, device)) throw new RelayError('forbidden');
   const fresh = { secret: randomBytes(SECRET_LENGTH), owner: device.publicKey };
   await updateRoom(library, invite, (room) => ({ invite: { series: fresh, ...room.invite } }));
-  const all = await new Promise<readonly MeetingSummary[]>((resolve) => {
-    const off = library.watch((list) => {
-      off();
-      resolve(list);
-    });
-  });
-  const { series, firstDay } = all.find(({ id }) => id === invite.meeting) ?? {};
+  const all = await listMeetings(library);
+  const { seriesId, firstDay } = all.find(({ id }) => id === invite.meeting) ?? {};
   for (const other of all) {
-    const isLater = series && firstDay && other.series === series && (other.firstDay ?? '') > firstDay;
-    if (!isLater || other.template || other.deletedAt !== null) continue;
-    await inheritSeries(library, invite.meeting, other.id);
+    const isShared = other.kind !== undefined || (other.firstDay ?? '') > (firstDay ?? '');
+    if (seriesId && other.seriesId === seriesId && isShared && other.deletedAt === null)
+      await inheritSeries(library, invite.meeting, other.id);
   }
   return (await readMemory(library, invite.meeting)).room?.invite.series;
 }

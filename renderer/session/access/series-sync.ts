@@ -22,6 +22,7 @@ import type { Room } from '../sync-types.ts';
 import type { BackgroundContext } from './background-pass.ts';
 import type { MeetingWatcher } from './meeting-watcher.ts';
 import { withSeal } from './membership.ts';
+import { TAKEN } from './series-link.ts';
 import type { SyncHub } from './sync-hub.ts';
 import { withInvite } from './with-invite.ts';
 
@@ -31,8 +32,6 @@ export interface SharedSeries {
   readonly meetings: () => readonly SharedMeeting[];
 }
 
-/** Ids of the meetings and rooms already taken from a series, so that what the user left or deleted stays away. */
-const TAKEN = 'series.taken';
 const RETRY_MS = 15_000;
 
 const roomOf = (access: RoomAccess): string => relayKeysOf(access).room;

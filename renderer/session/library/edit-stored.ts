@@ -3,7 +3,6 @@
 
 import type * as Y from 'yjs';
 import { fail, ok, type Result } from '../../../shared/base/result.ts';
-import { readRecord } from '../../../shared/doc/record.ts';
 import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { t, translate } from '../../../shared/i18n/translate.ts';
@@ -72,7 +71,7 @@ async function openAndEdit(
     if (!found) return fail(t('app.edit.gone'));
     const { problem } = await stored.settled();
     if (problem) return fail(t('app.edit.retrying', { problem: t(`app.save.problem.${problem.code}`) }));
-    await stored.putDerived(derive(id, readRecord(doc), services.now()));
+    await stored.putDerived(derive(id, doc, services.now()));
     return ok({ shared: await noteUnsent(services, id) });
   } catch (error) {
     console.error(error);

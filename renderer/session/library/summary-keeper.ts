@@ -2,7 +2,6 @@
 // for a moment, in idle time, and at the end.
 
 import type * as Y from 'yjs';
-import { readRecord } from '../../../shared/doc/record.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { derive } from '../../storage/derived.ts';
 import type { StoredMeeting } from '../../storage/stored-meeting.ts';
@@ -38,7 +37,7 @@ export function createSummaryKeeper(stored: StoredMeeting, doc: Y.Doc, now: () =
     for (const timer of timers.values()) clearTimeout(timer);
     timers.clear();
     if (changedAt === null) return writing;
-    const derived = derive(stored.id, readRecord(doc), changedAt);
+    const derived = derive(stored.id, doc, changedAt);
     changedAt = null;
     writing = stored.putDerived(derived).catch((error: unknown) => {
       // A list entry that is behind; the next start finds and renews it.

@@ -5,7 +5,10 @@ import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { useServices } from '../services.tsx';
 
 export interface KeptMeetings {
+  /** Meetings and templates. An occurrence counts once somebody has changed it, and not while it is skipped. */
   readonly meetings: readonly MeetingSummary[];
+  /** Every document, deleted or not: what the dates of a series are computed from. */
+  readonly all: readonly MeetingSummary[];
   /** Those that can still be restored, the last deleted first. */
   readonly deleted: readonly MeetingSummary[];
 }
@@ -18,9 +21,12 @@ export function useKeptMeetings(): KeptMeetings | null {
   return useMemo(
     () =>
       list && {
-        meetings: list.filter(({ deletedAt }) => deletedAt === null),
+        all: list,
+        meetings: list.filter(
+          (each) => each.deletedAt === null && !(each.kind || each.isUntouched || each.isSkipped),
+        ),
         deleted: list
-          .filter(({ deletedAt }) => deletedAt !== null)
+          .filter(({ deletedAt, kind }) => deletedAt !== null && kind !== 'tasks')
           .toSorted((a, b) => (b.deletedAt ?? 0) - (a.deletedAt ?? 0)),
       },
     [list],

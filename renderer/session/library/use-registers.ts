@@ -1,13 +1,14 @@
-import { useEffect, useState } from 'react';
-import type { Library } from '../../storage/library.ts';
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { AllRegisters } from '../../storage/registers.ts';
 import { useServices } from '../services.tsx';
+import { registerStoreOf } from './register-store.ts';
 
-export type AllRegisters = Parameters<Parameters<Library['watchRegisters']>[0]>[0];
+export type { AllRegisters };
 
 /** The action items and decisions of all meetings of this computer, live; `null` until the first answer. */
 export function useRegisters(): AllRegisters | null {
-  const { library } = useServices();
-  const [all, setAll] = useState<AllRegisters | null>(null);
-  useEffect(() => library.watchRegisters(setAll), [library]);
-  return all;
+  const store = registerStoreOf(useServices().library);
+  useEffect(() => store.retain(), [store]);
+  return useStore(store, ({ all }) => all);
 }

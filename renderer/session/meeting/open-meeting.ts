@@ -19,6 +19,9 @@ import { type Health, watchHealth } from '../library/health.ts';
 import { noteOwnWriting } from '../library/note-writer.ts';
 import { isReadOnly, NO_ROOM, readRoomMemory, roomKey } from '../library/rooms/room-memory.ts';
 import { createSummaryKeeper } from '../library/summary-keeper.ts';
+import { followSeries } from '../series/follow-series.ts';
+import { prepareOccurrence } from '../series/occurrences.ts';
+import type { Services } from '../services.tsx';
 import type { MeetingSync } from '../sync-types.ts';
 import { type Access, type Spoilt, watchAccess } from './access.ts';
 import { keepDocument, takeDocument } from './recent-documents.ts';
@@ -44,6 +47,8 @@ export interface OpenMeeting {
   readonly sync: MeetingSync;
   /** The bytes of its attachments. */
   readonly files: MeetingFiles;
+  /** How many of its parts have just become confidential, because they are so in an earlier meeting of its series. */
+  readonly marked: StoreApi<{ readonly count: number }>;
   /**
    * Puts a spoilt document right from its last good state. Both are kept (`versions`). False: something of it stays spoilt. Rejects with the storage's error when they cannot be kept; then nothing is changed.
    */
@@ -53,12 +58,14 @@ export interface OpenMeeting {
 }
 
 export async function openMeeting(
-  services: SyncServices,
+  services: SyncServices & Partial<Pick<Services, 'ownZone'>>,
   id: MeetingId,
   how: OpenMode = 'normal',
 ): Promise<Result<OpenMeeting, OpenError>> {
   const { library, host, now } = services;
   const wholeCopy = how === 'whole-copy';
+  const zoned = { ownZone: 'UTC', ...services };
+  await prepareOccurrence(zoned, id).catch(console.warn);
   const kept = await takeDocument(library, id);
   const [opened, remembered] = await Promise.all([
     library.open(id, how, kept),
@@ -116,6 +123,9 @@ export async function openMeeting(
   const offNewer = keepBeforeNewer(access.store, versions);
   const offWriting = noteOwnWriting(doc, me);
   const offLines = keepLinesApart(doc, mayEdit);
+  const marked = createStore(() => ({ count: 0 }));
+  const onMarked = (count: number): void => marked.setState({ count });
+  const offSeries = followSeries(zoned, { id, doc, meeting: session.parts.meeting, mayEdit, onMarked });
   const purging = purgeExpired(library.settings, { id, doc, mayEdit }, now()).catch((error: unknown) =>
     console.warn('Deleted text was not purged', error),
   );
@@ -127,6 +137,7 @@ export async function openMeeting(
     versions.dispose();
     offWriting();
     offLines();
+    offSeries();
     offRoom();
     await close();
     await purging;
@@ -144,6 +155,7 @@ export async function openMeeting(
     versions,
     sync,
     files,
+    marked,
     repair: () => repair(doc, versions, health),
     dispose: () => {
       if (closing) return closing;

@@ -1,36 +1,42 @@
-// Where action items of a meeting go on that a later one has taken over: for their lines in the minutes.
+// For a line in the minutes whose task is tracked elsewhere: the way there (shared/domain/registers/tasks.ts).
 
 import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { type ActionPlace, laterPlaces } from '../../../shared/domain/registers/later-places.ts';
+import { copiedTasks, isCurrent, type Task } from '../../../shared/domain/registers/tasks.ts';
+import { inOrder } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { Library } from '../../storage/library.ts';
-import { readRegisters } from '../library/read-registers.ts';
+import { readRegisters } from '../library/read-library.ts';
 
-/** `null`: it is still one of this meeting. */
+/** `null`: editing this line edits the task. */
 export type FindLater = (action: string) => Promise<{ readonly title: string; readonly href: string } | null>;
 
 export function findLaterIn(library: Library, meeting: MeetingId): FindLater {
   /** The lines of a text ask all at once. */
-  let reading: Promise<(action: string) => ActionPlace | null> | null = null;
+  let reading: Promise<(action: string) => Task | null> | null = null;
   const read = async () => {
-    const registers = await readRegisters(library);
+    const { registers } = await readRegisters(library);
     reading = null;
     const of = registers.find((register) => register.meeting === meeting);
-    const laterOf = laterPlaces(registers);
+    const tasks = copiedTasks(registers);
     return (action: string) => {
-      const line = of?.actions.find(({ id }) => id === action);
-      return of && line ? laterOf({ of, line }) : null;
+      const [task, line] = [tasks.get(action), of?.actions.find(({ id }) => id === action)];
+      if (!of || !line || !task || task.of === of) return null;
+      // Editing a later copy makes it the task.
+      return line.carriedFrom !== null && inOrder(task.of, of) < 0 && isCurrent({ of, line }, task)
+        ? null
+        : task;
     };
   };
   return async (action) => {
     reading ??= read();
-    const later = (await reading)(action);
-    if (!later) return null;
-    const { of, line } = later;
+    const task = (await reading)(action);
+    if (!task) return null;
+    const { of, item, id, day } = task;
+    if (of.kind === 'tasks') return { title: of.series, href: `#/series/${of.seriesId}` };
     return {
-      title: `${of.title || t('common.untitledMeeting')}, ${formatDateRange(line.day, line.day)}`,
-      href: `#/m/${of.meeting}/run/${line.item}/${line.id}`,
+      title: `${of.title || t('common.untitledMeeting')}, ${formatDateRange(day, day)}`,
+      href: `#/m/${of.meeting}/run/${item}/${id}`,
     };
   };
 }

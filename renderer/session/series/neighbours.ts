@@ -5,7 +5,6 @@ import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import { formatDateRange as formatStoredRange } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { NextMeeting } from '../../../shared/domain/meeting.ts';
-import { nextMeetingId } from '../../../shared/domain/series/next-id.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { datesOf } from '../../../shared/import/recognise/dates/read-dates.ts';
 
@@ -13,6 +12,7 @@ export interface SeriesMeeting {
   readonly id: MeetingId;
   readonly title: string;
   readonly series: string;
+  readonly seriesId?: MeetingId | undefined;
   readonly template: boolean;
   readonly firstDay: CalendarDate | null;
   readonly lastDay: CalendarDate | null;
@@ -48,17 +48,24 @@ export function datesWords(dates: string): string {
   return isPlainDate ? formatDateRange(span.first, span.last) : dates;
 }
 
+/** By name, for meetings that have no series document. */
+export function othersInSeries<M extends SeriesMeeting>(
+  own: SeriesMeeting,
+  meetings: readonly M[],
+): readonly M[] {
+  const key = own.seriesId ?? own.series;
+  return meetings.filter(
+    (other) =>
+      other.id !== own.id && !other.template && key !== '' && (other.seriesId ?? other.series) === key,
+  );
+}
+
 export function neighboursOf(
   own: SeriesMeeting,
   announced: readonly NextMeeting[],
   meetings: readonly SeriesMeeting[],
 ): Neighbours {
-  // Published minutes are not given a series name afterwards; their successor is known by its id.
-  const successor = nextMeetingId(own.id);
-  const isRelated = ({ id, series }: SeriesMeeting): boolean =>
-    id === successor ||
-    (own.series !== '' && (series === own.series || (series === '' && nextMeetingId(id) === own.id)));
-  const series = meetings.filter((other) => other.id !== own.id && !other.template && isRelated(other));
+  const series = othersInSeries(own, meetings);
   const from = own.firstDay;
   const isAfter = (other: SeriesMeeting) => from !== null && other.firstDay !== null && other.firstDay > from;
   const before = series

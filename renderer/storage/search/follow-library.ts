@@ -6,6 +6,7 @@ import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { stampOf } from '../derived.ts';
 import type { LibraryDb } from '../library-db.ts';
+import { membershipIn } from '../membership.ts';
 import type { IndexedMeeting, PassageIndex } from './passage-index.ts';
 import type { SearchProgress } from './search-types.ts';
 import { withTranscripts } from './transcript-passages.ts';
@@ -95,14 +96,16 @@ function readWanted(db: LibraryDb): Promise<{ readonly list: readonly Wanted[]; 
     for (const { meeting } of await db.brought.toArray()) files.set(meeting, (files.get(meeting) ?? 0) + 1);
     const known = new Map(summaries.map((row) => [row.id, row]));
     const rows = meetings.flatMap(({ id, deletedAt }) => (deletedAt === null ? [known.get(id)] : []));
+    const membershipOf = membershipIn(meetings, summaries);
     const list = rows
-      .flatMap((row) => (row && !row.summary.template ? [row] : []))
+      .flatMap((row) => (row && !row.summary.template && !row.summary.isUntouched ? [row] : []))
       .sort((a, b) => b.summary.updatedAt - a.summary.updatedAt)
       .map((row) => {
-        const { title, series, firstDay, live } = row.summary;
+        const { title, firstDay, live } = row.summary;
+        const { series } = membershipOf(row.summary);
         return {
           meeting: { id: row.id, title, series, firstDay, live: live !== null },
-          stamp: stampOf(row)?.concat(` ${files.get(row.id) ?? 0}`) ?? null,
+          stamp: stampOf(row)?.concat(` ${files.get(row.id) ?? 0} ${series}`) ?? null,
         };
       });
     return { list, missing: rows.filter((row) => row === undefined).length };

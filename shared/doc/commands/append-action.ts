@@ -12,8 +12,6 @@ export interface NewAction extends Pick<ActionItemNode['attrs'], 'assignees' | '
 
 /** Adds an action item at the end of an item's minutes; false when the item is gone. */
 export function appendAction(doc: Y.Doc, newId: NewId, item: ItemId, { text, ...attrs }: NewAction): boolean {
-  const minutes = itemText(doc, item, 'minutes');
-  if (!minutes || !findItem(readMeeting(doc), item)) return false;
   const action: ActionItemNode = {
     type: 'actionItem',
     attrs: {
@@ -26,10 +24,16 @@ export function appendAction(doc: Y.Doc, newId: NewId, item: ItemId, { text, ...
     },
     content: [{ type: 'paragraph', content: [{ type: 'text', text }] }],
   };
+  return appendActions(doc, item, [action]);
+}
+
+export function appendActions(doc: Y.Doc, item: ItemId, actions: readonly ActionItemNode[]): boolean {
+  const minutes = itemText(doc, item, 'minutes');
+  if (!minutes || !findItem(readMeeting(doc), item)) return false;
   const { content } = readRichText(minutes).doc;
   // Above a final empty line, where somebody may be about to type.
   const last = content.at(-1);
   const at = last?.type === 'paragraph' && !last.content?.length ? -1 : content.length;
-  writeRichText(minutes, { type: 'doc', content: content.toSpliced(at, 0, action) });
+  writeRichText(minutes, { type: 'doc', content: content.toSpliced(at, 0, ...actions) });
   return true;
 }

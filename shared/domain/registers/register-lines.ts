@@ -1,15 +1,16 @@
 // The action items and decisions of one meeting as plain lines that need the meeting no more: with its title, its people and
 // the titles of its items. What registers are made of, of one meeting and across all; kept as a cache, derived from the texts.
 
-import type { ActionItemNode, RemarkNode, RichInline } from '../../text/rich-text.ts';
+import type { ActionItemNode, ActionStatus, RemarkNode, RichInline } from '../../text/rich-text.ts';
 import { readAttendance } from '../attendance/attendance.ts';
 import { type ItemAttendance, itemAttendance } from '../attendance/room-words.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
 import type { MeetingRecord, Person } from '../meeting.ts';
-import { confidentialItems, withOwnMarks } from '../plan/confidential.ts';
+import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { deriveRun } from '../run/run-state.ts';
-import type { CalendarDate, TimeZone } from '../time.ts';
+import type { SeriesFacts } from '../series/series-plan.ts';
+import type { CalendarDate, Duration, TimeZone } from '../time.ts';
 import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
 
 export type PersonLine = Pick<Person, 'id' | 'name' | 'email'>;
@@ -41,6 +42,8 @@ export interface ActionLine extends ItemOfLine, Omit<ActionItemNode['attrs'], 'i
   readonly links: readonly string[];
   /** As written: the oldest first. */
   readonly progress: readonly ProgressLine[];
+  /** A copy that a release before 0.3 made, and that nobody has edited (tasks.ts). */
+  readonly isUnedited?: boolean;
 }
 
 export interface DecisionLine extends ItemOfLine {
@@ -70,13 +73,48 @@ export interface RegisterLines {
   readonly actions: readonly ActionLine[];
   readonly decisions: readonly DecisionLine[];
   readonly remarks: readonly RemarkLine[];
-  /** Its items, proposals, days and blocks. */
-  readonly topics?: readonly { readonly id: string; readonly confidential: boolean }[];
+}
+
+/** What a series needs to know of an item, a proposal, or a parked topic or question. */
+export interface TopicLine {
+  /** The same in every meeting that has this topic. */
+  readonly id: string;
+  /** Its id in this document. */
+  readonly entity: string;
+  /** `other` can only pass on a confidential mark: a day, a block, a sub-slot, or what was removed. */
+  readonly kind: 'item' | 'proposal' | 'remark' | 'other';
+  readonly title: string;
+  readonly confidential: boolean;
+  /** Somebody took its confidential mark off. */
+  readonly wasUnmarked?: boolean;
+  /** It has not been dealt with here. */
+  readonly isOpen: boolean;
+  /** Its planned length, as written. */
+  readonly estimate?: string;
+  /** Who asked for a proposal. */
+  readonly requestedBy?: string;
+  readonly took?: Duration;
+}
+
+/** That a task was reviewed, by reference and without its wording. */
+export interface ReviewEntry {
+  /** Where the task lived then. */
+  readonly meeting: MeetingId;
+  readonly status: ActionStatus;
+  /** It was changed in this review, so ending the meeting leaves the entry as it is. */
+  readonly isEdited?: boolean;
 }
 
 /** Among those of other meetings. */
-export interface MeetingRegister extends RegisterLines {
+export interface MeetingRegister extends RegisterLines, SeriesFacts {
   readonly meeting: MeetingId;
+  readonly lastDay?: CalendarDate | null;
+  readonly isOver?: boolean;
+  /** It is over or published: its review is what it has recorded. */
+  readonly isFinal?: boolean;
+  readonly topics?: readonly TopicLine[];
+  /** By the task's id. */
+  readonly review?: Readonly<Record<string, ReviewEntry>>;
 }
 
 /** In agenda order. */
@@ -109,18 +147,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
       const place = places.get(item);
       return place ? [{ ...remark.attrs, ...place, number, text }] : [];
     }),
-    topics: topicsOf(record),
   };
-}
-
-function topicsOf(record: MeetingRecord): NonNullable<RegisterLines['topics']> {
-  const { days, proposals } = withOwnMarks(record);
-  const hidden = confidentialItems(days);
-  const others = [...proposals, ...days, ...days.flatMap(({ blocks }) => blocks)];
-  return [
-    ...agendaItems(days).map(({ id }) => ({ id, confidential: hidden.has(id) })),
-    ...others.map(({ id, confidential = false }) => ({ id, confidential })),
-  ];
 }
 
 function placesOf(record: MeetingRecord): ReadonlyMap<ItemId, ItemOfLine> {

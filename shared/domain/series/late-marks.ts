@@ -1,79 +1,29 @@
-// What was copied into later meetings before it was marked confidential (RULES.md, D130). Copies keep their ids.
+// What is confidential in an earlier meeting of the series is so in a later one too (RULES.md, D130). Tasks need no such
+// rule, because they are not copied. Standing items and topics from the inbox do, and so do the copies of older releases.
 
-import type { MeetingId } from '../ids.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import type { CalendarDate } from '../time.ts';
-import { isDerivedId, nextMeetingId } from './next-id.ts';
-
-export interface LateMark {
-  readonly meeting: MeetingId;
-  /** The item, proposal, day or block that is the copy, or holds it. */
-  readonly holder: string;
-  /** The original was public in `before`. */
-  readonly isNew: boolean;
-}
-
-interface Part {
-  readonly id: string;
-  readonly confidential?: boolean;
-  /** Only on a line of a text. */
-  readonly item?: string;
-}
-
-interface Place {
-  readonly of: MeetingRegister;
-  readonly part: Part;
-}
-
-function partsOf({ template, topics = [], actions, remarks }: MeetingRegister): readonly Part[] {
-  return template ? [] : [...topics, ...actions, ...remarks];
-}
+import { standingItems, topicsOf } from './inbox.ts';
+import { inOrder, isPast, type Series } from './series-registers.ts';
 
 /**
- * The public copies of what is confidential in the meeting before. In a meeting that is past, only lines that were written
- * in a confidential item count: a standing item has its own content each week.
+ * The ids of the items, proposals, days and blocks of `own` that lack a mark. Taking a mark off holds from that meeting on.
+ * A meeting that is past keeps its standing items public: they had their own content each time.
  */
-export function lateMarks(
-  before: readonly MeetingRegister[],
-  after: readonly MeetingRegister[],
-  today: CalendarDate,
-): readonly LateMark[] {
-  const copies = new Map<string, Place[]>();
-  for (const of of after) for (const part of partsOf(of)) if (part.confidential) copies.set(part.id, []);
-  if (copies.size === 0) return [];
-  for (const of of after.toSorted(byDate))
-    for (const part of partsOf(of)) copies.get(part.id)?.push({ of, part });
-  const wasPublic = ({ of, part }: Place): boolean =>
-    before.some(
-      (old) => old.meeting === of.meeting && partsOf(old).some((o) => o.id === part.id && !o.confidential),
-    );
-  return [...copies.values()].flatMap((places) => {
-    const isLine = places[0]?.part.item !== undefined;
-    const wasWrittenInSecret = isLine && places[0]?.part.confidential;
-    return places.flatMap(({ of, part }, index) => {
-      if (part.confidential || ((of.firstDay ?? today) < today && !wasWrittenInSecret)) return [];
-      const source = places
-        .slice(0, index)
-        .findLast((other) => byDate(other.of, of) < 0 && (isLine || isPlannedFrom(other.of, of)));
-      return source?.part.confidential
-        ? [{ meeting: of.meeting, holder: part.item ?? part.id, isNew: wasPublic(source) }]
-        : [];
-    });
-  });
-}
-
-/** The next meeting may be on the same day. */
-function byDate(a: MeetingRegister, b: MeetingRegister): number {
-  return (
-    (a.firstDay ?? '').localeCompare(b.firstDay ?? '') ||
-    Number(a.meeting === nextMeetingId(b.meeting)) - Number(b.meeting === nextMeetingId(a.meeting))
-  );
-}
-
-/** Meetings that were made from one template have the same item ids too. */
-function isPlannedFrom(earlier: MeetingRegister, { meeting, series }: MeetingRegister): boolean {
-  return (
-    (isDerivedId(meeting) && series !== '' && series === earlier.series) ||
-    meeting === nextMeetingId(earlier.meeting)
-  );
+export function lateMarks(own: MeetingRegister, series: Series, today: CalendarDate): readonly string[] {
+  const standing = new Set(standingItems(series).map(({ id }) => id));
+  const secret = new Set<string>();
+  for (const of of series.all) {
+    if (of.meeting === own.meeting || inOrder(of, own) > 0) continue;
+    for (const { id, confidential, wasUnmarked, isOpen } of topicsOf(of)) {
+      if (confidential && (!isPast(own, today) || (isOpen && !standing.has(id)))) secret.add(id);
+      else if (wasUnmarked) secret.delete(id);
+    }
+    for (const { id, confidential, carriedFrom } of of.actions)
+      if (confidential && carriedFrom === null) secret.add(id);
+  }
+  const holders = new Set<string>(own.actions.flatMap(({ id, item }) => (secret.has(id) ? item : [])));
+  return (own.topics ?? [])
+    .filter(({ id, entity }) => secret.has(id) || holders.has(entity))
+    .flatMap(({ entity, confidential, wasUnmarked }) => (confidential || wasUnmarked ? [] : entity));
 }

@@ -3,16 +3,30 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MeetingId, NewId } from '../ids.ts';
+import type { CalendarDate } from '../time.ts';
 
 function derive(name: string): string {
   return bytesToHex(sha256(utf8ToBytes(`quorum/${name}`))).slice(0, 32);
 }
 
-/** The id of the meeting `steps` after this one. */
-export function nextMeetingId(predecessor: MeetingId, steps = 1): MeetingId {
-  let id = predecessor;
-  for (let step = 0; step < steps; step += 1) id = derive(`next/${id}`) as MeetingId;
-  return id;
+/** Made of a meeting's id, or of the room of a series link. */
+export function seriesIdFrom(source: string): MeetingId {
+  return derive(`series/${source}`) as MeetingId;
+}
+
+/** By its regular date. */
+export function occurrenceId(series: MeetingId, date: CalendarDate): MeetingId {
+  return derive(`occurrence/${series}/${date}`) as MeetingId;
+}
+
+/** Of the tasks that are added outside a meeting: to a series, or with `null`, to this device's own list. */
+export function taskListId(series: MeetingId | null): MeetingId {
+  return derive(`tasks/${series ?? ''}`) as MeetingId;
+}
+
+/** The id that releases before 0.3 gave to the meeting after this one. */
+export function nextMeetingId(predecessor: MeetingId): MeetingId {
+  return derive(`next/${predecessor}`) as MeetingId;
 }
 
 /** `id`, or the first of its substitutes that is not `used`. A substitute is never the id of a later meeting. */
@@ -20,7 +34,6 @@ export function unusedMeetingId(id: MeetingId, used: ReadonlySet<string>): Meeti
   return used.has(id) ? unusedMeetingId(derive(`again/${id}`) as MeetingId, used) : id;
 }
 
-/** The announcement of a planned meeting has that meeting's id. */
 export function isDerivedId(id: string): boolean {
   return /^[0-9a-f]{32}$/.test(id);
 }

@@ -320,7 +320,7 @@ describe('a meeting that was joined', () => {
     await library.join(JOINED, 'Board of March', inRoom);
     const stored = await openStored(library, JOINED);
     Y.applyUpdate(stored.doc, fromPeer('Planning'), 'peer');
-    await stored.putDerived(derive(JOINED, readRecord(stored.doc), 5 as Instant));
+    await stored.putDerived(derive(JOINED, stored.doc, 5 as Instant));
     const [arrived] = await nextList(library, (list) => list.length === 1);
     expect(arrived).toMatchObject({ title: 'Planning', waiting: false });
     await stored.close();
@@ -377,7 +377,7 @@ describe('a meeting that was joined', () => {
     await library.join(JOINED, 'Board of March', inRoom);
     const stored = await openStored(library, JOINED);
     noteWriter(stored.doc, stored.doc.clientID, { user: 'u', name: 'Anna' });
-    await stored.putDerived(derive(JOINED, readRecord(stored.doc), 5 as Instant));
+    await stored.putDerived(derive(JOINED, stored.doc, 5 as Instant));
     expect(await compact(db, JOINED, { minRows: 1 })).toBe('compacted');
     await stored.close();
     const again = await openStored(library, JOINED);

@@ -35,6 +35,7 @@ import { usePlan } from '../plan-context.tsx';
 import { DayActsContext } from './day-acts.tsx';
 import { focusMenu } from './row-keys.ts';
 import { useItemActs } from './use-item-acts.ts';
+import { useStandingEntry } from './use-standing-entry.tsx';
 
 interface ItemMenuProps {
   readonly item: AgendaItem;
@@ -86,6 +87,7 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
   const { doc, newId, read } = usePlan();
   const { moves, select, openDialog, startTitle } = useContext(DayActsContext);
   const acts = useItemActs();
+  const standing = useStandingEntry();
   const group = () => select.groupOf(item.id);
   const step = (to: Step) => {
     moves.step(group(), to);
@@ -152,6 +154,7 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
         },
         pin,
         ...(isTalk ? [slot, confidential] : []),
+        ...(isSlot ? [] : standing(item)),
       ],
       shared: [
         {

@@ -1,13 +1,11 @@
 // Makes the next meeting out of this one: people, ways to join and as much of the agenda as is wanted. The series is what
 // links the two; a meeting without one gets it here.
 
-import { useMemo, useState } from 'react';
-import { readRecord } from '../../../../shared/doc/record.ts';
+import { useState } from 'react';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
 import { spreadDays } from '../../../../shared/domain/plan/shift-dates.ts';
-import { findLeftOver } from '../../../../shared/domain/series/carry-over.ts';
 import type { AgendaTaken } from '../../../../shared/domain/series/plan-again.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -19,19 +17,16 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { Select } from '../../../ui/select.tsx';
 import { Strip } from '../../../ui/strip.tsx';
-import { Switch } from '../../../ui/switch.tsx';
 import { TextField } from '../../../ui/text-field.tsx';
 import { asCalendarDate } from '../logic/calendar-date.ts';
 import { usePlan } from '../plan-context.tsx';
-import { topicsWords } from './left-over-words.ts';
 import styles from './next-panel.module.css';
 import { usePlanNext } from './use-plan-next.ts';
-import { useTakenLater } from './use-taken-later.ts';
 
 export interface PlanNextProps {
   /** The announcement that is planned; `null` for a meeting nobody spoke of yet. */
   readonly entry: NextMeeting | null;
-  readonly meetings: readonly SeriesMeeting[];
+  readonly others: readonly SeriesMeeting[];
   readonly onClose: () => void;
 }
 
@@ -51,41 +46,30 @@ export function PlanNextDialog(props: PlanNextProps) {
 const AGENDAS: readonly AgendaTaken[] = ['all', 'frame', 'none'];
 const LENGTHS = Array.from({ length: MAX_DAYS }, (_, i) => i + 1);
 
-function PlanNextForm({ entry, meetings, onClose }: PlanNextProps) {
-  const { ownZone, doc, read } = usePlan();
+function PlanNextForm({ entry, others, onClose }: PlanNextProps) {
+  const { ownZone, read } = usePlan();
   const { now } = useServices();
   const meta = useMeeting((meeting) => meeting.meta);
   const dates = useMeeting((meeting) => meeting.days.map(({ date }) => date));
-  const taken = useTakenLater(meetings);
-  const open = useMeeting(
-    (meeting) => meeting.proposals.filter(({ id, state }) => state === 'open' && !taken?.has(id)).length,
-  );
   const [suggested] = useState(() =>
-    defaultChoices(read(), entry, meetings, wallTime(now(), meta.timeZone ?? ownZone).date),
+    defaultChoices(read(), entry, others, wallTime(now(), meta.timeZone ?? ownZone).date),
   );
   const [title, setTitle] = useState(suggested.title);
   const [series, setSeries] = useState(suggested.series);
   const [text, setText] = useState<string>(suggested.dates[0] ?? '');
   const [count, setCount] = useState(String(suggested.dates.length));
   const [agenda, setAgenda] = useState<AgendaTaken>('all');
-  const [proposals, setProposals] = useState(true);
-  const left = useMemo(() => taken && findLeftOver(readRecord(doc), taken), [doc, taken]);
-  const [actions, setActions] = useState(true);
-  const [topics, setTopics] = useState(true);
   const { plan, busy, problem } = usePlanNext(onClose);
   const first = asCalendarDate(text);
   const days = first ? spreadDays(dates, first, Number(count)) : [];
   const last = days.at(-1);
-  // What is on the agenda again anyway is no proposal beside it.
-  const unreached = agenda === 'all' ? [] : (left?.unreached ?? []);
-  const topicsLeft = topicsWords(unreached.length, left?.remarks ?? []);
   return (
     <form
       className={styles.form}
       onSubmit={(event) => {
         event.preventDefault();
-        if (days.length === 0 || !taken) return;
-        void plan({ entry, title, series, dates: days, agenda, proposals, actions, topics }, taken);
+        if (days.length === 0) return;
+        void plan({ entry, title, series, dates: days, agenda });
       }}
     >
       <TextField label={t('common.title')} value={title} onChange={setTitle} />
@@ -123,21 +107,7 @@ function PlanNextForm({ entry, meetings, onClose }: PlanNextProps) {
         />
         <span className={styles.hint}>{t(`plan.next.agendaHint.${agenda}`)}</span>
       </div>
-      {left && left.actions.length > 0 && (
-        <Switch
-          label={t('plan.carry.actions', { count: left.actions.length })}
-          checked={actions}
-          onChange={setActions}
-        />
-      )}
-      {topicsLeft !== '' && <Switch label={topicsLeft} checked={topics} onChange={setTopics} />}
-      {open > 0 && (
-        <Switch
-          label={t('plan.carry.proposals', { count: open })}
-          checked={proposals}
-          onChange={setProposals}
-        />
-      )}
+      <p className={styles.hint}>{t('plan.next.followUp')}</p>
       {meta.series === '' && (
         <TextField
           label={t('common.series')}
@@ -152,7 +122,7 @@ function PlanNextForm({ entry, meetings, onClose }: PlanNextProps) {
         </Strip>
       )}
       <div className={styles.foot}>
-        <Button type="submit" variant="primary" isDisabled={busy || days.length === 0 || !taken}>
+        <Button type="submit" variant="primary" isDisabled={busy || days.length === 0}>
           {t('plan.next.create')}
         </Button>
       </div>

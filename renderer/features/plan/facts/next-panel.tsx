@@ -4,19 +4,24 @@
 import { CalendarPlus, Pencil, Plus, Repeat, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
+import { useStore } from 'zustand';
 import { removeNextMeeting } from '../../../../shared/doc/commands/next-meetings.ts';
 import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import type { NextMeeting } from '../../../../shared/domain/meeting.ts';
-import { isDerivedId } from '../../../../shared/domain/series/next-id.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeetings } from '../../../session/library/use-meetings.ts';
+import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import {
   datesWords,
   type NextEntry,
   neighboursOf,
+  othersInSeries,
   type SeriesMeeting,
 } from '../../../session/series/neighbours.ts';
+import { seriesDocumentOf } from '../../../session/series/repeat.ts';
+import { meetingAfter } from '../../../session/series/series-list.ts';
+import { todayIn } from '../../../session/series/series-services.ts';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
 import { MenuButton } from '../../../ui/menu.tsx';
@@ -32,17 +37,26 @@ type Asked =
 
 export function NextPanel() {
   const { readOnly } = usePlan();
-  const { id } = useOpenMeeting();
+  const { id, sync } = useOpenMeeting();
   const meta = useMeeting((meeting) => meeting.meta);
   const announced = useMeeting((meeting) => meeting.next);
   const firstDay = useMeeting((meeting) => meeting.days[0]?.date ?? null);
   const lastDay = useMeeting((meeting) => meeting.days.at(-1)?.date ?? null);
-  const meetings = useMeetings() ?? [];
+  const { meetings = [], all = [] } = useKeptMeetings() ?? {};
+  const services = useServices();
+  const isGuest = useStore(sync.room, ({ room }) => room?.guest === true && !room.invite.series);
   const [asked, setAsked] = useState<Asked | null>(null);
   const close = () => setAsked(null);
-  const { before, next } = neighboursOf({ ...meta, id, firstDay, lastDay }, announced, meetings);
-  // Someone else has planned it: planning it here too must give the same meeting.
-  const plannedElsewhere = next.find((entry) => !entry.planned && isDerivedId(entry.announced?.id ?? ''));
+  const own = { ...meta, ...all.find((each) => each.id === id), id, firstDay, lastDay };
+  const document = seriesDocumentOf(all, id);
+  const coming =
+    document && lastDay && meetingAfter(document, all, lastDay, todayIn(services, meta.timeZone));
+  const { before, next } = neighboursOf(
+    own,
+    announced,
+    coming?.isUntouched ? [...meetings, coming] : meetings,
+  );
+  const mayPlan = !readOnly && !isGuest;
   if (meta.template || (readOnly && next.length === 0 && !before)) return null;
   return (
     <Panel
@@ -61,12 +75,12 @@ export function NextPanel() {
             >
               {t('plan.announce.open')}
             </Button>
-            {firstDay !== null && (
+            {firstDay !== null && mayPlan && !coming && (
               <Button
                 size="sm"
                 variant="quiet"
                 icon={<CalendarPlus size={14} />}
-                onPress={() => setAsked({ kind: 'plan', entry: plannedElsewhere?.announced ?? null })}
+                onPress={() => setAsked({ kind: 'plan', entry: null })}
               >
                 {t('plan.next.open')}
               </Button>
@@ -86,13 +100,15 @@ export function NextPanel() {
             key={entry.announced?.id ?? entry.planned?.id}
             entry={entry}
             onEdit={() => setAsked({ kind: 'edit', entry: entry.announced })}
-            onPlan={() => setAsked({ kind: 'plan', entry: entry.announced })}
+            onPlan={mayPlan ? () => setAsked({ kind: 'plan', entry: entry.announced }) : null}
           />
         ))}
         {!before && next.length === 0 && <li className={styles.quiet}>{t('plan.next.none')}</li>}
       </ul>
       {asked?.kind === 'edit' && <NextMeetingDialog entry={asked.entry} onClose={close} />}
-      {asked?.kind === 'plan' && <PlanNextDialog entry={asked.entry} meetings={meetings} onClose={close} />}
+      {asked?.kind === 'plan' && (
+        <PlanNextDialog entry={asked.entry} others={othersInSeries(own, meetings)} onClose={close} />
+      )}
     </Panel>
   );
 }
@@ -100,7 +116,7 @@ export function NextPanel() {
 function Entry(props: {
   readonly entry: NextEntry;
   readonly onEdit: () => void;
-  readonly onPlan: () => void;
+  readonly onPlan: (() => void) | null;
 }) {
   const { doc, readOnly, undoable } = usePlan();
   const { announced, planned } = props.entry;
@@ -130,7 +146,7 @@ function Entry(props: {
           {t('plan.next.planned')}
         </Link>
       ) : (
-        !readOnly && (
+        props.onPlan && (
           <Button size="sm" aria-label={t('plan.next.planNamed', { name })} onPress={props.onPlan}>
             {t('plan.next.plan')}
           </Button>

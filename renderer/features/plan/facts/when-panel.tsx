@@ -18,7 +18,6 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { InlineText } from '../../../ui/inline-text.tsx';
 import { announce } from '../../../ui/live-region.tsx';
 import { Panel } from '../../../ui/panel.tsx';
 import { Popover } from '../../../ui/popover.tsx';
@@ -31,6 +30,7 @@ import { Fact } from './fact.tsx';
 import styles from './facts.module.css';
 import { LanguageFact } from './language-fact.tsx';
 import { RepeatFact } from './repeat-fact.tsx';
+import { SeriesFact } from './series-fact.tsx';
 import { ZonePicker } from './zone-picker.tsx';
 
 /** Dates, the zone the times are in, the difference to the reader's, the series and the language. */
@@ -40,7 +40,6 @@ export function WhenPanel() {
   const [first, last] = useMeeting(({ days }) => [days[0]?.date, days.at(-1)?.date]);
   const zone = useMeeting((meeting) => meeting.meta.timeZone);
   const ahead = useMeeting(({ days }) => (zone === null ? '' : aheadWords(days, zone, ownZone)));
-  const series = useMeeting((meeting) => meeting.meta.series);
   const at = first && zone ? instantOf(first, 12 * 60, zone) : now();
   const label = t(first === last ? 'common.date' : 'plan.dates.label');
   const range =
@@ -89,16 +88,7 @@ export function WhenPanel() {
             <span className={styles.value}>{ownWords(zone, ownZone)}</span>
           </Fact>
         )}
-        <Fact name={t('common.series')}>
-          <InlineText
-            label={t('common.series')}
-            value={series}
-            onCommit={(text) => editMeta(doc, { series: text })}
-            placeholder={t('plan.noSeries')}
-            readOnly={readOnly}
-            className={styles.value}
-          />
-        </Fact>
+        <SeriesFact />
         <LanguageFact />
       </ul>
     </Panel>
@@ -121,7 +111,7 @@ function spell(first: Parameters<typeof formatDateRange>[0], last: typeof first)
 function DatesForm({ onDone }: { readonly onDone: () => void }) {
   const { doc } = usePlan();
   const days = useMeeting((meeting) => meeting.days);
-  const repeats = useMeeting(({ meta }) => meta.repeat !== undefined);
+  const repeats = useMeeting(({ meta }) => meta.repeat !== undefined || meta.occurrence !== undefined);
   const first = days[0]?.date ?? null;
   const [text, setText] = useState<string>(first ?? '');
   const date = asCalendarDate(text);

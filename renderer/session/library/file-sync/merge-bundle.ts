@@ -11,8 +11,8 @@ import { t, translate } from '../../../../shared/i18n/translate.ts';
 import type { Bundle } from '../../../../shared/import/bundle.ts';
 import { writeMeetingJson } from '../../../../shared/publish/write-meeting-json.ts';
 import type { Library } from '../../../storage/library.ts';
-import type { MeetingSummary } from '../../../storage/meeting-summary.ts';
 import { type EditServices, editStored } from '../edit-stored.ts';
+import { listMeetings } from '../read-library.ts';
 import { type Applied, applyHistory } from './apply-history.ts';
 
 export interface ExistingMeeting {
@@ -27,15 +27,6 @@ const PROBLEMS = {
   'newer-version': 'import.merge.newerVersion',
   unrelated: 'import.merge.unrelated',
 } as const;
-
-function listMeetings(library: Library): Promise<readonly MeetingSummary[]> {
-  return new Promise((resolve) => {
-    const stop = library.watch((list) => {
-      resolve(list);
-      queueMicrotask(() => stop());
-    });
-  });
-}
 
 /** By id where the bundle has one. Otherwise by creation time, among meetings with the same title or first day. */
 export async function findExisting(

@@ -40,7 +40,7 @@ test.each([
 });
 
 test('so has the task report', () => {
-  const { register } = derive('m' as never, readRecord(disputed('@ pay 40000 euros').doc), 0 as never);
+  const { register } = derive('m' as never, disputed('@ pay 40000 euros').doc, 0 as never);
   expect(register.actions[0]?.text).toMatch(/^pay (?:25000|30000) \[disputed\] euros$/);
 });
 

@@ -72,12 +72,21 @@ export async function startDevice(name: string, clock?: () => Instant) {
     return new WebSocket(url.replace(REMOTE, '127.0.0.1'));
   });
   const me = { user: name, device: `${name}-laptop`, name };
-  const services = { library, host, now, newId, me, relays: createRelayService(async () => hub) };
+  const services = {
+    library,
+    host,
+    now,
+    newId,
+    me,
+    ownZone: 'UTC',
+    relays: createRelayService(async () => hub),
+  };
   const sessions: OpenMeeting[] = [];
   let stopBackground = (): void => {};
 
   const device = {
     library,
+    services,
     hub,
     seen,
     launch: (): void => {

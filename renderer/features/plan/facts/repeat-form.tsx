@@ -1,0 +1,107 @@
+import { type ReactNode, useState } from 'react';
+import { useLocation } from 'wouter';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { addDays } from '../../../../shared/domain/calendar/zones.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { advance, type Recurrence } from '../../../../shared/domain/series/recurrence.ts';
+import type { Series } from '../../../../shared/domain/series/series-registers.ts';
+import { isReviewItem } from '../../../../shared/domain/series/standing.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { skipMeeting } from '../../../session/series/edit-series.ts';
+import { setRepeat } from '../../../session/series/repeat.ts';
+import { todayIn } from '../../../session/series/series-services.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { Checkbox } from '../../../ui/checkbox.tsx';
+import { useRuleField } from '../../../ui/rule-field.tsx';
+import { Strip } from '../../../ui/strip.tsx';
+import { useToasts } from '../../../ui/toast.tsx';
+import styles from './facts.module.css';
+
+export function RepeatForm(props: {
+  readonly date: CalendarDate;
+  readonly current: Recurrence | null;
+  readonly series: Series | null;
+  readonly onDone: () => void;
+}): ReactNode {
+  const { date, current, series, onDone } = props;
+  const open = useOpenMeeting();
+  const services = useServices();
+  const toasts = useToasts();
+  const [, go] = useLocation();
+  const { timeZone } = useMeeting(({ meta }) => meta);
+  const topics = useMeeting(({ days }) =>
+    days
+      .flatMap(({ blocks }) => blocks.flatMap(({ items }) => items))
+      .filter((item) => item.kind === 'topic' && item.cancelled === null && !isReviewItem(item)),
+  );
+  const [once, setOnce] = useState<readonly ItemId[]>([]);
+  const [busy, setBusy] = useState(false);
+  const [problem, setProblem] = useState('');
+  const { field, rule } = useRuleField(date, current);
+  const own = series?.all.find(({ meeting }) => meeting === open.id);
+  const hasStarted = useMeeting(({ run }) => run.length > 0);
+  const regular = useMeeting(({ meta }) => meta.occurrence) ?? own?.occurrence ?? date;
+  const next = rule && advance(rule, date, regular, addDays(todayIn(services, timeZone), -1)).anchor;
+
+  const run = async (act: () => Promise<unknown>): Promise<void> => {
+    setBusy(true);
+    try {
+      await act();
+      onDone();
+    } catch (error) {
+      setBusy(false);
+      setProblem(errorText(error));
+    }
+  };
+  const save = async (): Promise<void> => {
+    const standing = new Set(topics.flatMap(({ id }) => (once.includes(id) ? [] : id)));
+    if (rule !== undefined && rule !== current) await setRepeat(services, open, rule, standing);
+  };
+  const skip = async ({ id }: Series): Promise<void> => {
+    await skipMeeting(services, id, regular);
+    const undo = (): void => void skipMeeting(services, id, regular, false).catch(console.error);
+    toasts.show({ text: t('plan.repeat.skipped', { date: formatDate(date, 'short') }), undo });
+    go(`/series/${id}`);
+  };
+  return (
+    <form
+      className={styles.form}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (rule !== undefined && !busy) void run(save);
+      }}
+    >
+      {field}
+      <p aria-live="polite">{next && t('plan.repeat.next', { date: formatDate(next, 'weekday') })}</p>
+      {rule && !current && topics.length > 0 && (
+        <fieldset className={styles.standing}>
+          <legend>{t('plan.repeat.standing')}</legend>
+          {topics.map(({ id, title }) => (
+            <Checkbox
+              key={id}
+              label={title || t('common.untitledItem')}
+              checked={!once.includes(id)}
+              onChange={(repeats) => setOnce(repeats ? once.filter((other) => other !== id) : [...once, id])}
+            />
+          ))}
+        </fieldset>
+      )}
+      {problem !== '' && (
+        <Strip boxed tone="warn" role="status">
+          {problem}
+        </Strip>
+      )}
+      <Button type="submit" variant="primary" isDisabled={rule === undefined || busy}>
+        {t('common.save')}
+      </Button>
+      {current && series?.document && !hasStarted && !own?.isHeld && (
+        <Button isDisabled={busy} onPress={() => void run(() => skip(series))}>
+          {t('plan.repeat.skip', { date: formatDate(date, 'short') })}
+        </Button>
+      )}
+    </form>
+  );
+}

@@ -1,0 +1,64 @@
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { leaveSeries } from '../../../session/series/repeat.ts';
+import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
+import { useServices } from '../../../session/services.tsx';
+import { IconButton } from '../../../ui/button.tsx';
+import { cx } from '../../../ui/cx.ts';
+import { InlineText } from '../../../ui/inline-text.tsx';
+import { useToasts } from '../../../ui/toast.tsx';
+import { usePlan } from '../plan-context.tsx';
+import { Fact } from './fact.tsx';
+import styles from './facts.module.css';
+
+/** The way to the meeting's series. A meeting that has none can be given a name to join one by. */
+export function SeriesFact(): ReactNode {
+  const { doc, readOnly } = usePlan();
+  const open = useOpenMeeting();
+  const services = useServices();
+  const { show } = useToasts();
+  const meta = useMeeting((meeting) => meeting.meta);
+  const series = useSeriesOf(open.id, meta.seriesId);
+  const document = useEditableDocument(series);
+  const warn = (error: unknown): void => show({ text: errorText(error), tone: 'warn' });
+  if (!series?.document || meta.template)
+    return (
+      <Fact name={t('common.series')}>
+        <InlineText
+          label={t('common.series')}
+          value={meta.series}
+          onCommit={(text) => editMeta(doc, { series: text })}
+          placeholder={t('plan.noSeries')}
+          readOnly={readOnly}
+          className={styles.value}
+        />
+      </Fact>
+    );
+  const name = series.document.series || t('common.untitledMeeting');
+  const leave = async (): Promise<void> => {
+    const back = await leaveSeries(services, series.id, open);
+    show({ text: t('plan.series.left', { name }), subject: 'meeting', undo: () => void back().catch(warn) });
+  };
+  return (
+    <Fact name={t('common.series')}>
+      <span className={styles.rest}>
+        <Link href={`/series/${series.id}`} className={cx(styles.value, styles.link)}>
+          {name}
+        </Link>
+        {document && !readOnly && (
+          <IconButton
+            size="sm"
+            label={t('plan.series.leave')}
+            icon={<X size={14} />}
+            className={styles.tool}
+            onPress={() => void leave().catch(warn)}
+          />
+        )}
+      </span>
+    </Fact>
+  );
+}

@@ -1,0 +1,107 @@
+// What the series page changes. Each rejects with a reason for the user.
+
+import { editMeta } from '../../../shared/doc/commands/meeting.ts';
+import { addProposal } from '../../../shared/doc/commands/proposals.ts';
+import { readMeta } from '../../../shared/doc/rows.ts';
+import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
+import { setHandled, setMembership, setRule, setSkipped } from '../../../shared/doc/series/plan.ts';
+import { labelDisputes } from '../../../shared/domain/disputes.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
+import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import type { EditMeeting } from '../library/edit-stored.ts';
+import { listMeetings } from '../library/read-library.ts';
+import { prepareOccurrence } from './occurrences.ts';
+import { editDocument, type SeriesServices } from './series-services.ts';
+
+/** Meetings that had the series' name as their title get the new one from now on. */
+export function renameSeries(services: SeriesServices, series: MeetingId, name: string): Promise<void> {
+  return editDocument(services, series, (doc) => {
+    const meta = readMeta(doc);
+    editMeta(doc, { series: name, ...(meta.title === meta.series && { title: name }) });
+    return true;
+  });
+}
+
+/** Meetings that somebody has changed stay where they are. */
+export function changeRule(
+  services: SeriesServices,
+  series: MeetingId,
+  from: CalendarDate,
+  rule: Recurrence | null,
+): Promise<void> {
+  return editDocument(services, series, (doc) => setRule(doc, from, rule));
+}
+
+/** `date` is the meeting's regular date. Its topics go to the inbox for as long as it is skipped. */
+export function skipMeeting(
+  services: SeriesServices,
+  series: MeetingId,
+  date: CalendarDate,
+  isSkipped = true,
+): Promise<void> {
+  return editDocument(services, series, (doc) => setSkipped(doc, date, isSkipped));
+}
+
+/** `into` keeps its rule and standing agenda, and gets the meetings, tasks and topics of `other`. */
+export function mergeSeries(
+  services: SeriesServices,
+  into: MeetingId,
+  other: MeetingId,
+  isMerged = true,
+): Promise<void> {
+  return editDocument(services, into, (doc) => setMembership(doc, [other], isMerged));
+}
+
+export function addTopic(
+  services: SeriesServices,
+  series: MeetingId,
+  fields: { readonly title: string; readonly estimate?: string; readonly confidential?: boolean },
+): Promise<void> {
+  return editDocument(services, series, (doc) =>
+    Boolean(addProposal(doc, services.newId, { ...fields, requestNote: services.me.name })),
+  );
+}
+
+export function dismissTopic(
+  services: SeriesServices,
+  series: MeetingId,
+  topic: string,
+  isDismissed = true,
+): Promise<void> {
+  return editDocument(services, series, (doc) => setHandled(doc, topic, isDismissed ? '' : null));
+}
+
+/** Puts it on the agenda of `meeting`, which `edit` writes to. It returns to the inbox if it is not reached or is removed. */
+export async function scheduleTopic(
+  services: SeriesServices,
+  series: MeetingId,
+  topic: InboxTopic,
+  meeting: MeetingId,
+  edit: EditMeeting,
+): Promise<void> {
+  await prepareOccurrence(services, meeting);
+  const source = await services.library.read(topic.of.meeting).then(labelDisputes, () => null);
+  const result = await edit(meeting, (doc) => addTopicItem(doc, services.newId, topic, source) !== null);
+  if (!result.ok) throw new Error(result.error);
+  await editDocument(services, series, (doc) => setHandled(doc, topic.id, meeting));
+}
+
+/** From this device, with its meetings; colleagues keep theirs. Resolves with the way back. */
+export async function deleteSeries(
+  { library }: SeriesServices,
+  series: MeetingId,
+): Promise<() => Promise<void>> {
+  const all = (await listMeetings(library)).filter(
+    ({ seriesId, deletedAt }) => seriesId === series && deletedAt === null,
+  );
+  // Without their document, its meetings would be given a new one.
+  const ids = all
+    .toSorted((a, b) => Number(a.kind === 'series') - Number(b.kind === 'series'))
+    .map(({ id }) => id);
+  for (const id of ids) await library.remove(id);
+  return async () => {
+    for (const id of ids.toReversed()) await library.restore(id);
+  };
+}

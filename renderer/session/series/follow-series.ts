@@ -1,0 +1,108 @@
+// What an open meeting takes from its series: confidential marks, and the record of its review.
+
+import type * as Y from 'yjs';
+import type { StoreApi } from 'zustand/vanilla';
+import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
+import { LOCAL } from '../../../shared/doc/origins.ts';
+import { rootOf, runOf } from '../../../shared/doc/schema.ts';
+import { applyLateMarks } from '../../../shared/doc/series/agenda.ts';
+import { removeCopies } from '../../../shared/doc/series/old-copies.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { recordReview } from '../../../shared/doc/series/review-entries.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { Meeting } from '../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import { copiedTasks, isCurrent } from '../../../shared/domain/registers/tasks.ts';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { lateMarks } from '../../../shared/domain/series/late-marks.ts';
+import { reviewOf } from '../../../shared/domain/series/review.ts';
+import { type Series, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
+import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
+import { registerStoreOf } from '../library/register-store.ts';
+import { whenIdle } from '../when-idle.ts';
+import { type SeriesServices, todayIn } from './series-services.ts';
+
+export interface Followed {
+  readonly id: MeetingId;
+  readonly doc: Y.Doc;
+  readonly meeting: StoreApi<Meeting>;
+  readonly mayEdit: () => boolean;
+  /** So many parts of the meeting have been marked confidential. */
+  readonly onMarked: (count: number) => void;
+}
+
+export function followSeries(
+  services: Pick<SeriesServices, 'library' | 'now' | 'ownZone'>,
+  { id, doc, meeting, mayEdit, onMarked }: Followed,
+): Dispose {
+  const off = createDisposer();
+  const all = registerStoreOf(services.library);
+  let others: readonly MeetingRegister[] = [];
+
+  function series(): Series | null {
+    const registers = all.getState().all;
+    return registers && mayEdit() ? seriesOfMeeting(registers, id, meeting.getState().meta.seriesId) : null;
+  }
+
+  function takeChanges(): void {
+    const found = series();
+    const now = found?.all.filter((each) => each.meeting !== id) ?? [];
+    // Typing here changes only this meeting's register.
+    if (!found || (now.length === others.length && now.every((each, at) => each === others[at]))) return;
+    others = now;
+    const own = readRegister(id, doc);
+    const marks = lateMarks(own, found, todayIn(services, meeting.getState().meta.timeZone));
+    if (marks.length > 0) {
+      applyLateMarks(doc, marks);
+      onMarked(marks.length);
+    }
+    // Before the meeting, a copy that is out of date gives way to the task itself.
+    const tasks = copiedTasks([...others, own]);
+    const stale = own.actions.filter((line) => {
+      const task = tasks.get(line.id);
+      return !own.isHeld && line.isUnedited && task && !isCurrent({ of: own, line }, task);
+    });
+    if (stale.length > 0) removeCopies(doc, stale);
+  }
+
+  function record(): void {
+    const found = series();
+    if (found && reviewItemOf(agendaItems(meeting.getState().days)))
+      recordReview(doc, reviewOf({ ...readRegister(id, doc), isFinal: false }, found).tasks);
+  }
+
+  const stageOf = ({ run, publications }: Meeting): string => {
+    const { phase } = deriveRun(run);
+    return phase === 'before'
+      ? publications.length > 0
+        ? 'published'
+        : ''
+      : phase === 'ended'
+        ? phase
+        : 'live';
+  };
+  let stage = stageOf(meeting.getState());
+  // Whoever starts, ends or, without the timer, first publishes the meeting records its review.
+  const onTransaction = ({ origin, changed }: Y.Transaction): void => {
+    const types: ReadonlyMap<unknown, unknown> = changed;
+    if (!types.has(runOf(doc)) && !types.has(rootOf(doc, 'publications'))) return;
+    const before = stage;
+    stage = stageOf(meeting.getState());
+    if (origin === LOCAL && stage !== before && stage !== '') record();
+  };
+  doc.on('afterTransaction', onTransaction);
+  off.add(() => doc.off('afterTransaction', onTransaction));
+  off.add(all.subscribe(takeChanges));
+  let isOpen = true;
+  off.add(() => {
+    isOpen = false;
+  });
+  // Reading all registers would compete with the meeting's first render.
+  whenIdle(() => {
+    if (!isOpen) return;
+    off.add(all.retain());
+    takeChanges();
+  });
+  return off.dispose;
+}

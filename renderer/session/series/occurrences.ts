@@ -1,0 +1,107 @@
+// Gives an occurrence its document when somebody opens it. Until somebody changes it, it follows the standing agenda.
+
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import type * as Y from 'yjs';
+import { followStandingAgenda } from '../../../shared/doc/series/agenda.ts';
+import { isUntouched } from '../../../shared/doc/series/read-register.ts';
+import { checkVersion } from '../../../shared/doc/upgrade.ts';
+import { noteWriter } from '../../../shared/doc/writers.ts';
+import { addDays } from '../../../shared/domain/calendar/zones.ts';
+import { labelDisputes } from '../../../shared/domain/disputes.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { isDerivedId, occurrenceId, unusedMeetingId } from '../../../shared/domain/series/next-id.ts';
+import { regularDates } from '../../../shared/domain/series/series-plan.ts';
+import { occurrenceRecord } from '../../../shared/domain/series/standing.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { message, UserError } from '../../../shared/i18n/message.ts';
+import { derive } from '../../storage/derived.ts';
+import { listMeetings } from '../library/read-library.ts';
+import { isReadOnly } from '../library/rooms/room-memory.ts';
+import { readMemory } from '../library/rooms/shared-meetings.ts';
+import { createDerived, editDocument, type SeriesServices, todayIn } from './series-services.ts';
+
+/** How far the address of a meeting that has no document yet is recognised: days back, and occurrences from then on. */
+const [DAYS_BACK, MOST] = [35, 120];
+
+async function seedOf(
+  services: SeriesServices,
+  series: MeetingId,
+  date: CalendarDate,
+): Promise<(doc: Y.Doc) => void> {
+  const record = occurrenceRecord(
+    series,
+    labelDisputes(await services.library.read(series)),
+    date,
+    services.now(),
+  );
+  const content = JSON.stringify({ ...record, meta: { ...record.meta, createdAt: 0 } });
+  const version = bytesToHex(sha256(utf8ToBytes(content))).slice(0, 16);
+  return (doc) => followStandingAgenda(doc, record, version);
+}
+
+async function mayPlan({ library }: SeriesServices, series: MeetingId): Promise<boolean> {
+  return !isReadOnly((await readMemory(library, series)).room);
+}
+
+/** If `id` is an occurrence of a series on this device, makes sure that it can be opened, also offline. */
+export async function prepareOccurrence(services: SeriesServices, id: MeetingId): Promise<void> {
+  if (!isDerivedId(id)) return;
+  const all = await listMeetings(services.library);
+  const known = all.find((each) => each.id === id);
+  if (known && !known.waiting && !known.isUntouched) return;
+  for (const { id: series, plan, timeZone, deletedAt } of all) {
+    if (!plan || deletedAt !== null) continue;
+    const dates = regularDates(plan, addDays(todayIn(services, timeZone), -DAYS_BACK));
+    const date = find(dates, (each) => occurrenceId(series, each) === id);
+    if (!date || !(await mayPlan(services, series))) continue;
+    const seed = await seedOf(services, series, date);
+    if (!known) return createDerived(services, id, series, seed);
+    const opened = await services.library.open(id);
+    if (!opened.ok) return;
+    const stored = opened.value;
+    try {
+      if (isUntouched(stored.doc) && checkVersion(stored.doc) !== 'newer') seed(stored.doc);
+      await stored.settled();
+      await stored.putDerived(derive(id, stored.doc, services.now()));
+    } finally {
+      await stored.close();
+    }
+  }
+}
+
+function find(dates: Iterable<CalendarDate>, test: (date: CalendarDate) => boolean): CalendarDate | null {
+  let count = 0;
+  for (const date of dates) {
+    if (test(date)) return date;
+    if (++count === MOST) break;
+  }
+  return null;
+}
+
+/** A meeting with the standing agenda on any date, or the one that the series has then. */
+export async function addMeeting(
+  services: SeriesServices,
+  series: MeetingId,
+  date: CalendarDate,
+): Promise<MeetingId> {
+  const all = await listMeetings(services.library);
+  const there = all.find(
+    (each) => each.seriesId === series && !each.kind && each.firstDay === date && each.deletedAt === null,
+  );
+  if (there && !there.isUntouched) return there.id;
+  if (!(await mayPlan(services, series))) throw new UserError(message('app.edit.viewOnly'));
+  const used = new Set(
+    all.flatMap(({ id, isUntouched, deletedAt }) => (isUntouched && deletedAt === null ? [] : id)),
+  );
+  const id = unusedMeetingId(occurrenceId(series, date), used);
+  await createDerived(services, id, series, await seedOf(services, series, date));
+  // Off the rule, a meeting that nobody has touched would be listed nowhere.
+  await editDocument(services, id, (doc) => touch(doc, services));
+  return id;
+}
+
+function touch(doc: Y.Doc, { me }: Pick<SeriesServices, 'me'>): true {
+  noteWriter(doc, doc.clientID, { user: me.user, name: me.name });
+  return true;
+}

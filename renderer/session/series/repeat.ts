@@ -1,0 +1,133 @@
+// What Repeat does in a meeting: makes it a series, changes the rule, and chooses the standing items.
+
+import type * as Y from 'yjs';
+import { editMeta } from '../../../shared/doc/commands/meeting.ts';
+import { IMPORTED } from '../../../shared/doc/origins.ts';
+import { readRecord } from '../../../shared/doc/record.ts';
+import { readMeta } from '../../../shared/doc/rows.ts';
+import { setStandingAgenda } from '../../../shared/doc/series/agenda.ts';
+import { setInboxSince, setMembership, setRule } from '../../../shared/doc/series/plan.ts';
+import { addDays } from '../../../shared/domain/calendar/zones.ts';
+import { labelDisputes } from '../../../shared/domain/disputes.ts';
+import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
+import { currentRule } from '../../../shared/domain/series/series-plan.ts';
+import { withStanding } from '../../../shared/domain/series/standing.ts';
+import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import { listMeetings } from '../library/read-library.ts';
+import { readMemories } from '../library/rooms/shared-meetings.ts';
+import { adoptMeetings, groupDocuments, isLoose, seriesIdOf } from './adopt-meetings.ts';
+import { createSeries, type NewSeries, standingOf } from './create-series.ts';
+import { editDocument, type SeriesServices, todayIn } from './series-services.ts';
+
+/** A meeting that is open for editing. */
+export interface Held {
+  readonly id: MeetingId;
+  readonly doc: Y.Doc;
+}
+
+export function seriesDocumentOf(all: readonly MeetingSummary[], meeting: MeetingId): MeetingSummary | null {
+  const { seriesId } = all.find(({ id }) => id === meeting) ?? {};
+  return all.find(({ id, plan, deletedAt }) => id === seriesId && plan && deletedAt === null) ?? null;
+}
+
+/** The series of a meeting. One that has none begins one, with the loose meetings of its name, and names it from then on. */
+export async function ensureSeries(
+  services: SeriesServices,
+  { id, doc }: Held,
+  how: Pick<NewSeries, 'name' | 'rules' | 'repeats'>,
+): Promise<{ readonly seriesId: MeetingId; readonly found: MeetingSummary | null }> {
+  const { library } = services;
+  await adoptMeetings(services);
+  const [all, memories] = await Promise.all([listMeetings(library), readMemories(library)]);
+  const record = readRecord(doc);
+  const since = record.days[0]?.date ?? null;
+  const found = seriesDocumentOf(all, id);
+  if (found) {
+    if (since && since < (found.plan?.since ?? ''))
+      await editDocument(services, found.id, (to) => setInboxSince(to, since));
+    return { seriesId: found.id, found };
+  }
+  const own = all.filter((each) => each.id === id);
+  const group = groupDocuments(all, memories).find(({ documents }) =>
+    documents.some((each) => each.id === id),
+  );
+  const seriesId = seriesIdOf(group ?? { link: '', documents: own }, all);
+  const members = (group?.documents.filter(isLoose) ?? []).map((each) => each.id);
+  const name = how.name || record.meta.series;
+  await createSeries(services, {
+    ...how,
+    id: seriesId,
+    name,
+    from: { id, record },
+    members: [...members, id],
+    since,
+  });
+  const { series } = (await library.read(seriesId)).meta;
+  // Exports show the series' name, and published minutes must read as published.
+  const named = {
+    seriesId,
+    ...(since && { occurrence: since }),
+    ...(record.publications.length === 0 && { series }),
+  };
+  doc.transact(() => editMeta(doc, named), IMPORTED);
+  return { seriesId, found: null };
+}
+
+/**
+ * From the next meeting on. `standing` replaces the standing agenda with those topics of this meeting; it counts where the
+ * series did not repeat before.
+ */
+export async function setRepeat(
+  services: SeriesServices,
+  meeting: Held,
+  rule: Recurrence | null,
+  standing: ReadonlySet<ItemId>,
+): Promise<MeetingId> {
+  const repeats: NewSeries['repeats'] = ({ id }) => standing.has(id);
+  const rules = rule ? [{ from: rule.anchor, rule }] : [];
+  const { seriesId, found } = await ensureSeries(services, meeting, { name: '', rules, repeats });
+  if (!found?.plan) return seriesId;
+  const record = readRecord(meeting.doc);
+  const today = todayIn(services, record.meta.timeZone);
+  const after = addDays(record.meta.occurrence ?? record.days[0]?.date ?? today, 1);
+  const begins = rule !== null && currentRule(found.plan) === null;
+  await editDocument(services, seriesId, (doc) => {
+    if (begins)
+      setStandingAgenda(
+        doc,
+        standingOf(services, { id: seriesId, name: found.series, from: { id: meeting.id, record }, repeats }),
+      );
+    return setRule(doc, [after, today].sort()[1] ?? today, rule);
+  });
+  return seriesId;
+}
+
+export function setStanding(
+  services: SeriesServices,
+  series: MeetingId,
+  { doc }: Held,
+  item: ItemId,
+  repeats: boolean,
+): Promise<void> {
+  const source = labelDisputes(readRecord(doc));
+  return editDocument(services, series, (to) =>
+    setStandingAgenda(to, withStanding(readRecord(to), source, item, repeats)),
+  );
+}
+
+/** It stays shared with whoever has it. Resolves with the way back. */
+export async function leaveSeries(
+  services: SeriesServices,
+  series: MeetingId,
+  { id, doc }: Held,
+): Promise<() => Promise<void>> {
+  const { seriesId = series, series: name } = readMeta(doc);
+  const setIn = async (isIn: boolean): Promise<void> => {
+    for (const each of new Set([series, seriesId]))
+      await editDocument(services, each, (to) => setMembership(to, [id], isIn));
+    doc.transact(() => editMeta(doc, { series: isIn ? name : '', repeat: '' }), IMPORTED);
+  };
+  await setIn(false);
+  return () => setIn(true);
+}

@@ -1,0 +1,112 @@
+// Tasks outside a meeting. A task list is a document with two items, one of them confidential, whose lines are the tasks.
+
+import type * as Y from 'yjs';
+import { appendActions } from '../../../shared/doc/commands/append-action.ts';
+import { addPerson } from '../../../shared/doc/commands/people.ts';
+import { command } from '../../../shared/doc/entity.ts';
+import { findEntity } from '../../../shared/doc/locate.ts';
+import { seedRecord } from '../../../shared/doc/seed-record.ts';
+import { labelDisputes } from '../../../shared/domain/disputes.ts';
+import type { ActionId, MeetingId } from '../../../shared/domain/ids.ts';
+import type { PersonLine } from '../../../shared/domain/registers/register-lines.ts';
+import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
+import { isClosed, type Task, tasksOf } from '../../../shared/domain/registers/tasks.ts';
+import { taskListId } from '../../../shared/domain/series/next-id.ts';
+import type { Registers } from '../../../shared/domain/series/series-registers.ts';
+import { SECRET_TASKS, TASKS, taskListRecord } from '../../../shared/domain/series/task-list.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import type { ActionItemNode } from '../../../shared/text/rich-text.ts';
+import { listMeetings, readRegisters } from '../library/read-library.ts';
+import { createDerived, editDocument, type SeriesServices, todayIn } from './series-services.ts';
+
+export interface NewTask {
+  readonly text: string;
+  readonly assignees: readonly PersonLine[];
+  readonly due: CalendarDate | null;
+}
+
+async function editList(
+  services: SeriesServices,
+  series: MeetingId | null,
+  people: readonly PersonLine[],
+  act: (doc: Y.Doc) => boolean,
+): Promise<void> {
+  const id = taskListId(series);
+  const all = await listMeetings(services.library);
+  const known = all.find((each) => each.id === id);
+  const name = all.find((each) => each.id === series)?.series ?? '';
+  const record = taskListRecord(series, name, todayIn(services, null), services.now());
+  if (!known) await createDerived(services, id, series, (doc) => seedRecord(doc, record));
+  else if (known.deletedAt !== null) await services.library.restore(id);
+  await editDocument(services, id, (doc) =>
+    command(doc, () => {
+      for (const { id, name, email } of people)
+        if (!findEntity(doc, 'people', id)) addPerson(doc, () => id, { name, email, kind: 'named' });
+      return act(doc);
+    }),
+  );
+}
+
+/** To a series, where everybody in it sees the task, or with `null` to this device's own list. */
+export async function addTask(
+  services: SeriesServices,
+  series: MeetingId | null,
+  { text, assignees, due }: NewTask,
+): Promise<ActionId> {
+  const id = services.newId() as ActionId;
+  const action: ActionItemNode = {
+    type: 'actionItem',
+    attrs: {
+      id,
+      due,
+      assignees: assignees.map((each) => each.id),
+      helpers: [],
+      status: 'open',
+      deferredTo: null,
+      carriedFrom: null,
+    },
+    content: [{ type: 'paragraph', content: [{ type: 'text', text }] }],
+  };
+  await editList(services, series, assignees, (doc) => appendActions(doc, TASKS, [action]));
+  return id;
+}
+
+/** The open tasks that live in a meeting. */
+export function openTasksIn({ registers }: Registers, meeting: MeetingId): readonly Task[] {
+  return tasksOf(registers).filter((task) => task.of.meeting === meeting && !isClosed(task));
+}
+
+/** Before the meeting is deleted. The tasks keep their ids, and say where they arose as `referenceOf` words it. */
+export async function moveTasksToSeries(
+  services: SeriesServices,
+  meeting: MeetingId,
+  referenceOf: (task: Task) => string,
+): Promise<void> {
+  const tasks = openTasksIn(await readRegisters(services.library), meeting);
+  const [first] = tasks;
+  if (!first?.of.seriesId) return;
+  const lines = new Map(
+    collectRegisters(labelDisputes(await services.library.read(meeting))).actions.map(({ action }) => [
+      action.attrs.id,
+      action,
+    ]),
+  );
+  const moved = (confidential: boolean): readonly ActionItemNode[] =>
+    tasks.flatMap((task) => {
+      const line = Boolean(task.confidential) === confidential && lines.get(task.id);
+      return line ? { ...line, attrs: { ...line.attrs, carriedFrom: referenceOf(task) } } : [];
+    });
+  const named = new Set(
+    tasks.flatMap(({ assignees, helpers, progress }) => [
+      ...assignees,
+      ...helpers,
+      ...progress.map(({ by }) => by),
+    ]),
+  );
+  await editList(
+    services,
+    first.of.seriesId,
+    first.of.people.filter(({ id }) => named.has(id)),
+    (doc) => appendActions(doc, TASKS, moved(false)) && appendActions(doc, SECRET_TASKS, moved(true)),
+  );
+}

@@ -1,0 +1,52 @@
+// Writes that several devices may make alike while apart. Their Yjs client id is a hash of their content, so equal writes
+// are the same operations for everyone, and those that differ merge like concurrent edits.
+
+import { sha256 } from '@noble/hashes/sha2.js';
+import * as Y from 'yjs';
+import { IMPORTED } from './origins.ts';
+
+/** Yjs gives sessions ids of 32 bits. */
+const SESSION_CLIENTS = 2 ** 32;
+
+export function isDerivedClient(client: number): boolean {
+  return client >= SESSION_CLIENTS;
+}
+
+/** The updates of `base` and the effect of `edit` on them. */
+export function hashedUpdate(base: readonly Uint8Array[], edit: (doc: Y.Doc) => unknown): Uint8Array {
+  return hashed((client) => written(base, client, edit, Y.encodeStateAsUpdate));
+}
+
+/** Makes the edit as the app's own: it is no step to undo, and leaves an untouched meeting untouched. It runs on copies. */
+export function writeDerived(doc: Y.Doc, edit: (doc: Y.Doc) => unknown): void {
+  const [state, before] = [Y.encodeStateAsUpdate(doc), Y.encodeStateVector(doc)];
+  const update = hashed((client) =>
+    written([state], client, edit, (copy) => Y.encodeStateAsUpdate(copy, before)),
+  );
+  Y.applyUpdate(doc, update, IMPORTED);
+}
+
+function hashed(writeAs: (client: number) => Uint8Array): Uint8Array {
+  // 48 bits: a large meeting has a thousand of these ids, and two equal ones would drop an update.
+  const client = sha256(writeAs(0))
+    .subarray(0, 6)
+    .reduce((id, byte) => id * 256 + byte, 0);
+  return writeAs(isDerivedClient(client) ? client : client + SESSION_CLIENTS);
+}
+
+function written(
+  base: readonly Uint8Array[],
+  client: number,
+  edit: (doc: Y.Doc) => unknown,
+  encode: (doc: Y.Doc) => Uint8Array,
+): Uint8Array {
+  const doc = new Y.Doc();
+  doc.transact(() => {
+    for (const update of base) Y.applyUpdate(doc, update);
+  });
+  doc.clientID = client;
+  doc.transact(() => edit(doc));
+  const update = encode(doc);
+  doc.destroy();
+  return update;
+}

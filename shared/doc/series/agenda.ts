@@ -1,0 +1,108 @@
+// Changes of an agenda that come from its series.
+
+import * as Y from 'yjs';
+import type { ItemId, NewId } from '../../domain/ids.ts';
+import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
+import type { InboxTopic } from '../../domain/series/inbox.ts';
+import { derivedIds } from '../../domain/series/next-id.ts';
+import { mapBlocks } from '../../text/map-blocks.ts';
+import { EMPTY_RICH_DOC, type RichDoc } from '../../text/rich-text.ts';
+import { editEntity } from '../change.ts';
+import { addItem } from '../commands/items.ts';
+import { addPerson } from '../commands/people.ts';
+import { writeDerived } from '../derived-writes.ts';
+import { command } from '../entity.ts';
+import { findItem } from '../locate.ts';
+import { readMeeting } from '../read-meeting.ts';
+import { restoreVersion } from '../restore-version.ts';
+import { entityOf, metaOf } from '../schema.ts';
+import { seedRecord } from '../seed-record.ts';
+import { itemText, writeRichText } from '../texts.ts';
+
+function restorePlan(doc: Y.Doc, record: MeetingRecord): void {
+  const version = new Y.Doc();
+  seedRecord(version, record);
+  restoreVersion(doc, version, derivedIds('plan'), [
+    'logistics',
+    'people',
+    'days',
+    'blocks',
+    'items',
+    'attachments',
+  ]);
+  version.destroy();
+}
+
+/** Gives a series document the agenda, people and details of `record`. Its inbox stays. */
+export function setStandingAgenda(doc: Y.Doc, record: MeetingRecord): true {
+  seedRecord(doc, { ...record, proposals: [], comments: [] });
+  restorePlan(doc, record);
+  return true;
+}
+
+/** Brings an untouched occurrence up to what its series gives now. `version` stands for `record`. */
+export function followStandingAgenda(doc: Y.Doc, record: MeetingRecord, version: string): void {
+  if (metaOf(doc).get('standing') === version) return;
+  const isNew = metaOf(doc).size === 0;
+  seedRecord(doc, record);
+  writeDerived(doc, (to) => {
+    if (!isNew) restorePlan(to, record);
+    metaOf(to).set('standing', version);
+  });
+}
+
+/** Marks items, proposals, days and blocks as confidential, and the items that were scheduled from them. */
+export function applyLateMarks(doc: Y.Doc, ids: readonly string[]): void {
+  writeDerived(doc, (to) => {
+    const scheduled = readMeeting(to).proposals.flatMap(({ id, state, item }) =>
+      ids.includes(id) && state === 'scheduled' && item ? item : [],
+    );
+    for (const root of ['items', 'proposals', 'days', 'blocks'] as const)
+      for (const id of [...ids, ...scheduled]) editEntity(to, root, id, { confidential: true });
+  });
+}
+
+/** Puts a topic of the inbox on the agenda, before the close. `source` is where it was written, if that can be read. */
+export function addTopicItem(
+  doc: Y.Doc,
+  newId: NewId,
+  topic: InboxTopic,
+  source: MeetingRecord | null,
+): ItemId | null {
+  const meeting = readMeeting(doc);
+  const block = meeting.days.at(-1)?.blocks.at(-1);
+  if (!block) return null;
+  const item = source && (findItem(source, topic.entity as ItemId) as RecordItem | null);
+  const proposal = source?.proposals.find(({ id }) => id === topic.entity);
+  const people =
+    item?.presenters ?? (proposal?.presenters.length ? proposal.presenters : proposal?.requestedBy);
+  return command(doc, () => {
+    const presenters = (source?.people ?? [])
+      .filter(({ id }) => people?.includes(id))
+      .map(({ id, name }) =>
+        meeting.people.some((known) => known.id === id)
+          ? id
+          : addPerson(doc, () => id, { name, kind: 'named' }),
+      );
+    const fields = {
+      title: topic.title,
+      duration: topic.estimate ?? '',
+      confidential: topic.confidential,
+      presenters,
+    };
+    const index = block.items.findLastIndex(({ kind }) => kind !== 'close') + 1;
+    const id = addItem(doc, newId, block.id, fields, index);
+    const prep = id && itemText(doc, id, 'prep');
+    if (!id || !prep) return null;
+    entityOf(doc, 'items', id)?.set('topic', topic.id);
+    writeRichText(prep, withoutLines(item?.prep ?? proposal?.notes ?? EMPTY_RICH_DOC));
+    return id;
+  });
+}
+
+/** Tasks, decisions and remarks stay where they were written. */
+function withoutLines(text: RichDoc): RichDoc {
+  return mapBlocks(text, (block) =>
+    'attrs' in block && 'id' in block.attrs ? { type: 'paragraph' } : block,
+  );
+}

@@ -1,0 +1,84 @@
+// The rule, skipped dates, members and handled topics of a series document. Each is a map of plain values, so changes
+// that are made apart add up.
+
+import * as Y from 'yjs';
+import type { MeetingId } from '../../domain/ids.ts';
+import { formatRecurrence, parseRecurrence, type Recurrence } from '../../domain/series/recurrence.ts';
+import type { RulePeriod, SeriesPlan } from '../../domain/series/series-plan.ts';
+import type { CalendarDate } from '../../domain/time.ts';
+import { MAX_ENTRIES } from '../check-document.ts';
+import { hashedUpdate } from '../derived-writes.ts';
+import { command, compare, patchEntity } from '../entity.ts';
+import { IMPORTED } from '../origins.ts';
+import { calendarDate } from '../read-fields.ts';
+import { isEntityId, metaOf } from '../schema.ts';
+
+type PlanRoot = 'rules' | 'skipped' | 'members' | 'handled';
+
+const NEVER = 'never';
+
+function entriesOf(doc: Y.Doc, root: PlanRoot): readonly (readonly [string, unknown])[] {
+  return [...doc.getMap(root)]
+    .filter(([key]) => isEntityId(key))
+    .sort(([a], [b]) => compare(a, b))
+    .slice(-MAX_ENTRIES);
+}
+
+/** Passes over what it cannot read. */
+export function readPlan(doc: Y.Doc): SeriesPlan {
+  const valuesOf = <T>(root: PlanRoot, type: string): Record<string, T> =>
+    Object.fromEntries(entriesOf(doc, root).filter(([, value]) => typeof value === type)) as Record<
+      string,
+      T
+    >;
+  return {
+    rules: entriesOf(doc, 'rules').flatMap(([key, value]): RulePeriod[] => {
+      const [from, rule] = [calendarDate(key), parseRecurrence(value)];
+      return from && (rule || value === NEVER) ? [{ from, rule }] : [];
+    }),
+    skipped: entriesOf(doc, 'skipped').flatMap(([key, value]) => (value === true && calendarDate(key)) || []),
+    members: valuesOf<boolean>('members', 'boolean'),
+    handled: valuesOf<string>('handled', 'string'),
+    since: calendarDate(metaOf(doc).get('since')),
+  };
+}
+
+/** The plan of a new series, as derived writes. */
+export function seedPlan(doc: Y.Doc, { rules, since }: Pick<SeriesPlan, 'rules' | 'since'>): void {
+  const seed = (edit: (to: Y.Doc) => unknown): void => Y.applyUpdate(doc, hashedUpdate([], edit), IMPORTED);
+  for (const { from, rule } of rules) seed((to) => setRule(to, from, rule));
+  if (since) seed((to) => setInboxSince(to, since));
+}
+
+/** From this date on, in place of whatever was to come. */
+export function setRule(doc: Y.Doc, from: CalendarDate, rule: Recurrence | null): true {
+  const rules = doc.getMap('rules');
+  command(doc, () => {
+    for (const later of [...rules.keys()]) if (later > from) rules.delete(later);
+    patchEntity(rules, { [from]: rule ? formatRecurrence(rule) : NEVER });
+  });
+  return true;
+}
+
+export function setSkipped(doc: Y.Doc, date: CalendarDate, isSkipped: boolean): true {
+  return set(doc, 'skipped', [date], isSkipped);
+}
+
+export function setMembership(doc: Y.Doc, ids: readonly MeetingId[], isIn: boolean): true {
+  return set(doc, 'members', ids, isIn);
+}
+
+/** `by` is the meeting that took the topic; '' dismisses it, and `null` puts it back. */
+export function setHandled(doc: Y.Doc, topic: string, by: MeetingId | '' | null): true {
+  return set(doc, 'handled', [topic], by);
+}
+
+export function setInboxSince(doc: Y.Doc, since: CalendarDate): true {
+  command(doc, () => patchEntity(metaOf(doc), { since }));
+  return true;
+}
+
+function set(doc: Y.Doc, root: PlanRoot, keys: readonly string[], value: unknown): true {
+  command(doc, () => patchEntity(doc.getMap(root), Object.fromEntries(keys.map((key) => [key, value]))));
+  return true;
+}

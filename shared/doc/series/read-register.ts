@@ -1,0 +1,135 @@
+// What lists and series need to know of a document beyond its record.
+
+import type * as Y from 'yjs';
+import { labelDisputes } from '../../domain/disputes.ts';
+import type { MeetingId } from '../../domain/ids.ts';
+import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
+import { confidentialItems, withOwnMarks } from '../../domain/plan/confidential.ts';
+import { agendaItems } from '../../domain/plan/find-item.ts';
+import {
+  type MeetingRegister,
+  registerLines,
+  type TopicLine,
+} from '../../domain/registers/register-lines.ts';
+import { plainText } from '../../domain/registers/registers.ts';
+import { isMeetingOver } from '../../domain/run/meeting-over.ts';
+import { deriveRun, type RunState } from '../../domain/run/run-state.ts';
+import { parseRecurrence } from '../../domain/series/recurrence.ts';
+import type { SeriesFacts } from '../../domain/series/series-plan.ts';
+import { isReviewItem } from '../../domain/series/standing.ts';
+import { isDerivedClient } from '../derived-writes.ts';
+import { readRecord } from '../record.ts';
+import { type Entity, entityOf, metaOf, rootOf } from '../schema.ts';
+import { uneditedCopies } from './old-copies.ts';
+import { readPlan } from './plan.ts';
+import { readReview } from './review-entries.ts';
+
+/** A document that only derived writes have made. */
+export function isUntouched(doc: Y.Doc): boolean {
+  return [...doc.store.clients.keys()].every(isDerivedClient);
+}
+
+export function readSeriesFacts(id: MeetingId, doc: Y.Doc, { meta, days, run }: MeetingRecord): SeriesFacts {
+  const { kind, seriesId, createdAt, template } = meta;
+  // A series document that was restored as a copy is a template like any other.
+  if (kind === 'series' && seriesId === id) return { kind, seriesId, createdAt, plan: readPlan(doc) };
+  if (kind === 'tasks') return { kind, createdAt, ...(seriesId && { seriesId }) };
+  if (template) return {};
+  const occurrence = meta.occurrence ?? parseRecurrence(meta.repeat)?.anchor ?? days[0]?.date;
+  return {
+    createdAt,
+    ...(seriesId && { seriesId }),
+    ...(occurrence && { occurrence }),
+    isHeld: deriveRun(run).phase !== 'before' || agendaItems(days).some(hasMinutes),
+    isUntouched: metaOf(doc).has('standing') && isUntouched(doc),
+  };
+}
+
+/** With the series that the document names. Lists know better: see `resolveMembership`. */
+export function readRegister(
+  id: MeetingId,
+  doc: Y.Doc,
+  record: MeetingRecord = readRecord(doc),
+): MeetingRegister {
+  const lines = registerLines(labelDisputes(record));
+  const run = deriveRun(record.run);
+  const isOver = isMeetingOver(record.days, run);
+  const unedited = uneditedCopies(doc, lines.actions);
+  return {
+    ...lines,
+    ...readSeriesFacts(id, doc, record),
+    meeting: id,
+    actions: lines.actions.map((line) => (unedited.has(line.id) ? { ...line, isUnedited: true } : line)),
+    lastDay: record.days.at(-1)?.date ?? null,
+    isOver,
+    isFinal: isOver || record.publications.length > 0,
+    topics: readTopics(doc, record, run),
+    review: readReview(doc),
+  };
+}
+
+/** The copies that an older release carried there are none. */
+function hasMinutes({ minutes }: RecordItem): boolean {
+  const own = minutes.content.filter(
+    (block) => block.type !== 'actionItem' || block.attrs.carriedFrom === null,
+  );
+  return plainText(own).trim() !== '';
+}
+
+function readTopics(doc: Y.Doc, record: MeetingRecord, run: RunState): readonly TopicLine[] {
+  const { days, proposals, people } = withOwnMarks(record);
+  const hidden = confidentialItems(days);
+  const items = days.flatMap(({ blocks }) => blocks.flatMap((block) => block.items));
+  const topic = (
+    root: 'items' | 'proposals' | 'days' | 'blocks',
+    id: string,
+    confidential = false,
+  ): TopicLine => {
+    const entity = entityOf(doc, root, id);
+    const from = entity?.get('topic');
+    return {
+      ...{ id: typeof from === 'string' ? from : id, entity: id, kind: 'other', title: '', confidential },
+      ...(!confidential && entity && wasUnmarked(entity) && { wasUnmarked: true }),
+      isOpen: false,
+    };
+  };
+  const shown = new Set<string>([...agendaItems(days), ...proposals].map(({ id }) => id));
+  const removed = (['items', 'proposals'] as const).flatMap((root) =>
+    [...rootOf(doc, root).keys()]
+      .filter((id) => !shown.has(id) && entityOf(doc, root, id)?.get('confidential') === true)
+      .map((id) => topic(root, id, true)),
+  );
+  return [
+    ...removed,
+    ...days.flatMap((day) => [
+      topic('days', day.id, day.confidential),
+      ...day.blocks.map((block) => topic('blocks', block.id, block.confidential)),
+    ]),
+    ...items.flatMap(({ slots }) => slots.map(({ id }) => topic('items', id, hidden.has(id)))),
+    ...proposals.map(({ id, title, estimate, state, confidential, requestedBy, requestNote }): TopicLine => {
+      const names = people.filter((person) => requestedBy.includes(person.id)).map(({ name }) => name);
+      const asked = { estimate, requestedBy: names.join(', ') || requestNote };
+      return {
+        ...topic('proposals', id, confidential),
+        kind: 'proposal',
+        title,
+        ...asked,
+        isOpen: state === 'open',
+      };
+    }),
+    ...items.map((item): TopicLine => {
+      const took = run.done.get(item.id)?.spent;
+      const isReached = took !== undefined || item.id === run.item || hasMinutes(item);
+      return {
+        ...topic('items', item.id, hidden.has(item.id)),
+        ...{ kind: 'item', title: item.title, estimate: item.duration, ...(took && { took }) },
+        isOpen: item.kind === 'topic' && item.cancelled === null && !isReviewItem(item) && !isReached,
+      };
+    }),
+  ];
+}
+
+/** A map entry has an origin if it replaced an earlier value. */
+function wasUnmarked(entity: Entity): boolean {
+  return entity.get('confidential') === false && Boolean(entity._map.get('confidential')?.origin);
+}

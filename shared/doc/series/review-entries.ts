@@ -1,0 +1,49 @@
+// Which tasks of its series a meeting has reviewed, and their status then.
+
+import type * as Y from 'yjs';
+import type { MeetingId } from '../../domain/ids.ts';
+import type { ReviewEntry } from '../../domain/registers/register-lines.ts';
+import type { Task } from '../../domain/registers/tasks.ts';
+import { STATUSES } from '../../text/rich-text-attrs.ts';
+import { MAX_ENTRIES } from '../check-document.ts';
+import { command } from '../entity.ts';
+import { isEntityId } from '../schema.ts';
+
+export function reviewEntriesOf(doc: Y.Doc): Y.Map<unknown> {
+  return doc.getMap('review');
+}
+
+export function readReview(doc: Y.Doc): Readonly<Record<string, ReviewEntry>> {
+  return Object.fromEntries(
+    [...reviewEntriesOf(doc)].slice(0, MAX_ENTRIES).flatMap(([id, value]) => {
+      const entry = isEntityId(id) && readEntry(value);
+      return entry ? [[id, entry]] : [];
+    }),
+  );
+}
+
+function readEntry(value: unknown): ReviewEntry | null {
+  const { meeting, status, isEdited } = Object(value);
+  if (!STATUSES.includes(status) || typeof meeting !== 'string' || !isEntityId(meeting)) return null;
+  return { meeting: meeting as MeetingId, status, ...(isEdited === true && { isEdited }) };
+}
+
+/**
+ * `isEdited`: the tasks were changed in this review just now. Otherwise such entries stay as they are, because a
+ * colleague's change reaches this meeting before it reaches the task's own.
+ */
+export function recordReview(
+  doc: Y.Doc,
+  tasks: readonly Pick<Task, 'id' | 'status' | 'of'>[],
+  isEdited = false,
+): true {
+  const entries = reviewEntriesOf(doc);
+  command(doc, () => {
+    for (const { id, status, of } of tasks) {
+      const known = readEntry(entries.get(id));
+      if (!isEdited && (known?.isEdited || known?.status === status)) continue;
+      entries.set(id, { meeting: of.meeting, status, ...(isEdited && { isEdited }) } satisfies ReviewEntry);
+    }
+  });
+  return true;
+}

@@ -1,0 +1,86 @@
+// A task lives in one line: where it was written. It has more places only if a release before 0.3 copied it into later
+// meetings, or if it was moved to a task list. Then the latest copy that somebody edited is the task, and the rest is history.
+
+import type { ActionStatus } from '../../text/rich-text.ts';
+import { inOrder } from '../series/series-registers.ts';
+import type { ActionLine, MeetingRegister, ProgressLine } from './register-lines.ts';
+
+export interface ActionPlace {
+  readonly of: MeetingRegister;
+  readonly line: ActionLine;
+}
+
+export interface Task extends ActionLine {
+  /** Where it lives, and is edited. */
+  readonly of: MeetingRegister;
+  /** Where it arose. */
+  readonly origin: ActionPlace;
+}
+
+export function isClosed({ status }: { readonly status: ActionStatus }): boolean {
+  return status === 'done' || status === 'cancelled';
+}
+
+const known = new WeakMap<MeetingRegister, readonly Task[]>();
+
+/** Each task once. An unchanged register gives the same objects for the tasks that it alone has. */
+export function tasksOf(registers: readonly MeetingRegister[]): readonly Task[] {
+  const copied = copiedTasks(registers);
+  return registers.flatMap((of) => {
+    const own = known.get(of) ?? of.actions.map((line) => ({ ...line, of, origin: { of, line } }));
+    known.set(of, own);
+    if (copied.size === 0) return own;
+    return own.flatMap((each) => {
+      const task = copied.get(each.id) ?? each;
+      return task.of === of ? task : [];
+    });
+  });
+}
+
+/** By id, the tasks that have a copy. */
+export function copiedTasks(registers: readonly MeetingRegister[]): ReadonlyMap<string, Task> {
+  const places = new Map<string, ActionPlace[]>();
+  for (const { actions } of registers)
+    for (const { id, carriedFrom } of actions) if (carriedFrom !== null) places.set(id, []);
+  if (places.size === 0) return new Map();
+  for (const of of registers) for (const line of of.actions) places.get(line.id)?.push({ of, line });
+  return new Map([...places].flatMap(([id, all]) => taskIn(all.sort(oldestFirst)).map((task) => [id, task])));
+}
+
+function oldestFirst(a: ActionPlace, b: ActionPlace): number {
+  return Number(a.line.carriedFrom !== null) - Number(b.line.carriedFrom !== null) || inOrder(a.of, b.of);
+}
+
+function taskIn(places: readonly ActionPlace[]): readonly Task[] {
+  const [origin] = places;
+  if (!origin) return [];
+  const edited = places.filter(({ line }) => line.carriedFrom !== null && !line.isUnedited);
+  const home = edited.at(-1) ?? (origin.line.carriedFrom === null ? origin : places.at(-1)) ?? origin;
+  const history = [...new Set([origin, ...edited])].filter((place) => place !== home);
+  const notes = history.flatMap((place) => [
+    ...(wordsOf(place) === wordsOf(home) ? [] : [{ date: place.line.day, by: null, text: wordsOf(place) }]),
+    ...place.line.progress,
+  ]);
+  const said = new Set(home.line.progress.map(noteKey));
+  const progress = [
+    ...notes.filter((note) => !said.has(noteKey(note)) && said.add(noteKey(note))),
+    ...home.line.progress,
+  ];
+  const isSecret = [origin, home].some(({ line }) => line.confidential);
+  return [{ ...home.line, ...(isSecret && { confidential: true }), progress, of: home.of, origin }];
+}
+
+function noteKey({ date, text }: ProgressLine): string {
+  return `${date} ${text}`;
+}
+
+/** "Marco: pay $500 (2026-02-09)" */
+function wordsOf({ of, line: { assignees, text, due } }: ActionPlace): string {
+  const names = assignees.flatMap((id) => of.people.find((person) => person.id === id)?.name ?? []);
+  return `${names.length > 0 ? `${names.join(', ')}: ` : ''}${text}${due ? ` (${due})` : ''}`;
+}
+
+/** Whether a line still says what the task does. */
+export function isCurrent(place: ActionPlace, task: Task): boolean {
+  return wordsOf(place) === wordsOf({ of: task.of, line: task }) && isClosed(place.line) === isClosed(task);
+}

@@ -1,0 +1,51 @@
+// Which series each document belongs to.
+
+import type { MeetingId } from '../ids.ts';
+import type { SeriesFacts } from './series-plan.ts';
+
+export interface Member extends SeriesFacts {
+  readonly id: MeetingId;
+  /** The name of its series. */
+  readonly series: string;
+}
+
+/** What lists show in place of a document's own words. */
+export interface Membership {
+  readonly seriesId: MeetingId | undefined;
+  readonly series: string;
+  readonly isSkipped: boolean;
+}
+
+/** By the series documents among `all`. A meeting whose series is not there keeps the id and name that it gives. */
+export function resolveMembership(all: readonly Member[]): (member: Member) => Membership {
+  const documents = new Map(
+    all
+      .filter(({ plan }) => plan)
+      .toSorted((a, b) => (a.id < b.id ? -1 : 1))
+      .map((each) => [each.id, each]),
+  );
+  const listedIn = new Map<string, MeetingId>();
+  for (const { id, plan } of documents.values())
+    for (const [member, isIn] of Object.entries(plan?.members ?? {}))
+      if (isIn && member !== id && !listedIn.has(member)) listedIn.set(member, id);
+
+  /** Of series that were merged into each other, the least id stands for all. */
+  const rootOf = (id: MeetingId, path: readonly MeetingId[] = []): MeetingId => {
+    if (path.includes(id)) return path.slice(path.indexOf(id)).toSorted()[0] ?? id;
+    const parent = listedIn.get(id);
+    return parent ? rootOf(parent, [...path, id]) : id;
+  };
+
+  return ({ id, series, seriesId: named, occurrence, isHeld }) => {
+    const own = named && documents.get(named)?.plan;
+    const direct = own && own.members[id] !== false ? named : (listedIn.get(id) ?? (own ? undefined : named));
+    const seriesId = direct && rootOf(direct);
+    const document = seriesId && documents.get(seriesId);
+    return {
+      seriesId,
+      series: document?.series || series,
+      isSkipped:
+        !isHeld && occurrence !== undefined && (document?.plan?.skipped.includes(occurrence) ?? false),
+    };
+  };
+}

@@ -1,0 +1,36 @@
+// The review of a meeting: the open tasks of its series, as a query. Nothing of them is copied into the meeting.
+
+import type { ActionStatus } from '../../text/rich-text.ts';
+import type { MeetingRegister } from '../registers/register-lines.ts';
+import { isClosed, type Task, tasksOf } from '../registers/tasks.ts';
+import { inOrder, type Series } from './series-registers.ts';
+
+export interface ReviewedTask extends Task {
+  /** As this meeting left it, once its review is final; until then, as it is. */
+  readonly statusThen: ActionStatus;
+}
+
+export interface Review {
+  /** The oldest first. */
+  readonly tasks: readonly ReviewedTask[];
+  /** Reviewed tasks whose meetings are not on this device: they have not arrived, are not shared, or were deleted. */
+  readonly missing: number;
+}
+
+export function reviewOf(own: MeetingRegister, series: Series): Review {
+  const { review = {}, isFinal } = own;
+  const others = series.all.filter(({ meeting, kind }) => meeting !== own.meeting && kind !== 'series');
+  const all = tasksOf([...others, own]);
+  const seen = new Set<string>(own.actions.map(({ id }) => id));
+  const tasks = all.flatMap((task): ReviewedTask[] => {
+    const { of } = task.origin;
+    const entry = Object.hasOwn(review, task.id) ? review[task.id] : undefined;
+    const isDue = !isFinal && !isClosed(task) && (of.kind === 'tasks' || inOrder(of, own) < 0);
+    if (!(entry || isDue) || seen.has(task.id)) return [];
+    seen.add(task.id);
+    return [{ ...task, statusThen: isFinal && entry ? entry.status : task.status }];
+  });
+  const here = new Set<string>(others.map(({ meeting }) => meeting));
+  const missing = Object.entries(review).filter(([id, { meeting }]) => !seen.has(id) && !here.has(meeting));
+  return { tasks: tasks.sort((a, b) => inOrder(a.origin.of, b.origin.of)), missing: missing.length };
+}

@@ -1,0 +1,70 @@
+// The dates of a series and its meetings on them. Every device computes them from the rule: nothing plans ahead.
+
+import type { MeetingId } from '../ids.ts';
+import type { CalendarDate } from '../time.ts';
+import { occurrenceId } from './next-id.ts';
+import { regularDates, type SeriesFacts, type SeriesPlan } from './series-plan.ts';
+
+export interface Dated extends SeriesFacts {
+  readonly id: MeetingId;
+  readonly firstDay: CalendarDate | null;
+  readonly lastDay: CalendarDate | null;
+  readonly isOver: boolean;
+  readonly deletedAt?: number | null;
+}
+
+export interface Occurrence<M> {
+  /** Its regular date. */
+  readonly date: CalendarDate;
+  /** Opening this id creates the meeting where there is none. */
+  readonly id: MeetingId;
+  /** `null` while nobody has changed it. It may be deleted here, or moved to another date. */
+  readonly meeting: M | null;
+  readonly isSkipped: boolean;
+}
+
+/** From `first` on. `all`: the documents of this device, deleted ones included. */
+export function* occurrences<M extends Dated>(
+  series: MeetingId,
+  plan: SeriesPlan,
+  all: readonly M[],
+  first: CalendarDate,
+): Generator<Occurrence<M>> {
+  const meetings = meetingsOf(series, all);
+  for (const date of regularDates(plan, first)) {
+    const id = occurrenceId(series, date);
+    if (plan.members[id] === false) continue;
+    const found = meetings.filter(
+      (each) => each.occurrence === date || (each.firstDay === date && isOn(each)),
+    );
+    const meeting = found.find(isOn) ?? found[0] ?? null;
+    const isSkipped = meeting ? meeting.isSkipped === true : plan.skipped.includes(date);
+    yield { date, id: meeting?.id ?? id, meeting, isSkipped };
+  }
+}
+
+/** The meeting that comes next, or is on today: by the rule, or one that stands beside it. */
+export function nextMeeting<M extends Dated>(
+  series: MeetingId,
+  plan: SeriesPlan,
+  all: readonly M[],
+  today: CalendarDate,
+): Occurrence<M> | null {
+  const [planned] = meetingsOf(series, all)
+    .filter((each) => isOn(each) && !each.isOver && each.lastDay !== null && each.lastDay >= today)
+    .toSorted((a, b) => (a.firstDay ?? '').localeCompare(b.firstDay ?? ''));
+  for (const each of occurrences(series, plan, all, today)) {
+    if (planned?.firstDay && planned.firstDay <= each.date) break;
+    if (!each.meeting && !each.isSkipped) return each;
+  }
+  if (!planned?.firstDay) return null;
+  return { date: planned.occurrence ?? planned.firstDay, id: planned.id, meeting: planned, isSkipped: false };
+}
+
+function meetingsOf<M extends Dated>(series: MeetingId, all: readonly M[]): readonly M[] {
+  return all.filter(({ seriesId, kind, isUntouched }) => seriesId === series && !kind && !isUntouched);
+}
+
+function isOn({ deletedAt, isSkipped }: Dated): boolean {
+  return !deletedAt && !isSkipped;
+}

@@ -1,0 +1,65 @@
+// What a series document says beyond its standing agenda, and what any document says of its place in a series
+// (docs/series.md).
+
+import { addDays } from '../calendar/zones.ts';
+import type { MeetingId } from '../ids.ts';
+import type { CalendarDate, Instant } from '../time.ts';
+import { advance, type Recurrence } from './recurrence.ts';
+
+/** A rule holds until the next one begins. Without `rule` the series does not repeat. */
+export interface RulePeriod {
+  readonly from: CalendarDate;
+  readonly rule: Recurrence | null;
+}
+
+export interface SeriesPlan {
+  /** By date. */
+  readonly rules: readonly RulePeriod[];
+  /** Regular dates. */
+  readonly skipped: readonly CalendarDate[];
+  /** Overrides what documents say of themselves. Another series that is a member has been merged into this one. */
+  readonly members: Readonly<Record<string, boolean>>;
+  /** Topics that have left the inbox: the meeting that took each, or '' where it was dismissed. */
+  readonly handled: Readonly<Record<string, string>>;
+  /** Earlier meetings leave nothing in the inbox. */
+  readonly since: CalendarDate | null;
+}
+
+export const EMPTY_PLAN: SeriesPlan = { rules: [], skipped: [], members: {}, handled: {}, since: null };
+
+export interface SeriesFacts {
+  /** Absent for a meeting or a template. */
+  readonly kind?: 'series' | 'tasks';
+  /** Only of a series document. */
+  readonly plan?: SeriesPlan;
+  /** In lists, the series that it belongs to; until then, the one that it names. */
+  readonly seriesId?: MeetingId | undefined;
+  /** Its regular date, also after a move. */
+  readonly occurrence?: CalendarDate;
+  readonly createdAt?: Instant;
+  /** Its timer was used, or it has minutes. */
+  readonly isHeld?: boolean;
+  /** Somebody opened this occurrence, and nobody has changed it. */
+  readonly isUntouched?: boolean;
+  /** Only in lists. A meeting that was held is never skipped. */
+  readonly isSkipped?: boolean;
+}
+
+/** The rule that the series follows in the end. */
+export function currentRule({ rules }: Pick<SeriesPlan, 'rules'>): Recurrence | null {
+  return rules.at(-1)?.rule ?? null;
+}
+
+/** From `first` on, skipped ones included. Endless while the series repeats. */
+export function* regularDates(
+  { rules }: Pick<SeriesPlan, 'rules'>,
+  first: CalendarDate,
+): Generator<CalendarDate> {
+  for (const [index, { from, rule }] of rules.entries()) {
+    const until = rules[index + 1]?.from;
+    if (!rule || (until && until <= first)) continue;
+    const start = from > first ? from : first;
+    let date = start <= rule.anchor ? rule.anchor : advance(rule, addDays(start, -1)).anchor;
+    for (; !until || date < until; date = advance(rule, date).anchor) yield date;
+  }
+}

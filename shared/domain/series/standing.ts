@@ -1,0 +1,155 @@
+// The standing agenda: what a series document holds of a meeting, and the meeting that it gives for a date.
+
+import { EMPTY_RICH_DOC } from '../../text/rich-text.ts';
+import type { ItemId, MeetingId } from '../ids.ts';
+import type { Language } from '../language.ts';
+import type { AgendaItem, Block, MeetingRecord, RecordItem } from '../meeting.ts';
+import { agendaItems } from '../plan/find-item.ts';
+import { planDay } from '../plan/plan-times.ts';
+import { shiftDays } from '../plan/shift-dates.ts';
+import { type CalendarDate, type Instant, timeOfDay } from '../time.ts';
+import { derivedIds, occurrenceId } from './next-id.ts';
+import { planAgain } from './plan-again.ts';
+import { undatedName } from './undated-name.ts';
+
+export const REVIEW_ID = 'review' as ItemId;
+
+/** Stored in the meetings. It follows their language, not the user's, so every device writes the same. */
+export const REVIEW_TITLES: Readonly<Record<Language, string>> = {
+  en: 'Review of action items',
+  de: 'Stand der Aufgaben',
+  fr: 'Revue des actions',
+  es: 'Revisión de tareas',
+};
+
+/** Releases before 0.3 told it by its title alone. */
+export function isReviewItem({ id, kind, title }: Pick<AgendaItem, 'id' | 'kind' | 'title'>): boolean {
+  return id === REVIEW_ID || (kind === 'topic' && Object.values(REVIEW_TITLES).includes(title));
+}
+
+/** The item that shows the tasks of earlier meetings. */
+export function reviewItemOf<I extends AgendaItem>(items: readonly I[]): I | undefined {
+  const reviews = items.filter((item) => isReviewItem(item) && item.cancelled === null);
+  return reviews.find(({ confidential }) => !confidential) ?? reviews[0];
+}
+
+export interface StandingChoices {
+  readonly seriesId: MeetingId;
+  readonly name: string;
+  readonly language: Language;
+  readonly createdAt: Instant;
+  /** Asked of topics only: breaks, rounds and the close always repeat. */
+  readonly repeats: (item: AgendaItem) => boolean;
+}
+
+/** The content of a series document that is made of one of its meetings. */
+export function standingRecord(source: MeetingRecord, how: StandingChoices): MeetingRecord {
+  const review = reviewItemOf(agendaItems(source.days));
+  const keeps = (item: RecordItem): boolean =>
+    item.kind !== 'topic' || (isReviewItem(item) ? item === review : how.repeats(item));
+  const record = planAgain(
+    keepingStart(source, (block) => block.items.filter(keeps)),
+    {
+      ...{ title: undatedName(source.meta.title), series: how.name, timeZone: source.meta.timeZone },
+      ...{ template: true, dates: source.days.map(({ date }) => date), createdAt: how.createdAt },
+      ...{ agenda: 'all', prep: false, proposals: false, next: [] },
+    },
+    derivedIds(`standing/${how.seriesId}`),
+  );
+  const meta = { ...record.meta, kind: 'series', seriesId: how.seriesId } as const;
+  return withReviewItem({ ...record, meta }, source, how.language);
+}
+
+/** The meeting of a series on its regular `date`, as it is until somebody changes it. */
+export function occurrenceRecord(
+  seriesId: MeetingId,
+  series: MeetingRecord,
+  date: CalendarDate,
+  createdAt: Instant,
+): MeetingRecord {
+  const dates = shiftDays(
+    series.days.map((day) => day.date),
+    date,
+  );
+  const record = planAgain(
+    series,
+    {
+      ...series.meta,
+      ...{ title: series.meta.title || series.meta.series, template: false, createdAt },
+      ...{ dates: dates.length > 0 ? dates : [date], agenda: 'all', prep: true, proposals: false, next: [] },
+    },
+    derivedIds(`plan/${occurrenceId(seriesId, date)}`),
+  );
+  return { ...record, meta: { ...record.meta, seriesId, occurrence: date } };
+}
+
+/** The series with an item of `source` made standing, after the standing item that it follows there; or no longer. */
+export function withStanding(
+  series: MeetingRecord,
+  source: MeetingRecord,
+  id: ItemId,
+  repeats: boolean,
+): MeetingRecord {
+  const rest = keepingStart(series, ({ items }) => items.filter((item) => item.id !== id));
+  const dates = source.days.map(({ date }) => date);
+  const how = { ...source.meta, dates, agenda: 'all', prep: false, proposals: false, next: [] } as const;
+  const plan = planAgain(source, how, derivedIds(`standing/${id}`));
+  const all = plan.days.flatMap(({ blocks }) => blocks.flatMap(({ items }) => items));
+  const item = all.find((each) => each.id === id);
+  if (!repeats || !item) return rest;
+  const blocks = rest.days.flatMap((day) => day.blocks);
+  const holderOf = (other: RecordItem): Block<RecordItem> | undefined =>
+    blocks.find(({ items }) => items.some((each) => each.id === other.id));
+  const before = all.slice(0, all.indexOf(item)).findLast(holderOf);
+  const target = before ? holderOf(before) : blocks[0];
+  const named = new Set(
+    agendaItems(plan.days).flatMap((each) =>
+      each === item || item.slots.includes(each) ? each.presenters : [],
+    ),
+  );
+  const people = plan.people.filter(
+    ({ id }) => named.has(id) && !rest.people.some((known) => known.id === id),
+  );
+  return keepingStart({ ...rest, people: [...rest.people, ...people] }, ({ id: block, items }) =>
+    block === target?.id
+      ? items.toSpliced(items.findIndex((each) => each.id === before?.id) + 1, 0, item)
+      : items,
+  );
+}
+
+/** With a review at the beginning, or after a welcome that has a time of its own. It begins when `source` did. */
+export function withReviewItem(
+  record: MeetingRecord,
+  source: MeetingRecord,
+  language: Language,
+): MeetingRecord {
+  if (reviewItemOf(agendaItems(record.days))) return record;
+  const first = record.days[0]?.blocks[0];
+  const hasWelcome = first?.items[0]?.kind === 'topic' && first.items[0].start !== null;
+  const start = source.days[0] ? planDay(source.days[0], source.meta.timeZone).start : null;
+  const review: RecordItem = {
+    ...{ id: REVIEW_ID, kind: 'topic', title: REVIEW_TITLES[language], presenters: [], presenterNote: '' },
+    start: hasWelcome || start === null ? null : timeOfDay(start),
+    ...{ duration: '', cancelled: null, confidential: false, tickets: [], slots: [] },
+    ...{ prep: EMPTY_RICH_DOC, minutes: EMPTY_RICH_DOC },
+  };
+  return keepingStart(record, ({ id, items }) =>
+    id === first?.id ? items.toSpliced(hasWelcome ? 1 : 0, 0, review) : items,
+  );
+}
+
+/** Changes the items of each block. A day's start is stored in its first item, so whichever is first now gets it. */
+function keepingStart(
+  record: MeetingRecord,
+  change: (block: Block<RecordItem>) => readonly RecordItem[],
+): MeetingRecord {
+  const days = record.days.map((day) => {
+    const start = day.blocks.flatMap(({ items }) => items)[0]?.start ?? null;
+    const blocks = day.blocks.map((block) => ({ ...block, items: change(block) }));
+    const [first] = blocks.flatMap(({ items }) => items);
+    const pinned = (item: RecordItem): RecordItem =>
+      item === first ? { ...item, start: item.start ?? start } : item;
+    return { ...day, blocks: blocks.map((block) => ({ ...block, items: block.items.map(pinned) })) };
+  });
+  return { ...record, days };
+}
