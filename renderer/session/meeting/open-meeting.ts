@@ -10,6 +10,7 @@ import { watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import { repairDocument } from '../../../shared/doc/repair-document.ts';
 import type { EventId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
+import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { OpenMode } from '../../storage/library.ts';
 import type { OpenError } from '../../storage/open-error.ts';
@@ -64,7 +65,7 @@ export async function openMeeting(
 ): Promise<Result<OpenMeeting, OpenError>> {
   const { library, host, now } = services;
   const wholeCopy = how === 'whole-copy';
-  const zoned = { ownZone: 'UTC', ...services };
+  const zoned = { ownZone: 'UTC' as TimeZone, ...services };
   await prepareOccurrence(zoned, id).catch(console.warn);
   const kept = await takeDocument(library, id);
   const [opened, remembered] = await Promise.all([

@@ -67,9 +67,13 @@ export async function startDevice(name: string, clock?: () => Instant) {
   const library = await openLibrary({ ...newPlace(), name: newId(), newId, now });
   const seen = { sockets: 0, warnsOnQuit: false };
   const host = { ...testHost(), setUnsent: (warnsOnQuit: boolean) => Object.assign(seen, { warnsOnQuit }) };
+  const network = { isUp: true, sockets: [] as WebSocket[] };
   const hub = await createSyncHub(library, host, (url) => {
+    if (!network.isUp) throw new Error('No network');
     seen.sockets += 1;
-    return new WebSocket(url.replace(REMOTE, '127.0.0.1'));
+    const socket = new WebSocket(url.replace(REMOTE, '127.0.0.1'));
+    network.sockets.push(socket);
+    return socket;
   });
   const me = { user: name, device: `${name}-laptop`, name };
   const services = {
@@ -89,6 +93,11 @@ export async function startDevice(name: string, clock?: () => Instant) {
     services,
     hub,
     seen,
+    setNetwork: (isUp: boolean): void => {
+      network.isUp = isUp;
+      if (isUp) hub.pool.retryNow();
+      else for (const socket of network.sockets.splice(0)) socket.close();
+    },
     launch: (): void => {
       stopBackground = startBackgroundSync(services, services.relays, () => me);
     },
