@@ -70,8 +70,9 @@ async function exchange(
   let quietMs: number = QUIET_MS.backlog;
 
   const onUpdate = (_: Uint8Array, origin: unknown): void => {
+    // An edit made here meanwhile may have been listed without what this pass has received.
+    summary.changed(hasNews && origin instanceof RelayChange ? 'later' : 'soon');
     if (!(origin instanceof RelayChange)) return;
-    summary.changed(hasNews ? 'later' : 'soon');
     if (!hasNews) keeper.change((kept) => ({ ...kept, unseen: true }), 'now').catch(console.warn);
     if (replica.log.live) quietMs = QUIET_MS.live;
     hasNews = true;

@@ -71,6 +71,8 @@ async function openAndEdit(
     if (!found) return fail(t('app.edit.gone'));
     const { problem } = await stored.settled();
     if (problem) return fail(t('app.edit.retrying', { problem: t(`app.save.problem.${problem.code}`) }));
+    // Background sync may have written to it meanwhile.
+    await stored.catchUp();
     await stored.putDerived(derive(id, doc, services.now()));
     return ok({ shared: await noteUnsent(services, id) });
   } catch (error) {

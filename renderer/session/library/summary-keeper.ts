@@ -37,12 +37,16 @@ export function createSummaryKeeper(stored: StoredMeeting, doc: Y.Doc, now: () =
     for (const timer of timers.values()) clearTimeout(timer);
     timers.clear();
     if (changedAt === null) return writing;
-    const derived = derive(stored.id, doc, changedAt);
+    const at = changedAt;
     changedAt = null;
-    writing = stored.putDerived(derived).catch((error: unknown) => {
-      // A list entry that is behind; the next start finds and renews it.
-      console.warn('The list entry of this meeting could not be kept', error);
-    });
+    // Whoever acts on a list reads the meeting from the disk, so the disk comes first.
+    writing = stored
+      .settled()
+      .then(() => stored.putDerived(derive(stored.id, doc, at)))
+      .catch((error: unknown) => {
+        // A list entry that is behind; the next start finds and renews it.
+        console.warn('The list entry of this meeting could not be kept', error);
+      });
     return writing;
   }
 

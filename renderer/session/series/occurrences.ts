@@ -5,7 +5,6 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type * as Y from 'yjs';
 import { followStandingAgenda } from '../../../shared/doc/series/agenda.ts';
 import { isUntouched } from '../../../shared/doc/series/read-register.ts';
-import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import { noteWriter } from '../../../shared/doc/writers.ts';
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
@@ -15,11 +14,10 @@ import { regularDates } from '../../../shared/domain/series/series-plan.ts';
 import { occurrenceRecord } from '../../../shared/domain/series/standing.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
-import { derive } from '../../storage/derived.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { isReadOnly } from '../library/rooms/room-memory.ts';
 import { readMemory } from '../library/rooms/shared-meetings.ts';
-import { createDerived, editDocument, type SeriesServices, todayIn } from './series-services.ts';
+import { createDerived, editDocument, type SeriesServices, seedStored, todayIn } from './series-services.ts';
 
 /** How far the address of a meeting that has no document yet is recognised: days back, and occurrences from then on. */
 const [DAYS_BACK, MOST] = [35, 120];
@@ -57,16 +55,7 @@ export async function prepareOccurrence(services: SeriesServices, id: MeetingId)
     if (!date || !(await mayPlan(services, series))) continue;
     const seed = await seedOf(services, series, date);
     if (!known) return createDerived(services, id, series, seed);
-    const opened = await services.library.open(id);
-    if (!opened.ok) return;
-    const stored = opened.value;
-    try {
-      if (isUntouched(stored.doc) && checkVersion(stored.doc) !== 'newer') seed(stored.doc);
-      await stored.settled();
-      await stored.putDerived(derive(id, stored.doc, services.now()));
-    } finally {
-      await stored.close();
-    }
+    return seedStored(services, id, (doc) => isUntouched(doc) && seed(doc));
   }
 }
 

@@ -1,7 +1,9 @@
 import type * as Y from 'yjs';
+import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
+import { derive } from '../../storage/derived.ts';
 import { inheritSeries } from '../access/series-link.ts';
 import { type EditServices, editStored } from '../library/edit-stored.ts';
 import { listMeetings } from '../library/read-library.ts';
@@ -28,17 +30,41 @@ export async function editDocument(
 }
 
 /**
- * Creates a document under a derived id, shared with the series link of `from` and with its files. Another window or a
- * colleague may have been faster: theirs stays.
+ * Creates a document under a derived id, shared with the series link of `from` and with its files. A colleague may have
+ * been faster: their copy stays, and if it has not arrived yet, this one merges with it.
  */
 export async function createDerived(
-  { library }: Pick<Services, 'library'>,
+  services: Pick<Services, 'library' | 'now'>,
   id: MeetingId,
   from: MeetingId | null,
-  init: (doc: Y.Doc) => void,
+  seed: (doc: Y.Doc) => void,
 ): Promise<void> {
+  const { library } = services;
   if (from) await inheritSeries(library, from, id);
-  await library.create(init, { id, ...(from && { from }) }).catch(async (error: unknown) => {
+  await library.create(seed, { id, ...(from && { from }) }).catch(async (error: unknown) => {
     if (!(await listMeetings(library)).some((each) => each.id === id)) throw error;
+    await seedStored(services, id, (doc) => checkVersion(doc) === 'empty' && seed(doc));
   });
+}
+
+/** Makes derived writes in a document that is here, even if it is still empty. */
+export async function seedStored(
+  { library, now }: Pick<Services, 'library' | 'now'>,
+  id: MeetingId,
+  seed: (doc: Y.Doc) => unknown,
+): Promise<void> {
+  const opened = await library.open(id);
+  if (!opened.ok) return;
+  const stored = opened.value;
+  try {
+    let hasChanged = false;
+    stored.doc.once('update', () => {
+      hasChanged = true;
+    });
+    if (checkVersion(stored.doc) !== 'newer') seed(stored.doc);
+    await stored.settled();
+    if (hasChanged) await stored.putDerived(derive(id, stored.doc, now()));
+  } finally {
+    await stored.close();
+  }
 }

@@ -36,7 +36,7 @@ async function editList(
   const known = all.find((each) => each.id === id);
   const name = all.find((each) => each.id === series)?.series ?? '';
   const record = taskListRecord(series, name, todayIn(services, null), services.now());
-  if (!known) await createDerived(services, id, series, (doc) => seedRecord(doc, record));
+  if (!known || known.waiting) await createDerived(services, id, series, (doc) => seedRecord(doc, record));
   else if (known.deletedAt !== null) await services.library.restore(id);
   await editDocument(services, id, (doc) =>
     command(doc, () => {

@@ -1,0 +1,366 @@
+// A series on one device, and on two that are apart.
+import fc from 'fast-check';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import * as Y from 'yjs';
+import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
+import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
+import { registerStoreOf } from '../../../../renderer/session/library/register-store.ts';
+import {
+  addTopic,
+  changeRule,
+  deleteSeries,
+  dismissTopic,
+  mergeSeries,
+  renameSeries,
+  scheduleTopic,
+  skipMeeting,
+} from '../../../../renderer/session/series/edit-series.ts';
+import { defaultChoices } from '../../../../renderer/session/series/next-defaults.ts';
+import { addMeeting } from '../../../../renderer/session/series/occurrences.ts';
+import { planNext } from '../../../../renderer/session/series/plan-next.ts';
+import { startReminders } from '../../../../renderer/session/series/reminders.ts';
+import { leaveSeries, setRepeat, setStanding } from '../../../../renderer/session/series/repeat.ts';
+import { listSeries } from '../../../../renderer/session/series/series-list.ts';
+import { addTask, moveTasksToSeries } from '../../../../renderer/session/series/task-list.ts';
+import { checkDocument } from '../../../../shared/doc/check-document.ts';
+import { editAction } from '../../../../shared/doc/commands/actions.ts';
+import { editDay } from '../../../../shared/doc/commands/days.ts';
+import { addItem, editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
+import { publishMinutes } from '../../../../shared/doc/commands/publish.ts';
+import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
+import { instantOf } from '../../../../shared/domain/calendar/zones.ts';
+import type { ActionId, BlockId, DayId, ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { plainText } from '../../../../shared/domain/registers/registers.ts';
+import { usualDuration } from '../../../../shared/domain/series/inbox.ts';
+import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
+import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { MINUTE } from '../../../../shared/domain/time.ts';
+import { latestPublished, publicationOf } from '../../../../shared/publish/published.ts';
+import { action, ids, para, person, remark } from '../../../shared/publish/sample-record.ts';
+import { ME, newId, testPage } from '../test-session.ts';
+import { date, NEWS, retype, rewrite, startDesk, weekly, ZONE } from './desk.ts';
+
+const FIRST = 'first' as MeetingId;
+const BUDGET = 'budget' as ItemId;
+const REVIEW = 'Review of action items';
+const PAY = action('pay', 'pay $500', { assignees: ids('marco') });
+const LEASE = action('lease', 'Renew the lease');
+
+beforeEach(() => void testPage());
+
+const titles = (doc: Y.Doc) => agendaItems(readRecord(doc).days).map(({ title }) => title);
+const locked = (doc: Y.Doc) =>
+  agendaItems(readRecord(doc).days).flatMap((item) => (item.confidential ? item.title : []));
+
+/** Tuesday 27 October has been held, and repeats weekly. */
+async function team(
+  record: MeetingRecord = weekly('2026-10-27', {}, [PAY, LEASE]),
+  standing = [NEWS, BUDGET],
+) {
+  const desk = await startDesk('2026-10-27');
+  await desk.library.create((doc) => writeRecord(doc, record), { id: FIRST });
+  const first = await desk.open(FIRST);
+  const id = await setRepeat(desk.services, first, parseRecurrence('2026-10-27/weekly/1'), new Set(standing));
+  desk.start(first);
+  desk.end(first);
+  await first.dispose();
+  const on = (day: string) => {
+    desk.clock.today = day;
+    return desk.open(occurrenceId(id, date(day)));
+  };
+  const coming = async (today: string) => {
+    const next = await desk.next(id, today);
+    return next && (next.meeting?.firstDay ?? next.date);
+  };
+  return { ...desk, id, on, coming };
+}
+
+test('a correction, a deletion and a confidential mark after the meeting hold in the next one', async () => {
+  const { on, edit, review } = await team(
+    weekly('2026-10-27', {}, [PAY, LEASE, action('call', 'Call the bank')]),
+  );
+  const second = await on('2026-11-03');
+  const shown = async () =>
+    (await review(second)).tasks.map(({ text, assignees, confidential }) =>
+      [text, ...assignees, Boolean(confidential)].join(' '),
+    );
+  expect(await shown()).toEqual(['pay $500 marco false', 'Renew the lease false', 'Call the bank false']);
+  await edit(FIRST, (doc) => retype(doc, { item: NEWS, id: 'pay' }, 'pay $5000', { assignees: ['dana'] }));
+  await edit(FIRST, (doc) => retype(doc, { item: NEWS, id: 'lease' }, null));
+  await edit(FIRST, (doc) => editItem(doc, NEWS, { confidential: true }));
+  expect(await shown()).toEqual(['pay $5000 dana true', 'Call the bank true']);
+  expect(Buffer.from(Y.encodeStateAsUpdate(second.doc)).toString('latin1')).not.toMatch(/pay \$|bank/);
+});
+
+test('a meeting that is over keeps the tasks that it reviewed, with their status then', async () => {
+  const { on, edit, review, start, end, library } = await team();
+  const tick = (id: string) =>
+    edit(FIRST, (doc) => editAction(doc, NEWS, id as ActionId, { status: 'done' }));
+  const second = await on('2026-11-03');
+  const shown = async () => (await review(second)).tasks.map(({ id, statusThen }) => `${id} ${statusThen}`);
+  start(second);
+  await tick('pay');
+  expect(await shown()).toEqual(['pay done', 'lease open']);
+  await expect
+    .poll(
+      () =>
+        registerStoreOf(library)
+          .getState()
+          .all?.registers.flatMap(({ actions }) => actions)[0]?.status,
+    )
+    .toBe('done');
+  end(second);
+  await tick('lease');
+  await edit(FIRST, (doc) => rewrite(doc, BUDGET, () => [action('late', 'Written late')]));
+  expect(await shown()).toEqual(['pay done', 'lease open']);
+  await second.dispose();
+  const third = await on('2026-11-10');
+  expect((await review(third)).tasks.map(({ id }) => id)).toEqual(['late']);
+  await library.remove(FIRST);
+  expect(await review(await on('2026-11-03'))).toEqual({ tasks: [], missing: 2 });
+});
+
+test('a weekly meeting keeps its local time across daylight saving, and its weekday after a move or a skip', async () => {
+  const { id, on, coming, services } = await team();
+  expect(await coming('2026-10-27')).toBe('2026-11-03');
+  const second = await on('2026-11-03');
+  const [day] = readRecord(second.doc).days;
+  const start = day && instantOf(day.date, planDay(day, ZONE).start ?? 0, ZONE);
+  expect(new Date(start ?? 0).toISOString()).toBe('2026-11-03T14:00:00.000Z');
+  editDay(second.doc, 'd' as DayId, { date: date('2026-11-02') });
+  await second.dispose();
+  expect([await coming('2026-10-28'), await coming('2026-11-03')]).toEqual(['2026-11-02', '2026-11-10']);
+  await skipMeeting(services, id, date('2026-11-10'));
+  expect(await coming('2026-11-03')).toBe('2026-11-17');
+  await skipMeeting(services, id, date('2026-11-10'), false);
+  expect([await coming('2026-11-03'), await coming('2027-03-01')]).toEqual(['2026-11-10', '2027-03-02']);
+});
+
+test('a new rule drops the meetings that were only looked at, and keeps those that were changed', async () => {
+  const { id, on, coming, services, library } = await team();
+  await (await on('2026-11-03')).dispose();
+  const third = await on('2026-11-10');
+  rewrite(third.doc, NEWS, () => [para('Prepared')]);
+  await third.dispose();
+  await changeRule(services, id, date('2026-10-28'), parseRecurrence('2026-11-05/weekly/2'));
+  const dates = [await coming('2026-10-28'), await coming('2026-11-06'), await coming('2026-11-11')];
+  expect(dates).toEqual(['2026-11-05', '2026-11-10', '2026-11-19']);
+  expect((await readRegisters(library)).registers.map(({ firstDay }) => firstDay)).toEqual([
+    '2026-11-10',
+    '2026-10-27',
+  ]);
+  await changeRule(services, id, date('2026-11-11'), null);
+  expect(await coming('2026-11-11')).toBeNull();
+});
+
+test('only standing items repeat, and a meeting follows them until somebody changes it', async () => {
+  const { id, on, open, services, edit, series } = await team(weekly('2026-10-27'), [NEWS]);
+  const agendaOn = async (day: string) => {
+    const meeting = await on(day);
+    await meeting.dispose();
+    return titles(meeting.doc);
+  };
+  expect(await agendaOn('2026-11-03')).toEqual(['news', REVIEW]);
+  const third = await on('2026-11-10');
+  addItem(third.doc, newId, 'd-block' as BlockId, { title: 'Once' });
+  await third.dispose();
+  const first = await open(FIRST);
+  await setStanding(services, id, first, BUDGET, true);
+  await setStanding(services, id, first, NEWS, false);
+  await edit(id, (doc) => editItem(doc, BUDGET, { title: 'Money' }));
+  expect(await agendaOn('2026-11-03')).toEqual(['Money', REVIEW]);
+  expect(await agendaOn('2026-11-10')).toEqual(['news', REVIEW, 'Once']);
+  expect(
+    agendaItems(readRecord((await on('2026-11-17')).doc).days)[0]?.start,
+    'it begins as early as before',
+  ).toBe(540);
+  expect(usualDuration(await series(id), NEWS)).toBeCloseTo(10 * MINUTE, -3);
+});
+
+test('what was not reached returns to the inbox, until it is dealt with or dismissed', async () => {
+  const parked = remark('office', 'topic', 'The new office');
+  const { id, on, services, inbox, start, end, library } = await team(weekly('2026-10-27', {}, [parked]), [
+    NEWS,
+  ]);
+  const waiting = async (today: string) => (await inbox(id, today)).map(({ title }) => title).sort();
+  await addTopic(services, id, { title: 'Hiring', confidential: true });
+  expect(await waiting('2026-10-28')).toEqual(['Hiring', 'The new office', 'budget']);
+
+  const second = occurrenceId(id, date('2026-11-03'));
+  for (const topic of await inbox(id, '2026-10-28'))
+    await scheduleTopic(services, id, topic, second, editStored(services));
+  expect(await waiting('2026-10-28')).toEqual([]);
+  await skipMeeting(services, id, date('2026-11-03'));
+  expect(await waiting('2026-10-28')).toHaveLength(3);
+  await skipMeeting(services, id, date('2026-11-03'), false);
+  await library.remove(second);
+  expect(await waiting('2026-10-28')).toHaveLength(3);
+  await library.restore(second);
+
+  const open = await on('2026-11-03');
+  expect(locked(open.doc)).toEqual(['Hiring']);
+  start(open, agendaItems(readRecord(open.doc).days).find(({ title }) => title === 'budget')?.id);
+  end(open);
+  await open.dispose();
+  expect(await waiting('2026-11-03')).toEqual(['Hiring', 'The new office']);
+  await dismissTopic(services, id, 'office');
+  expect(await waiting('2026-11-03')).toEqual(['Hiring']);
+});
+
+test('D130: a mark reaches the later meetings, also from an item that was then deleted; taking it off holds', async () => {
+  const { on, edit } = await team();
+  const second = await on('2026-11-03');
+  await edit(FIRST, (doc) => editItem(doc, BUDGET, { confidential: true }) && removeItem(doc, BUDGET));
+  await expect.poll(() => locked(second.doc)).toEqual(['budget']);
+  expect(second.marked.getState().count).toBe(1);
+  editItem(second.doc, BUDGET, { confidential: false });
+  await second.dispose();
+  await edit(FIRST, (doc) => editItem(doc, NEWS, { confidential: true }));
+  for (const day of ['2026-11-03', '2026-11-10']) {
+    const later = await on(day);
+    await expect.poll(() => locked(later.doc)).toEqual(['news']);
+    await later.dispose();
+  }
+});
+
+test('two people who open a date apart, under different standing agendas, get one meeting with the edits of both', async () => {
+  const side = fc.record({
+    duration: fc.constantFrom('30', '5', '45'),
+    extra: fc.subarray(['hiring', 'travel']),
+    looksFirst: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.tuple(side, side), async (sides) => {
+      const merged = new Y.Doc();
+      for (const [index, { duration, extra, looksFirst }] of sides.entries()) {
+        const { id, on, edit } = await team();
+        if (looksFirst) await (await on('2026-11-03')).dispose();
+        await edit(id, (doc) => {
+          for (const title of extra) addItem(doc, () => title, 'd-block' as BlockId, { title });
+          return editItem(doc, BUDGET, { duration });
+        });
+        const { doc, dispose } = await on('2026-11-03');
+        rewrite(doc, NEWS, () => [para(`Note ${index}`)]);
+        if (index === 0) editItem(doc, BUDGET, { title: 'money', confidential: true });
+        await dispose();
+        Y.applyUpdate(merged, Y.encodeStateAsUpdate(doc));
+      }
+      const { days, people } = readRecord(merged);
+      expect([checkDocument(merged), days.length, people.length, locked(merged)]).toEqual([
+        [],
+        1,
+        2,
+        ['money'],
+      ]);
+      expect(titles(merged).sort()).toEqual(
+        [...new Set(['news', REVIEW, 'money', ...sides.flatMap(({ extra }) => extra)])].sort(),
+      );
+      expect(
+        plainText(agendaItems(days).map(({ minutes }) => minutes))
+          .split('\n')
+          .sort(),
+      ).toEqual(['Note 0', 'Note 1']);
+    }),
+    { seed: Number(process.env.QUORUM_SEED ?? 1), numRuns: 8, endOnFailure: true },
+  );
+});
+
+test('planning by hand leaves published minutes as they are, and a deleted meeting alone', async () => {
+  const desk = await startDesk('2026-10-28');
+  const german = [action('plan', 'Wir prüfen den Plan mit der Bank und dem Team')];
+  await desk.library.create((doc) => writeRecord(doc, weekly('2026-10-27', {}, german)), { id: FIRST });
+  const first = await desk.open(FIRST);
+  publishMinutes(first.doc, newId, {
+    at: desk.services.now(),
+    by: '',
+    ...publicationOf(readRecord(first.doc)),
+  });
+  const plan = () =>
+    planNext(desk.services, first, defaultChoices(readRecord(first.doc), null, [], date('2026-10-28')));
+  const id = await plan();
+  expect(await plan()).toBe(id);
+  const record = readRecord(first.doc);
+  expect([record.meta.series, record.next, latestPublished(record)?.isAmended]).toEqual(['', [], false]);
+  const second = await desk.open(id);
+  expect(titles(second.doc)).toEqual(['news', 'Stand der Aufgaben', 'budget']);
+  expect((await desk.review(second)).tasks.map((task) => task.id)).toEqual(['plan']);
+  await second.dispose();
+  await desk.library.remove(id);
+  expect(await plan()).not.toBe(id);
+});
+
+test('tasks that are added between meetings, or moved from a deleted one, are reviewed once', async () => {
+  const { id, on, services, review, library, edit } = await team();
+  await edit(
+    FIRST,
+    (doc) =>
+      rewrite(doc, BUDGET, () => [action('pay-rise', 'Offer a rise')]) &&
+      editItem(doc, BUDGET, { confidential: true }),
+  );
+  await addTask(services, id, { text: 'Order chairs', assignees: [person('dana', 'Dana')], due: null });
+  await addTask(services, null, { text: 'Private errand', assignees: [], due: null });
+  await moveTasksToSeries(services, FIRST, ({ number }) => `27 Oct A${number}`);
+  const second = await on('2026-11-03');
+  const shown = async () =>
+    (await review(second)).tasks
+      .map(({ text, confidential }) => `${text}${confidential ? ' (locked)' : ''}`)
+      .sort();
+  const all = ['Offer a rise (locked)', 'Order chairs', 'Renew the lease', 'pay $500'];
+  expect(await shown()).toEqual(all);
+  await library.remove(FIRST);
+  expect(await shown()).toEqual(all);
+});
+
+test('series with one name stay apart until they are merged; renaming, leaving and deleting can be taken back', async () => {
+  const { id, on, open, services, review, library } = await team();
+  const otherFirst = await library.create((doc) =>
+    writeRecord(doc, weekly('2026-10-29', {}, [action('other', 'Other team')])),
+  );
+  const meeting = await open(otherFirst);
+  const other = await setRepeat(services, meeting, parseRecurrence('2026-10-29/weekly/1'), new Set());
+  await meeting.dispose();
+  const second = await on('2026-11-03');
+  const reviewed = async () => (await review(second)).tasks.map((task) => task.id);
+  const listed = async () =>
+    listSeries(await listMeetings(library)).map(({ name, meetings }) => `${name} ${meetings.length}`);
+  expect([await listed(), await reviewed()]).toEqual([
+    ['Weekly 1', 'Weekly 1'],
+    ['pay', 'lease'],
+  ]);
+  await mergeSeries(services, id, other);
+  await renameSeries(services, id, 'Board');
+  await addMeeting(services, id, date('2026-11-20'));
+  expect([await listed(), await reviewed()]).toEqual([['Board 3'], ['pay', 'lease', 'other']]);
+  const leaving = await open(otherFirst);
+  const back = await leaveSeries(services, id, leaving);
+  expect(await reviewed()).toEqual(['pay', 'lease']);
+  await back();
+  await leaving.dispose();
+  const restore = await deleteSeries(services, id);
+  expect(await listed()).toEqual([]);
+  await restore();
+  expect(await listed()).toEqual(['Board 3']);
+});
+
+test('a due task is reminded of once a day', async () => {
+  const record = weekly('2026-10-27', {}, [
+    action('chart', 'Fix the chart', { assignees: ids('mara'), due: date('2026-10-30') }),
+  ]);
+  const { services, clock, on } = await team({ ...record, people: [person('mara', ME.name)] });
+  await (await on('2026-11-03')).dispose();
+  const told: string[] = [];
+  clock.today = '2026-10-30';
+  const reminders = startReminders(
+    () => services,
+    (tasks) => told.push(`${clock.today} ${tasks.length}`),
+  );
+  onTestFinished(reminders.dispose);
+  await expect.poll(() => told).toHaveLength(1);
+  await reminders.check();
+  clock.today = '2026-10-31';
+  await reminders.check();
+  expect(told).toEqual(['2026-10-30 1', '2026-10-31 1']);
+});
