@@ -3,6 +3,7 @@ import type { Instant } from '../domain/time.ts';
 import { IMPORTED } from './origins.ts';
 import { purgeDeletedText } from './purge.ts';
 import { metaOf, rootOf, runOf } from './schema.ts';
+import { detachFromSeries } from './series/detach.ts';
 import { reviewEntriesOf } from './series/review-entries.ts';
 
 /**
@@ -18,7 +19,7 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
     const title = meta.get('title');
     meta.set('title', `${typeof title === 'string' ? title : ''} (copy)`.trim());
     meta.set('createdAt', createdAt);
-    for (const name of ['repeat', 'seriesId', 'occurrence', 'kind', 'standing']) meta.delete(name);
+    detachFromSeries(to);
     reviewEntriesOf(to).clear();
     // The log of a run only grows; the copy begins its own. Who was there is asked anew, and nothing of it is published.
     runOf(to).delete(0, runOf(to).length);

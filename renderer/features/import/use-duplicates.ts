@@ -42,7 +42,8 @@ async function findDuplicate(
   { source, opened: { record } }: Candidate,
 ): Promise<MeetingId | undefined> {
   const sameDay = list.filter(
-    ({ deletedAt, firstDay }) => deletedAt === null && firstDay === (record.days[0]?.date ?? null),
+    ({ deletedAt, firstDay, kind, isUntouched }) =>
+      deletedAt === null && !kind && !isUntouched && firstDay === (record.days[0]?.date ?? null),
   );
   const sameTitle = sameDay.find(({ title }) => title === record.meta.title);
   if (sameTitle) return sameTitle.id;

@@ -76,7 +76,7 @@ export function reportPage(shell: Shell, library: Library, now: () => number): D
   );
   off.add(
     library.watch((all) => {
-      meetings = all.filter(({ deletedAt, template }) => deletedAt === null && !template);
+      meetings = all.filter((each) => each.deletedAt === null && !each.template && !each.isUntouched);
       report();
     }),
   );

@@ -5,12 +5,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { setMembership } from '../../../shared/doc/series/plan.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import {
-  isDerivedId,
-  nextMeetingId,
-  seriesIdFrom,
-  unusedMeetingId,
-} from '../../../shared/domain/series/next-id.ts';
+import { nextMeetingId, seriesIdFrom, unusedMeetingId } from '../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../shared/domain/series/recurrence.ts';
 import { readSecretOf } from '../../../shared/invite/room-keys.ts';
 import type { MeetingSummary } from '../../storage/meeting-summary.ts';
@@ -120,17 +115,9 @@ async function adopt(services: SeriesServices, group: Group, all: readonly Meeti
     .filter(({ kind, id, seriesId }) => kind === 'series' && seriesId === id)
     .toSorted((a, b) => (a.id < b.id ? -1 : 1));
   if (document) {
-    // A meeting on a date that the series has is a copy, unless an older release planned it.
-    const dates = new Set(
-      all.flatMap((each) =>
-        each.seriesId === document.id && !each.kind && !each.isUntouched && each.deletedAt === null
-          ? each.firstDay
-          : [],
-      ),
+    const ids = [...loose, ...twins].flatMap(({ id }) =>
+      document.plan?.members[id] === undefined ? id : [],
     );
-    const isNew = ({ id, firstDay }: MeetingSummary): boolean =>
-      document.plan?.members[id] === undefined && (!dates.has(firstDay) || isDerivedId(id));
-    const ids = [...loose, ...twins].filter((each) => each.kind || isNew(each)).map(({ id }) => id);
     if (ids.length > 0) await editStored(services)(document.id, (doc) => setMembership(doc, ids, true));
     return;
   }

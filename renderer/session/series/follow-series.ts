@@ -19,9 +19,13 @@ import { lateMarks } from '../../../shared/domain/series/late-marks.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
 import { type Series, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
+import { MINUTE } from '../../../shared/domain/time.ts';
 import { registerStoreOf } from '../library/register-store.ts';
 import { whenIdle } from '../when-idle.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
+
+/** A press that arrives later than this is history, and the tasks may have changed since. */
+const PRESENT = 5 * MINUTE;
 
 export interface Followed {
   readonly id: MeetingId;
@@ -66,10 +70,12 @@ export function followSeries(
     if (stale.length > 0) removeCopies(doc, stale);
   }
 
-  function record(): void {
+  function record(isOwnPress: boolean): void {
     const found = series();
-    if (found && reviewItemOf(agendaItems(meeting.getState().days)))
-      recordReview(doc, reviewOf({ ...readRegister(id, doc), isFinal: false }, found).tasks);
+    if (!found || !reviewItemOf(agendaItems(meeting.getState().days))) return;
+    const own = readRegister(id, doc);
+    const { tasks } = reviewOf({ ...own, isFinal: false }, found);
+    recordReview(doc, isOwnPress ? tasks : tasks.filter((task) => !own.review?.[task.id]));
   }
 
   const stageOf = ({ run, publications }: Meeting): string => {
@@ -83,13 +89,15 @@ export function followSeries(
         : 'live';
   };
   let stage = stageOf(meeting.getState());
-  // Whoever starts, ends or, without the timer, first publishes the meeting records its review.
+  // Whoever starts, ends or, without the timer, first publishes the meeting records its review. A guest who does so may
+  // not have the series, so those who are there add what is missing.
   const onTransaction = ({ origin, changed }: Y.Transaction): void => {
     const types: ReadonlyMap<unknown, unknown> = changed;
     if (!types.has(runOf(doc)) && !types.has(rootOf(doc, 'publications'))) return;
     const before = stage;
     stage = stageOf(meeting.getState());
-    if (origin === LOCAL && stage !== before && stage !== '') record();
+    const isNow = Math.abs(services.now() - (meeting.getState().run.at(-1)?.at ?? 0)) < PRESENT;
+    if (stage !== before && stage !== '' && (origin === LOCAL || isNow)) record(origin === LOCAL);
   };
   doc.on('afterTransaction', onTransaction);
   off.add(() => doc.off('afterTransaction', onTransaction));

@@ -15,6 +15,7 @@ import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import { withStanding } from '../../../shared/domain/series/standing.ts';
 import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { listMeetings } from '../library/read-library.ts';
+import { isReadOnly } from '../library/rooms/room-memory.ts';
 import { readMemories } from '../library/rooms/shared-meetings.ts';
 import { adoptMeetings, groupDocuments, isLoose, seriesIdOf } from './adopt-meetings.ts';
 import { createSeries, type NewSeries, standingOf } from './create-series.ts';
@@ -130,4 +131,19 @@ export async function leaveSeries(
   };
   await setIn(false);
   return () => setIn(true);
+}
+
+/** Names a meeting's series. If this device can edit one of that name, the meeting joins it, and stays as private as it is. */
+export async function nameSeries(services: SeriesServices, { id, doc }: Held, name: string): Promise<void> {
+  editMeta(doc, { series: name });
+  if (readMeta(doc).template) return;
+  const [all, memories] = await Promise.all([listMeetings(services.library), readMemories(services.library)]);
+  const found = all.find(
+    (each) =>
+      each.plan &&
+      each.series === name &&
+      each.deletedAt === null &&
+      !isReadOnly(memories.get(each.id)?.room ?? null),
+  );
+  if (found) await editDocument(services, found.id, (to) => setMembership(to, [id], true));
 }

@@ -2,6 +2,7 @@
 import * as Y from 'yjs';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { detachFromSeries } from '../../../shared/doc/series/detach.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId, NewId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
@@ -101,6 +102,7 @@ function renameCopy(archive: Archive, copy: CopyNames): { title: string; bytes: 
     const title = copy.title(readRecord(doc).meta.title);
     const before = Y.encodeStateVector(doc);
     editMeta(doc, { title });
+    detachFromSeries(doc);
     return { title, bytes: Y.encodeStateAsUpdate(doc, before) };
   } finally {
     doc.destroy();

@@ -98,7 +98,7 @@ function readWanted(db: LibraryDb): Promise<{ readonly list: readonly Wanted[]; 
     const rows = meetings.flatMap(({ id, deletedAt }) => (deletedAt === null ? [known.get(id)] : []));
     const membershipOf = membershipIn(meetings, summaries);
     const list = rows
-      .flatMap((row) => (row && !row.summary.template && !row.summary.isUntouched ? [row] : []))
+      .flatMap((row) => (row && !row.summary.template && !membershipOf(row.summary).isUntouched ? [row] : []))
       .sort((a, b) => b.summary.updatedAt - a.summary.updatedAt)
       .map((row) => {
         const { title, firstDay, live } = row.summary;

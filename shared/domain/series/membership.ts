@@ -14,6 +14,8 @@ export interface Membership {
   readonly seriesId: MeetingId | undefined;
   readonly series: string;
   readonly isSkipped: boolean;
+  /** Never without its series, which alone could stand in for it. */
+  readonly isUntouched: boolean;
 }
 
 /** By the series documents among `all`. A meeting whose series is not there keeps the id and name that it gives. */
@@ -36,7 +38,7 @@ export function resolveMembership(all: readonly Member[]): (member: Member) => M
     return parent ? rootOf(parent, [...path, id]) : id;
   };
 
-  return ({ id, series, seriesId: named, occurrence, isHeld }) => {
+  return ({ id, series, seriesId: named, occurrence, isHeld, isUntouched }) => {
     const own = named && documents.get(named)?.plan;
     const direct = own && own.members[id] !== false ? named : (listedIn.get(id) ?? (own ? undefined : named));
     const seriesId = direct && rootOf(direct);
@@ -44,6 +46,7 @@ export function resolveMembership(all: readonly Member[]): (member: Member) => M
     return {
       seriesId,
       series: document?.series || series,
+      isUntouched: isUntouched === true && document !== undefined,
       isSkipped:
         !isHeld && occurrence !== undefined && (document?.plan?.skipped.includes(occurrence) ?? false),
     };

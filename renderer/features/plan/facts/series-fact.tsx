@@ -1,10 +1,9 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { leaveSeries } from '../../../session/series/repeat.ts';
+import { leaveSeries, nameSeries } from '../../../session/series/repeat.ts';
 import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
 import { useServices } from '../../../session/services.tsx';
 import { IconButton } from '../../../ui/button.tsx';
@@ -17,7 +16,7 @@ import styles from './facts.module.css';
 
 /** The way to the meeting's series. A meeting that has none can be given a name to join one by. */
 export function SeriesFact(): ReactNode {
-  const { doc, readOnly } = usePlan();
+  const { readOnly } = usePlan();
   const open = useOpenMeeting();
   const services = useServices();
   const { show } = useToasts();
@@ -31,7 +30,7 @@ export function SeriesFact(): ReactNode {
         <InlineText
           label={t('common.series')}
           value={meta.series}
-          onCommit={(text) => editMeta(doc, { series: text })}
+          onCommit={(text) => void nameSeries(services, open, text).catch(warn)}
           placeholder={t('plan.noSeries')}
           readOnly={readOnly}
           className={styles.value}

@@ -5,6 +5,7 @@ import * as Y from 'yjs';
 import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
 import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { registerStoreOf } from '../../../../renderer/session/library/register-store.ts';
+import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
 import {
   addTopic,
   changeRule,
@@ -363,4 +364,25 @@ test('a due task is reminded of once a day', async () => {
   clock.today = '2026-10-31';
   await reminders.check();
   expect(told).toEqual(['2026-10-30 1', '2026-10-31 1']);
+});
+
+test('a guest without the series runs the meeting: a colleague who is there records the review', async () => {
+  const { on, review, start, end, library, services } = await team();
+  const second = await on('2026-11-03');
+  const guest = new Y.Doc();
+  Y.applyUpdate(guest, Y.encodeStateAsUpdate(second.doc));
+  const alone = await startDesk('2026-11-03');
+  await alone.library.create((doc) => Y.applyUpdate(doc, Y.encodeStateAsUpdate(guest)), { id: second.id });
+  expect((await readRegisters(alone.library)).registers, 'the guest sees it listed').toHaveLength(1);
+  guest.on('update', (update) => Y.applyUpdate(second.doc, update));
+  start({ ...second, doc: guest });
+  end({ ...second, doc: guest }, 2);
+  expect((await review(second)).tasks.map(({ id }) => id)).toEqual(['pay', 'lease']);
+
+  const copy = await library.duplicate(FIRST);
+  await adoptMeetings(services);
+  expect(
+    (await listMeetings(library)).find(({ id }) => id === copy)?.seriesId,
+    'a copy is in no series',
+  ).toBeUndefined();
 });
