@@ -3,11 +3,15 @@
 
 import { useLocation } from 'wouter';
 import type { ItemId, MeetingId } from '../../shared/domain/ids.ts';
-import { LazyView } from '../ui/lazy-view.tsx';
+import { ReviewContext } from '../session/meeting/review-slot.tsx';
+import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import { Busy } from './busy.tsx';
 import { VIEWS } from './meeting-code.ts';
 import { historyPath, lineHref, type MeetingPlace, meetingPath, REPORT } from './paths.ts';
 import { useRecord } from './use-record.ts';
+
+const REVIEW = lazyCode(async () => (await import('../features/actions/review-tasks.tsx')).ReviewTasks);
+const review = <LazyView code={REVIEW} props={{ lineHref }} waiting={null} />;
 
 export interface MeetingViewProps {
   readonly place: MeetingPlace;
@@ -25,7 +29,11 @@ export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewPr
         <LazyView code={VIEWS.plan} props={place.item ? { target: place.item } : {}} waiting={<Busy />} />
       );
     case 'run':
-      return <LazyView code={VIEWS.run} props={place.item ? { item: place.item } : {}} waiting={<Busy />} />;
+      return (
+        <ReviewContext value={review}>
+          <LazyView code={VIEWS.run} props={place.item ? { item: place.item } : {}} waiting={<Busy />} />
+        </ReviewContext>
+      );
     case 'actions':
       return <Actions />;
     case 'publish':

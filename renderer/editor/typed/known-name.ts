@@ -8,7 +8,7 @@ const LONGEST_NAME = 4;
 export function readName(
   line: string,
   from: number,
-  people: readonly Person[],
+  people: readonly Pick<Person, 'id' | 'name'>[],
 ): { readonly id: PersonId; readonly end: number } | null {
   const words = [...line.slice(from, from + 100).matchAll(/@?[\p{L}\p{M}.'’-]+/gu)].slice(0, LONGEST_NAME);
   if (words[0]?.index !== 0) return null;

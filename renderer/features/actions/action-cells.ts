@@ -4,7 +4,7 @@ import type { Cell } from '../../../shared/domain/files/csv.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { type ActionEntry, itemWords, meetingTitle, namesOf } from './action-entry.ts';
+import { type ActionEntry, isTaskList, itemWords, meetingTitle, namesOf } from './action-entry.ts';
 
 const HEAD: readonly MessageKey[] = [
   'actions.number',
@@ -33,8 +33,7 @@ export function actionCells(entries: readonly ActionEntry[]): readonly (readonly
       entry.due,
       t(`common.status.${entry.status}`),
       entry.deferredTo,
-      itemWords(entry),
-      entry.day,
+      ...(isTaskList(entry.of) ? ['', null] : [itemWords(entry), entry.day]),
       meetingTitle(entry.of),
       entry.of.series,
       entry.progress.map(({ date, text }) => dated(date, text)).join('\n'),

@@ -7,13 +7,14 @@ import { IconButton } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
 import styles from './action-details.module.css';
-import { type ActionEntry, itemWords, meetingTitle } from './action-entry.ts';
+import { type ActionEntry, isTaskList, itemWords, meetingTitle, taskReference } from './action-entry.ts';
 import { DueCell } from './due-cell.tsx';
 import { PeopleCell } from './people-cell.tsx';
 import { Progress } from './progress.tsx';
 import { useRegister } from './register-context.ts';
 import { SameAction } from './same-action.tsx';
 import { StatusCell } from './status-cell.tsx';
+import { DeleteTask, TaskWords } from './task-controls.tsx';
 import { Tickets } from './tickets.tsx';
 
 export function ActionDetails({
@@ -25,6 +26,7 @@ export function ActionDetails({
 }) {
   const { edit, readOnly, isReport, lineHref } = useRegister(entry);
   const { of, item, status, deferredTo, carriedFrom } = entry;
+  const isListed = isTaskList(of);
   return (
     <aside
       className={styles.details}
@@ -32,7 +34,9 @@ export function ActionDetails({
       onKeyDown={(event) => event.key === 'Escape' && onClose()}
     >
       <div className={styles.head}>
-        <Chip tone="accent">{t('actions.numbered', { number: entry.number })}</Chip>
+        <Chip tone="accent">
+          {isReport && of.series ? taskReference(entry) : t('actions.numbered', { number: entry.number })}
+        </Chip>
         <IconButton
           size="sm"
           label={t('actions.closeDetails')}
@@ -41,7 +45,7 @@ export function ActionDetails({
           onPress={onClose}
         />
       </div>
-      <h2>{entry.text || t('actions.untitled')}</h2>
+      {isListed ? <TaskWords entry={entry} as="h2" /> : <h2>{entry.text || t('actions.untitled')}</h2>}
       <dl className={styles.facts}>
         <dt>{t('actions.assignedTo')}</dt>
         <dd>
@@ -75,16 +79,14 @@ export function ActionDetails({
             </dd>
           </>
         )}
-        {isReport && (
+        {isReport && !isListed && (
           <>
             <dt>{t('common.meeting')}</dt>
             <dd>{meetingTitle(of)}</dd>
           </>
         )}
         <dt>{t('actions.from')}</dt>
-        <dd>
-          {itemWords(entry)}, {formatDate(entry.day, 'long')}
-        </dd>
+        <dd>{isListed ? meetingTitle(of) : `${itemWords(entry)}, ${formatDate(entry.day, 'long')}`}</dd>
         {carriedFrom !== null && (
           <>
             <dt>{t('actions.carriedFrom')}</dt>
@@ -92,10 +94,14 @@ export function ActionDetails({
           </>
         )}
       </dl>
-      <a href={lineHref(of.meeting, item, entry.id)} className={styles.go}>
-        {t('actions.goToMinutes')} <ArrowRight size={14} />
-      </a>
-      {(carriedFrom !== null || status === 'deferred') && <SameAction entry={entry} />}
+      {isListed ? (
+        <DeleteTask entry={entry} />
+      ) : (
+        <a href={lineHref(of.meeting, item, entry.id)} className={styles.go}>
+          {t('actions.goToMinutes')} <ArrowRight size={14} />
+        </a>
+      )}
+      <SameAction entry={entry} />
       <Tickets entry={entry} />
       <Progress key={`${entry.key} ${status}`} entry={entry} />
     </aside>

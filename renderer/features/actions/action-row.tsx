@@ -2,15 +2,14 @@ import { memo } from 'react';
 import { type Ticket, ticketsOf } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
-import { Tick } from '../../ui/tick.tsx';
-import type { ActionEntry } from './action-entry.ts';
-import { toStatus } from './change-action.ts';
+import { type ActionEntry, taskReference } from './action-entry.ts';
 import { DueCell } from './due-cell.tsx';
 import { FromLink } from './from-link.tsx';
 import { PeopleCell } from './people-cell.tsx';
 import { useRegister } from './register-context.ts';
 import styles from './register-table.module.css';
 import { StatusCell } from './status-cell.tsx';
+import { TaskTick } from './task-controls.tsx';
 
 export interface ActionRowProps {
   readonly entry: ActionEntry;
@@ -27,9 +26,8 @@ export interface ActionRowProps {
 /** The cells of a row. */
 export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
   const { entry, selected, chosen, onChoose } = props;
-  const { edit, readOnly, addressOf } = useRegister();
+  const { isReport, addressOf } = useRegister();
   const { key, text } = entry;
-  const task = entry.later ? { ...entry, ...entry.later.line, of: entry.later.of } : entry;
   const tickets = ticketsOf(entry, addressOf).filter(({ href, title }) => href !== null || title !== '');
   return (
     <>
@@ -43,17 +41,7 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
         />
       </td>
       <td>
-        <Tick
-          label={t('actions.labelled', { label: t('common.status.done'), text })}
-          checked={task.status === 'done'}
-          isDisabled={readOnly}
-          onChange={(done) => {
-            edit(
-              [toStatus(task, done ? 'done' : 'open')],
-              t('actions.labelled', { label: t(done ? 'common.status.done' : 'common.status.open'), text }),
-            );
-          }}
-        />
+        <TaskTick entry={entry} />
       </td>
       <td>
         <button
@@ -62,7 +50,7 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
           aria-expanded={chosen}
           onClick={() => props.onToggle(key)}
         >
-          <span className={styles.number}>A{entry.number}</span>
+          <span className={styles.number}>{isReport ? taskReference(entry) : `A${entry.number}`}</span>
           <span className={styles.words}>{text || t('actions.untitled')}</span>
         </button>
         {tickets.map((ticket) => (

@@ -1,6 +1,6 @@
 // The action items of one meeting or of all: filters, table, and what can be done with several at once.
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Choice } from '../../ui/select.tsx';
 import { actionCells } from './action-cells.ts';
 import { ActionsTable } from './actions-table.tsx';
@@ -25,6 +25,8 @@ export function ActionsPane(props: {
   readonly name: string;
   /** Meetings that are still to be read. */
   readonly missing?: number;
+  /** A list that the filters do not apply to. */
+  readonly below?: ReactNode;
 }) {
   const { state, look, onLook } = props;
   const { me } = useRegister();
@@ -53,6 +55,7 @@ export function ActionsPane(props: {
           />
         )}
         <BulkBar entries={state.selected} onClear={() => state.select([])} />
+        {props.below && <div className={styles.below}>{props.below}</div>}
       </div>
     </>
   );

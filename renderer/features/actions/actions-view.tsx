@@ -3,17 +3,18 @@
 
 import { ArrowRight, Diamond, MessageCircleQuestionMark, SquareCheck } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
-import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { type MeetingRegister, registerLines } from '../../../shared/domain/registers/register-lines.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { datedName } from '../../../shared/publish/dated-name.ts';
 import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useReview } from '../../session/meeting/use-review.ts';
 import { useServices } from '../../session/services.tsx';
 import { cx } from '../../ui/cx.ts';
 import { ActionDetails } from './action-details.tsx';
@@ -28,6 +29,7 @@ import { knowPeople } from './known-people.ts';
 import { NO_FILTER, useLook } from './look.ts';
 import { RegisterContext, type RegisterScreen } from './register-context.ts';
 import { RemarksPane, remarkEntries } from './remarks-pane.tsx';
+import { ReviewList } from './review-tasks.tsx';
 import { countShown, SHOWN, useActions } from './use-actions.ts';
 import { useMe } from './use-me.ts';
 import { useWriteOpen } from './use-write.ts';
@@ -49,16 +51,10 @@ export interface ActionsViewProps {
 
 export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
   const { now, ownZone } = useServices();
-  const { id } = useOpenMeeting();
+  const { id, doc } = useOpenMeeting();
   const readOnly = useReadOnly();
   const today = wallTime(now(), ownZone).date;
-  const register = useMemo(
-    (): MeetingRegister => ({
-      ...registerLines(labelDisputes(record)),
-      meeting: id,
-    }),
-    [record, id],
-  );
+  const register = useMemo(() => readRegister(id, doc, record), [id, doc, record]);
   const registers = useMemo(() => [register], [register]);
   const all = useRegisters();
   const others = useMemo(() => all?.registers.filter(({ meeting }) => meeting !== id) ?? [], [all, id]);
@@ -76,6 +72,7 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
   const [look, setLook] = useLook(id, start);
   const state = useActions({ registers, others, write, look, people, me, today });
   const { edit, found, chosen } = state;
+  const review = useReview();
   const remarks = useMemo(() => remarkEntries(registers), [registers]);
   const screen = useMemo(
     (): RegisterScreen => ({
@@ -142,6 +139,12 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
               places={itemPlaces(register.actions)}
               groups={GROUPS}
               name={t('actions.file.actions', { title: fileTitle(register) })}
+              below={
+                review &&
+                review.tasks.length + review.missing > 0 && (
+                  <ReviewList review={review} title={t('actions.review.earlier')} lineHref={lineHref} />
+                )
+              }
             />
           ) : shown === 'decisions' ? (
             <MeetingDecisions register={register} others={others} write={write} />

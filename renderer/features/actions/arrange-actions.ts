@@ -6,7 +6,7 @@ import type { MeetingRegister } from '../../../shared/domain/registers/register-
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
-import { type ActionEntry, isOpen, itemWords, meetingTitle, namesOf } from './action-entry.ts';
+import { type ActionEntry, isOpen, isTaskList, itemWords, meetingTitle, namesOf } from './action-entry.ts';
 import type { KnownPeople } from './known-people.ts';
 
 export type GroupBy = 'due' | 'week' | 'person' | 'item' | 'meeting' | 'series' | 'status';
@@ -82,7 +82,11 @@ function placesOf(
       return [{ id: entry.item, order: numberKey(entry.itemNumber), title: () => itemWords(entry) }];
     case 'meeting':
       return [
-        { id: entry.of.meeting, order: latestFirst(entry.of.firstDay), title: () => meetingWords(entry.of) },
+        {
+          id: entry.of.meeting,
+          order: isTaskList(entry.of) ? '' : latestFirst(entry.of.firstDay),
+          title: () => meetingWords(entry.of),
+        },
       ];
     case 'series': {
       const { series } = entry.of;
@@ -130,7 +134,9 @@ function weekWords(week: CalendarDate, today: CalendarDate, inAWeek: CalendarDat
 }
 
 function meetingWords(of: MeetingRegister): string {
-  return of.firstDay === null ? meetingTitle(of) : `${meetingTitle(of)}, ${formatDate(of.firstDay, 'long')}`;
+  return of.firstDay === null || isTaskList(of)
+    ? meetingTitle(of)
+    : `${meetingTitle(of)}, ${formatDate(of.firstDay, 'long')}`;
 }
 
 function sortActions(entries: readonly ActionEntry[], { by, descending }: Order): readonly ActionEntry[] {

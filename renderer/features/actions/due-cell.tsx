@@ -14,7 +14,13 @@ export function DueCell({ entry }: { readonly entry: ActionEntry }) {
   const late = isOverdue(entry, today);
   const words = dueWords(entry.due, today);
   const shown = <span className={cx(late && styles.late, !entry.due && styles.nobody)}>{words}</span>;
-  if (readOnly) return shown;
+  if (readOnly)
+    return (
+      <span>
+        {late && <span className="visually-hidden">{t('actions.overdue')}, </span>}
+        {shown}
+      </span>
+    );
   return (
     <InPlace
       label={t('actions.dueDateFor', { text: entry.text })}

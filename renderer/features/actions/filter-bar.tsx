@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { type Choice, Select } from '../../ui/select.tsx';
 import { TextField, type TextFieldProps } from '../../ui/text-field.tsx';
-import { itemWords, meetingTitle } from './action-entry.ts';
+import { isTaskList, itemWords, meetingTitle } from './action-entry.ts';
 import type { GroupBy } from './arrange-actions.ts';
 import styles from './filter-bar.module.css';
 import { type Due, ME, NOBODY, placeOf } from './find-actions.ts';
@@ -140,7 +140,9 @@ export function meetingPlaces(registers: readonly MeetingRegister[]): readonly C
     ...registers.map((of) => ({
       id: placeOf('meeting', of.meeting),
       label: meetingTitle(of),
-      ...(of.firstDay && { description: formatDate(of.firstDay, 'long') }),
+      ...(isTaskList(of)
+        ? { description: t('actions.outsideMeetings') }
+        : of.firstDay && { description: formatDate(of.firstDay, 'long') }),
     })),
   ];
 }

@@ -3,7 +3,16 @@
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { type ActionEntry, isOpen, isOverdue, itemWords, namesOf } from './action-entry.ts';
+import {
+  type ActionEntry,
+  isOpen,
+  isOverdue,
+  isTaskList,
+  itemWords,
+  meetingTitle,
+  namesOf,
+  taskReference,
+} from './action-entry.ts';
 import type { KnownPeople } from './known-people.ts';
 
 export type Show = 'open' | 'overdue' | 'done' | 'deferred' | 'all';
@@ -73,7 +82,8 @@ export function isIn({ item, of }: Pick<ActionEntry, 'item' | 'of'>, place: stri
 function saidOf(entry: ActionEntry): string {
   const names = namesOf(entry, [...entry.assignees, ...entry.helpers]);
   const notes = entry.progress.map((note) => note.text);
-  return [`a${entry.number}`, entry.text, ...names, itemWords(entry), entry.of.title, ...notes].join(' ');
+  const item = isTaskList(entry.of) ? '' : itemWords(entry);
+  return [taskReference(entry), entry.text, ...names, item, meetingTitle(entry.of), ...notes].join(' ');
 }
 
 export function wordsOf(text: string): readonly string[] {

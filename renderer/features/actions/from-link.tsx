@@ -1,5 +1,5 @@
 import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
-import { type ActionEntry, itemWords, meetingTitle } from './action-entry.ts';
+import { type ActionEntry, isTaskList, itemWords, meetingTitle } from './action-entry.ts';
 import { useRegister } from './register-context.ts';
 import styles from './register-table.module.css';
 
@@ -14,6 +14,7 @@ export function FromLink(props: {
 }) {
   const { of, item, id, day } = props.entry;
   const { isReport, lineHref } = useRegister();
+  if (isTaskList(of)) return <span className={styles.from}>{meetingTitle(of)}</span>;
   const words = itemWords(props.entry);
   return (
     <a href={lineHref(of.meeting, item, id)} className={styles.from}>

@@ -1,7 +1,9 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useRegisters } from '../../session/library/use-registers.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { InPlace } from '../../ui/in-place.tsx';
@@ -9,11 +11,12 @@ import { TextField } from '../../ui/text-field.tsx';
 import { type ActionEntry, namesOf } from './action-entry.ts';
 import { useRegister } from './register-context.ts';
 import styles from './register-table.module.css';
+import { peopleOf, teamRegisters } from './team.ts';
 
 /** More people than are found at a glance. */
 const MANY = 12;
 
-/** Who does it; a press opens the people of its meeting, to say who does it and who helps. */
+/** Who does it; a press opens the people of its meeting and series, to say who does it and who helps. */
 export function PeopleCell({ entry }: { readonly entry: ActionEntry }) {
   const { readOnly } = useRegister(entry);
   const assignees = namesOf(entry, entry.assignees);
@@ -57,9 +60,15 @@ export function PeopleCell({ entry }: { readonly entry: ActionEntry }) {
 }
 
 function PeopleChoice({ entry }: { readonly entry: ActionEntry }) {
-  const { edit } = useRegister();
+  const { edit, reviewing } = useRegister();
   const [typed, setTyped] = useState('');
-  const { people } = entry.of;
+  const all = useRegisters();
+  // As it was when this opened: whoever is added keeps their place in the list.
+  const [of] = useState(entry.of);
+  const people = useMemo(
+    () => peopleOf([of, ...(reviewing ? [reviewing] : []), ...teamRegisters(all, of.seriesId)]),
+    [of, reviewing, all],
+  );
   if (people.length === 0) return t('actions.people.none');
   const words = foldName(typed);
   const choose = (role: 'assignees' | 'helpers', id: PersonId, on: boolean) => {
@@ -68,9 +77,11 @@ function PeopleChoice({ entry }: { readonly entry: ActionEntry }) {
     const next = on ? [...without(entry[role]), id] : without(entry[role]);
     // Who does it does not help as well.
     const patch = { [role]: next, ...(on && { [other]: without(entry[other]) }) };
-    const name = people.find((person) => person.id === id)?.name ?? '';
+    const person = people.find((one) => one.id === id);
+    const isListed = entry.of.people.some((one) => one.id === id);
+    const name = shownName(person?.name ?? '');
     edit(
-      [{ entry, patch }],
+      [{ entry, patch, ...(on && person && !isListed && { newcomer: person }) }],
       t(on ? 'actions.people.added' : 'actions.people.removed', { name, text: entry.text }),
     );
   };
@@ -97,14 +108,14 @@ function PeopleChoice({ entry }: { readonly entry: ActionEntry }) {
                 key={`${id} ${role}`}
                 label={t('actions.labelled', {
                   label: t(role === 'assignees' ? 'actions.assignee' : 'actions.helper'),
-                  text: name,
+                  text: shownName(name),
                 })}
                 hideLabel
                 checked={entry[role].includes(id)}
                 onChange={(on) => choose(role, id, on)}
               />
             )),
-            <span key={id}>{name}</span>,
+            <span key={id}>{shownName(name)}</span>,
           ])}
       </div>
     </div>

@@ -1,11 +1,11 @@
-// An action item that was carried over is the same one in several meetings: the way to where it stands in the others.
+// The other lines of a task that an older release copied, or that was moved to a task list.
 
 import { useId } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import styles from './action-details.module.css';
-import { type ActionEntry, meetingTitle } from './action-entry.ts';
+import { type ActionEntry, isTaskList, meetingTitle } from './action-entry.ts';
 import { useRegister } from './register-context.ts';
 
 export function SameAction({ entry }: { readonly entry: ActionEntry }) {
@@ -16,7 +16,9 @@ export function SameAction({ entry }: { readonly entry: ActionEntry }) {
       ? []
       : of.actions.filter(({ id }) => id === entry.id).map((line) => ({ of, line })),
   );
-  if (others.length === 0) return null;
+  // A duplicated meeting has the same ids, for tasks of its own.
+  const isCopied = [entry, ...others.map(({ line }) => line)].some(({ carriedFrom }) => carriedFrom !== null);
+  if (others.length === 0 || !isCopied) return null;
   return (
     <section aria-labelledby={title} className={styles.part}>
       <h3 id={title}>{t('actions.inOtherMeetings')}</h3>
@@ -25,10 +27,14 @@ export function SameAction({ entry }: { readonly entry: ActionEntry }) {
           .toSorted((a, b) => a.line.day.localeCompare(b.line.day))
           .map(({ of, line }) => (
             <li key={of.meeting}>
-              <a href={lineHref(of.meeting, line.item, line.id)}>{meetingTitle(of)}</a>{' '}
-              <span className={styles.when}>
-                {formatDate(line.day, 'long')} · {t(`common.status.${line.status}`)}
-              </span>
+              {isTaskList(of) ? (
+                meetingTitle(of)
+              ) : (
+                <>
+                  <a href={lineHref(of.meeting, line.item, line.id)}>{meetingTitle(of)}</a>{' '}
+                  <span className={styles.when}>{formatDate(line.day, 'long')}</span>
+                </>
+              )}
             </li>
           ))}
       </ul>

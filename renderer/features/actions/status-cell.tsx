@@ -1,7 +1,7 @@
 import { t } from '../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { InPlaceSelect } from '../../ui/in-place.tsx';
-import { type ActionEntry, meetingTitle } from './action-entry.ts';
+import { type ActionEntry, isTaskList, meetingTitle } from './action-entry.ts';
 import { toStatus } from './change-action.ts';
 import { dueWords } from './due-cell.tsx';
 import { useRegister } from './register-context.ts';
@@ -22,9 +22,16 @@ export function StatusCell(props: {
   const { edit, readOnly, lineHref, today } = useRegister();
   if (entry.later) {
     const { of, line } = entry.later;
+    if (isTaskList(of))
+      return (
+        <>
+          {t(`common.status.${entry.status}`)}
+          <span className={styles.aside}>{t('actions.carriedTo', { date: meetingTitle(of) })}</span>
+        </>
+      );
     return (
       <a href={lineHref(of.meeting, line.item, line.id)} title={meetingTitle(of)} className={styles.from}>
-        {t(`common.status.${line.status}`)}
+        {t(`common.status.${entry.status}`)}
         <span className={styles.aside}>{t('actions.carriedTo', { date: dueWords(line.day, today) })}</span>
       </a>
     );
@@ -32,7 +39,7 @@ export function StatusCell(props: {
   return (
     <>
       {readOnly ? (
-        t(`common.status.${entry.status}`)
+        <span>{t(`common.status.${entry.status}`)}</span>
       ) : (
         <InPlaceSelect
           label={t('actions.labelled', { label: t('actions.status'), text: entry.text })}

@@ -2,7 +2,6 @@
 // minutes are (in the open meeting, in one that is closed) is the affair of `write`.
 
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { ActionLine } from '../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { useToasts } from '../../ui/toast.tsx';
@@ -15,13 +14,15 @@ export type Edit = (changes: readonly ActionChange[], words: string) => void;
 /** Shown, and not yet in the rows that come from the minutes. */
 interface Waiting {
   readonly key: string;
-  readonly line: Partial<ActionLine>;
+  readonly line: Partial<ActionEntry>;
   readonly written: boolean;
 }
 
+/** `onApplied` is called as changes enter their document, before any list shows them. */
 export function useEditing(
   entries: readonly ActionEntry[],
   write: EditMeeting,
+  onApplied?: (changes: readonly ActionChange[], isUndo: boolean) => void,
 ): { readonly entries: readonly ActionEntry[]; readonly edit: Edit } {
   const { show } = useToasts();
   const [waiting, setWaiting] = useState<readonly Waiting[]>([]);
@@ -43,7 +44,11 @@ export function useEditing(
       const meetings = [...new Set(changes.map(({ entry }) => entry.of))];
       const written = meetings.map(async (of) => {
         const own = changes.filter(({ entry }) => entry.of === of);
-        const result = await write(of.meeting, (doc) => applyChanges(doc, own));
+        const result = await write(of.meeting, (doc) => {
+          const found = applyChanges(doc, own);
+          if (found) onApplied?.(own, words === '');
+          return found;
+        });
         const isOwn = (one: Waiting) => lines.includes(one) && own.some(({ entry }) => entry.key === one.key);
         if (!result.ok) {
           setWaiting((list) => list.filter((one) => !isOwn(one)));
@@ -61,7 +66,7 @@ export function useEditing(
         show({ text, subject, undo: () => edit(done.map(inverseOf), '') });
       });
     },
-    [write, show],
+    [write, show, onApplied],
   );
   const shown = useMemo(() => withWaiting(entries, waiting), [entries, waiting]);
   return { entries: shown, edit };
@@ -77,8 +82,8 @@ function withWaiting(entries: readonly ActionEntry[], waiting: readonly Waiting[
 
 function hasCome({ key, line }: Waiting, entries: readonly ActionEntry[]): boolean {
   const entry = entries.find((row) => row.key === key);
+  const names = Object.keys(line).filter((name) => name !== 'of') as (keyof ActionEntry)[];
   return (
-    entry === undefined ||
-    JSON.stringify({ ...entry, of: null, ...line }) === JSON.stringify({ ...entry, of: null })
+    entry === undefined || names.every((name) => JSON.stringify(entry[name]) === JSON.stringify(line[name]))
   );
 }

@@ -14,6 +14,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../editor/text-editor.tsx';
 import { useFileDesk } from '../../session/meeting/files/file-desk.tsx';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { ReviewSlot } from '../../session/meeting/review-slot.tsx';
 import { clockOf, plannedWord } from '../../session/meeting/run/pace-words.ts';
 import { isToWrite } from '../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../session/meeting/text/use-text-services.ts';
@@ -50,6 +51,7 @@ export function ItemPage({ found }: { readonly found: FoundItem }) {
       <ItemTitle key={item.id} item={item} onRenamed={() => focusMinutes(true)} />
       <Facts found={found} people={people} />
       {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
+      <ReviewSlot item={item.id} />
       {minutes && (
         <section
           ref={caret.place}

@@ -8,6 +8,7 @@ import type { BlockId, ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
+import { isReviewItem } from '../../../../shared/domain/series/standing.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
@@ -23,6 +24,7 @@ import styles from './day-table.module.css';
 import { Grip } from './grip.tsx';
 import { ItemMenu } from './item-menu.tsx';
 import { PresentersCell } from './presenters-cell.tsx';
+import { ReviewCount } from './review-count.tsx';
 import { TimeCell } from './time-cell.tsx';
 
 export interface ItemRowProps extends RowTimes {
@@ -119,6 +121,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
         <RowPeople item={item.id} />
         {item.kind === 'round' && <Chip>{t('plan.round')}</Chip>}
         {item.confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
+        {isReviewItem(item) && <ReviewCount item={item.id} />}
         <FromProposals item={item.id} />
         {isCut && (
           <Chip className={styles.reason}>

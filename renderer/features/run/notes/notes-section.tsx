@@ -10,6 +10,7 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useFileDesk } from '../../../session/meeting/files/file-desk.tsx';
 import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
 import { isToWrite } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
 import { Chip } from '../../../ui/chip.tsx';
@@ -91,6 +92,7 @@ function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): 
         {item.confidential && <Chip>{t('run.confidential')}</Chip>}
       </div>
       {prep && <Preparation item={item} text={prep} people={people} isCompact />}
+      <ReviewSlot item={item.id} />
       {minutes && (
         <div className={styles.minutes} data-current-minutes={isSelected || undefined}>
           <TextEditor

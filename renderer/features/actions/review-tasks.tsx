@@ -1,0 +1,91 @@
+// The open tasks of the series in a meeting's review. A change is written to the task's own line, with a progress note.
+
+import { type ReactNode, useCallback, useMemo } from 'react';
+import { recordReview } from '../../../shared/doc/series/review-entries.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { type OpenReview, useReview } from '../../session/meeting/use-review.ts';
+import { useServices } from '../../session/services.tsx';
+import { entryOf } from './action-entry.ts';
+import type { ActionChange } from './change-action.ts';
+import { reviewedStatuses, withChangeNote } from './change-note.ts';
+import { knowPeople } from './known-people.ts';
+import type { LineHref } from './register-context.ts';
+import styles from './task-list.module.css';
+import { TaskList, TaskSection } from './task-list.tsx';
+import { type Edit, useEditing } from './use-editing.ts';
+import { useMe } from './use-me.ts';
+import { useToday } from './use-today.ts';
+import { useWriteOpen } from './use-write.ts';
+
+const FIRST = 100;
+
+export function ReviewTasks({ lineHref }: { readonly lineHref: LineHref }): ReactNode {
+  const review = useReview();
+  // The copies that an older release wrote into the minutes are that meeting's review.
+  const hasCopies = review?.own.actions.some(({ carriedFrom }) => carriedFrom !== null);
+  if (!review || (hasCopies && review.tasks.length + review.missing === 0)) return null;
+  return <ReviewList review={review} title={t('actions.openTasks')} lineHref={lineHref} />;
+}
+
+export function ReviewList(props: {
+  readonly review: OpenReview;
+  readonly title: string;
+  readonly lineHref: LineHref;
+}): ReactNode {
+  const { tasks, missing, own, series } = props.review;
+  const { id } = useOpenMeeting();
+  const { name } = useServices().me;
+  const readOnly = useReadOnly();
+  const today = useToday();
+  const write = useWriteOpen();
+  const people = useMemo(() => knowPeople([own, ...series.all]), [own, series]);
+  const { me, sayWho } = useMe(people);
+  const { isFinal = false } = own;
+  const record = useCallback(
+    (changes: readonly ActionChange[], isUndo: boolean): void => {
+      const reviewed = reviewedStatuses(changes, { isFinal, isUndo });
+      if (reviewed.length > 0) void write(id, (doc) => recordReview(doc, reviewed, true));
+    },
+    [write, id, isFinal],
+  );
+  const editing = useEditing(
+    useMemo(() => tasks.map(entryOf), [tasks]),
+    write,
+    record,
+  );
+  const edit = useCallback<Edit>(
+    (changes, words) =>
+      editing.edit(
+        changes.map((change) =>
+          withChangeNote(change, { id: people.idIn(change.entry.of, me), name }, today),
+        ),
+        words,
+      ),
+    [editing.edit, people, me, name, today],
+  );
+  const isAlone = series.all.every(({ meeting }) => meeting === id);
+  return (
+    <TaskSection title={props.title}>
+      <TaskList
+        entries={editing.entries}
+        first={FIRST}
+        empty={
+          missing > 0
+            ? ''
+            : t(
+                isFinal
+                  ? 'actions.review.noneThen'
+                  : isAlone
+                    ? 'actions.review.alone'
+                    : 'actions.noOpenTasks',
+              )
+        }
+        reviewing={own}
+        lineHref={props.lineHref}
+        {...{ edit, readOnly, people, me, sayWho }}
+      />
+      {missing > 0 && <p className={styles.hint}>{t('actions.review.missing', { count: missing })}</p>}
+    </TaskSection>
+  );
+}

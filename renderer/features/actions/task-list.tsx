@@ -1,0 +1,105 @@
+// The compact list of tasks from several meetings: in a review, on a series' page and on Home.
+
+import { type ReactNode, useId, useMemo, useState } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
+import { isReadOnly } from '../../session/library/rooms/room-memory.ts';
+import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
+import { useRegisters } from '../../session/library/use-registers.ts';
+import { Button } from '../../ui/button.tsx';
+import type { ActionEntry } from './action-entry.ts';
+import { RegisterContext, type RegisterScreen } from './register-context.ts';
+import styles from './task-list.module.css';
+import { TaskRow } from './task-row.tsx';
+import { useToday } from './use-today.ts';
+
+/** Rows that one press adds; thousands at once would freeze the window. */
+const STEP = 200;
+
+export function TaskSection(props: {
+  readonly title: string;
+  /** Beside the heading. */
+  readonly tools?: ReactNode;
+  readonly children: ReactNode;
+}): ReactNode {
+  const title = useId();
+  return (
+    <section aria-labelledby={title} className={styles.section}>
+      <div className={styles.head}>
+        <h2 id={title}>{props.title}</h2>
+        {props.tools}
+      </div>
+      {props.children}
+    </section>
+  );
+}
+
+export interface TaskListProps extends Omit<RegisterScreen, 'isReport' | 'today' | 'addressOf'> {
+  readonly entries: readonly ActionEntry[];
+  /** How many are shown at first. */
+  readonly first: number;
+  /** Keys of rows that are shown besides. */
+  readonly kept?: ReadonlySet<string>;
+  readonly empty: string;
+  /** Rows name their meeting and not their assignees. */
+  readonly isMine?: boolean;
+}
+
+export function TaskList(props: TaskListProps): ReactNode {
+  const { entries, kept, isMine = false, reviewing, people, readOnly, edit, lineHref, me, sayWho } = props;
+  const today = useToday();
+  const sharingOf = useSharingStates();
+  const loading = useRegisters()?.missing ?? 0;
+  const [limit, setLimit] = useState(props.first);
+  const [screen, locked] = useMemo((): readonly [RegisterScreen, RegisterScreen] => {
+    const all = {
+      isReport: true,
+      addressOf: () => null,
+      reviewing,
+      today,
+      people,
+      edit,
+      lineHref,
+      me,
+      sayWho,
+    };
+    return [
+      { ...all, readOnly },
+      { ...all, readOnly: true },
+    ];
+  }, [reviewing, today, people, readOnly, edit, lineHref, me, sayWho]);
+  let room = limit;
+  const shown = entries.filter(
+    (entry) => (kept?.has(entry.key) && entry.status === 'done') || room-- > 0 || kept?.has(entry.key),
+  );
+  const left = entries.length - shown.length;
+  return (
+    <>
+      {shown.length > 0 && (
+        <ul className={styles.list}>
+          {shown.map((entry) => {
+            const isViewOnly = !readOnly && isReadOnly(sharingOf(entry.of.meeting).room);
+            return (
+              <RegisterContext key={entry.key} value={isViewOnly ? locked : screen}>
+                <TaskRow entry={entry} isViewOnly={isViewOnly} isMine={isMine} />
+              </RegisterContext>
+            );
+          })}
+        </ul>
+      )}
+      {loading > 0 ? (
+        <p role="status" className={styles.hint}>
+          {t('actions.loading', { count: loading })}
+        </p>
+      ) : (
+        entries.length === 0 && props.empty && <p className={styles.hint}>{props.empty}</p>
+      )}
+      {left > 0 && (
+        <Button variant="quiet" size="sm" className={styles.more} onPress={() => setLimit(limit + STEP)}>
+          {left > STEP
+            ? t('actions.showMore', { count: STEP })
+            : t('library.showAll', { count: entries.length })}
+        </Button>
+      )}
+    </>
+  );
+}

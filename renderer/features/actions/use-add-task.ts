@@ -1,0 +1,57 @@
+import { useState } from 'react';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { PersonLine } from '../../../shared/domain/registers/register-lines.ts';
+import { taskListId } from '../../../shared/domain/series/next-id.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { useRegisters } from '../../session/library/use-registers.ts';
+import { addTask } from '../../session/series/task-list.ts';
+import { useServices } from '../../session/services.tsx';
+import { useToasts } from '../../ui/toast.tsx';
+import { saidDue } from './due-cell.tsx';
+import { peopleOf, teamRegisters } from './team.ts';
+import { useToday } from './use-today.ts';
+
+export const MAX_TASK = 2_000;
+
+export interface TypedTask {
+  readonly line: string;
+  /** In place of a date in the line. */
+  readonly due?: CalendarDate | null;
+  /** Where the line names nobody. */
+  readonly assignee?: PersonLine;
+}
+
+/** `add` resolves with the new row's key, or with `null` and sets `problem`. */
+export function useAddTask(series: MeetingId | null): {
+  readonly add: (task: TypedTask) => Promise<string | null>;
+  readonly problem: string;
+} {
+  const services = useServices();
+  const all = useRegisters();
+  const today = useToday();
+  const { show } = useToasts();
+  const [problem, setProblem] = useState('');
+  const add = async ({ line, due: chosen, assignee }: TypedTask): Promise<string | null> => {
+    setProblem('');
+    try {
+      const { readTask } = await import('./read-task.ts');
+      const read = readTask(line, peopleOf(teamRegisters(all, series)), today);
+      const assignees = read.assignees.length === 0 && assignee ? [assignee] : read.assignees;
+      const due = chosen ?? read.due;
+      const id = await addTask(services, series, { text: read.text, assignees, due });
+      const facts = [
+        read.text,
+        ...read.assignees.map(({ name }) => shownName(name)),
+        due && saidDue(due, today),
+      ];
+      show({ text: t('actions.added', { text: facts.filter(Boolean).join(' · ') }), tone: 'ok' });
+      return `${taskListId(series)}/${id}`;
+    } catch (error) {
+      setProblem(errorText(error));
+      return null;
+    }
+  };
+  return { add, problem };
+}

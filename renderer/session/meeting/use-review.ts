@@ -1,0 +1,51 @@
+import { useEffect, useMemo, useState } from 'react';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { readReview, reviewEntriesOf } from '../../../shared/doc/series/review-entries.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import { type Review, reviewOf } from '../../../shared/domain/series/review.ts';
+import type { Series } from '../../../shared/domain/series/series-registers.ts';
+import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
+import { useSeriesOf } from '../series/use-series.ts';
+import { useMeeting, useOpenMeeting } from './meeting-context.tsx';
+
+export interface OpenReview extends Review {
+  readonly own: MeetingRegister;
+  readonly series: Series;
+}
+
+export function useIsReviewItem(item: ItemId): boolean {
+  return useMeeting(({ days }) => reviewItemOf(agendaItems(days))?.id === item);
+}
+
+/** The review of the open meeting; `null` outside a series, and until that is known. Typing does not read it again. */
+export function useReview(): OpenReview | null {
+  const { id, doc } = useOpenMeeting();
+  const facts = useMeeting(({ meta, days, run, publications, people }) => ({
+    ...{ named: meta.seriesId, isTemplate: meta.template, run, publications, people },
+    dates: days.map(({ date }) => date).join(),
+  }));
+  const found = useSeriesOf(id, facts.named);
+  const series = facts.isTemplate ? null : found;
+  const isInSeries = Boolean(series);
+  const listed = series?.all.find(({ meeting }) => meeting === id);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `facts` and `listed` tell when the document's register has changed
+  const register = useMemo(
+    () => (isInSeries ? readRegister(id, doc) : null),
+    [id, doc, isInSeries, facts, listed],
+  );
+  const [review, setReview] = useState(() => readReview(doc));
+  useEffect(() => {
+    const entries = reviewEntriesOf(doc);
+    const read = (): void => setReview(readReview(doc));
+    read();
+    entries.observe(read);
+    return () => entries.unobserve(read);
+  }, [doc]);
+  return useMemo(() => {
+    if (!register || !series) return null;
+    const own = { ...register, review };
+    return { ...reviewOf(own, series), own, series };
+  }, [register, review, series]);
+}

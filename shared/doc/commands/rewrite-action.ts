@@ -1,0 +1,78 @@
+// Changes the words of an action item, or removes it, without an editor.
+
+import type * as Y from 'yjs';
+import type { ActionId, ItemId } from '../../domain/ids.ts';
+import { progressNotes } from '../../domain/registers/registers.ts';
+import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
+import { mapBlocks } from '../../text/map-blocks.ts';
+import type { ActionItemNode, RichInline, TextNode } from '../../text/rich-text.ts';
+import { itemText, writeRichText } from '../texts.ts';
+
+/** Returns the words that it had, with their formatting; `null` where it is gone. Words that stay keep their formatting. */
+export function rewordAction(
+  doc: Y.Doc,
+  item: ItemId,
+  id: ActionId,
+  words: string | readonly RichInline[],
+): readonly RichInline[] | null {
+  for (const text of [itemText(doc, item, 'minutes'), itemText(doc, item, 'prep')]) {
+    if (!text) continue;
+    let before: readonly RichInline[] | null = null;
+    const next = mapBlocks(readRichText(text).doc, (block) => {
+      if (block.type !== 'actionItem' || block.attrs.id !== id || before) return block;
+      before = block.content.flatMap((part) => (part.type === 'paragraph' && part.content) || []);
+      const content = typeof words === 'string' ? keepingMarks(before, words) : words;
+      return { ...block, content: [{ type: 'paragraph', content }, ...progressNotes(block)] };
+    });
+    if (!before) continue;
+    writeRichText(text, next);
+    return before;
+  }
+  return null;
+}
+
+function keepingMarks(before: readonly RichInline[], words: string): readonly RichInline[] {
+  const old = before.flatMap((node): TextNode[] =>
+    node.type === 'text' ? [...node.text].map((text) => ({ ...node, text })) : [{ type: 'text', text: ' ' }],
+  );
+  const now = [...words];
+  const most = Math.min(old.length, now.length);
+  let [head, tail] = [0, 0];
+  while (head < most && old[head]?.text === now[head]) head += 1;
+  while (head + tail < most && old.at(-1 - tail)?.text === now.at(-1 - tail)) tail += 1;
+  const changed = now.slice(head, now.length - tail).map((text): TextNode => ({ type: 'text', text }));
+  const runs: TextNode[] = [];
+  for (const node of [...old.slice(0, head), ...changed, ...old.slice(old.length - tail)]) {
+    const last = runs.at(-1);
+    if (last && last.marks === node.marks) runs[runs.length - 1] = { ...last, text: last.text + node.text };
+    else runs.push(node);
+  }
+  return runs;
+}
+
+export interface RemovedAction {
+  readonly action: ActionItemNode;
+  readonly index: number;
+}
+
+/** Of a task list, whose lines are all at the top level of an item's minutes. `null` where it is gone. */
+export function removeAction(doc: Y.Doc, item: ItemId, id: ActionId): RemovedAction | null {
+  const text = itemText(doc, item, 'minutes');
+  if (!text) return null;
+  const { content } = readRichText(text).doc;
+  const index = content.findIndex((block) => block.type === 'actionItem' && block.attrs.id === id);
+  const action = content[index];
+  if (action?.type !== 'actionItem') return null;
+  const left = content.toSpliced(index, 1);
+  writeRichText(text, { type: 'doc', content: left.length > 0 ? left : [{ type: 'paragraph' }] });
+  return { action, index };
+}
+
+export function restoreAction(doc: Y.Doc, item: ItemId, { action, index }: RemovedAction): boolean {
+  const text = itemText(doc, item, 'minutes');
+  if (!text) return false;
+  const { content } = readRichText(text).doc;
+  if (!content.some((block) => block.type === 'actionItem' && block.attrs.id === action.attrs.id))
+    writeRichText(text, { type: 'doc', content: content.toSpliced(index, 0, action) });
+  return true;
+}

@@ -1,0 +1,130 @@
+import { describe, expect, test } from 'vitest';
+import * as Y from 'yjs';
+import { type ActionEntry, actionEntries } from '../../../../renderer/features/actions/action-entry.ts';
+import {
+  type ActionChange,
+  applyChanges,
+  inverseOf,
+  toStatus,
+} from '../../../../renderer/features/actions/change-action.ts';
+import { reviewedStatuses, withChangeNote } from '../../../../renderer/features/actions/change-note.ts';
+import { readTask } from '../../../../renderer/features/actions/read-task.ts';
+import { peopleOf } from '../../../../renderer/features/actions/team.ts';
+import { appendActions } from '../../../../shared/doc/commands/append-action.ts';
+import { removeAction, restoreAction } from '../../../../shared/doc/commands/rewrite-action.ts';
+import { readRecord } from '../../../../shared/doc/record.ts';
+import { seedRecord } from '../../../../shared/doc/seed-record.ts';
+import { readRegister } from '../../../../shared/doc/series/read-register.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { TASKS, taskListRecord } from '../../../../shared/domain/series/task-list.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
+import { present } from '../../../shared/doc/peers.ts';
+import { action } from '../../../shared/publish/sample-record.ts';
+import { date, line, person, register, rows } from './action-rows.ts';
+
+const today = date('2026-03-10');
+const LINK = 'https://example.org/invoice';
+
+function taskList(): {
+  readonly doc: Y.Doc;
+  readonly tasks: () => readonly ActionEntry[];
+  readonly first: () => ActionEntry;
+} {
+  const doc = new Y.Doc();
+  seedRecord(doc, taskListRecord(null, '', today, 0 as Instant));
+  const pay: ActionItemNode = {
+    ...action('pay', ''),
+    content: [
+      {
+        type: 'paragraph',
+        content: [
+          { type: 'text', text: 'Pay $500 for ' },
+          { type: 'text', text: 'the invoice', marks: [{ type: 'link', attrs: { href: LINK } }] },
+        ],
+      },
+    ],
+  };
+  appendActions(doc, TASKS, [pay, action('book', 'Book the room')]);
+  const tasks = () => actionEntries([readRegister('list' as MeetingId, doc)]);
+  return { doc, tasks, first: () => present(tasks()[0]) };
+}
+
+describe('a task outside its minutes', () => {
+  test('is reworded with the links that stay, and undo brings back those that went', () => {
+    const { doc, first } = taskList();
+    applyChanges(doc, [{ entry: first(), patch: { text: 'Pay $5000 for the invoice' } }]);
+    expect(first()).toMatchObject({ text: 'Pay $5000 for the invoice', links: [LINK] });
+
+    const change = withChangeNote(
+      { entry: first(), patch: { text: 'Ask Dana' } },
+      { id: null, name: 'Mara' },
+      today,
+    );
+    applyChanges(doc, [change]);
+    expect(first()).toMatchObject({
+      text: 'Ask Dana',
+      links: [],
+      progress: [{ text: 'Reworded (Mara)', date: today }],
+    });
+    applyChanges(doc, [inverseOf(change)]);
+    expect(first()).toMatchObject({ text: 'Pay $5000 for the invoice', links: [LINK], progress: [] });
+  });
+
+  test('is assigned to somebody whom its meeting does not list, under the same id', () => {
+    const { doc, first } = taskList();
+    const sam = person('sam', 'Sam Lee');
+    const change: ActionChange = { entry: first(), patch: { assignees: [sam.id] }, newcomer: sam };
+    applyChanges(doc, [withChangeNote(change, { id: sam.id, name: sam.name }, today)]);
+    expect(readRecord(doc).people).toMatchObject([{ id: 'sam', name: 'Sam Lee', kind: 'named' }]);
+    expect(first()).toMatchObject({
+      assignees: ['sam'],
+      progress: [{ by: 'sam', text: 'Assigned to: Sam Lee' }],
+    });
+  });
+
+  test('is deleted, and comes back in its place with its notes', () => {
+    const { doc, tasks, first } = taskList();
+    applyChanges(doc, [{ entry: first(), note: { date: today, by: null, text: 'Asked twice' } }]);
+    const said = () => tasks().map(({ id, text, number, progress }) => ({ id, text, number, progress }));
+    const [before, entry] = [said(), first()];
+    const removed = present(removeAction(doc, TASKS, entry.id));
+    expect(tasks().map(({ id }) => id)).toEqual(['book']);
+    expect(applyChanges(doc, [toStatus(entry, 'done')])).toBe(false);
+    restoreAction(doc, TASKS, removed);
+    expect(said()).toEqual(before);
+  });
+});
+
+test('a meeting that is over keeps the status it recorded, unless that is changed in its review', () => {
+  const entry: ActionEntry = {
+    ...present(rows(line('pay', { status: 'in-progress' }))[0]),
+    statusThen: 'open',
+  };
+  const recorded = (change: ActionChange, isFinal: boolean, isUndo = false) =>
+    reviewedStatuses([change], { isFinal, isUndo }).map(({ status }) => status);
+  const [postponed, ticked] = [{ entry, patch: { due: today } }, toStatus(entry, 'done')];
+  expect(recorded(postponed, false)).toEqual(['in-progress']);
+  expect(recorded(postponed, true)).toEqual([]);
+  expect(recorded(ticked, true)).toEqual(['done']);
+  expect(recorded(inverseOf(ticked), true, true)).toEqual(['open']);
+  expect(recorded(inverseOf(ticked), false, true)).toEqual(['in-progress']);
+});
+
+test('the people to choose from are those of the task’s meeting and of its series, each once', () => {
+  const meeting = register('March', { people: [person('sam', 'Sam')] });
+  const series = register('Leads', { people: [person('dana', 'Dana'), person('sam', 'Sam Lee')] });
+  expect(peopleOf([meeting, series]).map(({ id }) => id)).toEqual(['sam', 'dana']);
+});
+
+test.each([
+  ['@sam book the room by Friday', 'book the room', ['sam'], '2026-03-13'],
+  ['Book the room @Sam Lee @dana ortiz', 'Book the room', ['sam', 'dana'], null],
+  ['@sam: write to dana@example.org', 'write to dana@example.org', ['sam'], null],
+  ['Ask @dana and @nobody', 'Ask @dana and @nobody', [], null],
+  ['@sam', '@sam', [], null],
+])('a typed task is read: %s', (typed, text, assignees, due) => {
+  const people = [person('sam', 'Sam Lee'), person('dana', 'Dana Ortiz'), person('other', 'Dana Wu')];
+  const task = readTask(typed, people, today);
+  expect({ ...task, assignees: task.assignees.map(({ id }) => id) }).toEqual({ text, assignees, due });
+});
