@@ -42,6 +42,7 @@ import { useWhenIdle } from './use-when-idle.ts';
 
 const PALETTE = lazyCode(async () => (await import('./command-palette.tsx')).CommandPalette);
 const MAKE = lazyCode(async () => (await import('../features/library/make-dialog.tsx')).MakeDialog);
+const DELETE = lazyCode(async () => (await import('../features/library/delete-dialog.tsx')).DeleteDialog);
 const SHORTCUTS = lazyCode(async () => (await import('./shortcuts-dialog.tsx')).ShortcutsDialog);
 
 /** What the next press is likely to need. */
@@ -200,7 +201,10 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
         onInvite={give}
         takesPaste={path === HOME || path === MEETINGS || path === IMPORT || path === JOIN}
       />
-      {question && (
+      {question?.kind === 'delete' && (
+        <LazyView code={DELETE} props={{ question, onClose: () => setQuestion(null) }} waiting={null} />
+      )}
+      {question && question.kind !== 'delete' && (
         <LazyView
           code={MAKE}
           props={{ question, onMade: toPlan, onClose: () => setQuestion(null) }}

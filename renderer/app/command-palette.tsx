@@ -1,7 +1,7 @@
-// Ctrl K: commands, meetings, in a meeting its agenda items, and below them whatever was ever written. What is found in
+// Ctrl K: commands, meetings, series, in a meeting its agenda items, and below them whatever was ever written. What is found in
 // texts comes a moment later, and stands last: nothing moves under the cursor.
 
-import { Calendar, CornerDownLeft, ListOrdered, Search, Zap } from 'lucide-react';
+import { Calendar, CornerDownLeft, ListOrdered, Repeat, Search, Zap } from 'lucide-react';
 import { type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
 import { Autocomplete } from 'react-aria-components/Autocomplete';
 import { Header } from 'react-aria-components/Header';
@@ -9,13 +9,13 @@ import { Input } from 'react-aria-components/Input';
 import { Menu, MenuItem, MenuSection } from 'react-aria-components/Menu';
 import { TextField } from 'react-aria-components/TextField';
 import { t } from '../../shared/i18n/translate.ts';
-import { useMeetings } from '../session/library/use-meetings.ts';
+import { useKeptMeetings } from '../session/library/use-meetings.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { Kbd } from '../ui/kbd.tsx';
 import { useViewCommands } from '../ui/view-commands.tsx';
 import styles from './command-palette.module.css';
 import { type Command, findCommands } from './commands.ts';
-import { type PaletteGoal, useItemGoals, usePaletteGoals } from './use-palette-goals.ts';
+import { type PaletteGoal, useItemGoals, usePaletteGoals, useSeriesGoals } from './use-palette-goals.ts';
 import { useTextLines } from './use-text-lines.tsx';
 
 const MOST_OF_A_KIND = 8;
@@ -45,7 +45,9 @@ const takeFocus = (field: HTMLInputElement | null): void => field?.focus();
 
 export function CommandPalette(props: CommandPaletteProps) {
   const { commands, onGo, onClose } = props;
-  const meetings = usePaletteGoals(useMeetings());
+  const kept = useKeptMeetings();
+  const meetings = usePaletteGoals(kept?.meetings ?? null);
+  const series = useSeriesGoals(kept?.all);
   const items = useItemGoals();
   const here = useViewCommands();
   const [text, setText] = useState('');
@@ -72,11 +74,12 @@ export function CommandPalette(props: CommandPaletteProps) {
       { name: t('app.palette.thisView'), lines: offered },
       { name: t('app.palette.items'), lines: text ? goals(items, <ListOrdered />) : [] },
       { name: t('library.meetings'), lines: goals(meetings, <Calendar />) },
+      { name: t('app.nav.series'), lines: text ? goals(series, <Repeat />) : [] },
       { name: t('app.palette.goTo'), lines: asked('navigation') },
       { name: t('app.palette.commands'), lines: asked('action') },
       { name: t('app.palette.matches'), lines: written },
     ].filter((group) => group.lines.length > 0);
-  }, [text, commands, meetings, items, texts, here, onGo]);
+  }, [text, commands, meetings, series, items, texts, here, onGo]);
 
   /** Until the list has pointed at its first line, which takes it a moment after each letter, Enter is for that one. */
   const takeFirst = (event: KeyboardEvent) => {

@@ -8,7 +8,7 @@ import { type LibraryPlace, LibraryView } from '../features/library/library-view
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { useKeptMeetings } from '../session/library/use-meetings.ts';
-import { type ListedSeries, listSeries } from '../session/series/series-list.ts';
+import { findSeries, listSeries } from '../session/series/series-list.ts';
 import { useServices } from '../session/services.tsx';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import styles from './app.module.css';
@@ -43,6 +43,7 @@ const IMPORTING = lazyCode(async () => (await import('../features/import/import-
 const JOINING = lazyCode(async () => (await import('../features/join/join-view.tsx')).JoinView);
 const REPORTING = lazyCode(async () => (await import('../features/actions/report-view.tsx')).ReportView);
 const SEARCHING = lazyCode(async () => (await import('./search-place.tsx')).SearchPlace);
+const SERIES = lazyCode(async () => (await import('./series-place.tsx')).SeriesPlace);
 const SETTING = lazyCode(async () => (await import('../features/settings/settings-view.tsx')).SettingsView);
 
 /** Fetches the code of the meeting place that is being opened, or with `null`, of any that may be opened next. */
@@ -139,10 +140,7 @@ const PLACE_TITLES = {
 } as const;
 
 /** `null` for an address that is none of the library's. */
-function libraryPlace(path: string, all: readonly ListedSeries[]): LibraryPlace | null {
-  const key = readSeriesPath(path);
-  const series = all.find((each) => each.key === key) ?? all.find(({ name }) => name === key);
-  if (key !== null) return { kind: 'series', key: series?.key ?? key, name: series?.name ?? key };
+function libraryPlace(path: string): LibraryPlace | null {
   if (path === HOME) return { kind: 'home' };
   if (path === MEETINGS) return { kind: 'meetings' };
   if (path === DELETED) return { kind: 'deleted' };
@@ -156,15 +154,20 @@ function LibraryPlaces(props: PlacesProps) {
   const meetings = kept?.meetings;
   const restore = useBackupOffer(meetings?.every(({ template }) => template) ?? false);
   const series = useMemo(() => listSeries(kept?.all ?? []), [kept]);
-  const place = libraryPlace(path, series);
+  const place = libraryPlace(path);
+  const key = readSeriesPath(path);
+  const listed = useMemo(
+    () => (kept && key !== null ? findSeries(kept.all, series, key) : null),
+    [kept, series, key],
+  );
   const asked = readSearchPath(path);
-  usePageTitle(asked === null ? titleOf(path, place) : t('search.title'));
+  usePageTitle(listed?.name || (asked === null ? titleOf(path, place) : t('search.title')));
   return (
     <div className={styles.library}>
       <PlaceNav
         meetings={meetings ?? []}
         series={series}
-        path={path}
+        path={listed ? seriesPath(listed.key) : path}
         name={me.name}
         onSearch={props.onSearch}
       />
@@ -172,9 +175,11 @@ function LibraryPlaces(props: PlacesProps) {
         <LazyView code={SEARCHING} props={{ asked, meetings: meetings ?? [] }} waiting={<Busy />} />
       ) : path === REPORT ? (
         <LazyView code={REPORTING} props={{ lineHref }} waiting={<Busy />} />
-      ) : !place ? (
+      ) : kept && listed ? (
+        <LazyView code={SERIES} props={{ listed, all: kept.all }} waiting={<Busy />} />
+      ) : !place && key === null ? (
         <Failure title={t('app.notFound.title')} text={t('app.notFound.text')} />
-      ) : kept ? (
+      ) : kept && place ? (
         <LibraryView
           {...kept}
           place={place}
@@ -195,5 +200,5 @@ function LibraryPlaces(props: PlacesProps) {
 function titleOf(path: string, place: LibraryPlace | null): string {
   if (path === REPORT) return t('app.nav.report');
   if (place === null) return 'Quorum';
-  return place.kind === 'series' ? place.name : t(PLACE_TITLES[place.kind]);
+  return t(PLACE_TITLES[place.kind]);
 }

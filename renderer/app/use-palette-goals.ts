@@ -2,8 +2,9 @@ import { useMemo } from 'react';
 import { formatDate, formatDateRange } from '../../shared/domain/calendar/display.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { MeetingSummary } from '../features/library/meeting-summary.ts';
+import { listSeries } from '../session/series/series-list.ts';
 import { useCurrentMeeting } from './current-meeting.tsx';
-import { meetingPath } from './paths.ts';
+import { meetingPath, seriesPath } from './paths.ts';
 
 /** Something to go to. */
 export interface PaletteGoal {
@@ -30,6 +31,20 @@ export function useItemGoals(): readonly PaletteGoal[] {
         })),
     );
   }, [open]);
+}
+
+/** `all`: every document of this device. */
+export function useSeriesGoals(all: readonly MeetingSummary[] | undefined): readonly PaletteGoal[] {
+  return useMemo(
+    () =>
+      listSeries(all ?? []).map(({ key, name }) => ({
+        id: `series/${key}`,
+        label: name || t('common.untitledMeeting'),
+        detail: t('common.series'),
+        path: seriesPath(key),
+      })),
+    [all],
+  );
 }
 
 /** The meetings as places to go to. */

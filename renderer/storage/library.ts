@@ -18,7 +18,7 @@ import { readSigningKeys } from './keys/signing-keys.ts';
 import { type DatabaseOptions, LibraryDb } from './library-db.ts';
 import { loadMeeting, setAside } from './load-meeting.ts';
 import { readLogEnd, watchMeetings } from './meeting-index.ts';
-import { type Joining, joinMeeting, purgeMeeting } from './meeting-rows.ts';
+import { type Joining, joinMeeting, purgeMeeting, removeMeetings } from './meeting-rows.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './meeting-shelf.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
 import { damagedError, notFoundError, type OpenError, storageError } from './open-error.ts';
@@ -51,9 +51,9 @@ export interface Library {
   read(id: MeetingId): Promise<MeetingRecord>;
   /** The same meeting as a draft that has not run. Throws, with a reason for the user, where a copy would hold less. */
   duplicate(id: MeetingId): Promise<MeetingId>;
-  /** Can be taken back by `restore`, for DELETED_KEPT. */
-  remove(id: MeetingId): Promise<void>;
-  restore(id: MeetingId): Promise<void>;
+  /** Can be taken back by `restore`, for DELETED_KEPT. What is removed together has the same `deletedAt`. */
+  remove(...ids: readonly MeetingId[]): Promise<void>;
+  restore(...ids: readonly MeetingId[]): Promise<void>;
   /** For good, with what this computer knows of its room. */
   purge(id: MeetingId): Promise<void>;
   /** `kept` is its document from an earlier opening, which is used again where that is safe. */
@@ -215,8 +215,8 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     read: (id) => withWhole(db, id, readRecord),
     duplicate: (id) =>
       withWhole(db, id, (from) => create((doc) => copyMeeting(from, doc, now()), { from: id })),
-    remove: async (id) => void (await db.meetings.update(id, { deletedAt: now() })),
-    restore: async (id) => void (await db.meetings.update(id, { deletedAt: null })),
+    remove: (...ids) => removeMeetings(db, ids, now()),
+    restore: async (...ids) => void (await db.meetings.where('id').anyOf(ids).modify({ deletedAt: null })),
     purge,
     open,
     logEnd: async (id) => (await readLogEnd(db, id)).through,

@@ -83,3 +83,16 @@ export async function purgeMeeting(db: LibraryDb, id: MeetingId): Promise<void> 
 export function purgeKey(id: MeetingId): string {
   return `purge.${id}`;
 }
+
+/** They get a time that no earlier deletion has, so that it tells what was deleted together. */
+export function removeMeetings(db: LibraryDb, ids: readonly MeetingId[], now: Instant): Promise<void> {
+  return db.transaction('rw', db.meetings, async () => {
+    const used = new Set<number | null>((await db.meetings.toArray()).map(({ deletedAt }) => deletedAt));
+    let at: number = now;
+    while (used.has(at)) at += 1;
+    await db.meetings
+      .where('id')
+      .anyOf(ids)
+      .modify({ deletedAt: at as Instant });
+  });
+}

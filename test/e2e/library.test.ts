@@ -115,21 +115,22 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
   expect(await plan.getByLabel('First day').inputValue()).toBe('2027-10-04');
   await plan.getByRole('radio', { name: 'Structure only' }).click();
   await plan.getByLabel('Series').fill('House days');
-  await plan.getByText('Carry over 1 open action item').waitFor();
-  await plan.getByText(/Add as proposals: .*1 parked topic/).waitFor();
   expect(await axeFinds()).toEqual([]);
   await plan.getByRole('button', { name: 'Create meeting' }).click();
   await heading(2, 'Monday 4 October').waitFor();
   expect((await titles()).map((title) => title.trim())).toEqual(['Review of action items', 'Break', 'Close']);
-  await page.getByText('The new house').first().waitFor();
+  const inbox = page.getByRole('region', { name: 'Topic inbox' });
+  await inbox.getByText('Parked on Wed 2 Jun').waitFor();
+  expect(await axeFinds()).toEqual([]);
+  await inbox.getByRole('button', { name: 'Add to agenda: The new house' }).click();
+  await inbox.waitFor({ state: 'detached' });
+  expect((await titles()).map((title) => title.trim())).toContain('The new house');
   await page.getByRole('link', { name: '2–4 Jun 2027' }).click();
   await page.getByRole('link', { name: 'Planned: Summer days' }).waitFor();
 
-  // A second one takes over nothing of what waits in the first.
-  await page.getByRole('button', { name: 'Plan the next one…' }).click();
-  await expect.poll(() => plan.getByRole('button', { name: 'Create meeting' }).isEnabled()).toBe(true);
-  expect(await plan.getByText(/open action item|as proposals/).count()).toBe(0);
-  await page.keyboard.press('Escape');
+  // What waits in the next meeting is not offered to another.
+  await page.getByRole('link', { name: 'House days', exact: true }).click();
+  await inbox.getByText(/^No topics are waiting/).waitFor();
 });
 
 test('a deleted meeting is kept for a while, and restored from its list', async () => {
@@ -145,13 +146,10 @@ test('a deleted meeting is kept for a while, and restored from its list', async 
   await page.getByRole('link', { name: 'Spring days' }).waitFor();
 });
 
-test('an action item that the next meeting took over is one task, and the meeting before leads to it', async () => {
-  await page.getByRole('link', { name: 'Summer days' }).first().click();
+test('a task that is ticked in the next meeting’s review is one task, and is done where it was written', async () => {
+  await page.getByRole('link', { name: 'Summer days' }).last().click();
   await page.getByRole('link', { name: 'Run', exact: true }).click();
-  const before = new URL(page.url()).hash.replace(/\/run.*/, '/actions');
-  const line = page.getByRole('group', { name: /^Action item/ });
-  expect(await line.getAttribute('aria-label')).toMatch(/open$/);
-  await line.getByRole('checkbox', { disabled: false }).click();
+  await page.getByRole('checkbox', { name: /Order the lunch/ }).click();
 
   const goTo = (hash: string) => page.evaluate((place) => location.assign(place), hash);
   const rows = page.getByRole('row').filter({ hasText: 'Order the lunch' });
@@ -160,8 +158,10 @@ test('an action item that the next meeting took over is one task, and the meetin
   await rows.getByRole('button', { name: 'Status: Order the lunch: Done' }).waitFor();
   expect(await rows.count()).toBe(1);
 
-  await goTo(before);
-  await rows.getByRole('link', { name: 'Done carried to 4 Oct 2027' }).waitFor();
+  await goTo('#/meetings');
+  await page.getByRole('link', { name: 'Summer days' }).first().click();
+  await page.getByRole('link', { name: /^Actions/ }).click();
+  await page.getByRole('radio', { name: /^All/ }).click();
   expect(await rows.getByRole('checkbox', { name: /^Done/ }).isChecked()).toBe(true);
   expect(await axeFinds()).toEqual([]);
 });
@@ -189,4 +189,52 @@ test('cells of a spreadsheet pasted on the page become the agenda of the day', a
     .toEqual(['Maps', 'Nets', 'Close']);
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect.poll(async () => (await titles()).join()).not.toContain('Maps');
+});
+
+test('the series page keeps topics and dates, and tasks outlive their meeting', async () => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+  const inbox = page.getByRole('region', { name: 'Topic inbox' });
+  await page.getByRole('link', { name: 'Summer days' }).first().click();
+  await page.getByRole('link', { name: 'Run', exact: true }).click();
+  await page
+    .getByRole('textbox', { name: /^Minutes of / })
+    .locator('p')
+    .last()
+    .click();
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.type('\n\na: Book the boat');
+  await button('Meeting options').click();
+  await page.getByRole('menuitem', { name: 'Delete' }).click();
+  await page
+    .getByRole('alertdialog')
+    .getByText(/^It has 1 open task/)
+    .waitFor();
+  await button('Move task and delete').click();
+  await page.getByText('Deleted Summer days').first().waitFor();
+
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('dialog').getByRole('textbox').fill('House days');
+  await page.getByRole('menuitem', { name: 'House days Series' }).click();
+  await page.getByRole('region', { name: 'Open tasks' }).getByText('Book the boat').waitFor();
+  await inbox.getByText('Confidential').click();
+  await inbox.getByRole('textbox').fill('Salaries 10m');
+  await inbox.getByRole('textbox').press('Enter');
+  await button('Dismiss Salaries').click();
+  await page.getByText('Dismissed Salaries').first().waitFor();
+  await page.getByRole('button', { name: 'Undo' }).last().click();
+  await inbox
+    .getByRole('listitem')
+    .filter({ hasText: /Salaries.*10 min Confidential/ })
+    .waitFor();
+
+  await button('Repeat: Does not repeat').click();
+  await dialog('Repeat').getByLabel('Starting on').fill('2027-10-11');
+  await button('Save').click();
+  await button(/^Skip Mon 11 Oct/).click();
+  await button(/^Restore Mon 11 Oct/).waitFor();
+  expect(await axeFinds()).toEqual([]);
+  await button('Add to next meeting: Salaries').click();
+  await inbox.getByText(/^No topics are waiting/).waitFor();
+  await page.getByRole('region', { name: 'Next meeting' }).getByRole('link').first().click();
+  await page.getByRole('row').filter({ hasText: 'Salaries' }).getByText('Confidential').waitFor();
 });

@@ -31,8 +31,11 @@ export function DeletedMeetings(props: {
   return (
     <section aria-label={t('library.deleted.title')} className={lists.section}>
       <ul className={lists.list}>
-        {props.deleted.map(({ id, title, template, kind, deletedAt }) => {
-          const name = title || (template ? t('library.untitledTemplate') : t('common.untitledMeeting'));
+        {props.deleted.map(({ id, title, series, template, kind, deletedAt }) => {
+          const name =
+            (kind && series) ||
+            title ||
+            (template ? t('library.untitledTemplate') : t('common.untitledMeeting'));
           return (
             <li key={id} className={styles.row}>
               <div className={lists.text}>

@@ -7,6 +7,16 @@ export type TemplateSource =
   | { readonly kind: 'own'; readonly id: MeetingId };
 
 /** What has to be known before a meeting can be made. */
-export type LibraryQuestion =
+export type MakeQuestion =
   | { readonly kind: 'new-from'; readonly source: TemplateSource }
   | { readonly kind: 'duplicate'; readonly id: MeetingId };
+
+/** What is to become of the open tasks of a meeting that is being deleted. */
+export interface DeleteQuestion {
+  readonly kind: 'delete';
+  readonly title: string;
+  readonly count: number;
+  readonly answer: (movesTasks: boolean) => void;
+}
+
+export type LibraryQuestion = MakeQuestion | DeleteQuestion;

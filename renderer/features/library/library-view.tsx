@@ -1,16 +1,15 @@
-// Home (live, upcoming, past), all meetings, and the meetings of one series. What is done with a meeting comes from
+// Home (live, upcoming, past), all meetings, templates and deleted meetings. What is done with a meeting comes from
 // outside (`acts`), and so do the addresses: it does not know the routes.
 
-import { ArrowDownToLine, Calendar, Link2, Play } from 'lucide-react';
+import { ArrowDownToLine, Link2, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { comingMeetings, seriesKeyOf } from '../../session/series/series-list.ts';
+import { comingMeetings } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
-import { Empty } from '../../ui/empty.tsx';
 import {
   type ArrangedMeetings,
   arrangeMeetings,
@@ -36,8 +35,7 @@ export type LibraryPlace =
   | { readonly kind: 'home' }
   | { readonly kind: 'meetings' }
   | { readonly kind: 'templates' }
-  | { readonly kind: 'deleted' }
-  | { readonly kind: 'series'; readonly key: string; readonly name: string };
+  | { readonly kind: 'deleted' };
 
 export interface LibraryViewProps {
   readonly meetings: readonly MeetingSummary[];
@@ -65,11 +63,7 @@ export function LibraryView(props: LibraryViewProps) {
   if (place.kind !== 'templates' && place.kind !== 'deleted' && listed.every(isTemplate))
     return <FirstMeeting acts={acts} offer={props.offer} aside={deletedLink} />;
 
-  const shown =
-    place.kind === 'series'
-      ? listed.filter((meeting) => seriesKeyOf(meeting) === place.key && !isTemplate(meeting))
-      : listed;
-  const arranged = arrangeMeetings(shown, today, (zone) => wallTime(now, zone).date);
+  const arranged = arrangeMeetings(listed, today, (zone) => wallTime(now, zone).date);
   const hrefOf = (meeting: MeetingSummary) =>
     props.meetingHref(
       meeting,
@@ -101,7 +95,7 @@ export function LibraryView(props: LibraryViewProps) {
         ) : place.kind === 'deleted' ? (
           <DeletedMeetings deleted={props.deleted} acts={acts} />
         ) : (
-          <MeetingLists {...props} arranged={arranged} isEmpty={shown.length === 0} hrefOf={hrefOf} />
+          <MeetingLists {...props} arranged={arranged} hrefOf={hrefOf} />
         )}
         {place.kind !== 'deleted' && deletedLink && <p className={styles.foot}>{deletedLink}</p>}
       </div>
@@ -112,7 +106,6 @@ export function LibraryView(props: LibraryViewProps) {
 function MeetingLists(
   props: LibraryViewProps & {
     readonly arranged: ArrangedMeetings;
-    readonly isEmpty: boolean;
     readonly hrefOf: (meeting: MeetingSummary) => string;
   },
 ) {
@@ -127,13 +120,6 @@ function MeetingLists(
           meeting.live && (
             <LiveCard key={meeting.id} meeting={meeting} live={meeting.live} href={hrefOf(meeting)} />
           ),
-      )}
-      {props.isEmpty && (
-        <Empty
-          icon={<Calendar size={20} />}
-          title={t('library.series.empty')}
-          text={t('library.series.emptyHint')}
-        />
       )}
       <MeetingList
         title={t('library.upcoming')}
@@ -170,7 +156,5 @@ function titleOf(place: LibraryPlace, today: CalendarDate): string {
       return t('library.templates');
     case 'deleted':
       return t('library.deleted.title');
-    case 'series':
-      return place.name;
   }
 }

@@ -16,13 +16,13 @@ import { Segmented } from '../../ui/segmented.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { Switch } from '../../ui/switch.tsx';
 import { TextField } from '../../ui/text-field.tsx';
-import type { LibraryQuestion } from './library-question.ts';
+import type { MakeQuestion } from './library-question.ts';
 import styles from './make-dialog.module.css';
 import { planNew, readSource, type Source, suggestFirstDay } from './make-meetings.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
 
 export interface MakeDialogProps {
-  readonly question: LibraryQuestion;
+  readonly question: MakeQuestion;
   readonly onMade: (id: MeetingId) => void;
   readonly onClose: () => void;
 }

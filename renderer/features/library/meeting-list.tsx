@@ -1,14 +1,15 @@
 import { CalendarOff, Copy, LayoutTemplate, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { RoomMemory } from '../../session/library/rooms/room-memory.ts';
+import { dateMark, whenOf } from '../../session/library/meeting-times.ts';
+import { isReadOnly, type RoomMemory } from '../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useServices } from '../../session/services.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import { Meter } from '../../ui/meter.tsx';
-import { contentsOf, dateMark, stateOf, whenOf } from './describe-meeting.ts';
+import { contentsOf, stateOf } from './describe-meeting.ts';
 import styles from './meeting-list.module.css';
 import type { MeetingSummary } from './meeting-summary.ts';
 import { SyncBadge } from './sync-badge.tsx';
@@ -44,7 +45,12 @@ export function MeetingList(props: MeetingListProps) {
             past={props.past}
             sharing={sharingOf(meeting.id)}
             acts={props.acts}
-            href={props.hrefOf(meeting)}
+            // Opening a date of a series creates its meeting, which a viewer may not do.
+            href={
+              meeting.isUntouched && meeting.seriesId && isReadOnly(sharingOf(meeting.seriesId).room)
+                ? null
+                : props.hrefOf(meeting)
+            }
           />
         ))}
       </ul>
@@ -57,7 +63,7 @@ function MeetingLine(props: {
   readonly past: boolean;
   readonly acts: LibraryActs;
   readonly sharing: RoomMemory;
-  readonly href: string;
+  readonly href: string | null;
 }) {
   const { meeting, past, acts } = props;
   const { ownZone } = useServices();
@@ -77,9 +83,13 @@ function MeetingLine(props: {
         )}
       </div>
       <div className={styles.text}>
-        <a href={props.href} className={styles.title}>
-          {title}
-        </a>
+        {props.href ? (
+          <a href={props.href} className={styles.title}>
+            {title}
+          </a>
+        ) : (
+          <span className={styles.title}>{title}</span>
+        )}
         <div className={styles.second}>
           {when}
           {contentsOf(meeting, past)}
@@ -106,6 +116,7 @@ function MeetingLine(props: {
         <MenuButton
           label={t('library.options', { title })}
           icon={<Ellipsis />}
+          isDisabled={props.href === null}
           items={
             meeting.isUntouched
               ? [

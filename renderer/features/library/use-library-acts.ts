@@ -9,7 +9,8 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
-import { deleteMeeting } from '../../session/library/delete-meeting.ts';
+import { deleteMeeting, restoreMeeting } from '../../session/library/delete-meeting.ts';
+import { listMeetings } from '../../session/library/read-library.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import type { LibraryQuestion, TemplateSource } from './library-question.ts';
@@ -33,7 +34,7 @@ export interface LibraryActs {
   /** A copy of a template as one's own, open to be changed. */
   readonly adaptTemplate: (source: TemplateSource) => void;
   readonly remove: (id: MeetingId, title: string) => void;
-  /** Brings back a deleted one. */
+  /** Brings back a deleted one; a series, with what was deleted with it. */
   readonly restore: (id: MeetingId, title: string) => void;
 }
 
@@ -59,14 +60,24 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         show({ text: `${failed} ${errorText(error)}`.trim(), tone: 'warn' });
       });
     };
-    const remove = (id: MeetingId, title: string) =>
+    const deleteNow = async (id: MeetingId, title: string, moveBack?: () => Promise<void>): Promise<void> => {
+      const unsent = await deleteMeeting(services, id);
+      const undo = told(() => library.restore(id).then(moveBack), t('library.failed.restore'));
+      show({ text: t('library.toast.deleted', { title, unsent }), undo });
+    };
+    const remove = (id: MeetingId, name: string) =>
       told(async () => {
-        const unsent = await deleteMeeting(services, id);
-        const undo = told(() => library.restore(id), t('library.failed.restore'));
-        show({
-          text: t('library.toast.deleted', { title: title || t('common.untitledMeeting'), unsent }),
-          undo,
-        });
+        const title = name || t('common.untitledMeeting');
+        const isInSeries = (await listMeetings(library)).some((each) => each.id === id && each.seriesId);
+        const tasks = isInSeries && (await import('../../session/series/rescue-tasks.ts'));
+        const count = tasks ? await tasks.countMovableTasks(services, id) : 0;
+        if (!tasks || count === 0) return deleteNow(id, title);
+        const answer = (movesTasks: boolean): void =>
+          told(
+            async () => deleteNow(id, title, movesTasks ? await tasks.rescueTasks(services, id) : undefined),
+            t('library.failed.delete'),
+          )();
+        onAsk({ kind: 'delete', title, count, answer });
       }, t('library.failed.delete'))();
     return {
       startNow: told(async () => {
@@ -142,7 +153,7 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
       remove,
       restore: (id, title) =>
         told(async () => {
-          await library.restore(id);
+          await restoreMeeting(services, id);
           show({ text: t('library.toast.restored', { title }), tone: 'ok' });
         }, t('library.failed.restore'))(),
     };

@@ -14,6 +14,7 @@ import { InlineText } from '../../ui/inline-text.tsx';
 import { DayBar } from './days/day-bar.tsx';
 import { DayTable, type TimesShown } from './days/day-table.tsx';
 import { FirstDay } from './days/first-day.tsx';
+import { UsualTimes } from './days/usual-time.tsx';
 import { Facts } from './facts/facts.tsx';
 import { PasteHost } from './paste/paste-host.tsx';
 import { PlanProvider, usePlan } from './plan-context.tsx';
@@ -27,7 +28,9 @@ import { useDrawer } from './use-drawer.ts';
 export function PlanView({ target }: { readonly target?: string }) {
   return (
     <PlanProvider>
-      <PlanLayout target={target} />
+      <UsualTimes>
+        <PlanLayout target={target} />
+      </UsualTimes>
     </PlanProvider>
   );
 }
@@ -60,9 +63,9 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
   return (
     <ShowProposalContext value={showProposal}>
       <PasteHost day={day} onDay={setWanted}>
-        <div className={styles.plan} data-side={drawer.isOpen ? 'open' : 'closed'}>
+        <div className={styles.plan} data-side={drawer.isOpen && !isSeries ? 'open' : 'closed'}>
           <main className={styles.main} aria-label={t('common.view.plan')} onFocus={tellRow}>
-            <PlanHead onProposals={drawer.toggle} isOpen={drawer.isOpen} />
+            <PlanHead onProposals={isSeries ? null : drawer.toggle} isOpen={drawer.isOpen} />
             {isTemplate && (
               <p className={styles.quiet}>
                 {isSeries ? t('plan.standing.hint') : t('plan.templateHint', { days: dayIds.length || 1 })}
@@ -78,7 +81,8 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
               </>
             )}
           </main>
-          <ProposalsColumn day={day} onDay={setWanted} goal={goal} onClose={drawer.close} />
+          {/* The proposals of a series are its inbox, which its own page shows. */}
+          {!isSeries && <ProposalsColumn day={day} onDay={setWanted} goal={goal} onClose={drawer.close} />}
           <StartDayButton />
         </div>
       </PasteHost>
@@ -95,7 +99,7 @@ function useRowTold(): (event: FocusEvent) => void {
   };
 }
 
-function PlanHead(props: { readonly onProposals: () => void; readonly isOpen: boolean }) {
+function PlanHead(props: { readonly onProposals: (() => void) | null; readonly isOpen: boolean }) {
   const { doc, readOnly } = usePlan();
   const title = useMeeting((meeting) => meeting.meta.title);
   const isTemplate = useMeeting((meeting) => meeting.meta.template);
@@ -122,15 +126,17 @@ function PlanHead(props: { readonly onProposals: () => void; readonly isOpen: bo
         className={styles.title}
       />
       <Chip>{t(isTemplate ? 'plan.templateItems' : 'common.itemCount', { count: items })}</Chip>
-      <Button
-        size="sm"
-        icon={<Lightbulb size={14} />}
-        className={styles.proposalsButton}
-        onPress={props.onProposals}
-        aria-expanded={props.isOpen}
-      >
-        {t('common.proposals')} {open > 0 && open}
-      </Button>
+      {props.onProposals && (
+        <Button
+          size="sm"
+          icon={<Lightbulb size={14} />}
+          className={styles.proposalsButton}
+          onPress={props.onProposals}
+          aria-expanded={props.isOpen}
+        >
+          {t('common.proposals')} {open > 0 && open}
+        </Button>
+      )}
     </div>
   );
 }

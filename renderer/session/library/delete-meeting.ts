@@ -1,5 +1,8 @@
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { resolveMembership } from '../../../shared/domain/series/membership.ts';
+import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import type { Services } from '../services.tsx';
+import { listMeetings } from './read-library.ts';
 import { unsentIn } from './rooms/room-memory.ts';
 import { readMemory } from './rooms/shared-meetings.ts';
 
@@ -8,4 +11,27 @@ export async function deleteMeeting({ library }: Pick<Services, 'library'>, id: 
   const memory = await readMemory(library, id);
   await library.remove(id);
   return memory.room ? unsentIn(memory) : 0;
+}
+
+/** For each document that was deleted as part of a series, that series. */
+export function deletedWith(all: readonly MeetingSummary[]): ReadonlyMap<MeetingId, MeetingId> {
+  const deleted = all.filter(({ deletedAt }) => deletedAt !== null);
+  const times = new Map(deleted.map(({ id, deletedAt }) => [id, deletedAt]));
+  const membershipOf = resolveMembership(deleted);
+  return new Map(
+    deleted.flatMap((each) => {
+      const { seriesId } = membershipOf(each);
+      return seriesId && seriesId !== each.id && times.get(seriesId) === each.deletedAt
+        ? [[each.id, seriesId]]
+        : [];
+    }),
+  );
+}
+
+/** A series comes back with what was deleted with it, but not with the meetings that were deleted before. */
+export async function restoreMeeting({ library }: Pick<Services, 'library'>, id: MeetingId): Promise<void> {
+  const parts = [...deletedWith(await listMeetings(library))].flatMap(([part, series]) =>
+    series === id ? part : [],
+  );
+  await library.restore(id, ...parts);
 }

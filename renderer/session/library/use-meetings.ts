@@ -3,13 +3,14 @@ import type { Instant } from '../../../shared/domain/time.ts';
 import { DELETED_KEPT } from '../../storage/library.ts';
 import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { useServices } from '../services.tsx';
+import { deletedWith } from './delete-meeting.ts';
 
 export interface KeptMeetings {
   /** Meetings and templates. An occurrence counts once somebody has changed it, and not while it is skipped. */
   readonly meetings: readonly MeetingSummary[];
   /** Every document, deleted or not: what the dates of a series are computed from. */
   readonly all: readonly MeetingSummary[];
-  /** Those that can still be restored, the last deleted first. */
+  /** Those that can still be restored, the last deleted first. A series stands for what was deleted with it. */
   readonly deleted: readonly MeetingSummary[];
 }
 
@@ -18,19 +19,19 @@ export function useKeptMeetings(): KeptMeetings | null {
   const { library } = useServices();
   const [list, setList] = useState<readonly MeetingSummary[] | null>(null);
   useEffect(() => library.watch(setList), [library]);
-  return useMemo(
-    () =>
-      list && {
-        all: list,
-        meetings: list.filter(
-          (each) => each.deletedAt === null && !(each.kind || each.isUntouched || each.isSkipped),
-        ),
-        deleted: list
-          .filter(({ deletedAt, kind }) => deletedAt !== null && kind !== 'tasks')
-          .toSorted((a, b) => (b.deletedAt ?? 0) - (a.deletedAt ?? 0)),
-      },
-    [list],
-  );
+  return useMemo(() => {
+    if (!list) return null;
+    const parts = deletedWith(list);
+    return {
+      all: list,
+      meetings: list.filter(
+        (each) => each.deletedAt === null && !(each.kind || each.isUntouched || each.isSkipped),
+      ),
+      deleted: list
+        .filter(({ id, deletedAt, kind }) => deletedAt !== null && kind !== 'tasks' && !parts.has(id))
+        .toSorted((a, b) => (b.deletedAt ?? 0) - (a.deletedAt ?? 0)),
+    };
+  }, [list]);
 }
 
 /** The same without the deleted ones. */

@@ -1,12 +1,12 @@
 // What the series page changes. Each rejects with a reason for the user.
 
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
-import { addProposal } from '../../../shared/doc/commands/proposals.ts';
+import { addProposal, editProposal } from '../../../shared/doc/commands/proposals.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
 import { setHandled, setMembership, setRule, setSkipped } from '../../../shared/doc/series/plan.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
-import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
 import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
 import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
@@ -64,6 +64,15 @@ export function addTopic(
   );
 }
 
+/** Only for one that was added to the inbox: the others are worded in their meetings. */
+export function rewordTopic(
+  services: SeriesServices,
+  { of, entity }: InboxTopic,
+  title: string,
+): Promise<void> {
+  return editDocument(services, of.meeting, (doc) => editProposal(doc, entity as ProposalId, { title }));
+}
+
 export function dismissTopic(
   services: SeriesServices,
   series: MeetingId,
@@ -93,15 +102,9 @@ export async function deleteSeries(
   { library }: SeriesServices,
   series: MeetingId,
 ): Promise<() => Promise<void>> {
-  const all = (await listMeetings(library)).filter(
-    ({ seriesId, deletedAt }) => seriesId === series && deletedAt === null,
+  const ids = (await listMeetings(library)).flatMap(({ id, seriesId, deletedAt }) =>
+    seriesId === series && deletedAt === null ? id : [],
   );
-  // Without their document, its meetings would be given a new one.
-  const ids = all
-    .toSorted((a, b) => Number(a.kind === 'series') - Number(b.kind === 'series'))
-    .map(({ id }) => id);
-  for (const id of ids) await library.remove(id);
-  return async () => {
-    for (const id of ids.toReversed()) await library.restore(id);
-  };
+  await library.remove(...ids);
+  return () => library.restore(...ids);
 }

@@ -2,10 +2,13 @@
 
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import { shiftDays } from '../../../shared/domain/plan/shift-dates.ts';
+import { isDerivedId } from '../../../shared/domain/series/next-id.ts';
 import { nextMeeting, type Occurrence, occurrences } from '../../../shared/domain/series/schedule.ts';
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+
+export type { MeetingSummary };
 
 export interface ListedSeries {
   /** Its id; for meetings that share only a name, that name. */
@@ -43,6 +46,19 @@ export function listSeries(all: readonly MeetingSummary[]): readonly ListedSerie
     )
     .map(([key, series]) => ({ key, ...series, last: latest(series) }))
     .sort((a, b) => b.last.localeCompare(a.last) || a.name.localeCompare(b.name));
+}
+
+/** The series of an address: by its id, the id of one that was merged into it, or its name. It may be empty. */
+export function findSeries(
+  all: readonly MeetingSummary[],
+  listed: readonly ListedSeries[],
+  asked: string,
+): ListedSeries {
+  const key = all.find(({ id, kind }) => id === asked && kind === 'series')?.seriesId ?? asked;
+  const found = listed.find((each) => each.key === key) ?? listed.find(({ name }) => name === key);
+  const document = all.find(({ id, kind }) => id === key && kind === 'series');
+  const name = document?.series ?? (isDerivedId(key) ? '' : key);
+  return found ?? { key, name, document: document?.deletedAt === null ? document : null, meetings: [] };
 }
 
 /** For each series whose next meeting nobody has changed yet, what that meeting will be. */

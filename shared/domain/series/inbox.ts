@@ -34,20 +34,29 @@ export function inboxOf(
   const here = new Set<string>(all.map(({ meeting }) => meeting));
   const handled = new Map(all.flatMap((of) => Object.entries(of.plan?.handled ?? {})));
   const latest = new Map<string, InboxTopic>();
+  const secret = new Set<string>();
   for (const of of all) {
-    if (of.kind === 'tasks' || (!of.kind && (of.firstDay ?? today) < (plan.since ?? ''))) continue;
+    if (of.kind === 'tasks') continue;
+    const counts = of.kind !== undefined || (of.firstDay ?? today) >= (plan.since ?? '');
+    // What was parked under a topic is as confidential as that topic, also before a late mark has been written here.
+    const marked = (of.topics ?? []).filter(
+      ({ id, wasUnmarked }) => secret.has(id) && !wasUnmarked && !standing.includes(id),
+    );
+    for (const { id, item } of of.remarks) if (marked.some(({ entity }) => entity === item)) secret.add(id);
     for (const topic of topicsOf(of)) {
+      if (topic.confidential) secret.add(topic.id);
+      else if (topic.wasUnmarked) secret.delete(topic.id);
       const isAgenda = of.kind === 'series' && topic.kind !== 'proposal';
-      const confidential =
-        topic.confidential || (!topic.wasUnmarked && latest.get(topic.id)?.confidential === true);
-      if (topic.kind !== 'other' && !isAgenda) latest.set(topic.id, { ...topic, confidential, of });
+      if (!counts || topic.kind === 'other' || isAgenda) continue;
+      if (topic.isOpen) latest.set(topic.id, { ...topic, confidential: secret.has(topic.id), of });
+      else latest.delete(topic.id);
     }
   }
-  return [...latest.values()].filter(({ id, isOpen, kind, of }) => {
+  return [...latest.values()].filter(({ id, kind, of }) => {
     const takenBy = handled.get(id);
     const isElsewhere = takenBy !== undefined && !here.has(takenBy) && !deleted.has(takenBy);
     const isLeft = of.kind === 'series' || kind === 'remark' || of.isSkipped || isPast(of, today);
-    return isOpen && isLeft && !isElsewhere && !standing.includes(id);
+    return isLeft && !isElsewhere && !standing.includes(id);
   });
 }
 

@@ -14,6 +14,7 @@ import proposals from './de/proposals.json' with { type: 'json' };
 import publish from './de/publish.json' with { type: 'json' };
 import run from './de/run.json' with { type: 'json' };
 import search from './de/search.json' with { type: 'json' };
+import series from './de/series.json' with { type: 'json' };
 import settings from './de/settings.json' with { type: 'json' };
 import share from './de/share.json' with { type: 'json' };
 import timer from './de/timer.json' with { type: 'json' };
@@ -34,6 +35,7 @@ export const MESSAGES: Catalog = {
   ...publish,
   ...run,
   ...search,
+  ...series,
   ...settings,
   ...share,
   ...timer,

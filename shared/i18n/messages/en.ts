@@ -13,6 +13,7 @@ import proposals from './en/proposals.json' with { type: 'json' };
 import publish from './en/publish.json' with { type: 'json' };
 import run from './en/run.json' with { type: 'json' };
 import search from './en/search.json' with { type: 'json' };
+import series from './en/series.json' with { type: 'json' };
 import settings from './en/settings.json' with { type: 'json' };
 import share from './en/share.json' with { type: 'json' };
 import timer from './en/timer.json' with { type: 'json' };
@@ -33,6 +34,7 @@ export const MESSAGES = {
   ...publish,
   ...run,
   ...search,
+  ...series,
   ...settings,
   ...share,
   ...timer,

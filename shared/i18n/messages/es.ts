@@ -14,6 +14,7 @@ import proposals from './es/proposals.json' with { type: 'json' };
 import publish from './es/publish.json' with { type: 'json' };
 import run from './es/run.json' with { type: 'json' };
 import search from './es/search.json' with { type: 'json' };
+import series from './es/series.json' with { type: 'json' };
 import settings from './es/settings.json' with { type: 'json' };
 import share from './es/share.json' with { type: 'json' };
 import timer from './es/timer.json' with { type: 'json' };
@@ -34,6 +35,7 @@ export const MESSAGES: Catalog = {
   ...publish,
   ...run,
   ...search,
+  ...series,
   ...settings,
   ...share,
   ...timer,

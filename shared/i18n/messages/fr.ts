@@ -14,6 +14,7 @@ import proposals from './fr/proposals.json' with { type: 'json' };
 import publish from './fr/publish.json' with { type: 'json' };
 import run from './fr/run.json' with { type: 'json' };
 import search from './fr/search.json' with { type: 'json' };
+import series from './fr/series.json' with { type: 'json' };
 import settings from './fr/settings.json' with { type: 'json' };
 import share from './fr/share.json' with { type: 'json' };
 import timer from './fr/timer.json' with { type: 'json' };
@@ -34,6 +35,7 @@ export const MESSAGES: Catalog = {
   ...publish,
   ...run,
   ...search,
+  ...series,
   ...settings,
   ...share,
   ...timer,

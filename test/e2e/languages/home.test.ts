@@ -1,7 +1,7 @@
 // Home, templates, search, settings and the frame around a meeting.
 import type { Page } from 'playwright-core';
 import { test } from 'vitest';
-import { byRole, checkScreen, own, startTour, t, tourSample } from '../support/tour.ts';
+import { byRole, checkScreen, own, startTour, t, tourSample, tourView } from '../support/tour.ts';
 
 /** React Aria translates this label itself, and has no pseudo-locale. */
 const COMBO_BOX = ['Show', 'suggestions'];
@@ -95,8 +95,26 @@ test('meetings and search', async () => {
     .getByRole('link', { name: own('Platform leads') })
     .click();
   await page.reload();
-  await byRole(page, 'heading', 'library.past').waitFor();
-  await checkBothWidths(page, 'series-past');
+  await page.locator('article').scrollIntoViewIfNeeded();
+  await page.locator('article h5').first().waitFor();
+  await checkBothWidths(page, 'series-name-only');
+  await page.locator('article h4 a').click();
+  await tourView(page, 'plan');
+  await byRole(page, 'button', 'plan.repeat.label').click();
+  await byRole(page.getByRole('dialog'), 'button', 'common.save').click();
+  await page
+    .getByRole('main')
+    .getByRole('link', { name: own('Platform leads'), exact: true })
+    .click();
+  await byRole(page, 'textbox', 'series.inbox.add').fill(`${own('Budget')} 10m`);
+  await page.keyboard.press('Enter');
+  await byRole(page, 'button', 'series.inbox.dismiss', { title: own('Budget') }).waitFor();
+  await checkBothWidths(page, 'series');
+  await byRole(page, 'button', 'library.options', { title: own('Platform leads') }).click();
+  await byRole(page, 'menuitem', 'series.merge.open').click();
+  await checkPopup(page, 'dialog', 'series-merge');
+  await byRole(page, 'button', 'plan.repeat.label').click();
+  await checkPopup(page, 'dialog', 'series-rule');
   await page.goto(`${app.url}#/series/${own('Board')}`);
   await page.getByText(t('library.series.empty')).waitFor();
   await checkScreen(page, 'series-empty');

@@ -26,6 +26,7 @@ import { ItemMenu } from './item-menu.tsx';
 import { PresentersCell } from './presenters-cell.tsx';
 import { ReviewCount } from './review-count.tsx';
 import { TimeCell } from './time-cell.tsx';
+import { UsualTime } from './usual-time.tsx';
 
 export interface ItemRowProps extends RowTimes {
   readonly item: AgendaItem;
@@ -123,6 +124,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
         {item.confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
         {isReviewItem(item) && <ReviewCount item={item.id} />}
         <FromProposals item={item.id} />
+        <UsualTime item={item} />
         {isCut && (
           <Chip className={styles.reason}>
             {item.cancelled

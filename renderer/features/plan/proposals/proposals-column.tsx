@@ -17,6 +17,7 @@ import { ProposalList } from './proposal-list.tsx';
 import { ProposalTotals } from './proposal-totals.tsx';
 import styles from './proposals.module.css';
 import { ProposeForm } from './propose-form.tsx';
+import { SeriesInbox } from './series-inbox.tsx';
 import { SHOWN_AS, type Shown, shownProposals, type Wanted } from './shown-proposals.ts';
 
 const ALL_OPEN: Wanted = { shown: 'open', find: '', sort: 'order' };
@@ -101,6 +102,7 @@ export function ProposalsColumn(props: {
         </>
       )}
       <div className={styles.scroll}>
+        <SeriesInbox />
         {listed.length > 0 ? (
           <ProposalList
             listed={listed}

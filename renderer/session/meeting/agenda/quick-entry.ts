@@ -64,6 +64,12 @@ export function parseQuickEntry(line: string, people: readonly Person[]): QuickE
   };
 }
 
+/** For a line that has a length and nothing else of an item: times, names and tickets stay in its title. */
+export function splitLength(line: string): Pick<QuickEntry, 'title' | 'duration'> {
+  const split = takeLength(line.trim().split(/\s+/), false);
+  return split.title === '' ? { title: line.trim(), duration: '' } : split;
+}
+
 const NOTHING: QuickEntry = {
   kind: 'topic',
   start: null,

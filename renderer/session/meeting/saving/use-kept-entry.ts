@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { readEntry, writeEntry } from '../../../storage/kept-entries.ts';
 import { holdDraft } from '../../../stores/drafts.ts';
 import { useOpenMeeting } from '../meeting-context.tsx';
@@ -11,7 +12,11 @@ const refused = new Map<string, { readonly lines: Lines; readonly release: Dispo
 
 /** Unsubmitted lines that are there again when their field is: after a look at another view, or a reload. */
 export function useKeptEntry(field: string): [Lines, (lines: Lines) => void] {
-  const { id } = useOpenMeeting();
+  return useKeptEntryOf(useOpenMeeting().id, field);
+}
+
+/** The same for a document that is not open. */
+export function useKeptEntryOf(id: MeetingId, field: string): [Lines, (lines: Lines) => void] {
   const key = `${id}:${field}`;
   const read = () => ({ key, lines: refused.get(key)?.lines ?? readEntry(id, field) });
   const [held, setHeld] = useState(read);

@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import {
   contentsOf,
-  dateMark,
   stateOf,
   templateWords,
-  whenOf,
 } from '../../../../renderer/features/library/describe-meeting.ts';
 import type { MeetingSummary } from '../../../../renderer/features/library/meeting-summary.ts';
+import { dateMark, whenOf } from '../../../../renderer/session/library/meeting-times.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { aSummary, date } from './a-summary.ts';
 

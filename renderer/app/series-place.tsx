@@ -1,0 +1,21 @@
+import { type ReactNode, useMemo } from 'react';
+import { useLocation } from 'wouter';
+import { SeriesTasks } from '../features/actions/series-tasks.tsx';
+import type { SeriesLinks } from '../features/series/series-context.ts';
+import { SeriesView, type SeriesViewProps } from '../features/series/series-view.tsx';
+import { dayPath, HOME, lineHref, meetingPath } from './paths.ts';
+
+export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'all'>): ReactNode {
+  const [, go] = useLocation();
+  const links = useMemo<SeriesLinks>(
+    () => ({
+      meetingHref: (id, view) => `#${view ? meetingPath(id, view) : dayPath(id)}`,
+      lineHref,
+      onPlan: (id) => go(meetingPath(id, 'plan')),
+      onDeleted: () => go(HOME),
+    }),
+    [go],
+  );
+  const tasks = useMemo(() => <SeriesTasks seriesId={listed.key} lineHref={lineHref} />, [listed.key]);
+  return <SeriesView key={listed.key} listed={listed} all={all} links={links} tasks={tasks} />;
+}

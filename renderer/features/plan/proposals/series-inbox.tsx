@@ -1,0 +1,90 @@
+import { Plus } from 'lucide-react';
+import { type ReactNode, useId, useState } from 'react';
+import { entityOf } from '../../../../shared/doc/schema.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import type { InboxTopic } from '../../../../shared/domain/series/inbox.ts';
+import { isPast, type Series } from '../../../../shared/domain/series/series-registers.ts';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { editOpen } from '../../../session/library/edit-stored.ts';
+import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { scheduleTopic } from '../../../session/series/edit-series.ts';
+import { useInbox, useToday } from '../../../session/series/use-inbox.ts';
+import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { announce } from '../../../ui/live-region.tsx';
+import { useToasts } from '../../../ui/toast.tsx';
+import { TopicFacts } from '../../../ui/topic-facts.tsx';
+import { usePlan } from '../plan-context.tsx';
+import styles from './proposals.module.css';
+
+const [FEW, MORE] = [5, 50];
+
+/** The topics that wait in the series, for a meeting that is still to come. Nothing while there are none. */
+export function SeriesInbox(): ReactNode {
+  const { id } = useOpenMeeting();
+  const { readOnly } = usePlan();
+  const { seriesId, template } = useMeeting((meeting) => meeting.meta);
+  const series = useSeriesOf(id, seriesId);
+  const document = useEditableDocument(series);
+  return series && document && !readOnly && !template && <Topics series={series} />;
+}
+
+function Topics({ series }: { readonly series: Series }): ReactNode {
+  const { id, doc } = useOpenMeeting();
+  const services = useServices();
+  const { show } = useToasts();
+  const heading = useId();
+  const today = useToday(useMeeting(({ meta }) => meta.timeZone));
+  const inbox = useInbox(series, today, useKeptMeetings()?.all ?? []);
+  // The registers follow the agenda a moment later.
+  const taken = useMeeting(({ days }) =>
+    agendaItems(days).map((item) => entityOf(doc, 'items', item.id)?.get('topic') ?? item.id),
+  );
+  const [adding, setAdding] = useState<readonly string[]>([]);
+  const [count, setCount] = useState(FEW);
+  const own = series.all.find(({ meeting }) => meeting === id);
+  const topics = inbox.filter((topic) => topic.of !== own && !taken.includes(topic.id)).reverse();
+  if (topics.length === 0 || (own && isPast(own, today))) return null;
+  const add = (topic: InboxTopic): void => {
+    if (adding.includes(topic.id)) return;
+    setAdding([...adding, topic.id]);
+    void scheduleTopic(services, series.id, topic, id, editOpen(doc))
+      .then(
+        () => announce(t('proposals.addedToAgenda', { title: topic.title })),
+        (error: unknown) => show({ text: errorText(error), tone: 'warn' }),
+      )
+      .finally(() => setAdding((ids) => ids.filter((each) => each !== topic.id)));
+  };
+  return (
+    <section aria-labelledby={heading} className={styles.inbox}>
+      <h3 id={heading}>{t('series.inbox')}</h3>
+      <ul className={styles.cards}>
+        {topics.slice(0, count).map((topic) => (
+          <li key={topic.id} className={styles.card}>
+            <h4 className={styles.cardTitle}>{topic.title || t('common.untitledItem')}</h4>
+            <p className={styles.asked}>
+              <TopicFacts topic={topic} today={today} />
+            </p>
+            <div className={styles.acts}>
+              <Button
+                size="sm"
+                icon={<Plus size={14} />}
+                aria-label={t('plan.labelled', { label: t('proposals.addToAgenda'), value: topic.title })}
+                onPress={() => add(topic)}
+              >
+                {t('proposals.addToAgenda')}
+              </Button>
+            </div>
+          </li>
+        ))}
+      </ul>
+      {topics.length > count && (
+        <Button variant="quiet" size="sm" className={styles.more} onPress={() => setCount(count + MORE)}>
+          {t('series.inbox.more')}
+        </Button>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,82 @@
+import { Lock } from 'lucide-react';
+import { memo, type ReactNode, useEffect, useState } from 'react';
+import { formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import { labelDisputes } from '../../../shared/domain/disputes.ts';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { confidentialItems } from '../../../shared/domain/plan/confidential.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { plainText } from '../../../shared/domain/registers/registers.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
+import type { MeetingSummary } from '../../session/series/series-list.ts';
+import { useServices } from '../../session/services.tsx';
+import { Chip } from '../../ui/chip.tsx';
+import { RichTextView } from '../../ui/rich-text-view.tsx';
+import styles from './series.module.css';
+import { useSeriesPage } from './series-context.ts';
+import { useInView } from './use-in-view.ts';
+
+/** The record as of `updatedAt`, or why it could not be read. */
+type Read = { readonly updatedAt: number; readonly content: MeetingRecord | string };
+
+/** The minutes of one meeting. Its document is read once it comes into view, and again when it changes there. */
+export function MeetingNotes({ meeting }: { readonly meeting: MeetingSummary }): ReactNode {
+  const { id, updatedAt, firstDay, lastDay, title } = meeting;
+  const { library } = useServices();
+  const { meetingHref } = useSeriesPage();
+  const [isInView, ref] = useInView();
+  const [read, setRead] = useState<Read | null>(null);
+  const hasMinutes = meeting.minutes !== 'none';
+  const isDue = hasMinutes && isInView && read?.updatedAt !== updatedAt;
+  useEffect(() => {
+    if (!isDue) return;
+    let isWanted = true;
+    void library
+      .read(id)
+      .then(labelDisputes, errorText)
+      .then((content) => isWanted && setRead({ updatedAt, content }));
+    return () => {
+      isWanted = false;
+    };
+  }, [isDue, library, id, updatedAt]);
+  const date = !firstDay
+    ? t('library.noDate')
+    : lastDay && lastDay !== firstDay
+      ? formatDateRange(firstDay, lastDay)
+      : formatDate(firstDay, 'weekday');
+  return (
+    <article ref={ref} className={styles.notes} aria-busy={hasMinutes && !read}>
+      <h4>
+        <a href={meetingHref(id, 'run')}>
+          {date} {title !== meeting.series && <span className={styles.quiet}>{title}</span>}
+        </a>{' '}
+        {meeting.isSkipped && <Chip>{t('series.skipped')}</Chip>}
+        {meeting.live && <Chip tone="over">{t('library.state.live')}</Chip>}
+      </h4>
+      {!hasMinutes ? (
+        <p className={styles.quiet}>{t('library.minutes.none')}</p>
+      ) : !read || typeof read.content === 'string' ? (
+        <p className={styles.quiet}>{read ? String(read.content) : t('series.notes.loading')}</p>
+      ) : (
+        <Minutes record={read.content} />
+      )}
+    </article>
+  );
+}
+
+const Minutes = memo(function Minutes({ record }: { readonly record: MeetingRecord }): ReactNode {
+  const hidden = confidentialItems(record.days);
+  return agendaItems(record.days)
+    .filter(
+      ({ minutes }) =>
+        plainText(minutes).trim() !== '' || minutes.content.some(({ type }) => type === 'image'),
+    )
+    .map(({ id, title, minutes }) => (
+      <div key={id}>
+        <h5 dir="auto">
+          {title || t('common.untitledItem')}{' '}
+          {hidden.has(id) && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
+        </h5>
+        <RichTextView doc={minutes} people={record.people} />
+      </div>
+    ));
+});

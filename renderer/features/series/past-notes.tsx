@@ -1,0 +1,74 @@
+import { Fragment, type ReactNode, useEffect, useState } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
+import type { MeetingSummary } from '../../session/series/series-list.ts';
+import { Button } from '../../ui/button.tsx';
+import { cx } from '../../ui/cx.ts';
+import { Select } from '../../ui/select.tsx';
+import { MeetingNotes } from './meeting-notes.tsx';
+import { Section } from './section.tsx';
+import styles from './series.module.css';
+import { useInView } from './use-in-view.ts';
+
+const AT_ONCE = 10;
+
+const yearOf = (meeting: MeetingSummary | undefined): string => meeting?.firstDay?.slice(0, 4) ?? '';
+
+/** `meetings`: the latest first. More of them are added as the reader scrolls. */
+export function PastNotes(props: {
+  readonly meetings: readonly MeetingSummary[];
+  readonly missing: number;
+  readonly sharing: ReactNode;
+}): ReactNode {
+  const { meetings, missing } = props;
+  const [{ wanted, count }, setShown] = useState({ wanted: 'all', count: AT_ONCE });
+  const years = [...new Set(meetings.map(yearOf))].filter(Boolean);
+  const year = years.includes(wanted) ? wanted : 'all';
+  const listed = year === 'all' ? meetings : meetings.filter((each) => yearOf(each) === year);
+  return (
+    <Section
+      title={t('series.notes')}
+      aside={
+        years.length > 1 && (
+          <Select
+            label={t('series.notes.year')}
+            hideLabel
+            size="sm"
+            items={[
+              { id: 'all', label: t('series.notes.allYears') },
+              ...years.map((id) => ({ id, label: id })),
+            ]}
+            value={year}
+            onChange={(id) => setShown({ wanted: id, count: AT_ONCE })}
+          />
+        )
+      }
+    >
+      {props.sharing}
+      {missing > 0 && <p className={styles.quiet}>{t('series.notes.missing', { count: missing })}</p>}
+      {meetings.length === 0 && missing === 0 && (
+        <p className={cx(styles.card, styles.row, styles.quiet)}>{t('series.notes.none')}</p>
+      )}
+      {listed.slice(0, count).map((meeting, at) => (
+        <Fragment key={meeting.id}>
+          {yearOf(meeting) !== yearOf(listed[at - 1]) && <h3 className={styles.year}>{yearOf(meeting)}</h3>}
+          <MeetingNotes meeting={meeting} />
+        </Fragment>
+      ))}
+      {listed.length > count && (
+        <Earlier key={count} onMore={() => setShown({ wanted, count: count + AT_ONCE })} />
+      )}
+    </Section>
+  );
+}
+
+function Earlier({ onMore }: { readonly onMore: () => void }): ReactNode {
+  const [isInView, ref] = useInView();
+  useEffect(() => {
+    if (isInView) onMore();
+  }, [isInView, onMore]);
+  return (
+    <Button ref={ref} variant="quiet" size="sm" className={styles.more} onPress={onMore}>
+      {t('series.notes.more')}
+    </Button>
+  );
+}

@@ -1,0 +1,53 @@
+import { createContext, use } from 'react';
+import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { useToasts } from '../../ui/toast.tsx';
+
+/** The page does not know the routes. */
+export interface SeriesLinks {
+  /** Without a view, the one that the meeting's day asks for. */
+  readonly meetingHref: (id: MeetingId, view?: 'plan' | 'run') => string;
+  readonly lineHref: (meeting: MeetingId, item: ItemId, line: string) => string;
+  readonly onPlan: (id: MeetingId) => void;
+  readonly onDeleted: () => void;
+}
+
+export interface SeriesPage extends SeriesLinks {
+  readonly id: MeetingId;
+  /** Where the meetings take place. */
+  readonly today: CalendarDate;
+  /** Its document is here and may be changed. */
+  readonly mayEdit: boolean;
+}
+
+export const SeriesContext = createContext<SeriesPage | null>(null);
+
+export function useSeriesPage(): SeriesPage {
+  const page = use(SeriesContext);
+  if (!page) throw new Error('useSeriesPage outside of SeriesView');
+  return page;
+}
+
+export type Report = (
+  change: Promise<unknown>,
+  done?: { readonly text: string; readonly undo?: () => Promise<unknown> },
+) => Promise<boolean>;
+
+/** Says how a change ended, and resolves with whether it was made. */
+export function useReport(): Report {
+  const { show } = useToasts();
+  const report: Report = (change, done) =>
+    change.then(
+      () => {
+        const undo = done?.undo;
+        if (done) show({ text: done.text, undo: undo && (() => void report(undo())) });
+        return true;
+      },
+      (error: unknown) => {
+        show({ text: `${t('series.failed')} ${errorText(error)}`, tone: 'warn' });
+        return false;
+      },
+    );
+  return report;
+}

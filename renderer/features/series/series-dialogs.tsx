@@ -1,0 +1,187 @@
+import { type ReactNode, useState } from 'react';
+import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
+import { daysBetween } from '../../../shared/domain/calendar/zones.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { nextFirstDay } from '../../../shared/domain/series/series.ts';
+import { currentRule, regularDates, type SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { errorText, formatList, t } from '../../../shared/i18n/translate.ts';
+import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
+import { changeRule, mergeSeries, skipMeeting } from '../../session/series/edit-series.ts';
+import { addMeeting } from '../../session/series/occurrences.ts';
+import { type ListedSeries, listSeries, type MeetingSummary } from '../../session/series/series-list.ts';
+import { useServices } from '../../session/services.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { useRuleField } from '../../ui/rule-field.tsx';
+import { Select } from '../../ui/select.tsx';
+import { Strip } from '../../ui/strip.tsx';
+import { TextField } from '../../ui/text-field.tsx';
+import styles from './series.module.css';
+import { useReport, useSeriesPage } from './series-context.ts';
+
+interface Props {
+  readonly listed: ListedSeries;
+  readonly plan: SeriesPlan;
+  readonly all: readonly MeetingSummary[];
+  readonly onClose: () => void;
+}
+
+/** While a year is typed, the field passes through ones like 0002. */
+function dateOf(text: string): CalendarDate | null {
+  return isCalendarDate(text) && /^[12]/.test(text) ? (text as CalendarDate) : null;
+}
+
+function likelyDate({ meetings }: ListedSeries, today: CalendarDate): CalendarDate {
+  return nextFirstDay(
+    meetings.flatMap(({ firstDay }) => firstDay ?? []),
+    today,
+  );
+}
+
+export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
+  const { id, today } = useSeriesPage();
+  const services = useServices();
+  const [suggested] = useState(() => {
+    const [first] = regularDates(plan, today);
+    return first ?? likelyDate(listed, today);
+  });
+  const [text, setText] = useState<string>(suggested);
+  const from = text >= today ? dateOf(text) : null;
+  const { field, rule: chosen } = useRuleField(from ?? suggested, currentRule(plan));
+  // The same rule from another week on: that week has a meeting.
+  const rule =
+    from && chosen?.kind === 'weekly' && daysBetween(chosen.anchor, from) % 7 === 0
+      ? { ...chosen, anchor: from }
+      : chosen;
+  const [first, second, third] = from && rule ? regularDates({ rules: [{ from, rule }] }, from) : [];
+  const dates = [first, second, third].flatMap((date) => (date ? formatNearDate(date, today) : []));
+  return (
+    <FormDialog
+      title={t('plan.repeat.label')}
+      action={t('common.save')}
+      submit={from && rule !== undefined ? () => changeRule(services, id, from, rule) : null}
+      onClose={onClose}
+    >
+      <TextField
+        label={t('series.rule.starting')}
+        type="date"
+        value={text}
+        onChange={setText}
+        error={from ? '' : t('series.rule.invalid')}
+        autoFocus
+      />
+      {field}
+      <p className={styles.quiet} aria-live="polite">
+        {dates.length > 0 && `${t('plan.repeat.next', { date: formatList(dates) })} · `}
+        {t('series.rule.hint')}
+      </p>
+    </FormDialog>
+  );
+}
+
+export function AddMeetingDialog({ listed, plan, onClose }: Props): ReactNode {
+  const { id, today, onPlan } = useSeriesPage();
+  const services = useServices();
+  const repeats = currentRule(plan) !== null;
+  const [text, setText] = useState<string>(() => (repeats ? today : likelyDate(listed, today)));
+  const date = dateOf(text);
+  const add = async (on: CalendarDate): Promise<void> => {
+    if (plan.skipped.includes(on)) await skipMeeting(services, id, on, false);
+    onPlan(await addMeeting(services, id, on));
+  };
+  return (
+    <FormDialog
+      title={t(repeats ? 'series.add.title' : 'series.planNext')}
+      action={t('plan.next.create')}
+      submit={date && (() => add(date))}
+      onClose={onClose}
+    >
+      <TextField
+        label={t('common.date')}
+        type="date"
+        value={text}
+        onChange={setText}
+        description={t('series.add.hint')}
+        autoFocus
+      />
+    </FormDialog>
+  );
+}
+
+export function MergeDialog({ listed, all, onClose }: Props): ReactNode {
+  const { id } = useSeriesPage();
+  const services = useServices();
+  const report = useReport();
+  const others = listSeries(all).filter(({ key, document }) => document && key !== id);
+  const [chosen, setChosen] = useState<string | null>(null);
+  const other = others.find(({ key }) => key === chosen);
+  const merge = ({ key, name }: ListedSeries): Promise<boolean> =>
+    report(mergeSeries(services, id, key as MeetingId), {
+      text: t('series.merge.done', { other: name, name: listed.name }),
+      undo: () => mergeSeries(services, id, key as MeetingId, false),
+    });
+  return (
+    <FormDialog
+      title={t('series.merge.title')}
+      action={t('series.merge.submit')}
+      submit={other ? () => merge(other) : null}
+      onClose={onClose}
+    >
+      {others.length > 0 && (
+        <Select
+          label={t('common.series')}
+          items={others.map(({ key, name, meetings }) => ({
+            id: key,
+            label: t('series.withMeetings', { name, count: meetings.length }),
+          }))}
+          value={chosen}
+          onChange={setChosen}
+          autoFocus
+        />
+      )}
+      <p className={styles.quiet}>
+        {others.length > 0 ? t('series.merge.hint', { name: listed.name }) : t('series.merge.none')}
+      </p>
+    </FormDialog>
+  );
+}
+
+function FormDialog(props: {
+  readonly title: string;
+  readonly action: string;
+  /** `null` while the form is incomplete. */
+  readonly submit: (() => Promise<unknown>) | null;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { submit, onClose } = props;
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState('');
+  return (
+    <Dialog title={props.title} size="sm" isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
+      <form
+        className={styles.form}
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (!submit || isBusy) return;
+          setBusy(true);
+          submit().then(onClose, (error: unknown) => {
+            setBusy(false);
+            setProblem(errorText(error));
+          });
+        }}
+      >
+        {props.children}
+        {problem !== '' && (
+          <Strip boxed tone="warn" role="status">
+            <strong>{t('series.failed')}</strong> {problem}
+          </Strip>
+        )}
+        <Button type="submit" variant="primary" className={styles.submit} isDisabled={isBusy || !submit}>
+          {props.action}
+        </Button>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,111 @@
+import { CalendarPlus, ListOrdered, Merge, Repeat, Trash } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { currentRule } from '../../../shared/domain/series/series-plan.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { unsentIn } from '../../session/library/rooms/room-memory.ts';
+import { readMemories } from '../../session/library/rooms/shared-meetings.ts';
+import { deleteSeries, renameSeries } from '../../session/series/edit-series.ts';
+import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
+import { useServices } from '../../session/services.tsx';
+import { Button } from '../../ui/button.tsx';
+import { Ellipsis } from '../../ui/dots-icons.tsx';
+import { InlineText } from '../../ui/inline-text.tsx';
+import { MenuButton, type MenuEntry } from '../../ui/menu.tsx';
+import styles from './series.module.css';
+import { useReport, useSeriesPage } from './series-context.ts';
+import { AddMeetingDialog, MergeDialog, RuleDialog } from './series-dialogs.tsx';
+import { ruleWords } from './series-outline.ts';
+
+const DIALOGS = { rule: RuleDialog, add: AddMeetingDialog, merge: MergeDialog };
+
+export function SeriesHead({
+  listed,
+  all,
+}: {
+  readonly listed: ListedSeries;
+  readonly all: readonly MeetingSummary[];
+}): ReactNode {
+  const { id, today, mayEdit, onPlan, onDeleted } = useSeriesPage();
+  const services = useServices();
+  const report = useReport();
+  const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
+  const { name, meetings } = listed;
+  const plan = listed.document?.plan;
+  const rule = plan && ruleWords(plan, today);
+  const Asking = dialog && DIALOGS[dialog];
+  const remove = async (): Promise<void> => {
+    const memories = await readMemories(services.library);
+    const unsent = all.reduce((sum, each) => {
+      const memory = each.seriesId === id && each.deletedAt === null ? memories.get(each.id) : undefined;
+      return sum + (memory?.room ? unsentIn(memory) : 0);
+    }, 0);
+    const undo = await deleteSeries(services, id);
+    onDeleted();
+    const title = t('series.withMeetings', { name, count: meetings.length });
+    await report(Promise.resolve(), { text: t('library.toast.deleted', { title, unsent }), undo });
+  };
+  const edits: readonly MenuEntry[] = [
+    { id: 'add', label: t('series.add.open'), icon: <CalendarPlus />, onAction: () => setDialog('add') },
+    { id: 'merge', label: t('series.merge.open'), icon: <Merge />, onAction: () => setDialog('merge') },
+  ];
+  return (
+    <div className={styles.head}>
+      <div className={styles.naming}>
+        <InlineText
+          as="h1"
+          label={t('series.name')}
+          value={name}
+          placeholder={t('common.series')}
+          readOnly={!mayEdit}
+          autosave={false}
+          onCommit={(text) => text !== '' && void report(renameSeries(services, id, text))}
+        />
+        {mayEdit ? (
+          <Button
+            variant="quiet"
+            size="sm"
+            icon={<Repeat size={14} />}
+            className={styles.rule}
+            aria-label={t('plan.labelled', { label: t('plan.repeat.label'), value: rule ?? '' })}
+            onPress={() => setDialog('rule')}
+          >
+            {rule}
+          </Button>
+        ) : (
+          rule && <p className={styles.quiet}>{rule}</p>
+        )}
+      </div>
+      {plan && (
+        <div className={styles.tools}>
+          {mayEdit && !currentRule(plan) && (
+            <Button variant="primary" icon={<CalendarPlus />} onPress={() => setDialog('add')}>
+              {t('series.planNext')}
+            </Button>
+          )}
+          <MenuButton
+            label={t('library.options', { title: name })}
+            icon={<Ellipsis />}
+            items={[
+              {
+                id: 'standing',
+                label: t('plan.standing.title'),
+                icon: <ListOrdered />,
+                onAction: () => onPlan(id),
+              },
+              ...(mayEdit ? edits : []),
+              {
+                id: 'delete',
+                label: t('series.delete'),
+                icon: <Trash />,
+                danger: true,
+                separated: true,
+                onAction: () => void report(remove()),
+              },
+            ]}
+          />
+        </div>
+      )}
+      {Asking && plan && <Asking listed={listed} plan={plan} all={all} onClose={() => setDialog(null)} />}
+    </div>
+  );
+}

@@ -1,0 +1,97 @@
+// The page of a series: what comes next, what is open, and what was decided and written. Every list shows a bounded part.
+
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { Calendar } from 'lucide-react';
+import { type ReactNode, useDeferredValue, useMemo } from 'react';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { readSecretOf } from '../../../shared/invite/room-keys.ts';
+import { isReadOnly } from '../../session/library/rooms/room-memory.ts';
+import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
+import { useRegisters } from '../../session/library/use-registers.ts';
+import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
+import { useToday } from '../../session/series/use-inbox.ts';
+import { Empty } from '../../ui/empty.tsx';
+import { Strip } from '../../ui/strip.tsx';
+import { Decisions } from './decisions.tsx';
+import { PastNotes } from './past-notes.tsx';
+import styles from './series.module.css';
+import { SeriesContext, type SeriesLinks } from './series-context.ts';
+import { SeriesHead } from './series-head.tsx';
+import { missingCount, pastOf, registersOf } from './series-outline.ts';
+import { StandingItems } from './standing-items.tsx';
+import { TopicInbox } from './topic-inbox.tsx';
+import { UpcomingMeetings } from './upcoming-meetings.tsx';
+
+export interface SeriesViewProps {
+  readonly listed: ListedSeries;
+  /** Every document of this device, deleted or not. */
+  readonly all: readonly MeetingSummary[];
+  readonly links: SeriesLinks;
+  /** A section of its own, with its heading. */
+  readonly tasks: ReactNode;
+  /** Offers to share past meetings. */
+  readonly sharing?: ReactNode;
+}
+
+export function SeriesView({ listed, all, links, tasks, sharing }: SeriesViewProps): ReactNode {
+  const { key, document, meetings } = listed;
+  const id = key as MeetingId;
+  const sharingOf = useSharingStates();
+  const today = useToday(document?.timeZone ?? meetings[0]?.timeZone ?? null);
+  const mayEdit = document !== null && !isReadOnly(sharingOf(id).room);
+  const page = useMemo(() => ({ ...links, id, today, mayEdit }), [links, id, today, mayEdit]);
+  // A ticked task is drawn first; the rest of the page follows.
+  const registers = useDeferredValue(useRegisters());
+  const series = useMemo(() => registers && registersOf(registers, key), [registers, key]);
+  const past = useMemo(() => pastOf(listed, today), [listed, today]);
+  const linkOf = (of: MeetingId): string | undefined => {
+    const link = sharingOf(of).room?.invite.series;
+    return link && bytesToHex(readSecretOf(link));
+  };
+  const link = linkOf(document?.id ?? meetings[0]?.id ?? id);
+  const missing = missingCount(key, all, (other) => link !== undefined && linkOf(other) === link);
+  const isEmpty = !document && meetings.length === 0;
+  return (
+    <SeriesContext value={page}>
+      <main className={styles.page}>
+        <div className={styles.column}>
+          <SeriesHead listed={listed} all={all} />
+          {isEmpty ? (
+            <Empty
+              icon={<Calendar size={20} />}
+              title={t('library.series.empty')}
+              text={t('library.series.emptyHint')}
+            />
+          ) : (
+            <>
+              {!mayEdit && (
+                <Strip boxed className={styles.notice}>
+                  {t(
+                    document
+                      ? 'series.viewOnly'
+                      : meetings[0]?.seriesId
+                        ? 'series.notHere'
+                        : 'series.nameOnly',
+                  )}
+                </Strip>
+              )}
+              <div className={styles.pair}>
+                <UpcomingMeetings listed={listed} all={all} />
+                {series?.document && <StandingItems series={series} />}
+              </div>
+              {series && (
+                <>
+                  {series.document && <TopicInbox series={series} listed={listed} all={all} />}
+                  {tasks}
+                  <Decisions series={series} />
+                  <PastNotes meetings={past} missing={missing} sharing={sharing} />
+                </>
+              )}
+            </>
+          )}
+        </div>
+      </main>
+    </SeriesContext>
+  );
+}

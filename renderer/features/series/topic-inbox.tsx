@@ -1,0 +1,175 @@
+import { Plus, X } from 'lucide-react';
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
+import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
+import type { Series } from '../../../shared/domain/series/series-registers.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { editStored } from '../../session/library/edit-stored.ts';
+import { splitLength } from '../../session/meeting/agenda/quick-entry.ts';
+import { useKeptEntryOf } from '../../session/meeting/saving/use-kept-entry.ts';
+import { addTopic, dismissTopic, rewordTopic, scheduleTopic } from '../../session/series/edit-series.ts';
+import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
+import { useInbox } from '../../session/series/use-inbox.ts';
+import { useServices } from '../../session/services.tsx';
+import { Button, IconButton } from '../../ui/button.tsx';
+import { Checkbox } from '../../ui/checkbox.tsx';
+import { cx } from '../../ui/cx.ts';
+import { InlineText } from '../../ui/inline-text.tsx';
+import { announce } from '../../ui/live-region.tsx';
+import { TextField } from '../../ui/text-field.tsx';
+import { TopicFacts } from '../../ui/topic-facts.tsx';
+import { Section } from './section.tsx';
+import styles from './series.module.css';
+import { useReport, useSeriesPage } from './series-context.ts';
+import { upcomingOf } from './series-outline.ts';
+
+const [FEW, MORE] = [8, 50];
+
+export function TopicInbox(props: {
+  readonly series: Series;
+  readonly listed: ListedSeries;
+  readonly all: readonly MeetingSummary[];
+}): ReactNode {
+  const { today, mayEdit } = useSeriesPage();
+  const inbox = useInbox(props.series, today, props.all);
+  const [count, setCount] = useState(FEW);
+  const { next } = upcomingOf(props.listed, props.all, today, 0);
+  // What was added just now stands right under the field.
+  const added = inbox.filter(({ of }) => of.kind === 'series').reverse();
+  const topics = [...added, ...inbox.filter(({ of }) => of.kind !== 'series').reverse()];
+  return (
+    <Section title={t('series.inbox')}>
+      <ul className={styles.card}>
+        {mayEdit && <NewTopic />}
+        {topics.length === 0 && <li className={cx(styles.row, styles.quiet)}>{t('series.inbox.empty')}</li>}
+        {topics.slice(0, count).map((topic) => (
+          <TopicRow key={topic.id} topic={topic} next={next} />
+        ))}
+      </ul>
+      {topics.length > count && (
+        <Button variant="quiet" size="sm" className={styles.more} onPress={() => setCount(count + MORE)}>
+          {t('series.inbox.more')}
+        </Button>
+      )}
+    </Section>
+  );
+}
+
+function NewTopic(): ReactNode {
+  const { id } = useSeriesPage();
+  const services = useServices();
+  const report = useReport();
+  const [[text = '', mark = ''], keep] = useKeptEntryOf(id, 'topic');
+  const typed = useRef({ text, mark });
+  useLayoutEffect(() => {
+    typed.current = { text, mark };
+  });
+  const add = async (): Promise<void> => {
+    const { title, duration } = splitLength(text);
+    if (title === '') return;
+    keep([]);
+    const isAdded = await report(
+      addTopic(services, id, { title, estimate: duration, confidential: mark !== '' }),
+    );
+    if (isAdded) announce(t('series.inbox.addedNamed', { title }));
+    else keep([`${text} ${typed.current.text}`.trim(), mark || typed.current.mark]);
+  };
+  return (
+    <li>
+      <form
+        className={cx(styles.row, styles.entry)}
+        onSubmit={(event) => {
+          event.preventDefault();
+          void add();
+        }}
+      >
+        <TextField
+          label={t('series.inbox.add')}
+          hideLabel
+          placeholder={t('series.inbox.example')}
+          className={styles.text}
+          value={text}
+          onChange={(value) => keep([value, mark])}
+        />
+        <Checkbox
+          label={t('plan.item.confidential')}
+          checked={mark !== ''}
+          onChange={(isOn) => keep([text, isOn ? 'confidential' : ''])}
+        />
+        <Button type="submit" icon={<Plus />}>
+          {t('common.add')}
+        </Button>
+      </form>
+    </li>
+  );
+}
+
+function TopicRow({
+  topic,
+  next,
+}: {
+  readonly topic: InboxTopic;
+  readonly next: MeetingSummary | null;
+}): ReactNode {
+  const { id, today, mayEdit, meetingHref } = useSeriesPage();
+  const services = useServices();
+  const report = useReport();
+  const [isBusy, setBusy] = useState(false);
+  const title = topic.title || t('common.untitledItem');
+  const isOwn = topic.of.kind === 'series';
+  const schedule = async ({ id: meeting, firstDay }: MeetingSummary): Promise<void> => {
+    if (isBusy) return;
+    setBusy(true);
+    const date = firstDay ? formatNearDate(firstDay, today) : t('library.noDate');
+    await report(scheduleTopic(services, id, topic, meeting, editStored(services)), {
+      text: t('series.inbox.scheduled', { title, date }),
+    });
+    setBusy(false);
+  };
+  const dismiss = (): void =>
+    void report(dismissTopic(services, id, topic.id), {
+      text: t('series.inbox.dismissed', { title }),
+      undo: () => dismissTopic(services, id, topic.id, false),
+    });
+  return (
+    <li className={cx(styles.row, styles.entry)}>
+      <div className={styles.text}>
+        <InlineText
+          label={t('plan.topic')}
+          value={topic.title}
+          placeholder={title}
+          readOnly={!mayEdit || !isOwn}
+          autosave={false}
+          className={styles.title}
+          onCommit={(text) => text !== '' && void report(rewordTopic(services, topic, text))}
+        />
+        <div className={styles.quiet}>
+          <TopicFacts
+            topic={topic}
+            today={today}
+            href={isOwn ? undefined : meetingHref(topic.of.meeting, topic.kind === 'remark' ? 'run' : 'plan')}
+          />
+        </div>
+      </div>
+      {mayEdit && (
+        <div className={styles.tools}>
+          {next && (
+            <Button
+              size="sm"
+              aria-label={t('plan.labelled', { label: t('series.inbox.schedule'), value: title })}
+              onPress={() => void schedule(next)}
+            >
+              {t('series.inbox.schedule')}
+            </Button>
+          )}
+          <IconButton
+            size="sm"
+            label={t('series.inbox.dismiss', { title })}
+            icon={<X size={14} />}
+            onPress={dismiss}
+          />
+        </div>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,120 @@
+// The series page after ten years, compared with one year, in the built app in a real Chromium.
+import type { Page } from 'playwright-core';
+import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
+import type { CalendarDate } from '../../shared/domain/time.ts';
+import { startApp } from '../e2e/support/app.ts';
+import { quantile } from '../net/app/key-times.ts';
+import { putSeries, SERIES_ID, SERIES_NAME } from './long-series.ts';
+
+const WEEKS = Number(process.env.QUORUM_BENCH_WEEKS ?? 52);
+const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 9);
+const GOAL = 2;
+
+const STEPS = {
+  load: 'loading the app on the series page',
+  open: 'opening the series page from Home',
+  tick: 'ticking an old task, until it shows',
+  stored: 'ticking an old task, until it is stored and the lists have it',
+} as const;
+
+type Times = Record<keyof typeof STEPS, number[]>;
+
+export async function bench(): Promise<readonly BenchResult[]> {
+  const [short, long] = [await measure(WEEKS), await measure(10 * WEEKS)];
+  return (Object.keys(STEPS) as (keyof Times)[]).flatMap((step) => {
+    const [few, many] = [quantile(short[step], 0.5), quantile(long[step], 0.5)];
+    return [
+      figure(`${STEPS[step]}: ${WEEKS} meetings, p50`, few, 'ms'),
+      figure(`${STEPS[step]}: ${10 * WEEKS} meetings, p50`, many, 'ms'),
+      figure(`${STEPS[step]}: ten times the meetings and tasks`, many / few, '×', GOAL),
+    ];
+  });
+}
+
+async function measure(weeks: number): Promise<Times> {
+  const app = await startApp();
+  try {
+    const page = await app.open();
+    await page.getByRole('heading', { level: 1 }).waitFor();
+    const today = new Date().toISOString().slice(0, 10) as CalendarDate;
+    await putSeries(page, weeks, Math.round((weeks * 500) / 52), today);
+    await page.addInitScript(watchPage);
+    await page.goto(`${app.url}#/series/${SERIES_ID}`);
+    const times: Times = { load: [], open: [], tick: [], stored: [] };
+    for (let round = 0; round < ROUNDS; round += 1) {
+      await page.reload();
+      times.load.push(await page.evaluate(() => Reflect.get(window, 'loaded')));
+      await page.getByRole('link', { name: 'Home' }).click();
+      await page.getByRole('heading', { name: 'Upcoming' }).waitFor();
+      await idle(page);
+      const link = page.getByRole('navigation').getByRole('link', { name: SERIES_NAME });
+      times.open.push(await link.evaluate((element) => Reflect.get(window, 'timeOpening')(element)));
+      await idle(page);
+      // The oldest open task is the first.
+      const box = page
+        .getByRole('region', { name: 'Open tasks' })
+        .getByRole('checkbox', { checked: false })
+        .first();
+      const [tick, stored] = await box.evaluate((element) => Reflect.get(window, 'timeTick')(element));
+      times.tick.push(tick);
+      times.stored.push(stored);
+    }
+    return times;
+  } finally {
+    await app.close();
+  }
+}
+
+function idle(page: Page): Promise<unknown> {
+  return page.evaluate(() => new Promise((resolve) => requestIdleCallback(() => resolve(null))));
+}
+
+/** In the page. Every time ends after the paint of the first frame that has the result. */
+function watchPage(): void {
+  const painted = async (isThere: () => unknown): Promise<number> => {
+    do await new Promise(requestAnimationFrame);
+    while (!isThere());
+    const { port1, port2 } = new MessageChannel();
+    await new Promise((resolve) => {
+      port1.onmessage = resolve;
+      port2.postMessage(null);
+    });
+    return performance.now();
+  };
+  const isOpen = (): unknown =>
+    document.querySelector('main article') && document.querySelector('main input[type=checkbox][aria-label]');
+  // A stored tick shows nothing new, so this watches for the summaries to be written and read again.
+  let readAt = 0;
+  let isWritten = false;
+  const { put, getAll } = IDBObjectStore.prototype;
+  IDBObjectStore.prototype.put = function (...values) {
+    if (this.name === 'summaries') isWritten = true;
+    return put.apply(this, values);
+  };
+  let reading = 0;
+  IDBObjectStore.prototype.getAll = function (...values) {
+    if (this.name === 'summaries' && isWritten) {
+      reading += 1;
+      this.transaction.addEventListener('complete', () => {
+        reading -= 1;
+        readAt = performance.now();
+      });
+    }
+    return getAll.apply(this, values);
+  };
+  Object.assign(window, {
+    loaded: painted(isOpen),
+    timeOpening: async (link: HTMLElement): Promise<number> => {
+      const start = performance.now();
+      link.click();
+      return (await painted(isOpen)) - start;
+    },
+    timeTick: async (box: HTMLInputElement): Promise<readonly number[]> => {
+      [isWritten, readAt] = [false, 0];
+      const start = performance.now();
+      box.click();
+      const shown = await painted(() => box.checked);
+      return [shown - start, (await painted(() => readAt > 0 && reading === 0)) - start];
+    },
+  });
+}
