@@ -12,6 +12,8 @@ import { keysFor } from './order-key.ts';
 import { IMPORTED } from './origins.ts';
 import { readMeeting } from './read-meeting.ts';
 import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SET_FIELDS } from './schema.ts';
+import { readNumbers, writeNumbers } from './sent-numbers.ts';
+import { reviewEntriesOf } from './series/review-entries.ts';
 import { itemText, proposalNotes, writeRichText } from './texts.ts';
 
 export function readRecord(doc: Y.Doc): MeetingRecord {
@@ -34,7 +36,7 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
   }));
   return markLeftovers(
     doc,
-    resolveAliases({ ...meeting, days, proposals: meeting.proposals.map(withNotes) }),
+    resolveAliases({ ...meeting, days, proposals: meeting.proposals.map(withNotes), ...readNumbers(doc) }),
   );
 }
 
@@ -56,6 +58,10 @@ export function writeRecord(doc: Y.Doc, record: MeetingRecord): void {
     addAll(doc, 'attachments', record.attachments);
     addAll(doc, 'next', record.next);
     addAll(doc, 'publications', record.publications);
+    writeNumbers(doc, record.numbers ?? []);
+    // By reference, as in any meeting: the tasks themselves stay where they were written.
+    for (const { id, meeting, status } of record.review?.tasks ?? [])
+      reviewEntriesOf(doc).set(id, { meeting, status });
     runOf(doc).push(record.run.map((event) => ({ ...event })));
   }, IMPORTED);
 }

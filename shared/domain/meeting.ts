@@ -19,6 +19,7 @@ import type {
 } from './ids.ts';
 import type { Language } from './language.ts';
 import type { RunEvent } from './run/run-event.ts';
+import type { FromSeries } from './series/from-series.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from './time.ts';
 
 export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal = Proposal> {
@@ -38,7 +39,21 @@ export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal =
 }
 
 /** A meeting with all its texts. */
-export type MeetingRecord = Meeting<RecordItem, RecordProposal>;
+export interface MeetingRecord extends Meeting<RecordItem, RecordProposal>, FromSeries {
+  /** Absent until a number has left the app. */
+  readonly numbers?: readonly SentNumber[];
+}
+
+/** A line has left the app under this number (registers/line-numbers.ts). */
+export interface SentNumber {
+  /** `A-k3vQ`. */
+  readonly line: string;
+  /** "6", "6b". */
+  readonly number: string;
+  readonly at: Instant;
+  /** The meeting's first day then. */
+  readonly day: CalendarDate | null;
+}
 
 export interface MeetingMeta {
   readonly title: string;
@@ -219,11 +234,8 @@ export interface Publication {
   readonly by: string;
   /** What the record said then (shared/publish/published.ts). */
   readonly seal: string;
-  /**
-   * Names of all lines that had a number by then, in the order of their numbers (line-numbers.ts). All, not only the new: the
-   * version before may be taken back, or be dated later by a clock that is wrong.
-   */
+  /** Names of the lines that publishing alone has numbered, as releases before 0.3 did, in the order of their numbers. */
   readonly lines: readonly string[];
-  /** Those of them that stood in confidential items. */
+  /** Names of the lines that stood in confidential items. */
   readonly hidden: readonly string[];
 }

@@ -3,6 +3,8 @@
 
 import type { Markable, MeetingRecord } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
+import { numberText } from '../domain/registers/line-numbers.ts';
+import { numbersOfLines } from '../domain/registers/registers.ts';
 
 const MARKS_SINCE_2: ReadonlySet<unknown> = new Set([
   'underline',
@@ -28,7 +30,7 @@ export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
 
 /**
  * JSON also holds the run log. Readers of version 1 take a reset for an undo, ignore a correction to a later time, and know
- * the confidential mark on items and proposals only.
+ * the confidential mark on items and proposals only. They know neither the review nor stored numbers.
  */
 export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
   const pressedAt = new Map(record.run.map(({ id, at }) => [id, at]));
@@ -38,7 +40,13 @@ export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
       : event.type === 'undo' && event.reset,
   );
   const parts = markableSince2(record);
-  return hasNewEvent || parts.some(({ confidential }) => confidential) ? 2 : textFormatVersion(record);
+  const isNew = hasNewEvent || record.review !== undefined || hasOwnNumbers(record);
+  return isNew || parts.some(({ confidential }) => confidential) ? 2 : textFormatVersion(record);
+}
+
+function hasOwnNumbers(record: MeetingRecord): boolean {
+  const shown = (of: MeetingRecord): string => [...numbersOfLines(of).values()].map(numberText).join();
+  return record.numbers !== undefined && shown(record) !== shown({ ...record, numbers: [] });
 }
 
 function hasNewMark(value: unknown): boolean {

@@ -3,7 +3,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { MeetingRecord, Publication } from '../domain/meeting.ts';
+import type { MeetingRecord, Publication, RecordItem } from '../domain/meeting.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
 import { hiddenLines } from './without-confidential.ts';
 
@@ -23,10 +23,11 @@ export function latestPublished(record: MeetingRecord): Published | null {
   return { version: record.publications.length, publication, isAmended };
 }
 
-/** What is kept of the record when it is published: what it says, and which numbers its lines have. */
+/** What is kept of the record when it is published: what it says and, unless they are stored, its numbers. */
 export function publicationOf(record: MeetingRecord): Pick<Publication, 'seal' | 'lines' | 'hidden'> {
-  const { publications } = record;
-  const lines = new Set([...publications.flatMap(({ lines }) => lines), ...namesOfLines(record)]);
+  const { publications, numbers } = record;
+  const added = numbers ? [] : namesOfLines(record);
+  const lines = new Set([...publications.flatMap(({ lines }) => lines), ...added]);
   return { seal: sealRecord(record), lines: [...lines], hidden: hiddenLines(record) };
 }
 
@@ -35,14 +36,19 @@ export function publicationOf(record: MeetingRecord): Pick<Publication, 'seal' |
  * of action items, settled questions, files, proposals and next meetings follow the meeting and are no part of it. Fields
  * that say nothing do not count, so that a later Quorum with more of them finds the same.
  */
-export function sealRecord({ meta, people, days, attendance, run }: MeetingRecord): string {
+export function sealRecord({ meta, people, days, attendance, run, lateMarks = [] }: MeetingRecord): string {
+  const stored = (item: RecordItem): RecordItem => ({
+    ...item,
+    confidential: item.confidential && !lateMarks.includes(item.id),
+    slots: item.slots.map(stored),
+  });
   const present = people
     .filter(({ kind }) => kind !== 'named')
     .map(({ name, kind, organisation, role, apology }) => [name, kind, organisation, role, apology]);
   const agenda = days.map(({ date, title, blocks }) => ({
     date,
     title,
-    blocks: blocks.map(({ confidential: _, ...block }) => block),
+    blocks: blocks.map(({ confidential: _, ...block }) => ({ ...block, items: block.items.map(stored) })),
   }));
   const said = plain({ title: meta.title, zone: meta.timeZone, present, days: agenda, attendance, run });
   return bytesToHex(sha256(utf8ToBytes(JSON.stringify(said))));

@@ -8,10 +8,13 @@ import type { Language } from '../domain/language.ts';
 import type { Attachment, MeetingRecord } from '../domain/meeting.ts';
 import { withOwnMarks } from '../domain/plan/confidential.ts';
 import { type DayPlan, planDay } from '../domain/plan/plan-times.ts';
+import { numberText } from '../domain/registers/line-numbers.ts';
 import { collectRegisters, itemNumbers } from '../domain/registers/registers.ts';
 import { type HeldTimes, heldTimes } from '../domain/run/held-times.ts';
 import { type Act, timeline } from '../domain/run/run-log.ts';
 import { deriveRun, type RunState } from '../domain/run/run-state.ts';
+import type { Schedule } from '../domain/series/from-series.ts';
+import { scheduleOf } from '../domain/series/series-schedule.ts';
 import type { TimeZone } from '../domain/time.ts';
 import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
@@ -19,6 +22,7 @@ import { LOCALES, type Translate, translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
 import { hasMinutes, type PublishOptions, type PublishWhat } from './publish-options.ts';
 import { latestPublished } from './published.ts';
+import { redactSeries } from './redact-series.ts';
 import { withoutAccess } from './without-access.ts';
 import { countConfidential, withoutConfidential } from './without-confidential.ts';
 import { withoutInvites } from './without-invites.ts';
@@ -37,7 +41,7 @@ export interface Copy {
   readonly isConfidential: boolean;
   /** "Draft minutes", "Minutes, version 2", "Agenda". */
   readonly status: string;
-  /** What the options removed, in words. Confidential items are not mentioned. */
+  /** What the options removed, in words. Confidential items are not mentioned; confidential tasks of the review are counted. */
   readonly leftOut: readonly string[];
   /** False where items or days were removed. */
   readonly hasAllItems: boolean;
@@ -55,8 +59,10 @@ export interface Copy {
   readonly days: ReadonlyMap<DayId, { readonly number: number; readonly plan: DayPlan }>;
   /** Numbers are those on screen, so a copy may have gaps. */
   readonly itemNumbers: ReadonlyMap<ItemId, string>;
-  lineNumber(line: RichBlock): number;
-  decisionNumber(id: DecisionId): number | null;
+  lineNumber(line: RichBlock): string;
+  decisionNumber(id: DecisionId): string | null;
+  /** Dates and hours only. */
+  readonly schedule: Schedule;
 }
 
 export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
@@ -74,15 +80,17 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const whole = options.dialIn ? labelled : withoutAccess(labelled);
   const open = options.confidential ? whole : withoutConfidential(whole);
   // A proposal or a guest outlasts the day of the item that made it confidential.
-  const { record, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
+  const { record: cut, leftOut } = cutRecord(options.days === null ? open : withOwnMarks(open), options, t);
+  const record = redactSeries(cut, whole, options);
+  const withheld = record.review ? (whole.review?.tasks.length ?? 0) - record.review.tasks.length : 0;
   const shown = filesInTexts(record);
   const { actions, decisions, remarks } = collectRegisters(whole);
-  const lineNumbers = new Map<RichBlock, number>([
-    ...actions.map(({ action, number }) => [action, number] as const),
-    ...decisions.map(({ decision, number }) => [decision, number] as const),
-    ...remarks.map(({ remark, number }) => [remark, number] as const),
+  const lineNumbers = new Map<RichBlock, string>([
+    ...actions.map((line) => [line.action, numberText(line)] as const),
+    ...decisions.map((line) => [line.decision, numberText(line)] as const),
+    ...remarks.map((line) => [line.remark, numberText(line)] as const),
   ]);
-  const decisionNumbers = new Map(decisions.map(({ decision, number }) => [decision.attrs.id, number]));
+  const decisionNumbers = new Map(decisions.map((line) => [line.decision.attrs.id, numberText(line)]));
   const zone = meeting.meta.timeZone ?? options.ownZone ?? null;
   const run = deriveRun(hasMinutes(options.what) ? meeting.run : []);
   const isAddressed = ({ id, kind }: MeetingRecord['people'][number]): boolean =>
@@ -101,6 +109,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     status: isConfidential ? `${t('confidential')} · ${status}` : status,
     leftOut: [
       ...leftOut,
+      ...(withheld > 0 ? [t('omitTasks', withheld)] : []),
       ...(whole === labelled ? [] : [t('omitDialIn')]),
       ...(labelled === disputed && withoutInvites(typed) === typed ? [] : [t('omitInvites')]),
     ],
@@ -115,8 +124,9 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     days: new Map(
       meeting.days.map((day, index) => [day.id, { number: index + 1, plan: planDay(day, zone) }]),
     ),
+    schedule: scheduleOf(whole),
     itemNumbers: itemNumbers(whole),
-    lineNumber: (line) => lineNumbers.get(line) ?? 0,
+    lineNumber: (line) => lineNumbers.get(line) ?? '0',
     decisionNumber: (id) => decisionNumbers.get(id) ?? null,
   };
 }

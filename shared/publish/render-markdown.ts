@@ -28,6 +28,7 @@ import {
   people,
   renderDayMarkdown,
 } from './markdown/markdown-days.ts';
+import { renderReview } from './markdown/markdown-review.ts';
 import { renderRichMarkdown } from './markdown/markdown-rich.ts';
 import { escapeLineStart, fieldText } from './markdown/markdown-text.ts';
 import { hasMinutes, type PublishOptions } from './publish-options.ts';
@@ -58,6 +59,7 @@ export function writeMarkdown(copy: Copy): string {
     dateOf: (day) => dateOf(day, context),
     actualTimesOf: (item, day) => itemTimes(item.id, '', day, context),
     isOneDay: copy.days.size === 1,
+    reviewOf: ({ id }) => (id === record.review?.item ? renderReview(context) : ''),
     numberOf: (item) => numbers.get(item.id) ?? '',
     numberOfItem: (id) => (id === null ? '' : (context.referTo(id)?.number ?? '')),
   };

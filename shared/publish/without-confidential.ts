@@ -34,10 +34,12 @@ export function withoutConfidential(meeting: MeetingRecord): MeetingRecord {
     if (!cameForSecret(person)) return [unmarked(person)];
     return remaining.includes(`"${person.id}"`) ? [{ ...unmarked(person), kind: 'named' as const }] : [];
   });
+  const { review } = record;
   const listed = new Set(people.map(({ id }) => id));
   const shown = filesInTexts({ ...record, days, proposals });
   return {
     ...record,
+    ...(review && { review: { ...review, tasks: review.tasks.filter((task) => !task.confidential) } }),
     days,
     people,
     proposals,
@@ -71,6 +73,7 @@ export function countConfidential({
   proposals = [],
   attachments = [],
   people = [],
+  review,
 }: Pick<MeetingRecord, 'days'> & Partial<MeetingRecord>): number {
   const sessions = [
     ...days.filter(isClosedDay),
@@ -82,6 +85,7 @@ export function countConfidential({
     ...attachments,
     ...people.filter(cameForSecret),
     ...sessions,
+    ...(review?.tasks ?? []),
   ];
   return parts.filter(({ confidential }) => confidential).length;
 }

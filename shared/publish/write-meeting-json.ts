@@ -16,6 +16,7 @@ import type {
   Publication,
   RecordItem,
   RecordProposal,
+  SentNumber,
 } from '../domain/meeting.ts';
 import { formatClock, type PlannedSlot, planDay } from '../domain/plan/plan-times.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
@@ -46,6 +47,10 @@ export function writeMeetingJson(record: MeetingRecord): string {
     attachments: record.attachments.map((attachment) => ordered(attachment, ATTACHMENT)),
     next: record.next.map((next) => ordered(next, NEXT)),
     publications: record.publications.map((each) => ordered(each, PUBLICATION)),
+    numbers: record.numbers?.map((each) => ordered(each, NUMBER)),
+    review: record.review,
+    schedule: record.schedule,
+    lateMarks: record.lateMarks,
   };
   return `${JSON.stringify(file, null, 2)}\n`;
 }
@@ -158,4 +163,5 @@ const ATTACHMENT: FieldOrder<Attachment> = {
   confidential: 1,
 };
 const NEXT: FieldOrder<NextMeeting> = { id: 1, title: 1, dates: 1, mode: 1, note: 1 };
+const NUMBER: FieldOrder<SentNumber> = { line: 1, number: 1, at: 1, day: 1 };
 const PUBLICATION: FieldOrder<Publication> = { id: 1, at: 1, by: 1, seal: 1, lines: 1, hidden: 1 };

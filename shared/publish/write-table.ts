@@ -8,6 +8,7 @@ import { collectRegisters } from '../domain/registers/registers.ts';
 import { MINUTE } from '../domain/time.ts';
 import { words } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
+import { missingWords, namesIn, peopleOf, referenceIn } from './layout/review.ts';
 import type { Copy } from './redact.ts';
 import { withoutConfidential } from './without-confidential.ts';
 
@@ -80,7 +81,21 @@ function actionRows(context: Context): Rows {
       [`A${lineNumber(action)}`, text, namesOf(assignees), namesOf(helpers), due, status, itemName(item)],
     ];
   });
-  return [['No.', 'Action', 'Assigned to', 'With', 'Due', 'State', 'Item'], ...rows];
+  return [['No.', 'Action', 'Assigned to', 'With', 'Due', 'State', 'Item'], ...reviewRows(context), ...rows];
+}
+
+function reviewRows(context: Context): Rows {
+  const { record, options } = context;
+  if (!record.review) return [];
+  const item = itemNamer(context)(record.review.item);
+  const rows = record.review.tasks
+    .filter((task) => !options.person || peopleOf(task, context).includes(options.person))
+    .map((task) => [
+      ...[referenceIn(task, context), task.text, namesIn(task.assignees), namesIn(task.helpers)],
+      ...[task.due, task.status, words(' ', item, task.confidential && !item.endsWith(MARK) ? MARK : '')],
+    ]);
+  const missing = missingWords(context);
+  return missing ? [...rows, ['', missing, '', '', '', '', item]] : rows;
 }
 
 function decisionRows(context: Context): Rows {

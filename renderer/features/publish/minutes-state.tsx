@@ -7,6 +7,7 @@ import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingRecord, Publication } from '../../../shared/domain/meeting.ts';
+import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { latestPublished, type Published, publicationOf } from '../../../shared/publish/published.ts';
@@ -19,9 +20,11 @@ import { rich } from '../../ui/rich-message.ts';
 import { Strip } from '../../ui/strip.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
+import { useHandOut } from './outgoing.ts';
 import styles from './publish-view.module.css';
 
 export function MinutesState(props: {
+  readonly series: Series | null;
   readonly record: MeetingRecord;
   readonly changesHref: (version: string) => string;
 }) {
@@ -58,7 +61,9 @@ export function MinutesState(props: {
           {t('publish.publishVersion', { version: next })}
         </Button>
       )}
-      {asks && <PublishDialog record={record} version={next} onClose={() => setAsks(false)} />}
+      {asks && (
+        <PublishDialog record={record} series={props.series} version={next} onClose={() => setAsks(false)} />
+      )}
     </Strip>
   );
 }
@@ -88,6 +93,7 @@ function toneOf(published: Published | null): 'neutral' | 'ok' | 'warn' {
 }
 
 function PublishDialog(props: {
+  readonly series: Series | null;
   readonly record: MeetingRecord;
   readonly version: number;
   readonly onClose: () => void;
@@ -96,8 +102,10 @@ function PublishDialog(props: {
   const { doc, undo } = useOpenMeeting();
   const { newId, now, me } = useServices();
   const toasts = useToasts();
+  const handOut = useHandOut();
   const publish = () => {
-    publishMinutes(doc, newId, { at: now(), by: me.name, ...publicationOf(record) });
+    const { stored } = handOut(props.series);
+    publishMinutes(doc, newId, { at: now(), by: me.name, ...publicationOf(stored) });
     const step = undo.last();
     toasts.show({
       text: t('publish.published', { version }),

@@ -1,32 +1,49 @@
 // What the browser's own Print puts on paper in a meeting: the document that Publish makes, in place of the page.
 
 import { useEffect, useEffectEvent, useRef } from 'react';
-import { readRecord } from '../../../shared/doc/record.ts';
+import { readMeta } from '../../../shared/doc/rows.ts';
 import { currentRegion, displayLanguage } from '../../../shared/domain/calendar/region.ts';
 import { previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import { isLanguage } from '../../../shared/domain/language.ts';
+import type { Series } from '../../../shared/domain/series/series-registers.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { DOCUMENT_STYLE } from '../../../shared/publish/html/html-style.ts';
 import type { Printable } from '../../../shared/publish/layout/model.ts';
 import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMain } from '../../../shared/publish/render-html.ts';
+import { registerStoreOf } from '../../session/library/register-store.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { onPrint } from '../../ui/printing.ts';
 import { useTextImages } from '../../ui/text-images.tsx';
 import { hasBegun } from './choices.ts';
+import { seriesWhenRead, useHandOut } from './outgoing.ts';
 
 /** The layout takes pictures only as `data:` addresses, which cannot be made in time. This one stands in for them. */
 const PLACEHOLDER = 'data:image/svg+xml,%3Csvg xmlns="http://www.w3.org/2000/svg"/%3E';
 
 /** Without `options`: the minutes, or the agenda of a meeting that has not begun. */
-export function PrintSheet({ options }: { readonly options?: PublishOptions }): null {
-  const { doc } = useOpenMeeting();
-  const { now, ownZone } = useServices();
+export function PrintSheet(props: {
+  readonly options?: PublishOptions;
+  readonly series?: Series | null;
+}): null {
+  const { id, doc } = useOpenMeeting();
+  const { now, ownZone, library } = useServices();
+  const registers = registerStoreOf(library);
+  useEffect(() => registers.retain(), [registers]);
+  const handOut = useHandOut();
   const urls = useImageUrls();
   const prepare = useEffectEvent(() => {
-    const record = readRecord(doc);
+    const { options, series = seriesWhenRead(registers.getState().all, id, { meta: readMeta(doc) }) } = props;
+    // The browser does not wait, and the page itself would show confidential items.
+    if (series === undefined) {
+      const note = Object.assign(document.createElement('div'), { className: 'print-sheet' });
+      document.body.appendChild(note).append(t('publish.printLater'));
+      return () => note.remove();
+    }
+    const { record } = handOut(series);
     const language = displayLanguage();
     const printable = buildPrintable(record, {
       ...defaultPublishOptions(hasBegun(record) ? 'minutes' : 'agenda', now()),

@@ -3,6 +3,7 @@
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { LANGUAGE_NAMES, LANGUAGES } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { scheduleOf } from '../../../shared/domain/series/series-schedule.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { hasAbsenceReasons } from '../../../shared/publish/cut-record.ts';
@@ -93,7 +94,7 @@ const PARTS: Readonly<Record<Part, PartSwitch>> = {
     label: 'publish.option.recurring',
     hint: 'publish.option.recurringHint',
     formats: ['ics'],
-    when: (_, { meta }) => Boolean(meta.repeat),
+    when: (_, record) => scheduleOf(record).rules.length > 0,
   },
 };
 

@@ -6,25 +6,33 @@ import { currentRegion, displayLanguage } from '../../../shared/domain/calendar/
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { isLanguage } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isRedacted } from '../../../shared/publish/export-formats.ts';
 import { hasMinutes } from '../../../shared/publish/publish-options.ts';
+import { useRegisters } from '../../session/library/use-registers.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/kbd.tsx';
+import { Strip } from '../../ui/strip.tsx';
 import { type Choices, optionsOf, partsKey } from './choices.ts';
 import { CompleteFileNote } from './complete-file-note.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { SaveStatus } from './export-progress.tsx';
 import { FormatCards } from './format-cards.tsx';
+import { LooseNumbers } from './loose-numbers.tsx';
 import { MinutesState } from './minutes-state.tsx';
 import { MissingList } from './missing-list.tsx';
+import { type Outgoing, outgoingOf, seriesWhenRead } from './outgoing.ts';
 import { Preview } from './preview.tsx';
 import { PrintSheet } from './print-sheet.ts';
 import { PublishOptionsForm } from './publish-options-form.tsx';
 import styles from './publish-view.module.css';
 import { SendDialog } from './send-dialog.tsx';
 import { type Choose, useChoices } from './use-choices.ts';
+import { keptRecipients } from './use-recipients.ts';
 import { useSave } from './use-save.ts';
 
 export interface PublishViewProps {
@@ -40,15 +48,54 @@ export interface PublishViewProps {
 }
 
 export function PublishView(props: PublishViewProps) {
-  const [choices, choose] = useChoices(props.record.meta.series);
-  // Nothing is shown or saved with the defaults while the kept choices are being read.
-  return choices && <Publish {...props} choices={choices} choose={choose} />;
+  const { id } = useOpenMeeting();
+  const all = useRegisters();
+  const { meta } = props.record;
+  // Once it is shown, a meeting that arrives does not take the view away. A damaged one is never read.
+  const [isShown, setShown] = useState(false);
+  const series = useMemo(
+    () => seriesWhenRead(all && isShown ? { ...all, missing: 0 } : all, id, { meta }),
+    [all, isShown, id, meta],
+  );
+  if (series !== undefined && !isShown) setShown(true);
+  if (series !== undefined) return <WithSeries {...props} series={series} />;
+  return (
+    all && (
+      <Strip
+        role="status"
+        actions={
+          <Button size="sm" onPress={() => setShown(true)}>
+            {t('publish.skipLoading')}
+          </Button>
+        }
+      >
+        {t('publish.loading', { count: all.missing })}
+      </Strip>
+    )
+  );
 }
 
-function Publish(props: PublishViewProps & { readonly choices: Choices; readonly choose: Choose }) {
-  const { record, choices, choose, pdfWished } = props;
+function WithSeries(props: PublishViewProps & { readonly series: Series | null }) {
+  const { record, series } = props;
+  const open = useOpenMeeting();
+  const today = todayIn(useServices(), record.meta.timeZone);
+  const [choices, choose] = useChoices(record.meta.series, series);
+  const outgoing = useMemo(() => outgoingOf(open, record, series, today), [open, record, series, today]);
+  // Nothing is shown or saved with the defaults while the kept choices are being read.
+  return choices && <Publish {...props} outgoing={outgoing} choices={choices} choose={choose} />;
+}
+
+function Publish(
+  props: PublishViewProps & {
+    readonly outgoing: Outgoing;
+    readonly choices: Choices;
+    readonly choose: Choose;
+  },
+) {
+  const { outgoing, choices, choose, pdfWished } = props;
+  const { record, series } = outgoing;
   const { now, ownZone } = useServices();
-  const saving = useSave(record, choices.meeting.omitDeleted);
+  const saving = useSave(series, choices.meeting.omitDeleted);
   const withdrawConfidential = (): void => {
     if (choices.meeting.confidential) choose('meeting', { confidential: false });
   };
@@ -66,12 +113,14 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
       region: { clock, dateOrder },
       fallbackLanguage: isLanguage(language) ? language : 'en',
     };
+    const chosen = optionsOf(choices, format, record, usual);
+    const to = keptRecipients(series, chosen);
     return {
-      options: { ...optionsOf(choices, format, record, usual), ...user },
+      options: { ...chosen, ...user, ...(to && format === 'eml' && { mail: { to } }) },
       pdfOptions: { ...optionsOf(choices, 'pdf', record, usual), ...user },
       minutesOptions: { ...optionsOf({ ...choices, meeting: {} }, 'pdf', record, usual), ...user },
     };
-  }, [choices, format, record, now, ownZone, paper, clock, dateOrder, language]);
+  }, [choices, format, record, series, now, ownZone, paper, clock, dateOrder, language]);
 
   const savePdf = useEffectEvent(() => {
     props.onPdfAnswered();
@@ -83,12 +132,15 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
 
   return (
     <div className={styles.view}>
-      <PrintSheet options={pdfOptions} />
+      <PrintSheet options={pdfOptions} series={series} />
       <section className={styles.options} aria-label={t('publish.options')}>
         <div className={styles.scroll}>
           <h1>{t(`publish.heading.${options.what}`)}</h1>
           <ConflictWarning record={record} itemPath={props.itemPath} />
-          {hasMinutes(pdfOptions.what) && <MinutesState record={record} changesHref={props.changesHref} />}
+          {hasMinutes(pdfOptions.what) && (
+            <MinutesState record={record} series={series} changesHref={props.changesHref} />
+          )}
+          <LooseNumbers outgoing={outgoing} />
           <FormatCards value={format} onChange={(id) => choose('meeting', { format: id })} />
           <hr className={styles.rule} />
           {isRedacted(format) ? (
@@ -123,7 +175,7 @@ function Publish(props: PublishViewProps & { readonly choices: Choices; readonly
       <Preview format={format} record={record} options={options} />
       {sending && (
         <SendDialog
-          record={record}
+          outgoing={outgoing}
           options={sending === 'minutes' ? minutesOptions : pdfOptions}
           onClose={(madeCopy) => {
             setSending(null);

@@ -1,7 +1,6 @@
 // Hands the summary on: as a mail draft with the PDF, through the mail program without it, or by the clipboard.
 
 import { useMemo, useRef, useState } from 'react';
-import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
@@ -23,25 +22,32 @@ import { Strip } from '../../ui/strip.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { SaveStatus } from './export-progress.tsx';
+import { LooseNumbers } from './loose-numbers.tsx';
+import { type Outgoing, useFixNumbers } from './outgoing.ts';
 import styles from './publish-view.module.css';
 import { useMailEdits } from './use-mail-edits.ts';
+import { keptRecipients, useKeepRecipients } from './use-recipients.ts';
 import { useSave } from './use-save.ts';
 
 export function SendDialog(props: {
-  readonly record: MeetingRecord;
+  readonly outgoing: Outgoing;
   readonly options: PublishOptions;
   /** `madeCopy`: something was copied, saved or handed to the mail app. */
   readonly onClose: (madeCopy: boolean) => void;
 }) {
-  const { record, options } = props;
+  const { outgoing, options } = props;
+  const { record, series } = outgoing;
   const { host } = useServices();
-  const saving = useSave(record);
+  const saving = useSave(series);
+  const fixNumbers = useFixNumbers();
+  const keepRecipients = useKeepRecipients(series, options);
   const [status, setStatus] = useState<MessageKey>('publish.send.hint');
   const [edits, setEdits] = useMailEdits(options);
   const usual = useMemo(() => redact(record, options), [record, options]);
   const original = useMemo(() => summarize(usual), [usual]);
-  const copy = { ...usual, options: { ...options, mail: edits } };
-  const unreachable = unreachableOf(usual);
+  const to = edits.to ?? keptRecipients(series, options);
+  const copy = { ...usual, options: { ...options, mail: { ...edits, ...(to !== undefined && { to }) } } };
+  const unreachable = keptRecipients(series, options) ? [] : unreachableOf(usual);
   const invalid = edits.to === undefined ? [] : unreachableOf(copy);
   // The edited text may hold what was marked confidential or deleted since, so it goes nowhere until the user has decided.
   const isOutdated = edits.basis !== undefined && edits.basis !== original.text;
@@ -54,15 +60,21 @@ export function SendDialog(props: {
 
   const done = (result: MessageKey): void => {
     madeCopy.current = true;
+    if (edits.to !== undefined && invalid.length === 0) keepRecipients?.(edits.to);
     setStatus(result);
   };
-  const report = (copied: boolean): void =>
-    copied ? done('publish.send.copied') : setStatus('publish.send.copyFailed');
+  const report = (copied: boolean): void => {
+    if (copied) {
+      fixNumbers(outgoing);
+      done('publish.send.copied');
+    } else setStatus('publish.send.copyFailed');
+  };
   const openMailApp = (): void => {
     const { href, isShortened } = mailtoLink(copy);
     if (invalid.length > 0) toField.current?.focus();
     else if (!fitsMailto(href)) setStatus('publish.send.tooMany');
     else {
+      fixNumbers(outgoing);
       host.openExternal(href);
       done(isShortened ? 'publish.send.shortened' : 'publish.send.opened');
     }
@@ -103,6 +115,7 @@ export function SendDialog(props: {
     >
       <ConflictWarning record={record} />
       <div className={styles.meaning}>
+        <LooseNumbers outgoing={outgoing} />
         {options.confidential && countConfidential(record) > 0 && (
           <Strip tone="warn" boxed>
             {t('publish.send.confidential')}
@@ -111,11 +124,13 @@ export function SendDialog(props: {
         <TextField
           label={t('publish.send.to')}
           inputRef={toField}
-          value={edits.to ?? recipientsOf(usual).join(', ')}
+          value={to ?? recipientsOf(usual).join(', ')}
           onChange={(to) => setEdits({ ...edits, to })}
           description={
             unreachable.length === 0
-              ? undefined
+              ? keepRecipients
+                ? t('publish.send.toKept')
+                : undefined
               : t('publish.send.noAddressOf', { names: formatList(unreachable) })
           }
           error={

@@ -1,6 +1,7 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
+import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { meetingChoicesKey, seriesChoicesKey } from '../../session/library/exports/publish-settings.ts';
+import { meetingChoicesKey, seriesChoicesKeys } from '../../session/library/exports/publish-settings.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
@@ -9,25 +10,25 @@ import { type Choices, readChoices } from './choices.ts';
 export type Choose = <Scope extends keyof Choices>(scope: Scope, change: Choices[Scope]) => void;
 
 /** The kept choices, `null` until they are read. A change shows at once and is stored in the background. */
-export function useChoices(series: string): readonly [Choices | null, Choose] {
+export function useChoices(name: string, series: Series | null): readonly [Choices | null, Choose] {
   const { id } = useOpenMeeting();
   const { settings } = useServices().library;
   const { show } = useToasts();
   const [choices, setChoices] = useState<Choices | null>(null);
   const meetingKey = meetingChoicesKey(id);
-  // A meeting that joins a series keeps what it had until the series has choices of its own.
-  const ownKey = seriesChoicesKey(id, '');
-  const seriesKey = seriesChoicesKey(id, series);
+  const listed = JSON.stringify(seriesChoicesKeys(id, name, series));
+  const keys = useMemo((): readonly string[] => JSON.parse(listed), [listed]);
+  const [seriesKey = ''] = keys;
   useEffect(() => {
     let isCurrent = true;
     const read = (key: string) => settings.get(key).catch(console.warn);
-    void Promise.all([seriesKey, ownKey, meetingKey].map(read)).then(([shared, own, meeting]) => {
-      if (isCurrent) setChoices(readChoices(shared ?? own, meeting));
+    void Promise.all([meetingKey, ...keys].map(read)).then(([meeting, ...shared]) => {
+      if (isCurrent) setChoices(readChoices(shared.find(Boolean), meeting));
     });
     return () => {
       isCurrent = false;
     };
-  }, [settings, seriesKey, ownKey, meetingKey]);
+  }, [settings, keys, meetingKey]);
 
   const choose: Choose = (scope, change) => {
     setChoices((before) => before && { ...before, [scope]: { ...before[scope], ...change } });

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { errorText, t, translate } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
@@ -7,6 +7,7 @@ import type { PublishOptions } from '../../../shared/publish/publish-options.ts'
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
+import { useHandOut } from './outgoing.ts';
 import { saveAs } from './save-as.ts';
 import type { Stage } from './worker/messages.ts';
 
@@ -19,11 +20,12 @@ export interface Saving {
   cancel(): void;
 }
 
-export function useSave(record: MeetingRecord, isDeletedLeftOut = false): Saving {
+export function useSave(series: Series | null, isDeletedLeftOut = false): Saving {
   const { host, now } = useServices();
   const { id, doc, versions, files } = useOpenMeeting();
   // Deleted text is not for a viewer to take away.
   const omitDeleted = useReadOnly() || isDeletedLeftOut;
+  const handOut = useHandOut();
   const { show } = useToasts();
   const [stage, setStage] = useState<Saving['stage']>(null);
   const [problem, setProblem] = useState('');
@@ -40,12 +42,13 @@ export function useSave(record: MeetingRecord, isDeletedLeftOut = false): Saving
     setStage('start');
     setProblem('');
     try {
+      const { record, stored } = handOut(series);
       const progress = { signal, onStage: setStage };
       const { outcome, warnings } = await saveAs(
         format,
         record,
         { ...options, now: now() },
-        { host, files, progress, history: { id, doc, omitDeleted } },
+        { host, files, progress, history: { id, doc, omitDeleted, stored } },
       );
       if (outcome === 'cancelled') return false;
       // What was handed out can be found again in history. Nobody waits for that.

@@ -6,7 +6,7 @@ import type { MeetingId } from '../../domain/ids.ts';
 import { formatRecurrence, parseRecurrence, type Recurrence } from '../../domain/series/recurrence.ts';
 import type { RulePeriod, SeriesPlan } from '../../domain/series/series-plan.ts';
 import type { CalendarDate } from '../../domain/time.ts';
-import { MAX_ENTRIES } from '../check-document.ts';
+import { MAX_ENTRIES, MAX_FIELD } from '../check-document.ts';
 import { hashedUpdate } from '../derived-writes.ts';
 import { command, compare, patchEntity } from '../entity.ts';
 import { IMPORTED } from '../origins.ts';
@@ -31,6 +31,7 @@ export function readPlan(doc: Y.Doc): SeriesPlan {
       string,
       T
     >;
+  const recipients = metaOf(doc).get('recipients');
   return {
     rules: entriesOf(doc, 'rules').flatMap(([key, value]): RulePeriod[] => {
       const [from, rule] = [calendarDate(key), parseRecurrence(value)];
@@ -40,6 +41,7 @@ export function readPlan(doc: Y.Doc): SeriesPlan {
     members: valuesOf<boolean>('members', 'boolean'),
     handled: valuesOf<string>('handled', 'string'),
     since: calendarDate(metaOf(doc).get('since')),
+    ...(typeof recipients === 'string' && recipients.length <= MAX_FIELD && { recipients }),
   };
 }
 
@@ -75,6 +77,11 @@ export function setHandled(doc: Y.Doc, topic: string, by: MeetingId | '' | null)
 
 export function setInboxSince(doc: Y.Doc, since: CalendarDate): true {
   command(doc, () => patchEntity(metaOf(doc), { since }));
+  return true;
+}
+
+export function setRecipients(doc: Y.Doc, addresses: readonly string[]): true {
+  command(doc, () => patchEntity(metaOf(doc), { recipients: addresses.join(', ') }));
   return true;
 }
 

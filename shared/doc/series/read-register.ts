@@ -16,6 +16,7 @@ import { isMeetingOver } from '../../domain/run/meeting-over.ts';
 import { deriveRun, type RunState } from '../../domain/run/run-state.ts';
 import { parseRecurrence } from '../../domain/series/recurrence.ts';
 import type { SeriesFacts } from '../../domain/series/series-plan.ts';
+import { hoursOf } from '../../domain/series/series-schedule.ts';
 import { isReviewItem } from '../../domain/series/standing.ts';
 import { isDerivedClient } from '../derived-writes.ts';
 import { readRecord } from '../record.ts';
@@ -61,6 +62,8 @@ export function readRegister(
     meeting: id,
     actions: lines.actions.map((line) => (unedited.has(line.id) ? { ...line, isUnedited: true } : line)),
     lastDay: record.days.at(-1)?.date ?? null,
+    hours: hoursOf(record),
+    ownSeries: record.meta.series,
     isOver,
     isFinal: isOver || record.publications.length > 0,
     topics: readTopics(doc, record, run),

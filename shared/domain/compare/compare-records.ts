@@ -5,7 +5,7 @@ import { EMPTY_RICH_DOC, type RichDoc } from '../../text/rich-text.ts';
 import { type TextLine, textLines } from '../../text/text-lines.ts';
 import { FIXED_WORDING, type Wording } from '../../text/wording.ts';
 import type { ItemId, PersonId } from '../ids.ts';
-import type { MeetingRecord } from '../meeting.ts';
+import type { Meeting, MeetingRecord } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { type CardChanges, type Change, compareCards } from './compare-cards.ts';
 import { alignLines, type LinePair, linesChanged } from './compare-lines.ts';
@@ -28,7 +28,7 @@ export interface PartChanges {
   readonly part:
     | 'items'
     | 'proposals'
-    | Exclude<keyof MeetingRecord, 'attendance' | 'comments' | 'publications'>
+    | Exclude<keyof Meeting, 'attendance' | 'comments' | 'publications'>
     | 'blocks';
   /** Of the item or proposal. */
   readonly id: string | null;

@@ -1,9 +1,23 @@
 // How people refer to a task outside the meeting where it arose: "2 Feb A6".
 
+import type { Reference } from '../series/from-series.ts';
+import type { CalendarDate } from '../time.ts';
+import { numberText } from './line-numbers.ts';
 import type { Task } from './tasks.ts';
 
-export function referenceOf({ origin: { of, line } }: Pick<Task, 'origin'>, locale: string): string {
-  if (of.kind === 'tasks') return line.carriedFrom ?? `A${line.number}`;
-  const day = new Date(of.firstDay ?? line.day);
-  return `${day.toLocaleDateString(locale, { day: 'numeric', month: 'short', timeZone: 'UTC' })} A${line.number}`;
+export function originOf({ origin: { of, line } }: Pick<Task, 'origin'>): Reference {
+  const number = `A${numberText(line)}`;
+  if (of.kind === 'tasks') return { day: null, number: line.carriedFrom ?? number };
+  return { day: line.fixedOn ?? of.firstDay ?? line.day, number };
+}
+
+/** With the year where it is not that of `today`. */
+export function formatReference({ day, number }: Reference, locale: string, today?: CalendarDate): string {
+  if (day === null) return number;
+  const year = today && today.slice(0, 4) !== day.slice(0, 4) ? 'numeric' : undefined;
+  return `${new Date(day).toLocaleDateString(locale, { day: 'numeric', month: 'short', year, timeZone: 'UTC' })} ${number}`;
+}
+
+export function referenceOf(task: Pick<Task, 'origin'>, locale: string, today?: CalendarDate): string {
+  return formatReference(originOf(task), locale, today);
 }

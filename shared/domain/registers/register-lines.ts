@@ -9,8 +9,10 @@ import type { MeetingRecord, Person } from '../meeting.ts';
 import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { deriveRun } from '../run/run-state.ts';
+import type { DayHours } from '../series/from-series.ts';
 import type { SeriesFacts } from '../series/series-plan.ts';
 import type { CalendarDate, Duration, TimeZone } from '../time.ts';
+import type { LineNumber } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
 
 export type PersonLine = Pick<Person, 'id' | 'name' | 'email'>;
@@ -33,10 +35,8 @@ export interface ProgressLine {
   readonly text: string;
 }
 
-export interface ActionLine extends ItemOfLine, Omit<ActionItemNode['attrs'], 'id'> {
+export interface ActionLine extends ItemOfLine, LineNumber, Omit<ActionItemNode['attrs'], 'id'> {
   readonly id: ActionId;
-  /** 1.. in agenda order: A1, A2, ... */
-  readonly number: number;
   readonly text: string;
   /** Addresses that its text and progress notes link to. */
   readonly links: readonly string[];
@@ -46,10 +46,8 @@ export interface ActionLine extends ItemOfLine, Omit<ActionItemNode['attrs'], 'i
   readonly isUnedited?: boolean;
 }
 
-export interface DecisionLine extends ItemOfLine {
+export interface DecisionLine extends ItemOfLine, LineNumber {
   readonly id: DecisionId;
-  /** 1.. in agenda order: D1, D2, ... */
-  readonly number: number;
   readonly replaces: DecisionId | null;
   readonly text: string;
   /** Who was in the room, with the meeting's time zone; `null` if attendance was not taken. */
@@ -57,10 +55,8 @@ export interface DecisionLine extends ItemOfLine {
 }
 
 /** Information, a question or a parked topic. */
-export interface RemarkLine extends ItemOfLine, Omit<RemarkNode['attrs'], 'id'> {
+export interface RemarkLine extends ItemOfLine, LineNumber, Omit<RemarkNode['attrs'], 'id'> {
   readonly id: RemarkId;
-  /** 1.. in agenda order, each kind for itself. */
-  readonly number: number;
   readonly text: string;
 }
 
@@ -109,6 +105,9 @@ export interface ReviewEntry {
 export interface MeetingRegister extends RegisterLines, SeriesFacts {
   readonly meeting: MeetingId;
   readonly lastDay?: CalendarDate | null;
+  readonly hours?: readonly DayHours[];
+  /** The series name in its own document, which a later renaming of the series leaves as it is. */
+  readonly ownSeries?: string;
   readonly isOver?: boolean;
   /** It is over or published: its review is what it has recorded. */
   readonly isFinal?: boolean;
@@ -129,7 +128,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
     template: meta.template,
     firstDay: days[0]?.date ?? null,
     people: people.map(({ id, name, email }) => ({ id, name, email })),
-    actions: actions.flatMap(({ action, item, text, number }) => {
+    actions: actions.flatMap(({ action, item, text, ...number }) => {
       const place = places.get(item);
       if (!place) return [];
       const progress = progressNotes(action).map(({ attrs, content = [] }) => ({
@@ -137,15 +136,15 @@ export function registerLines(record: MeetingRecord): RegisterLines {
         text: plainText(content).replace(/\s+/gu, ' ').trim(),
       }));
       const links = linksIn(action.content.flatMap(({ content = [] }) => content));
-      return [{ ...action.attrs, ...place, number, text, links, progress }];
+      return [{ ...action.attrs, ...place, ...number, text, links, progress }];
     }),
-    decisions: decisions.flatMap(({ decision, item, text, number }) => {
+    decisions: decisions.flatMap(({ decision, item, text, ...number }) => {
       const place = places.get(item);
-      return place ? [{ ...decision.attrs, ...place, number, text, room: rooms?.get(item) ?? null }] : [];
+      return place ? [{ ...decision.attrs, ...place, ...number, text, room: rooms?.get(item) ?? null }] : [];
     }),
-    remarks: remarks.flatMap(({ remark, item, text, number }) => {
+    remarks: remarks.flatMap(({ remark, item, text, ...number }) => {
       const place = places.get(item);
-      return place ? [{ ...remark.attrs, ...place, number, text }] : [];
+      return place ? [{ ...remark.attrs, ...place, ...number, text }] : [];
     }),
   };
 }

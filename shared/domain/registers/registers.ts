@@ -18,31 +18,25 @@ import { unmarkedText } from '../../text/scripts.ts';
 import type { ItemId } from '../ids.ts';
 import type { MeetingRecord, RecordItem } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
-import { createNumbering, isLineName, lineName } from './line-numbers.ts';
+import { createNumbering, isLineName, type LineNumber, lineName } from './line-numbers.ts';
 
-export interface RegisteredAction {
+export interface RegisteredAction extends LineNumber {
   readonly action: ActionItemNode;
   readonly item: ItemId;
   /** What is to be done, in one line and without its progress notes. */
   readonly text: string;
-  /** A1, A2, ... (line-numbers.ts) */
-  readonly number: number;
 }
 
-export interface RegisteredDecision {
+export interface RegisteredDecision extends LineNumber {
   readonly decision: DecisionNode;
   readonly item: ItemId;
   readonly text: string;
-  /** D1, D2, ... */
-  readonly number: number;
 }
 
-export interface RegisteredRemark {
+export interface RegisteredRemark extends LineNumber {
   readonly remark: RemarkNode;
   readonly item: ItemId;
   readonly text: string;
-  /** Each kind for itself: Q1, Q2, T1, ... */
-  readonly number: number;
 }
 
 export interface Registers {
@@ -59,17 +53,17 @@ export function collectRegisters(record: MeetingRecord): Registers {
   const actions: RegisteredAction[] = [];
   const decisions: RegisteredDecision[] = [];
   const remarks: RegisteredRemark[] = [];
-  const numberOf = createNumbering(record.publications);
+  const numberOf = createNumbering(record.publications, record.numbers);
 
   const visit = (node: RichNode, item: ItemId): void => {
     if (node.type === 'actionItem') {
-      actions.push({ action: node, item, text: actionText(node), number: numberOf(nameOf(node)) });
+      actions.push({ action: node, item, text: actionText(node), ...numberOf(nameOf(node)) });
     } else if (node.type === 'decision') {
       const text = oneLine(plainText(node.content ?? []));
-      decisions.push({ decision: node, item, text, number: numberOf(nameOf(node)) });
+      decisions.push({ decision: node, item, text, ...numberOf(nameOf(node)) });
     } else if (node.type === 'remark') {
       const text = oneLine(plainText(node.content ?? []));
-      remarks.push({ remark: node, item, text, number: numberOf(nameOf(node)) });
+      remarks.push({ remark: node, item, text, ...numberOf(nameOf(node)) });
     } else {
       for (const child of childrenOf(node)) visit(child, item);
     }
@@ -87,14 +81,19 @@ function nameOf(node: ActionItemNode | DecisionNode | RemarkNode): string {
   return lineName(LINE_KINDS[kind].letter, node.attrs.id);
 }
 
-/** The names of all lines that there are, in agenda order. */
-export function namesOfLines(record: MeetingRecord): readonly string[] {
+/** The numbers of all lines that there are, by their names, in agenda order. */
+export function numbersOfLines(record: MeetingRecord): ReadonlyMap<string, LineNumber> {
   const { actions, decisions, remarks } = collectRegisters(record);
-  return [
-    ...actions.map(({ action }) => nameOf(action)),
-    ...decisions.map(({ decision }) => nameOf(decision)),
-    ...remarks.map(({ remark }) => nameOf(remark)),
-  ].filter(isLineName);
+  const lines: readonly (readonly [string, LineNumber])[] = [
+    ...actions.map((line) => [nameOf(line.action), line] as const),
+    ...decisions.map((line) => [nameOf(line.decision), line] as const),
+    ...remarks.map((line) => [nameOf(line.remark), line] as const),
+  ];
+  return new Map(lines.filter(([name]) => isLineName(name)));
+}
+
+export function namesOfLines(record: MeetingRecord): readonly string[] {
+  return [...numbersOfLines(record).keys()];
 }
 
 /**

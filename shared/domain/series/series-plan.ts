@@ -23,6 +23,8 @@ export interface SeriesPlan {
   readonly handled: Readonly<Record<string, string>>;
   /** Earlier meetings leave nothing in the inbox. */
   readonly since: CalendarDate | null;
+  /** The addresses that get its minutes, separated by commas. Anybody in the series may have written it. */
+  readonly recipients?: string;
 }
 
 export const EMPTY_PLAN: SeriesPlan = { rules: [], skipped: [], members: {}, handled: {}, since: null };

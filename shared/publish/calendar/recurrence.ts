@@ -1,17 +1,75 @@
+// The events of a calendar file: a recurring event for each rule, its exceptions, and the meetings beside the rules.
+
 import { Temporal } from 'temporal-polyfill';
-import { LAST_WEEK, parseRecurrence } from '../../domain/series/recurrence.ts';
-import type { Copy } from '../redact.ts';
+import { addDays, daysBetween } from '../../domain/calendar/zones.ts';
+import type { DayId } from '../../domain/ids.ts';
+import type { DayHours, Schedule } from '../../domain/series/from-series.ts';
+import { LAST_WEEK, type Recurrence } from '../../domain/series/recurrence.ts';
+import { regularDates } from '../../domain/series/series-plan.ts';
+import { periodsOf } from '../../domain/series/series-schedule.ts';
+import type { CalendarDate } from '../../domain/time.ts';
 
-const WEEKDAYS = ['MO', 'TU', 'WE', 'TH', 'FR', 'SA', 'SU'];
+export const WEEKDAYS: readonly string[] = ['MO', 'TU', 'WE', 'TH', 'FR', 'SA', 'SU'];
 
-/**
- * The RRULE of a repeating meeting. There is none for a meeting that was moved off its rule, whose date would shift the whole
- * series, nor for a monthly one of several days: "the day after the second Tuesday" is no weekday rule.
- */
-export function recurrenceRule({ record, options, days }: Copy): string | null {
-  const rule = parseRecurrence(record.meta.repeat);
-  if (rule === null || options.recurring === false || record.days[0]?.date !== rule.anchor) return null;
-  if (rule.kind === 'weekly') return `FREQ=WEEKLY;INTERVAL=${rule.n}`;
-  const weekday = WEEKDAYS[Temporal.PlainDate.from(rule.anchor).dayOfWeek - 1];
-  return days.size > 1 ? null : `FREQ=MONTHLY;BYDAY=${rule.n === LAST_WEEK ? -1 : rule.n}${weekday}`;
+export interface CalendarEvent extends DayHours {
+  /** Which day of its meeting, from 0 on. */
+  readonly index: number;
+  /** It shows the exported meeting's agenda. */
+  readonly isOwn: boolean;
+  /** Without its end. */
+  readonly rule?: string;
+  /** The last date that the rule may give. */
+  readonly until?: CalendarDate;
+  readonly except?: readonly DayHours[];
+  /** The occurrence that it stands in for. */
+  readonly replaces?: DayHours;
+}
+
+export function calendarEvents(schedule: Schedule, recurring: boolean): readonly CalendarEvent[] {
+  const { days: standing, skipped, meetings } = schedule;
+  // Where no series is known, the meeting is its own pattern.
+  const isLone = meetings[0]?.days === standing;
+  const periods = periodsOf(schedule).flatMap((period, index, all) => {
+    const until = all[index + 1]?.from;
+    const [first] = regularDates({ rules: [period] }, period.from);
+    return period.rule && first && (!until || first < until) ? [{ rule: period.rule, first, until }] : [];
+  });
+  // "The day after the second Tuesday" is no rule that calendars take.
+  const isOdd = standing.length > 1 && periods.some(({ rule }) => rule.kind === 'monthly');
+  const repeating = recurring && !isOdd ? periods : [];
+  const placed = new Set<DayHours>();
+  const series = repeating.flatMap(({ rule, first, until }, count) =>
+    standing.flatMap((day, index): CalendarEvent[] => {
+      const offset = daysBetween(standing[0]?.date ?? day.date, day.date);
+      const id = count === 0 ? day.id : (`${day.id}-${count + 1}` as DayId);
+      const on = (date: CalendarDate): DayHours => ({ ...day, id, date: addDays(date, offset) });
+      const isWithin = (date: CalendarDate): boolean => date >= first && (!until || date < until);
+      const except = skipped.filter(isWithin).map(on);
+      const changed = meetings.flatMap(({ date, days: { [index]: held }, isOwn }) => {
+        if (date === null || !isWithin(date)) return [];
+        if (held) placed.add(held);
+        else except.push(on(date));
+        const isPlain = !held || (isSameTime(held, on(date)) && (isLone || !isOwn));
+        return isPlain ? [] : [{ ...held, id, index, isOwn, replaces: on(date) }];
+      });
+      const end = until && { until: addDays(until, offset - 1) };
+      return [{ ...on(first), index, isOwn: isLone, rule: ruleText(rule), ...end, except }, ...changed];
+    }),
+  );
+  const single = meetings.flatMap(({ days, isOwn }) =>
+    days.flatMap((day, index) =>
+      !placed.has(day) && (isOwn || repeating.length > 0) ? { ...day, index, isOwn } : [],
+    ),
+  );
+  return [...series, ...single];
+}
+
+function isSameTime(a: DayHours, b: DayHours): boolean {
+  return a.date === b.date && a.start === b.start && a.end === b.end && a.timeZone === b.timeZone;
+}
+
+function ruleText({ kind, n, anchor }: Recurrence): string {
+  if (kind === 'weekly') return `FREQ=WEEKLY;INTERVAL=${n}`;
+  const weekday = WEEKDAYS[Temporal.PlainDate.from(anchor).dayOfWeek - 1];
+  return `FREQ=MONTHLY;BYDAY=${n === LAST_WEEK ? -1 : n}${weekday}`;
 }

@@ -1,11 +1,10 @@
-// The meeting as an iCalendar file (RFC 5545): one event for each day, with its agenda. It lists no attendees, so importing
-// it sends no invitations.
+// The meeting, or its whole series, as an iCalendar file (RFC 5545). It lists no attendees, so importing it sends no invitations.
 
 import { strToU8 } from 'fflate';
 import { Temporal } from 'temporal-polyfill';
-import { addDays } from '../../domain/calendar/zones.ts';
-import type { Day, RecordItem } from '../../domain/meeting.ts';
-import { type CalendarDate, MINUTE } from '../../domain/time.ts';
+import { addDays, instantOf } from '../../domain/calendar/zones.ts';
+import type { DayHours } from '../../domain/series/from-series.ts';
+import { type CalendarDate, DAY_MINUTES } from '../../domain/time.ts';
 import { message } from '../../i18n/message.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { ExportError } from '../exported.ts';
@@ -15,65 +14,79 @@ import { type Context, createContext } from '../layout/context.ts';
 import { agendaList } from '../layout/days.ts';
 import { joinFacts } from '../layout/head.ts';
 import type { Copy } from '../redact.ts';
-import { recurrenceRule } from './recurrence.ts';
+import { type CalendarEvent, calendarEvents } from './recurrence.ts';
 import { compact, timeZoneLines } from './time-zone.ts';
 
-/** How far ahead the clock changes of a recurring event are listed. */
-const RECURRING_DAYS = 3653;
-/** A shorter id was written by hand, and other meetings may have it too. */
-const RANDOM_ID_LENGTH = 16;
+/** How far ahead clock changes are looked up. In twelve years a date falls on every weekday. */
+const DAYS_AHEAD = 12 * 366;
+/** SEQUENCE is the seconds since then: it rises whichever meeting or device exports, and fits 31 bits until 2093. */
+const SEQUENCE_EPOCH = Date.UTC(2025, 0);
 
 export function writeIcs(copy: Copy): string {
   const context = createContext(copy);
-  const { days, meta } = copy.record;
-  const dates = days.map(({ date }) => date).sort();
+  const { record, options, schedule } = copy;
+  if (record.days.length === 0) throw new ExportError(message('publish.error.noDate'));
+  const chosen = new Set(record.days.map(({ id }) => (copy.days.get(id)?.number ?? 0) - 1));
+  const events = calendarEvents(schedule, options.recurring !== false).filter(
+    ({ index }) => options.days === null || chosen.has(index),
+  );
+  const dates = events.map(({ date }) => date).sort();
   const [first, last] = [dates[0], dates.at(-1)];
   if (first === undefined || last === undefined) throw new ExportError(message('publish.error.noDate'));
-  const rule = recurrenceRule(copy);
+  const zones = new Set(events.flatMap(({ timeZone }) => timeZone ?? []));
   const lines = [
     'BEGIN:VCALENDAR',
     'VERSION:2.0',
     'PRODID:-//Quorum//Quorum//EN',
-    ...(meta.timeZone ? timeZoneLines(meta.timeZone, first, addDays(last, rule ? RECURRING_DAYS : 3)) : []),
-    ...days.flatMap((day) => eventLines(day, rule, context)),
+    ...[...zones].flatMap((zone) => timeZoneLines(zone, first, addDays(last, DAYS_AHEAD))),
+    ...events.flatMap((event) => eventLines(event, context)),
     'END:VCALENDAR',
   ];
   return lines.map(fold).join('');
 }
 
-function eventLines(day: Day<RecordItem>, rule: string | null, context: Context): readonly string[] {
-  const { record, options, days, t } = context;
-  const { timeZone, createdAt } = record.meta;
-  const { start = null, end = null } = days.get(day.id)?.plan ?? {};
-  const time = (minutes: number): string =>
-    `${timeZone ? `;TZID=${timeZone}` : ''}:${compact(
-      Temporal.PlainDateTime.from(day.date)
-        .add({ minutes: Math.round(minutes) })
-        .toString(),
-    )}`;
-  const date = (value: CalendarDate): string => `;VALUE=DATE:${compact(value)}`;
+/** A property's parameters and value. Without `minutes` it is the whole day. */
+function when({ date, timeZone }: DayHours, minutes: number | null): string {
+  if (minutes === null) return `;VALUE=DATE:${compact(date)}`;
+  const time = Temporal.PlainDateTime.from(date).add({ minutes: Math.round(minutes) });
+  return `${timeZone ? `;TZID=${timeZone}` : ''}:${compact(time.toString())}`;
+}
+
+/** Of the same kind as the start, but in UTC where that has a zone. */
+function untilText({ start, timeZone }: DayHours, until: CalendarDate): string {
+  if (start === null) return compact(until);
+  if (!timeZone) return `${compact(until)}T235900`;
+  return `${compact(new Date(instantOf(until, DAY_MINUTES - 1, timeZone)).toISOString())}Z`;
+}
+
+function eventLines(event: CalendarEvent, context: Context): readonly string[] {
+  const { record, options, days, schedule, t } = context;
+  const { start, end, rule, until, replaces, except = [], index, isOwn } = event;
+  const day = isOwn && record.days.find(({ id }) => days.get(id)?.number === index + 1);
   const link = safeHref(record.logistics.find(({ kind }) => kind === 'link')?.value ?? '');
   const place = record.logistics.find(({ kind }) => kind === 'place');
   const location = place?.value || place?.label || link;
-  const agenda = agendaList(day, context).map(textOfSpans).join('\n');
+  const agenda = day ? agendaList(day, context).map(textOfSpans).join('\n') : '';
   const description = words(
     '\n\n',
     agenda && `${t('agenda')}\n${agenda}`,
     ...joinFacts(context).map(([, value]) => textOfSpans(value)),
   );
-  const dayName = days.size > 1 ? t('day', days.get(day.id)?.number ?? 0) : '';
+  const dayName = index > 0 || (day ? days.size : schedule.days.length) > 1 ? t('day', index + 1) : '';
+  const title = (!day && schedule.title.trim()) || context.title;
   return [
     'BEGIN:VEVENT',
-    `UID:${text(day.id.length >= RANDOM_ID_LENGTH ? day.id : `${day.id}-${createdAt}`)}@quorum`,
+    `UID:${text(event.id)}@quorum`,
     `DTSTAMP:${compact(new Date(options.now).toISOString())}Z`,
-    // Grows with time, so that a calendar takes a later export as an update.
-    `SEQUENCE:${Math.max(0, Math.floor((options.now - createdAt) / MINUTE))}`,
-    `DTSTART${start === null ? date(day.date) : time(start)}`,
+    `SEQUENCE:${Math.max(0, Math.floor((options.now - SEQUENCE_EPOCH) / 1000))}`,
+    replaces && `RECURRENCE-ID${when(replaces, replaces.start)}`,
+    `DTSTART${when(event, start)}`,
     start === null
-      ? `DTEND${date(addDays(day.date, 1))}`
-      : end !== null && end > start && `DTEND${time(end)}`,
-    rule && `RRULE:${rule}`,
-    `SUMMARY:${text(words(' · ', context.title, dayName, day.title))}`,
+      ? `DTEND${when({ ...event, date: addDays(event.date, 1) }, null)}`
+      : end !== null && end > start && `DTEND${when(event, end)}`,
+    rule && `RRULE:${rule}${until ? `;UNTIL=${untilText(event, until)}` : ''}`,
+    ...except.map((each) => `EXDATE${when(each, each.start)}`),
+    `SUMMARY:${text(words(' · ', title, dayName, day ? day.title : ''))}`,
     context.isConfidential && 'CLASS:CONFIDENTIAL',
     location && `LOCATION:${text(location)}`,
     link && `URL:${link}`,

@@ -66,6 +66,18 @@ export const TRANSLATIONS = {
     'motivos de ausencia',
   ],
   omitInvites: ['invite links', 'Einladungslinks', 'liens d’invitation', 'enlaces de invitación'],
+  omitTasks: [
+    'confidential tasks ({0})',
+    'vertrauliche Aufgaben ({0})',
+    'actions confidentielles ({0})',
+    'tareas confidenciales ({0})',
+  ],
+  missingTasks: [
+    'Reviewed tasks that are not listed, because their meetings were not available: {0}',
+    'Besprochene Aufgaben, die fehlen, weil ihre Meetings nicht verfügbar waren: {0}',
+    'Actions revues qui manquent, car leurs réunions n’étaient pas disponibles : {0}',
+    'Tareas revisadas que faltan porque sus reuniones no estaban disponibles: {0}',
+  ],
   confidential: ['Confidential', 'Vertraulich', 'Confidentiel', 'Confidencial'],
   fileDraft: ['draft', 'Entwurf', 'projet', 'borrador'],
   fileAmended: ['v{0} changed', 'v{0} geändert', 'v{0} modifiée', 'v{0} modificada'],

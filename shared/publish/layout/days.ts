@@ -20,6 +20,7 @@ import {
 } from './blocks.ts';
 import type { Context } from './context.ts';
 import type { Block, HeadingBlock, Row, Span } from './model.ts';
+import { reviewBlocks } from './review.ts';
 import { createTextLayout, type PlacedLines } from './rich-text.ts';
 import { moderatorsOf } from './roles.ts';
 import { dayName, dayTimes, formatSpan, itemTimes } from './times.ts';
@@ -187,6 +188,7 @@ function textsOf(item: RecordItem, level: number, context: Context, lines: Place
   const { t, record, options } = context;
   const text = createTextLayout(context, lines, item, level);
   const preparation = text.blocks(item.prep);
+  const review = reviewBlocks(item.id, context, lines);
   const minutes = text.blocks(item.minutes);
   const files = record.attachments.filter((file) => file.item === item.id).map(({ name }) => name);
   const boxed: Block = {
@@ -196,6 +198,7 @@ function textsOf(item: RecordItem, level: number, context: Context, lines: Place
   };
   return [
     ...(options.what === 'minutes' && preparation.length > 0 ? [boxed] : preparation),
+    ...review,
     ...minutes,
     ...paragraph(
       files.length === 0 ? '' : `${t(files.length === 1 ? 'file' : 'files')}: ${files.join(', ')}`,

@@ -7,6 +7,7 @@ import type { Context } from './context.ts';
 import { titleOf } from './days.ts';
 import { REGISTERS, type RegisterId } from './lines.ts';
 import type { Block } from './model.ts';
+import { missingWords } from './review.ts';
 import type { PlacedLine, PlacedLines } from './rich-text.ts';
 
 export interface Register {
@@ -33,7 +34,8 @@ const NUMBER_WIDTH = 10;
 /** Percent of the page from which the last column has room for the item's title. */
 const TITLE_FROM = 20;
 
-export function registerTable({ id, title, lines }: Register, { t, options }: Context): readonly Block[] {
+export function registerTable({ id, title, lines }: Register, context: Context): readonly Block[] {
+  const { t, options } = context;
   const alone = isExtract(options.what);
   const middle = REGISTERS[id].map(([label, width]): Column => [t(label), width]);
   const rest = middle.reduce((left, [, width]) => left - width, 100 - NUMBER_WIDTH);
@@ -61,7 +63,8 @@ export function registerTable({ id, title, lines }: Register, { t, options }: Co
     };
   });
   const table = register([[t('number'), NUMBER_WIDTH], ...middle, [t('item'), rest]], rows);
-  return section(title, id, rows.length === 0 ? paragraph(t('none')) : table);
+  const missing = paragraph(alone && id === 'actions' ? missingWords(context) : '', 'small');
+  return section(title, id, [...(rows.length === 0 ? paragraph(t('none')) : table), ...missing]);
 }
 
 export function cancelledTable(context: Context): readonly Block[] {

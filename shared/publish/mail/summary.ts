@@ -8,6 +8,7 @@ import { agendaList, dayHeading, minutesOfDay } from '../layout/days.ts';
 import { joinFacts, peopleFacts, subtitleOf } from '../layout/head.ts';
 import type { Span } from '../layout/model.ts';
 import { registersOf } from '../layout/registers.ts';
+import { missingWords, reviewBlocks } from '../layout/review.ts';
 import type { PlacedLines } from '../layout/rich-text.ts';
 import { meetingDates } from '../layout/times.ts';
 import { hasMinutes, isExtract } from '../publish-options.ts';
@@ -35,6 +36,7 @@ export function summarize(copy: Copy): Summary {
   const head = [
     joined(' · ', [status, subtitleOf(context)]),
     ...facts.filter(([, value]) => value.length > 0).map(([label, value]) => spans(`${t(label)}: `, value)),
+    ...(options.what !== 'decisions' && missingWords(context) ? [spans(missingWords(context))] : []),
   ];
   const lists = listsOf(context).map((list) =>
     list.lines.length > 0 ? list : { ...list, lines: [spans(t('none'))] },
@@ -64,6 +66,7 @@ function listsOf(context: Context): readonly List[] {
   const { record, options, t } = context;
   const placed: PlacedLines = new Map();
   if (hasMinutes(options.what)) for (const day of record.days) minutesOfDay(day, context, placed);
+  else if (record.review) reviewBlocks(record.review.item, context, placed);
   const registers = registersOf(placed, context).map(({ title, lines }) => ({
     title,
     lines: lines.map(({ number, content }) => spans(`${number} `, content).filter(({ note }) => !note)),
@@ -75,7 +78,8 @@ function listsOf(context: Context): readonly List[] {
   }));
   const next = record.next.map((meeting) => nextMeetingLine(meeting, context));
   return [
-    ...(registers.length > 0 ? registers : agenda),
+    ...(registers.length > 0 && hasMinutes(options.what) ? [] : agenda),
+    ...registers,
     ...(next.length > 0 ? [{ title: t('next'), lines: next }] : []),
   ];
 }

@@ -13,6 +13,7 @@ import { fieldText } from './markdown-text.ts';
 export interface MarkdownScene extends MarkdownNames {
   readonly isOneDay: boolean;
   readonly zone: TimeZone | null;
+  readonly reviewOf?: (item: RecordItem) => string;
   readonly numberOf: (item: RecordItem) => string;
   /** The date on which a day was held, or else is planned. */
   readonly dateOf: (day: Day) => CalendarDate;
@@ -89,6 +90,7 @@ function renderItem(item: RecordItem, { planned, actual }: ItemTimes, scene: Mar
     `#### ${number === '' ? '' : `${number} `}${KIND_WORDS[item.kind]}${struck}`.trimEnd(),
     [known, cancelled].filter((part) => part !== '').join('\n'),
     section('Preparation', item.prep, scene),
+    scene.reviewOf?.(item) ?? '',
     section('Minutes', item.minutes, scene),
   ]);
 }

@@ -17,8 +17,8 @@ import { codeFence, fieldText } from './markdown-text.ts';
 
 export interface MarkdownNames {
   readonly nameOf: (id: PersonId) => string;
-  readonly lineNumber: (node: RichBlock) => number;
-  readonly decisionNumberOf: (id: DecisionId) => number | null;
+  readonly lineNumber: (node: RichBlock) => number | string;
+  readonly decisionNumberOf: (id: DecisionId) => number | string | null;
   /** '' for a file that is gone. */
   readonly fileNameOf: (id: AttachmentId) => string;
 }

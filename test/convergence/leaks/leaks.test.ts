@@ -5,86 +5,56 @@ import { strToU8 } from 'fflate';
 import * as prng from 'lib0/prng';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { applyLateMarks } from '../../../shared/doc/commands/late-marks.ts';
+import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { restoreVersion } from '../../../shared/doc/restore-version.ts';
-import { seedRecord } from '../../../shared/doc/seed-record.ts';
+import { fixNumbers } from '../../../shared/doc/sent-numbers.ts';
+import { addTopicItem, applyLateMarks } from '../../../shared/doc/series/agenda.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
-import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
-import { carryOver, findLeftOver } from '../../../shared/domain/series/carry-over.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { numbersOfLines } from '../../../shared/domain/registers/registers.ts';
+import { inboxOf } from '../../../shared/domain/series/inbox.ts';
 import { lateMarks } from '../../../shared/domain/series/late-marks.ts';
-import { nextMeetingId } from '../../../shared/domain/series/next-id.ts';
-import { planAgain } from '../../../shared/domain/series/plan-again.ts';
-import { type ExportHost, exportCopy } from '../../../shared/publish/export-copy.ts';
-import { EXPORT_FORMATS, FORMAT_IDS, isRedacted } from '../../../shared/publish/export-formats.ts';
+import { exportCopy } from '../../../shared/publish/export-copy.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { date, fork, meet } from '../../shared/doc/peers.ts';
-import { reopen, unzipped } from '../../shared/publish/export-samples.ts';
+import { reopen } from '../../shared/publish/export-samples.ts';
 import { day, emptyRecord, item, NOW } from '../../shared/publish/sample-record.ts';
+import { FIRST, type SampleSeries, weeklySeries } from '../../shared/publish/sample-series.ts';
 import { COMMON, EDITS, MARK_LATE, PLACING } from './edits.ts';
+import { defaultExports, HOST } from './exports.ts';
 import { noSecrets, type Secrets, watch, wordsIn } from './secrets.ts';
 
-const FIRST = Number(process.env.QUORUM_SEED ?? 1);
+const SEED = Number(process.env.QUORUM_SEED ?? 1);
 const SERIES = Number(process.env.QUORUM_LEAKS ?? 12);
 const STEPS = 90;
 
-/** In place of typesetting: everything that the PDF and Word writers are given. */
-const given = async (...parts: unknown[]) => ({ bytes: strToU8(JSON.stringify(parts)), warnings: [] });
-const HOST: ExportHost = {
-  readAttachment: async () => new Uint8Array(),
-  readPicture: async () => null,
-  writeDocx: given,
-  writePdf: (job) => given(job, job.embedded && unzipped(job.embedded)),
-};
-
-async function defaultExports(record: MeetingRecord): Promise<string> {
-  const texts: string[] = [];
-  for (const format of FORMAT_IDS.filter(isRedacted))
-    for (const what of EXPORT_FORMATS[format].holds) {
-      const options = { ...defaultPublishOptions(what, NOW), embed: true, comments: true };
-      const text = Buffer.from((await exportCopy(format, record, options, HOST)).bytes).toString();
-      const parts =
-        format === 'eml' ? text.split('base64\r\n\r\n').map((part) => part.split('--')[0] ?? '') : [];
-      texts.push(
-        text.replaceAll('\r\n ', ''),
-        ...parts.map((part) => Buffer.from(part, 'base64').toString()),
-      );
-    }
-  // The letters of base64 are no words.
-  return texts.filter((text) => !text.startsWith('X-Unsent')).join('\n');
-}
-
-/** What the app does between two meetings when it is next opened. */
-function passOnMarks(last: Y.Doc, next: Y.Doc): void {
-  const id = 'last' as MeetingId;
-  const registers = [
-    { ...registerLines(readRecord(last)), meeting: id },
-    { ...registerLines(readRecord(next)), meeting: nextMeetingId(id) },
-  ];
-  applyLateMarks(next, lateMarks(registers, registers, date('2026-03-11')));
-}
-
 interface Week {
-  readonly doc: Y.Doc;
+  /** As every export gets it. */
+  readonly record: MeetingRecord;
+  /** The words that this meeting and the earlier ones show. */
+  readonly shown: ReadonlySet<string>;
   readonly secrets: Secrets;
   readonly steps: string;
 }
 
-/** Gives each meeting of a series as its editor left it. */
+/** Gives each meeting of a series as it was opened, and as its editor left it. */
 function* play(seed: number): Generator<Week> {
   const random = prng.create(seed);
   const pick = (n: number) => (n > 0 ? prng.uint32(random, 0, n - 1) : 0);
   let count = 0;
   const [newId, word] = [() => `id-${++count}`, () => `ww${++count}x`];
   const copyOf = (source: Y.Doc) => Object.assign(fork(source), { clientID: ++count });
-  let doc = Object.assign(new Y.Doc(), { clientID: ++count });
-  writeRecord(doc, emptyRecord({ days: [day('d', '2026-03-10', [item('first'), item('second')])] }));
+  let [id, doc, today] = [FIRST, Object.assign(new Y.Doc(), { clientID: ++count }), date('2026-03-10')];
+  writeRecord(doc, emptyRecord({ days: [day('d', today, [item('first'), item('second')])] }));
+  let series: SampleSeries | undefined;
   let [colleague, version, undo, secrets] = [copyOf(doc), fork(doc), createUndoManager(doc), noSecrets()];
   const before: Secrets[] = [];
   const steps: string[] = [];
@@ -93,57 +63,68 @@ function* play(seed: number): Generator<Week> {
     on.transact(() => edits[name]?.({ doc: on, meeting: readMeeting(on), newId, word, pick }), LOCAL);
     return name;
   };
-  const week = (): Week => ({ doc, secrets, steps: `seed ${seed}: ${steps.join(', ')}` });
+  const week = (): Week => {
+    fixNumbers(doc, numbersOfLines(readRecord(doc)), today, NOW);
+    const record = series?.exported(id, today) ?? readRecord(doc);
+    const earlier = [...(series?.meetings.values() ?? [])].map(readRecord);
+    // Of earlier meetings, only tasks and who has them may be printed.
+    const tasks = earlier.flatMap((each) => [each.people, [...numbersOfLines(each).values()]]);
+    const shown = new Set(wordsIn([readRecord(doc), tasks]));
+    return { record, shown, secrets, steps: `seed ${seed}: ${steps.join(', ')}` };
+  };
+  const markAndDelete = (on: Y.Doc): void => {
+    const items = agendaItems(readMeeting(on).days);
+    const chosen = items[pick(items.length)];
+    if (!chosen) return;
+    editItem(on, chosen.id, { confidential: true });
+    watch(secrets, readRecord(on));
+    removeItem(on, chosen.id);
+    steps.push('mark and delete');
+  };
   for (let step = 0; step < STEPS; step += 1) {
     const roll = pick(100);
-    if (roll < 68) {
+    if (roll < 67) {
       before[undo.undoStack.length] = structuredClone(secrets);
       const name = edit(doc, EDITS);
       if (name in PLACING) secrets.titles.clear();
       steps.push(name);
-    } else if (roll < 85) steps.push(`colleague: ${edit(colleague, COMMON)}`);
-    else if (roll < 90) {
+    } else if (roll < 84) steps.push(`colleague: ${edit(colleague, COMMON)}`);
+    else if (roll < 89) {
       if (undo.undo()) secrets = structuredClone(before[undo.undoStack.length] ?? secrets);
       steps.push('undo');
-    } else if (roll < 96) {
+    } else if (roll < 95) {
       meet(doc, colleague);
       undo.clear();
       secrets.titles.clear();
       steps.push('sync');
-    } else if (roll < 98) {
+    } else if (roll < 97) {
       restoreVersion(doc, version, newId);
       undo.clear();
       secrets.titles.clear();
       steps.push('restore');
     } else {
       yield week();
-      const [last, record] = [doc, readRecord(doc)];
-      const agenda = pick(2) ? 'all' : 'frame';
-      const dates = [date('2026-03-17')];
-      const next = planAgain(
-        record,
-        { ...record.meta, dates, agenda, prep: true, proposals: true, next: [] },
-        newId,
-      );
-      const left = findLeftOver(record);
-      doc = Object.assign(new Y.Doc(), { clientID: ++count });
-      seedRecord(
-        doc,
-        carryOver(
-          next,
-          record,
-          { ...left, unreached: agenda === 'all' ? [] : left.unreached },
-          'last week',
-          newId,
-        ),
-      );
-      steps.push(`next week (${agenda})`);
+      const last = doc;
+      const everything = pick(2) === 0;
+      series ??= weeklySeries(doc, () => everything || pick(2) === 0);
+      if (pick(2) === 0) markAndDelete(last);
+      today = addDays(today, 7);
+      [id, doc] = series.open(today);
+      doc.clientID = ++count;
+      for (const topic of inboxOf(series.read(), today, new Set())) {
+        const source = readRecord(series.meetings.get(topic.of.meeting) ?? series.document);
+        const added = pick(4) > 0 && addTopicItem(doc, newId, topic, source);
+        if (added) secrets.copies.set(added, secrets.copies.get(topic.entity) ?? topic.entity);
+      }
+      steps.push('next week');
       if (pick(2) === 0) {
         for (let marks = 0; marks < 3; marks += 1) edit(last, { mark: MARK_LATE });
         watch(secrets, readRecord(last));
-        passOnMarks(last, doc);
         steps.push('mark last week');
       }
+      // A viewer, who cannot write the marks.
+      yield week();
+      applyLateMarks(doc, lateMarks(readRegister(id, doc), series.read(), today));
       [colleague, version, undo] = [copyOf(doc), fork(doc), createUndoManager(doc)];
     }
     watch(secrets, readRecord(doc));
@@ -153,16 +134,14 @@ function* play(seed: number): Generator<Week> {
 }
 
 function* weeks(): Generator<Week> {
-  for (let seed = FIRST; seed < FIRST + SERIES; seed += 1) yield* play(seed);
+  for (let seed = SEED; seed < SEED + SERIES; seed += 1) yield* play(seed);
 }
 
 test('D130: no confidential or deleted word reaches a default export', {
-  timeout: SERIES * 5_000,
+  timeout: SERIES * 10_000,
 }, async () => {
-  let withheld = 0;
-  for (const { doc, secrets, steps } of weeks()) {
-    const record = readRecord(doc);
-    const shown = new Set(wordsIn(record));
+  const seen = { withheld: 0, openTasks: 0, secretTasks: 0, lateMarks: 0 };
+  for (const { record, shown, secrets, steps } of weeks()) {
     const isSecret = (word: string) => secrets.words.has(word) || secrets.titles.has(word);
     const printed = new Set(wordsIn(await defaultExports(record)));
     expect(
@@ -172,8 +151,10 @@ test('D130: no confidential or deleted word reaches a default export', {
     const open = record.days
       .flatMap(({ blocks }) => blocks.flatMap(({ items }) => items))
       .filter((one) => !one.confidential);
+    const tasks = open.some(({ id }) => id === record.review?.item) ? (record.review?.tasks ?? []) : [];
+    const openTasks = tasks.filter(({ confidential }) => !confidential);
     expect(
-      wordsIn(open.map(({ title }) => title)).filter((word) => !printed.has(word)),
+      wordsIn([open.map(({ title }) => title), openTasks]).filter((word) => !printed.has(word)),
       steps,
     ).toEqual([]);
     // The command line gets the meeting as a file.
@@ -187,7 +168,11 @@ test('D130: no confidential or deleted word reaches a default export', {
       wordsIn(renderMarkdown(imported, { ...full, confidential: false })).filter(isSecret),
       steps,
     ).toEqual([]);
-    withheld += [...shown].filter(isSecret).length;
+    seen.withheld += [...shown].filter(isSecret).length;
+    seen.openTasks += openTasks.length;
+    seen.secretTasks += tasks.length - openTasks.length;
+    seen.lateMarks += record.lateMarks?.length ?? 0;
   }
-  expect(withheld).toBeGreaterThan(SERIES);
+  expect(seen.withheld).toBeGreaterThan(SERIES);
+  expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([]);
 });

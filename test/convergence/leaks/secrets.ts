@@ -6,6 +6,8 @@ import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.t
 export interface Secrets {
   /** For each word, the items, proposals and files in which it has stood. */
   readonly places: Map<string, Set<string>>;
+  /** An item that was made of a topic of the inbox is the same place as the topic. */
+  readonly copies: Map<string, string>;
   readonly closed: Set<string>;
   readonly words: Set<string>;
   /** Of blocks that have been closed sessions. */
@@ -14,6 +16,7 @@ export interface Secrets {
 
 export const noSecrets = (): Secrets => ({
   places: new Map(),
+  copies: new Map(),
   closed: new Set(),
   words: new Set(),
   titles: new Set(),
@@ -23,7 +26,7 @@ export const noSecrets = (): Secrets => ({
 export const wordsIn = (value: unknown): string[] =>
   (typeof value === 'string' ? value : JSON.stringify(value)).match(/w\d+x/g) ?? [];
 
-export function watch({ places, closed, words, titles }: Secrets, record: MeetingRecord): void {
+export function watch({ places, copies, closed, words, titles }: Secrets, record: MeetingRecord): void {
   const note = (id: string, part: unknown): void => {
     const json = JSON.stringify(part);
     const mentioned = [...record.people, ...record.attachments].filter((one) => json.includes(`"${one.id}"`));
@@ -48,5 +51,6 @@ export function watch({ places, closed, words, titles }: Secrets, record: Meetin
         closed.add(id);
   for (const proposal of record.proposals)
     note(proposal.id, [proposal, record.comments.filter((comment) => comment.proposal === proposal.id)]);
-  for (const [word, ids] of places) if ([...ids].every((id) => closed.has(id))) words.add(word);
+  for (const [word, ids] of places)
+    if ([...ids].every((id) => closed.has(id) || closed.has(copies.get(id) ?? ''))) words.add(word);
 }

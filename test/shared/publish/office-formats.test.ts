@@ -103,6 +103,8 @@ describe('calendar', () => {
     'Australia/Lord_Howe',
     'Africa/Casablanca',
     'Asia/Kathmandu',
+    'Asia/Jerusalem',
+    'America/Santiago',
   ] as TimeZone[])(
     'a weekly meeting in %s stays at 10:00 through two years of clock changes',
     async (timeZone) => {
@@ -115,11 +117,10 @@ describe('calendar', () => {
     },
   );
 
-  test('repeats monthly by weekday; not when switched off, or moved off its rule', async () => {
+  test('repeats monthly by weekday; not when switched off', async () => {
     const monthly = withMeta(weekly, { repeat: '2026-12-21/monthly/3' });
     expect((await starts(monthly, 3)).map(({ day }) => day)).toEqual([21, 18, 15]);
     expect(await starts(monthly, 3, { recurring: false })).toHaveLength(1);
-    expect(await starts(withMeta(weekly, { repeat: '2026-12-22/weekly/1' }), 3)).toHaveLength(1);
   });
 
   test('a renamed and moved meeting is an update of the same event', async () => {

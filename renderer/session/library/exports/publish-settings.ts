@@ -1,6 +1,7 @@
 // Where the choices made in Publish are kept in this computer's settings.
 
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { Series } from '../../../../shared/domain/series/series-registers.ts';
 import type { Settings } from '../../../storage/settings.ts';
 
 export const meetingChoicesKey = (id: MeetingId): string => `publish.meeting.${id}`;
@@ -8,6 +9,18 @@ export const meetingChoicesKey = (id: MeetingId): string => `publish.meeting.${i
 /** A meeting without a series keeps these choices for itself. */
 export const seriesChoicesKey = (id: MeetingId, series: string): string =>
   series === '' ? `publish.single.${id}` : `publish.series.${series}`;
+
+/**
+ * Where the choices of a meeting's series are written, then where else they may be: under the names that its meetings give it,
+ * as releases before 0.3 kept them, and with the meeting from before it joined.
+ */
+export function seriesChoicesKeys(id: MeetingId, name: string, series: Series | null): readonly string[] {
+  const names = [name, ...(series?.all.toReversed() ?? []).map(({ ownSeries = '' }) => ownSeries)].filter(
+    Boolean,
+  );
+  const older = [...new Set([...names, ''])].map((each) => seriesChoicesKey(id, each));
+  return series ? [`publish.seriesId.${series.id}`, ...older] : older;
+}
 
 /** A series that has no choices yet starts with those of the meeting it grew from. */
 export async function inheritPublishChoices(

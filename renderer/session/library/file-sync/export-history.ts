@@ -14,6 +14,8 @@ export interface HistorySource {
   readonly id: MeetingId;
   readonly doc: Y.Doc;
   readonly omitDeleted?: boolean;
+  /** The record before it got what it takes from its series. */
+  readonly stored?: MeetingRecord;
 }
 
 /**
@@ -21,16 +23,16 @@ export interface HistorySource {
  * none unless the record does too: a redacted copy cannot get it, whatever its caller intends.
  */
 export function historyEntries(
-  { id, doc, omitDeleted }: HistorySource,
+  { id, doc, omitDeleted, stored }: HistorySource,
   record: MeetingRecord,
 ): readonly ZipEntry[] {
   const json = writeMeetingJson(record);
-  if (json !== writeMeetingJson(readRecord(doc))) return [];
+  if (writeMeetingJson(stored ?? record) !== writeMeetingJson(readRecord(doc))) return [];
   // A deleted item stays in the document. If it was confidential, nothing on screen would warn of it.
   const isConfidential = (item: string): boolean =>
     entityOf(doc, 'items', item)?.get('confidential') === true;
   const hidesConfidential =
-    countConfidential(record) === 0 && [...rootOf(doc, 'items').keys()].some(isConfidential);
+    countConfidential(stored ?? record) === 0 && [...rootOf(doc, 'items').keys()].some(isConfidential);
   const state = omitDeleted || hidesConfidential ? encodeWithoutDeleted(doc) : encodeWhole(doc);
   if (state === null) return [];
   const path = historyEntry({ meeting: id, state }, new TextEncoder().encode(json));

@@ -56,7 +56,11 @@ export async function canAdopt(
   try {
     if (applyHistory(doc, history.state) !== 'changed') return false;
     Y.applyUpdate(original, history.state);
-    const [read, previewed] = [readRecord(doc), record].map((one) => JSON.parse(writeMeetingJson(one)));
+    const [read, previewed] = [readRecord(doc), record].map((one) => {
+      // What the file has of its series is in no history.
+      const { review: _, schedule: __, ...own } = one;
+      return JSON.parse(writeMeetingJson({ ...own, meta: { ...own.meta, repeat: '' } }));
+    });
     // An older release may have read concurrent corrections as a mixture, and only its history has the real versions.
     // Nor did it mark what a deleted confidential item leaves behind.
     const isOlder = checkVersion(original) === 'older';

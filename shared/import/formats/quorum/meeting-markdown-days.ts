@@ -113,7 +113,8 @@ function readItem(section: MarkdownSection, context: MarkdownDayContext): Number
     else if (part.heading === 'Minutes') texts.minutes.push(...part.blocks);
     else {
       context.lost(part.line, unmask(part.heading));
-      texts.minutes.push(...part.blocks);
+      // The tasks of a review live in other meetings.
+      if (part.heading !== 'Review') texts.minutes.push(...part.blocks);
     }
   }
   const start = parseClock(field(fields, 'start'));

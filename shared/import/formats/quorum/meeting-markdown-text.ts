@@ -25,7 +25,7 @@ import { type Line, type MarkdownBlock, unmask, unmaskInline } from './meeting-m
 export interface MarkdownTextContext extends FilesShown {
   person(name: string): PersonId;
   /** Id of the decision with that number; `null` when the file has none. */
-  decision(number: number): DecisionId | null;
+  decision(number: string): DecisionId | null;
   /** Says that something could not be kept. */
   lost(line: number, text: string): void;
 }
@@ -104,12 +104,11 @@ function listsOf(block: Extract<MarkdownBlock, { kind: 'list' }>, context: Markd
   return lists;
 }
 
-const DECISION = /^Decision D(\d{1,6}):\s*/;
+const DECISION = /^Decision D(\d{1,6}[b-z]*):\s*/;
 
 /** Number of the decision in a line, `null` when it is none. */
-export function decisionNumber(line: Line): number | null {
-  const number = /^Decision D(\d{1,6}):$/.exec(boldHead(line))?.[1];
-  return number === undefined ? null : Number(number);
+export function decisionNumber(line: Line): string | null {
+  return /^Decision D(\d{1,6}[b-z]*):$/.exec(boldHead(line))?.[1] ?? null;
 }
 
 /** The bold text that a line begins with, '' without one. */
@@ -121,9 +120,9 @@ function decisionOf(line: Line, context: MarkdownTextContext): RichBlock | null 
   const number = decisionNumber(line);
   if (number === null) return null;
   const text = inlineText(line.nodes);
-  const tail = /\s*\(replaces (?:D(\d{1,6})|an earlier decision)\)$/.exec(text);
+  const tail = /\s*\(replaces (?:D(\d{1,6}[b-z]*)|an earlier decision)\)$/.exec(text);
   const start = DECISION.exec(text)?.[0].length ?? 0;
-  const replaces = tail?.[1] === undefined ? null : context.decision(Number(tail[1]));
+  const replaces = tail?.[1] === undefined ? null : context.decision(tail[1]);
   const id = context.decision(number) ?? (context.newId() as DecisionId);
   return {
     type: 'decision',
@@ -134,7 +133,7 @@ function decisionOf(line: Line, context: MarkdownTextContext): RichBlock | null 
 
 const REMARKS = REMARK_KINDS.map((kind) => {
   const { name, letter } = LINE_KINDS[kind];
-  return { kind, head: new RegExp(`^${name} ${letter}\\d{1,6}:$`), tail: ` (${settledWord(kind)})` };
+  return { kind, head: new RegExp(`^${name} ${letter}\\d{1,6}[b-z]*:$`), tail: ` (${settledWord(kind)})` };
 });
 
 function remarkOf(line: Line, context: MarkdownTextContext): RichBlock | null {

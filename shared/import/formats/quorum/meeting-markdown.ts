@@ -147,8 +147,8 @@ function isItalic(block: MarkdownBlock): boolean {
 function decisionIds(
   blocks: readonly MarkdownBlock[],
   newId: () => string,
-): (number: number) => DecisionId | null {
-  const ids = new Map<number, DecisionId>();
+): (number: string) => DecisionId | null {
+  const ids = new Map<string, DecisionId>();
   const collect = (block: MarkdownBlock): void => {
     const number = block.kind === 'paragraph' ? decisionNumber(block.inline) : null;
     if (number !== null && !ids.has(number)) ids.set(number, newId() as DecisionId);

@@ -2,24 +2,16 @@
 // Unknown fields are passed over, texts go through checkRichDoc.
 
 import * as v from 'valibot';
-import { isTimeZone } from '../../../domain/calendar/zones.ts';
 import { LANGUAGES } from '../../../domain/language.ts';
-import { isLineName } from '../../../domain/registers/line-numbers.ts';
-import { parseRecurrence } from '../../../domain/series/recurrence.ts';
-import { isCalendarDate } from '../../../text/rich-text-attrs.ts';
+import { isLineName, NUMBER_TEXT } from '../../../domain/registers/line-numbers.ts';
 import { checkRichDoc } from '../../../text/rich-text-check.ts';
+import { date, id, MOST_ENTRIES, repeat, text, zone } from './field-schemas.ts';
+import { seriesFields } from './series-schema.ts';
 
 /** Slots of a round may hold rounds, but nobody nests them deeper. */
 const MOST_LEVELS = 6;
-const MOST_ENTRIES = 20_000;
 
-const text = v.pipe(v.string(), v.maxLength(200_000));
-const id = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{1,128}$/, 'invalid ID'));
 const ids = v.pipe(v.array(id), v.maxLength(MOST_ENTRIES));
-const date = v.pipe(
-  v.string(),
-  v.check((value) => isCalendarDate(value), 'invalid date'),
-);
 const whole = v.pipe(v.number(), v.safeInteger());
 const confidential = v.exactOptional(v.boolean());
 const sha256 = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'invalid SHA-256 hash'));
@@ -43,20 +35,13 @@ function list<Schema extends v.GenericSchema<unknown, { readonly id: string }>>(
   );
 }
 
-const zone = v.nullable(v.pipe(v.string(), v.check(isTimeZone, 'unknown time zone')));
-
 const meta = v.object({
   title: text,
   series: text,
   timeZone: zone,
   template: v.optional(v.boolean(), false),
   createdAt: whole,
-  repeat: v.exactOptional(
-    v.pipe(
-      v.string(),
-      v.check((text) => parseRecurrence(text) !== null, 'invalid recurrence rule'),
-    ),
-  ),
+  repeat: v.exactOptional(repeat),
   language: v.exactOptional(v.picklist(LANGUAGES)),
 });
 
@@ -185,6 +170,8 @@ const next = v.object({ id, title: text, dates: text, mode: text, note: text });
 const lineName = v.pipe(v.string(), v.check(isLineName, 'invalid line name'));
 const lines = v.optional(v.pipe(v.array(lineName), v.maxLength(MOST_ENTRIES)), []);
 const publication = v.object({ id, at: instant, by: text, seal: text, lines, hidden: lines });
+const number = v.pipe(v.string(), v.regex(NUMBER_TEXT, 'invalid line number'));
+const sent = v.object({ line: lineName, number, at: instant, day: v.nullable(date) });
 
 export const meetingSchema = v.object({
   meta,
@@ -198,4 +185,6 @@ export const meetingSchema = v.object({
   attachments: list(attachment),
   next: list(next),
   publications: v.optional(list(publication), []),
+  numbers: v.exactOptional(v.pipe(v.array(sent), v.maxLength(MOST_ENTRIES))),
+  ...seriesFields,
 });

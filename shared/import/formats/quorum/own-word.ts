@@ -22,9 +22,11 @@ const ITEM_NUMBER = /<a id="item_\d+"><\/a>\d+(?= )/g;
 const SUMMARY =
   /<h2><a id="(decisions|actions|questions|topics|cancelled|planned_actual|approval)"><\/a>([^<]*)<\/h2><table>(<thead>.*?<\/thead>)?(.*?)<\/table>/gs;
 const ACTION =
-  /(<p>)?(?:<a id="\w+"><\/a>)*([☐☑☒]) (?:<a id="\w+"><\/a>)*<strong>A\d+<\/strong> (?:<strong>([^<]*):<\/strong> )?(.*?)(?:<\/p>|(?=<\/li>|<[uo]l>))/gs;
+  /(<p>)?(?:<a id="\w+"><\/a>)*([☐☑☒]) (?:<a id="\w+"><\/a>)*<strong>A\d+[b-z]*<\/strong> (?:<strong>([^<]*):<\/strong> )?(.*?)(?:<\/p>|(?=<\/li>|<[uo]l>))/gs;
+/** A task of an earlier meeting. It comes back as text, or it would be counted twice. */
+const REVIEWED = /<a id="review_\d+"><\/a>[☐☑☒] /g;
 const LABELLED =
-  /<a id="(decision|information|question|topic)_\d+"><\/a><strong>[^<]*<\/strong> <strong>\w\d+<\/strong> /g;
+  /<a id="(decision|information|question|topic)_\d+[b-z]*"><\/a><strong>[^<]*<\/strong> <strong>\w\d+[b-z]*<\/strong> /g;
 
 /** What follows an action's words, in the four languages. */
 const FACTS = {
@@ -51,6 +53,7 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
       findings.push(createFinding('furniture', null, title, message('import.finding.ownSummary')));
       return added.length === 0 ? '' : `<h2>${title}</h2><table>${head}${added.join('')}</table>`;
     })
+    .replace(REVIEWED, '')
     .replace(ACTION, (_, isParagraph, tick: string, who = '', rest: string) =>
       isParagraph ? `<ul><li>${actionLine(tick, who, rest)}</li></ul>` : actionLine(tick, who, rest),
     )

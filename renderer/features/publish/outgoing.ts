@@ -1,0 +1,77 @@
+// The open meeting on its way out of the app. Publish, its preview, Send and Print all take it from here.
+
+import type * as Y from 'yjs';
+import { readRecord } from '../../../shared/doc/record.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import { reviewOf } from '../../../shared/domain/series/review.ts';
+import { type Series, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
+import { withSeries } from '../../../shared/domain/series/with-series.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { fixNumbersIn } from '../../session/library/exports/fix-numbers.ts';
+import type { AllRegisters } from '../../session/library/use-registers.ts';
+import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { todayIn } from '../../session/series/series-services.ts';
+import { useServices } from '../../session/services.tsx';
+import { useToasts } from '../../ui/toast.tsx';
+
+export interface Outgoing {
+  /** With what it takes from its series. */
+  readonly record: MeetingRecord;
+  /** As its document has it. */
+  readonly stored: MeetingRecord;
+  readonly series: Series | null;
+  /** Its own register, and those where its reviewed tasks arose. */
+  readonly numbered: readonly MeetingRegister[];
+}
+
+export function outgoingOf(
+  { id, doc }: { readonly id: MeetingId; readonly doc: Y.Doc },
+  stored: MeetingRecord,
+  series: Series | null,
+  today: CalendarDate,
+): Outgoing {
+  const own = readRegister(id, doc, stored);
+  const record = withSeries(stored, own, series, today);
+  const origins = series && record.review ? reviewOf(own, series).tasks.map(({ origin }) => origin.of) : [];
+  return { record, stored, series, numbered: [own, ...new Set(origins)] };
+}
+
+/** `undefined` while meetings that may be of its series are still being read: they may mark parts of it confidential. */
+export function seriesWhenRead(
+  all: AllRegisters | null,
+  id: MeetingId,
+  { meta }: Pick<MeetingRecord, 'meta'>,
+): Series | null | undefined {
+  const series = all && seriesOfMeeting(all, id, meta.seriesId);
+  return !all || (all.missing > 0 && (series || meta.series !== '')) ? undefined : series;
+}
+
+/** Fixes the numbers that `outgoing` shows, and says so where that fails. Nobody waits for the other meetings. */
+export function useFixNumbers(): (outgoing: Outgoing) => void {
+  const services = useServices();
+  const { id, doc } = useOpenMeeting();
+  const readOnly = useReadOnly();
+  const { show } = useToasts();
+  const warn = (): void => void show({ text: t('publish.numbersLoose'), tone: 'warn' });
+  return ({ numbered }) =>
+    void fixNumbersIn(services, numbered, { id, doc, readOnly }).then((isFixed) => isFixed || warn(), warn);
+}
+
+/** The meeting as it is at this moment, with its numbers fixed. */
+export function useHandOut(): (series: Series | null) => Outgoing {
+  const services = useServices();
+  const open = useOpenMeeting();
+  const fix = useFixNumbers();
+  return (series) => {
+    const read = (): Outgoing => {
+      const stored = readRecord(open.doc);
+      return outgoingOf(open, stored, series, todayIn(services, stored.meta.timeZone));
+    };
+    fix(read());
+    return read();
+  };
+}

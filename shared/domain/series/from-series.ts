@@ -1,0 +1,76 @@
+// What an exported meeting holds of its series, so that the file stands alone (with-series.ts). No document stores it.
+
+import type { ActionStatus } from '../../text/rich-text.ts';
+import type { ActionId, DayId, ItemId, MeetingId, PersonId } from '../ids.ts';
+import type { CalendarDate, TimeZone } from '../time.ts';
+
+export interface FromSeries {
+  readonly review?: ExportedReview;
+  readonly schedule?: Schedule;
+  /** Items that are confidential in this export only, through an earlier meeting. */
+  readonly lateMarks?: readonly ItemId[];
+}
+
+export interface ExportedReview {
+  /** The item that it is printed under. */
+  readonly item: ItemId;
+  readonly tasks: readonly ExportedTask[];
+  /** Reviewed tasks whose meetings were not on the exporting device. */
+  readonly missing: number;
+}
+
+/** Where a task arose. */
+export interface Reference {
+  /** Of the meeting, when the number was first sent; `null` for a task outside a meeting. */
+  readonly day: CalendarDate | null;
+  /** "A6". */
+  readonly number: string;
+}
+
+export interface ExportedTask extends Reference {
+  readonly id: ActionId;
+  /** Where it lives. */
+  readonly meeting: MeetingId;
+  readonly text: string;
+  readonly assignees: readonly NamedPerson[];
+  readonly helpers: readonly NamedPerson[];
+  readonly due: CalendarDate | null;
+  /** As this meeting left it. */
+  readonly status: ActionStatus;
+  readonly confidential: boolean;
+}
+
+export interface NamedPerson {
+  readonly id: PersonId;
+  readonly name: string;
+}
+
+/** The dates and hours of a series. It has no word of any other meeting. */
+export interface Schedule {
+  readonly title: string;
+  /** Each holds until the next. `repeat` is a rule as in `meta.repeat`; `null` ends the series. */
+  readonly rules: readonly { readonly from: CalendarDate; readonly repeat: string | null }[];
+  /** Of the standing agenda. */
+  readonly days: readonly DayHours[];
+  /** Regular dates without a meeting. */
+  readonly skipped: readonly CalendarDate[];
+  readonly meetings: readonly ScheduledMeeting[];
+}
+
+export interface ScheduledMeeting {
+  /** Its regular date; `null` for an extra meeting. */
+  readonly date: CalendarDate | null;
+  readonly days: readonly DayHours[];
+  /** It is the exported meeting. */
+  readonly isOwn: boolean;
+}
+
+export interface DayHours {
+  /** Of its calendar event. In a register, the day's id. */
+  readonly id: DayId;
+  readonly date: CalendarDate;
+  /** Planned, in minutes since midnight. */
+  readonly start: number | null;
+  readonly end: number | null;
+  readonly timeZone: TimeZone | null;
+}

@@ -1,0 +1,86 @@
+// The one step between a stored meeting and every export: it resolves what the meeting takes from its series.
+
+import { addDays } from '../calendar/zones.ts';
+import type { PersonId } from '../ids.ts';
+import type { MeetingRecord, RecordItem } from '../meeting.ts';
+import { marked } from '../plan/confidential.ts';
+import { agendaItems } from '../plan/find-item.ts';
+import { originOf } from '../registers/references.ts';
+import type { MeetingRegister } from '../registers/register-lines.ts';
+import type { CalendarDate } from '../time.ts';
+import type { ExportedTask, NamedPerson } from './from-series.ts';
+import { lateMarks } from './late-marks.ts';
+import { advance, formatRecurrence } from './recurrence.ts';
+import { type ReviewedTask, reviewOf } from './review.ts';
+import { currentRule, EMPTY_PLAN } from './series-plan.ts';
+import type { Series } from './series-registers.ts';
+import { scheduleOfSeries } from './series-schedule.ts';
+import { reviewItemOf } from './standing.ts';
+
+/** `own` is the register of `record`. The meeting's texts and numbers stay as they are. */
+export function withSeries(
+  record: MeetingRecord,
+  own: MeetingRegister,
+  found: Series | null,
+  today: CalendarDate,
+): MeetingRecord {
+  if (record.meta.template) return record;
+  const series = found ?? { id: own.meeting, document: null, plan: EMPTY_PLAN, all: [] };
+  const result = withMarks(record, lateMarks(own, series, today));
+  const item = reviewItemOf(agendaItems(result.days));
+  const { tasks, missing } = reviewOf(own, series);
+  const schedule = scheduleOfSeries(own, series);
+  const repeat = repeatOf(series, schedule?.meetings.find(({ isOwn }) => isOwn)?.date ?? own.occurrence);
+  return {
+    ...result,
+    ...(repeat && { meta: { ...record.meta, repeat } }),
+    ...(item &&
+      tasks.length + missing > 0 && { review: { item: item.id, tasks: tasks.map(exported), missing } }),
+    ...(schedule && { schedule }),
+  };
+}
+
+function exported(task: ReviewedTask): ExportedTask {
+  const { id, of, text, due, statusThen, confidential = false } = task;
+  const named = (ids: readonly PersonId[]): readonly NamedPerson[] =>
+    ids.flatMap((id) => of.people.flatMap((each) => (each.id === id ? { id, name: each.name } : [])));
+  return {
+    ...{ id, meeting: of.meeting, ...originOf(task), text },
+    ...{ assignees: named(task.assignees), helpers: named(task.helpers) },
+    ...{ due, status: statusThen, confidential },
+  };
+}
+
+/** The latest rule that has this date. A series that has ended gives none, or an import would start it again. */
+function repeatOf({ plan }: Series, date: CalendarDate | undefined): string | null {
+  if (!date || !currentRule(plan)) return null;
+  const rule = plan.rules.findLast(
+    ({ rule }) => rule && (rule.anchor === date || advance(rule, addDays(date, -1)).anchor === date),
+  )?.rule;
+  return rule ? formatRecurrence({ ...rule, anchor: date }) : null;
+}
+
+/** What `applyLateMarks` writes, for a viewer, who cannot. The published seal is taken without them. */
+function withMarks(record: MeetingRecord, ids: readonly string[]): MeetingRecord {
+  if (ids.length === 0) return record;
+  const scheduled = record.proposals.flatMap(({ id, state, item }) =>
+    ids.includes(id) && state === 'scheduled' && item ? item : [],
+  );
+  const secret = new Set([...ids, ...scheduled]);
+  const item = (each: RecordItem): RecordItem =>
+    marked({ ...each, slots: each.slots.map(item) }, secret.has(each.id));
+  return {
+    ...record,
+    lateMarks: agendaItems(record.days).flatMap(({ id, confidential }) =>
+      secret.has(id) && !confidential ? id : [],
+    ),
+    proposals: record.proposals.map((each) => marked(each, secret.has(each.id))),
+    days: record.days.map((day) => ({
+      ...marked(day, secret.has(day.id)),
+      blocks: day.blocks.map((block) => ({
+        ...marked(block, secret.has(block.id)),
+        items: block.items.map(item),
+      })),
+    })),
+  };
+}

@@ -1,0 +1,42 @@
+// What a meeting's JSON holds of its series (domain/series/from-series.ts).
+
+import * as v from 'valibot';
+import type { ActionStatus } from '../../../text/rich-text.ts';
+import { STATUSES } from '../../../text/rich-text-attrs.ts';
+import { date, id, MOST_ENTRIES, repeat, text, zone } from './field-schemas.ts';
+
+const many = <Schema extends v.GenericSchema>(entry: Schema) =>
+  v.pipe(v.array(entry), v.maxLength(MOST_ENTRIES));
+
+const people = many(v.object({ id, name: text }));
+const task = v.object({
+  ...{ id, meeting: id, day: v.nullable(date), number: text, text, assignees: people, helpers: people },
+  ...{
+    due: v.nullable(date),
+    status: v.picklist(STATUSES as readonly ActionStatus[]),
+    confidential: v.boolean(),
+  },
+});
+const review = v.object({
+  item: id,
+  tasks: many(task),
+  missing: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+});
+
+const MOST_MINUTES = 1e9;
+const minutes = v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(MOST_MINUTES)));
+const eventId = v.pipe(v.string(), v.regex(/^[A-Za-z0-9_-]{1,300}$/, 'invalid ID'));
+const days = many(v.object({ id: eventId, date, start: minutes, end: minutes, timeZone: zone }));
+const schedule = v.object({
+  title: text,
+  rules: many(v.object({ from: date, repeat: v.nullable(repeat) })),
+  days,
+  skipped: many(date),
+  meetings: many(v.object({ date: v.nullable(date), days, isOwn: v.boolean() })),
+});
+
+export const seriesFields = {
+  review: v.exactOptional(review),
+  schedule: v.exactOptional(schedule),
+  lateMarks: v.exactOptional(many(id)),
+};

@@ -1,0 +1,68 @@
+// The tasks of earlier meetings, under the review item.
+
+import { wallTime } from '../../domain/calendar/zones.ts';
+import type { ItemId, PersonId } from '../../domain/ids.ts';
+import { formatReference } from '../../domain/registers/references.ts';
+import { isClosed } from '../../domain/registers/tasks.ts';
+import type { ExportedTask, NamedPerson } from '../../domain/series/from-series.ts';
+import type { TimeZone } from '../../domain/time.ts';
+import type { ActionItemNode } from '../../text/rich-text.ts';
+import { isExtract } from '../publish-options.ts';
+import { bold, joined, paragraph, spans } from './blocks.ts';
+import type { Context } from './context.ts';
+import { describeLine } from './lines.ts';
+import type { Block } from './model.ts';
+import type { PlacedLines } from './rich-text.ts';
+
+export const namesIn = (people: readonly NamedPerson[]): string => people.map(({ name }) => name).join(', ');
+
+export function referenceIn(task: ExportedTask, { locale, options, zone }: Context): string {
+  return formatReference(task, locale, wallTime(options.now, zone ?? ('UTC' as TimeZone)).date);
+}
+
+/** Who has the task, as people of this meeting. Somebody whose id it does not know is found by name. */
+export function peopleOf({ assignees, helpers }: ExportedTask, { record }: Context): readonly PersonId[] {
+  return [...assignees, ...helpers].flatMap(({ id, name }) =>
+    record.people.some((each) => each.id === id)
+      ? id
+      : record.people.flatMap((each) => (each.name === name ? each.id : [])),
+  );
+}
+
+export function missingWords({ record, t }: Context): string {
+  return record.review?.missing ? t('missingTasks', record.review.missing) : '';
+}
+
+/** Adds the tasks to `lines`, where the open ones count for the list of action items. */
+export function reviewBlocks(item: ItemId, context: Context, lines: PlacedLines): readonly Block[] {
+  const { record, options, t } = context;
+  if (record.review?.item !== item) return [];
+  const boxes = record.review.tasks.map((task, index): Block => {
+    const { id, due, status, text } = task;
+    const everybody = [...task.assignees, ...task.helpers];
+    const [assignees = [], helpers = []] = [task.assignees, task.helpers].map((all) =>
+      all.map((each) => each.id),
+    );
+    const node: ActionItemNode = {
+      type: 'actionItem',
+      attrs: { id, due, status, assignees, helpers, deferredTo: null, carriedFrom: null },
+      content: [{ type: 'paragraph' }],
+    };
+    const namesOf: Context['namesOf'] = (ids) =>
+      namesIn(ids.flatMap((id) => everybody.find((each) => each.id === id) ?? []));
+    const line = describeLine(node, {
+      context: { ...context, namesOf },
+      room: () => '',
+      inline: () => joined(' ', [bold(task.confidential ? `${t('confidential')}:` : ''), spans(text)]),
+    });
+    const [number, anchor] = [referenceIn(task, context), `review-${index + 1}`];
+    lines.set(anchor, {
+      ...{ ...line, number, anchor, rowAnchor: `review-row-${index + 1}`, item: context.referTo(item) },
+      people: peopleOf(task, context),
+      register: isClosed(task) && !isExtract(options.what) ? null : line.register,
+    });
+    const blocks = paragraph(joined(' ', [line.lead, bold(number), line.content]));
+    return { type: 'box', style: line.style, anchor, blocks };
+  });
+  return [...boxes, ...paragraph(missingWords(context), 'small')];
+}

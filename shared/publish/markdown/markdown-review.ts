@@ -1,0 +1,23 @@
+// The review as Markdown. Reading passes over it: the tasks live in other meetings.
+
+import { words } from '../layout/blocks.ts';
+import type { Context } from '../layout/context.ts';
+import { missingWords, namesIn, referenceIn } from '../layout/review.ts';
+import { joinParts } from './markdown-days.ts';
+import { escapeLineStart, fieldText } from './markdown-text.ts';
+
+export function renderReview(context: Context): string {
+  const lines = (context.record.review?.tasks ?? []).map((task) => {
+    const facts = words(
+      '; ',
+      task.due ? `due ${task.due}` : '',
+      task.status.replace('-', ' '),
+      task.helpers.length > 0 ? `helpers: ${namesIn(task.helpers)}` : '',
+      task.confidential ? 'confidential' : '',
+    );
+    const head = words(' ', referenceIn(task, context), namesIn(task.assignees));
+    return `- [${task.status === 'done' ? 'x' : ' '}] ${escapeLineStart(fieldText(head))} — ${fieldText(task.text)} (${fieldText(facts)})`;
+  });
+  const body = joinParts([lines.join('\n'), missingWords(context)]);
+  return body && `##### Review\n\n${body}`;
+}

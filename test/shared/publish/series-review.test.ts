@@ -1,0 +1,138 @@
+import { strToU8 } from 'fflate';
+import { expect, test } from 'vitest';
+import { editItem } from '../../../shared/doc/commands/items.ts';
+import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
+import { readRecord } from '../../../shared/doc/record.ts';
+import { fixNumbers } from '../../../shared/doc/sent-numbers.ts';
+import { readPlan, setRecipients, setRule, setSkipped } from '../../../shared/doc/series/plan.ts';
+import { readRegister } from '../../../shared/doc/series/read-register.ts';
+import { recordReview } from '../../../shared/doc/series/review-entries.ts';
+import { itemText } from '../../../shared/doc/texts.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
+import { collectRegisters, numbersOfLines } from '../../../shared/domain/registers/registers.ts';
+import { reviewOf } from '../../../shared/domain/series/review.ts';
+import { summarize } from '../../../shared/publish/mail/summary.ts';
+import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
+import { latestPublished, publicationOf, sealRecord } from '../../../shared/publish/published.ts';
+import { embeddedRecord, redact } from '../../../shared/publish/redact.ts';
+import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
+import { date, newId } from '../doc/peers.ts';
+import { importDocument } from '../import/documents.ts';
+import { addBlocks } from '../text/edit.ts';
+import { exported, exportedText, reopen, unzipped } from './export-samples.ts';
+import { action, day, doc, emptyRecord, ids, instant, item, NOW, person } from './sample-record.ts';
+import { docOf, FIRST, weeklySeries } from './sample-series.ts';
+
+const minutes = defaultPublishOptions('minutes', NOW);
+const now = { now: NOW };
+
+function twoWeeks() {
+  const pay = action('pay', 'Pay the rent', { assignees: ids('marco'), due: date('2026-03-20') });
+  const items = [
+    item('staff', { title: 'Staff', confidential: true, minutes: doc(action('fire', 'ZZsecret')) }),
+    item('money', { title: 'Money', minutes: doc(pay, action('call', 'Call the bank')) }),
+  ];
+  const first = docOf(
+    emptyRecord({ people: [person('marco', 'Marco')], days: [day('d', '2026-02-02', items)] }),
+  );
+  const series = weeklySeries(first, ({ id }) => id === 'money');
+  const [id, second] = series.open('2026-02-09');
+  const tasks = () => reviewOf(readRegister(id, second), series.read()).tasks;
+  const publish = () =>
+    publishMinutes(second, newId, { at: NOW, by: '', ...publicationOf(readRecord(second)) });
+  return { series, first, id, second, tasks, publish, record: () => series.exported(id, date('2026-02-09')) };
+}
+
+test.each([
+  ['html', 'minutes'],
+  ['html', 'agenda'],
+  ['html', 'actions'],
+  ['md', 'minutes'],
+  ['md', 'agenda'],
+  ['md', 'actions'],
+  ['csv', 'actions'],
+] as const)('%s %s list the tasks of last week, and the same from a JSON file', async (format, what) => {
+  const record = twoWeeks().record();
+  const text = await exportedText(format, record, { ...now, what });
+  expect(text.replace(/<script.*?<\/script>/s, '')).toMatch(
+    /2 Feb A2.*(Marco.*Pay the rent|Pay the rent.*Marco)/s,
+  );
+  expect(text).not.toMatch(/ZZsecret|"fire"/);
+  expect(await exportedText(format, record, { ...now, what, confidential: true })).toContain('ZZsecret');
+  const file = reopen('meeting.json', strToU8(writeMeetingJson(record))).record;
+  expect(await exportedText(format, file, { ...now, what })).toBe(text);
+});
+
+test('no file that holds the review gives a second task', async () => {
+  const record = twoWeeks().record();
+  const word = (await exported('docx', record, now)).bytes;
+  expect(unzipped(word)['word/document.xml']).toContain('Pay the rent');
+  const imported = [
+    reopen('a.json', strToU8(writeMeetingJson(record))),
+    reopen('a.md', (await exported('md', record)).bytes),
+    reopen('a.html', (await exported('html', record)).bytes),
+    await importDocument('a.docx', word),
+  ];
+  for (const each of imported) expect(collectRegisters(readRecord(docOf(each.record))).actions).toEqual([]);
+});
+
+test('the summary lists what was still open then, and a copy says what it lacks', () => {
+  const { series, second, tasks, publish, record } = twoWeeks();
+  recordReview(
+    second,
+    tasks().map((task) => (task.id === 'call' ? { ...task, status: 'done' } : task)),
+  );
+  publish();
+  const { text } = summarize(redact(record(), minutes));
+  expect(text).toContain('2 Feb A2 Marco: Pay the rent');
+  expect(text).not.toContain('Call the bank');
+  expect(redact(record(), minutes).leftOut).toEqual(['confidential tasks (1)']);
+  expect(summarize(redact(record(), { ...minutes, now: instant('2027-01-04T12:00Z') })).text).toContain(
+    '2 Feb 2026 A2',
+  );
+  series.meetings.delete(FIRST);
+  expect(summarize(redact(record(), minutes)).text).toContain('were not available: 3');
+});
+
+test('a late mark holds for a viewer, and changes neither the seal nor a number', async () => {
+  const { first, second, publish, record } = twoWeeks();
+  const notes = itemText(second, 'money' as ItemId, 'minutes');
+  if (notes) addBlocks(notes, action('own', 'ZZown'));
+  publish();
+  editItem(first, 'money' as ItemId, { confidential: true });
+  expect(await exportedText('html', record())).not.toMatch(/Money|ZZown|Pay the rent/);
+  expect(sealRecord(record())).toBe(sealRecord(readRecord(second)));
+  expect(latestPublished(record())?.isAmended).toBe(false);
+  expect(numbersOfLines(record())).toEqual(numbersOfLines(readRecord(second)));
+});
+
+test('draft minutes name the next date by the rule, and JSON carries the rule', () => {
+  const { series, publish, record } = twoWeeks();
+  const next = () => redact(record(), minutes).record.next.map(({ dates }) => dates);
+  expect(record().meta.repeat).toBe('2026-02-09/weekly/1');
+  expect(next()).toEqual(['2026-02-16']);
+  setSkipped(series.document, date('2026-02-16'), true);
+  expect(next()).toEqual(['2026-02-23']);
+  setRule(series.document, date('2026-02-20'), null);
+  expect([next(), record().meta.repeat]).toEqual([[], undefined]);
+  setRule(series.document, date('2026-02-20'), { anchor: date('2026-02-24'), kind: 'weekly', n: 2 });
+  expect(next()).toEqual(['2026-02-24']);
+  publish();
+  expect(next()).toEqual([]);
+});
+
+test('an embedded copy has the numbers of its own lines only', () => {
+  const { first } = twoWeeks();
+  fixNumbers(first, numbersOfLines(readRecord(first)), date('2026-02-02'), NOW);
+  const embedded = embeddedRecord(redact(readRecord(first), minutes));
+  expect(embedded.numbers?.map(({ line }) => line)).toEqual(['A-pay', 'A-call']);
+  expect(collectRegisters(embedded).actions.map(({ number }) => number)).toEqual([2, 3]);
+});
+
+test('a series keeps its recipients, and passes over what is no text', () => {
+  const { document } = twoWeeks().series;
+  setRecipients(document, ['a@example.org', 'b@example.org']);
+  expect(readPlan(document).recipients).toBe('a@example.org, b@example.org');
+  document.getMap('meta').set('recipients', 7);
+  expect(readPlan(document).recipients).toBeUndefined();
+});
