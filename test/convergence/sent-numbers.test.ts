@@ -63,7 +63,7 @@ test('a number that was sent changes only where two mails that were sent apart d
       const doc = prng.oneOf(random, docs);
       const { days } = readRecord(doc);
       const block = present(days[0]?.blocks[0]).id;
-      const items = agendaItems(days);
+      const items = [...agendaItems(days)];
       const any = items.length > 0 ? prng.oneOf(random, items).id : null;
       const roll = prng.uint32(random, 0, 9);
       if (!any || roll === 0) addItem(doc, newId, block, {}, 0);

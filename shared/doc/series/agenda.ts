@@ -3,6 +3,7 @@
 import * as Y from 'yjs';
 import type { ItemId, NewId } from '../../domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
+import { isClosedSession } from '../../domain/plan/confidential.ts';
 import type { InboxTopic } from '../../domain/series/inbox.ts';
 import { derivedIds } from '../../domain/series/next-id.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
@@ -70,7 +71,9 @@ export function addTopicItem(
   source: MeetingRecord | null,
 ): ItemId | null {
   const meeting = readMeeting(doc);
-  const block = meeting.days.at(-1)?.blocks.at(-1);
+  const blocks = meeting.days.at(-1)?.blocks ?? [];
+  // A public item would make the title and moderators of a closed session public.
+  const block = blocks.findLast((each) => topic.confidential || !isClosedSession(each)) ?? blocks.at(-1);
   if (!block) return null;
   const item = source && (findItem(source, topic.entity as ItemId) as RecordItem | null);
   const proposal = source?.proposals.find(({ id }) => id === topic.entity);
@@ -87,7 +90,7 @@ export function addTopicItem(
     const fields = {
       title: topic.title,
       duration: topic.estimate ?? '',
-      confidential: topic.confidential,
+      confidential: topic.confidential || isClosedSession(block),
       presenters,
     };
     const index = block.items.findLastIndex(({ kind }) => kind !== 'close') + 1;

@@ -4,6 +4,7 @@ import { EMPTY_RICH_DOC } from '../../text/rich-text.ts';
 import type { ItemId, MeetingId } from '../ids.ts';
 import type { Language } from '../language.ts';
 import type { AgendaItem, Block, MeetingRecord, RecordItem } from '../meeting.ts';
+import { isClosedSession } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { planDay } from '../plan/plan-times.ts';
 import { shiftDays } from '../plan/shift-dates.ts';
@@ -124,13 +125,16 @@ export function withReviewItem(
   language: Language,
 ): MeetingRecord {
   if (reviewItemOf(agendaItems(record.days))) return record;
-  const first = record.days[0]?.blocks[0];
+  const blocks = record.days[0]?.blocks ?? [];
+  // A public item would make the title and moderators of a closed session public.
+  const first = blocks.find((block) => !isClosedSession(block)) ?? blocks[0];
   const hasWelcome = first?.items[0]?.kind === 'topic' && first.items[0].start !== null;
   const start = source.days[0] ? planDay(source.days[0], source.meta.timeZone).start : null;
   const review: RecordItem = {
     ...{ id: REVIEW_ID, kind: 'topic', title: REVIEW_TITLES[language], presenters: [], presenterNote: '' },
-    start: hasWelcome || start === null ? null : timeOfDay(start),
-    ...{ duration: '', cancelled: null, confidential: false, tickets: [], slots: [] },
+    confidential: first !== undefined && isClosedSession(first),
+    start: hasWelcome || first !== blocks[0] || start === null ? null : timeOfDay(start),
+    ...{ duration: '', cancelled: null, tickets: [], slots: [] },
     ...{ prep: EMPTY_RICH_DOC, minutes: EMPTY_RICH_DOC },
   };
   return keepingStart(record, ({ id, items }) =>

@@ -4,11 +4,11 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
 import { reportRun } from '../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
-import { carryOver, findLeftOver } from '../../../shared/domain/series/carry-over.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { redactLines } from '../../../shared/publish/redact-rows.ts';
 import { exportedText, minuted, sample } from './export-samples.ts';
 import { link, para, text } from './sample-record.ts';
+import { docOf, weeklySeries } from './sample-series.ts';
 
 const { record: secret } = sample('secret.quorum');
 
@@ -25,8 +25,8 @@ test('tables for CSV and the clipboard leave confidential rows out', () => {
 });
 
 test('a confidential action stays confidential in the next meeting', async () => {
-  let count = 0;
-  const next = carryOver(minuted(para('New')), secret, findLeftOver(secret), 'December', () => `n${++count}`);
+  const series = weeklySeries(docOf(secret), () => false);
+  const next = series.exported(series.open('2030-01-07')[0]);
   const page = await exportedText('html', next);
   expect(page).toContain('Public task');
   expect(page).not.toContain('ZZ');
