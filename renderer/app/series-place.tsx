@@ -3,6 +3,7 @@ import { useLocation } from 'wouter';
 import { SeriesTasks } from '../features/actions/series-tasks.tsx';
 import type { SeriesLinks } from '../features/series/series-context.ts';
 import { SeriesView, type SeriesViewProps } from '../features/series/series-view.tsx';
+import { SeriesArchive } from '../features/share/series-archive.tsx';
 import { dayPath, HOME, lineHref, meetingPath } from './paths.ts';
 
 export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'all'>): ReactNode {
@@ -17,5 +18,8 @@ export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'a
     [go],
   );
   const tasks = useMemo(() => <SeriesTasks seriesId={listed.key} lineHref={lineHref} />, [listed.key]);
-  return <SeriesView key={listed.key} listed={listed} all={all} links={links} tasks={tasks} />;
+  const sharing = listed.document && <SeriesArchive seriesId={listed.document.id} />;
+  return (
+    <SeriesView key={listed.key} listed={listed} all={all} links={links} tasks={tasks} sharing={sharing} />
+  );
 }

@@ -5,7 +5,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { Replaced } from '../../shared/doc/replaced-values.ts';
 import type { ItemId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
-import type { Invite, MemberRole } from '../../shared/invite/invite.ts';
+import type { Invite, MemberRole, RoomAccess } from '../../shared/invite/invite.ts';
 import type { Member } from '../sync/relay/records.ts';
 import type { BanReason, SignallingState } from '../sync/transport.ts';
 
@@ -26,6 +26,10 @@ export interface Room {
   /** The policies that closed the earlier rooms of the meeting and of its series, in base64url. */
   readonly seals?: readonly string[];
   readonly seriesSeals?: readonly string[];
+  /** The keys of a series link that was shown. The series is shared once the link is copied or used. */
+  readonly offered?: RoomAccess | undefined;
+  /** Keys of the members who are still to be sent the series. */
+  readonly toGrant?: readonly string[] | undefined;
   readonly relaysRevision?: number;
   /** The address at which this device last read the log. A 0.1.0 relay keeps none. */
   readonly logRelay?: string;
@@ -173,16 +177,18 @@ export interface MeetingSync {
   readonly clock: SharedClock;
   /** Makes a room for a meeting that has none, reachable over `relays`; otherwise adds the relays to its room. */
   share(relays: readonly string[]): Promise<Invite>;
-  /** The invite to hand out. The first one for the series starts sharing it. */
-  inviteFor(choice: LinkChoice): Promise<Invite>;
+  /** The invite to hand out. One for the series shares that, unless it is only a preview. */
+  inviteFor(choice: LinkChoice, how?: 'preview'): Promise<Invite>;
+  /** Owner only: shares the series, and gives it to these members in their roles. Needs no connection. */
+  bringAlong(members: readonly Member[]): Promise<void>;
   /** Owner only: moves all members but `remove` to new keys. Earlier links stop working. */
   resetLinks(remove: Member | null): Promise<void>;
   /** Owner only: erases the meeting from its relays. Everyone keeps their copy. */
   stopSharing(): Promise<void>;
-  /** Replaces the relays, for all members. */
+  /** Replaces the relays, for all members and for all that its series link covers. */
   setRelays(relays: readonly string[]): Promise<void>;
   /** Stays a copy on this computer, no longer connected. */
-  leaveRoom(): Promise<void>;
+  leaveRoom(scope?: LinkChoice['scope']): Promise<void>;
   setOffline(offline: boolean): Promise<void>;
   tryNow(): void;
   /** The name under which others see this person, from now on. */

@@ -63,6 +63,7 @@ export function ConnectionPanel(props: ConnectionPanelProps) {
               {t('share.panel.share')}
             </Button>
           </div>
+          {byChoice && facts.room?.invite.series && <p>{t('share.panel.seriesSyncs')}</p>}
           <PeopleList />
           <Merges onShowMerge={props.onShowMerge} />
           <Log />

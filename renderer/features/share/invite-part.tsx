@@ -10,17 +10,36 @@ import { keyNames } from '../../ui/kbd.tsx';
 import { announce } from '../../ui/live-region.tsx';
 import { Select } from '../../ui/select.tsx';
 import { TextField } from '../../ui/text-field.tsx';
-import { failureWords, isOwner } from './access-words.ts';
+import { failureWords } from './access-words.ts';
 import { addressOfInvite, isOnlyLocal, type OwnPage } from './invite-address.ts';
 import { QrCode } from './qr-code.tsx';
+import { ArchiveOffer } from './series-archive.tsx';
 import styles from './share-dialog.module.css';
+import type { SeriesChoice } from './use-series-choice.ts';
 
 const COPIED_MS = 2_500;
 
 /** The link to hand out, and what it allows. */
-export function InvitePart({ room, own }: { readonly room: Room; readonly own: OwnPage | null }) {
-  const [choice, setChoice] = useState<LinkChoice>({ role: roleOf(room.invite), scope: 'meeting' });
-  const { invite, problem } = useInvite(room.invite, choice);
+export function InvitePart(props: {
+  readonly room: Room;
+  readonly own: OwnPage | null;
+  readonly series: SeriesChoice;
+}) {
+  const { room, own, series } = props;
+  const sync = useSync();
+  const [role, setRole] = useState(roleOf(room.invite));
+  const [chosen, setChosen] = useState<LinkChoice['scope']>();
+  const scope = chosen ?? series.scope;
+  const { invite, problem } = useInvite(room.invite, role, scope);
+  const [failure, setFailure] = useState('');
+  /** A preselected series link gives nothing away until it is handed out. */
+  const handOut = (what = scope): void => {
+    if (what === 'series')
+      sync.inviteFor({ role, scope: what }).then(
+        () => setFailure(''),
+        (error: unknown) => setFailure(failureWords(error)),
+      );
+  };
   const link = invite ? addressOfInvite(invite, own) : '';
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const [copied, setCopied] = useState<string | null>(null);
@@ -31,6 +50,7 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
     return () => clearTimeout(timer);
   }, [copied]);
   const copy = async () => {
+    handOut();
     const done = await copyText(link);
     setRefused(!done);
     if (!done) return field.current?.select();
@@ -46,9 +66,9 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
             { id: 'edit', label: t('share.role.edit') },
             { id: 'view', label: t('share.role.view') },
           ]}
-          value={choice.role}
+          value={role}
           isDisabled={roleOf(room.invite) === 'view'}
-          onChange={(role) => setChoice({ ...choice, role })}
+          onChange={setRole}
         />
         <Select
           label={t('share.link.scope')}
@@ -56,12 +76,15 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
             { id: 'meeting', label: t('share.link.meeting') },
             { id: 'series', label: t('share.link.series') },
           ]}
-          value={choice.scope}
-          isDisabled={!room.invite.series && !isOwner(room)}
-          onChange={(scope) => setChoice({ ...choice, scope })}
+          value={scope ?? 'meeting'}
+          isDisabled={!series.canChoose}
+          onChange={(next) => {
+            setChosen(next);
+            handOut(next);
+          }}
         />
       </div>
-      <div className={styles.linkRow}>
+      <div className={styles.linkRow} onCopy={() => handOut()}>
         <TextField
           label={t('share.link.label')}
           value={link}
@@ -80,9 +103,9 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
           {copied === link ? t('share.link.copied') : t('share.link.copy')}
         </Button>
       </div>
-      {(refused || problem) && (
+      {(refused || problem || failure) && (
         <p className={styles.refused} role="status">
-          {problem || t('share.link.copyBlocked', { keys: keyNames('Ctrl C') })}
+          {problem || failure || t('share.link.copyBlocked', { keys: keyNames('Ctrl C') })}
         </p>
       )}
       <ul className={styles.notes}>
@@ -96,7 +119,8 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
           <Eye />
           <span>
             {t('share.link.confidential')}
-            {choice.scope === 'series' && ` ${t('share.link.pastMeetings')}`}
+            {scope === 'series' && ` ${t('share.link.pastMeetings')}`}
+            {scope === 'series' && series.addsMeeting && ` ${t('share.link.addsMeeting')}`}
           </span>
         </li>
         <li>
@@ -104,8 +128,21 @@ export function InvitePart({ room, own }: { readonly room: Room; readonly own: O
           <span>{t('share.link.encrypted')}</span>
         </li>
       </ul>
+      {scope === 'series' && series.seriesId && (
+        <ArchiveOffer
+          seriesId={series.seriesId}
+          archive={series.archive}
+          link={async () => {
+            const shared = await sync.inviteFor({ role: 'edit', scope });
+            return series.link ?? { ...room, invite: shared };
+          }}
+        />
+      )}
       {!isOnlyLocal(room.invite) && (
-        <details className={styles.disclosure}>
+        <details
+          className={styles.disclosure}
+          onToggle={({ currentTarget }) => currentTarget.open && handOut()}
+        >
           <summary>{t('share.link.qr')}</summary>
           {invite && <QrCode text={link} label={t('share.link.qrLabel')} />}
         </details>
@@ -120,22 +157,25 @@ interface MadeInvite {
 }
 
 /** No invite while one is being made: the previous choice's link must not be copied under the new label. */
-function useInvite(held: Invite, choice: LinkChoice): MadeInvite {
+function useInvite(held: Invite, role: LinkChoice['role'], scope: LinkChoice['scope'] | null): MadeInvite {
   const sync = useSync();
   const [made, setMade] = useState<MadeInvite & { readonly request: string }>();
-  const isHeld = choice.scope === 'meeting' && choice.role === roleOf(held);
-  const request = JSON.stringify([held, choice]);
+  const isHeld = scope === 'meeting' && role === roleOf(held);
+  const request = JSON.stringify([withSeries(held, undefined), role, scope]);
+  // Copying a link puts the series into `held`. The link stays meanwhile, so that the button keeps the focus.
+  const series = held.series?.secret.join();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `inviteFor` reads the series' keys itself
   useEffect(() => {
-    if (isHeld) return;
+    if (isHeld || !scope) return;
     let current = true;
-    sync.inviteFor(choice).then(
+    sync.inviteFor({ role, scope }, 'preview').then(
       (invite) => current && setMade({ request, invite, problem: '' }),
       (error: unknown) => current && setMade({ request, invite: null, problem: failureWords(error) }),
     );
     return () => {
       current = false;
     };
-  }, [sync, choice, isHeld, request]);
+  }, [sync, role, scope, isHeld, request, series]);
   if (isHeld) return { invite: withSeries(held, undefined), problem: '' };
   return made?.request === request ? made : { invite: null, problem: '' };
 }

@@ -3,16 +3,17 @@
 import { type ReactNode, useState } from 'react';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useSync, useSyncStatus } from '../../session/meeting/meeting-context.tsx';
+import { useMeeting, useSync, useSyncStatus } from '../../session/meeting/meeting-context.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
+import { Checkbox } from '../../ui/checkbox.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { failureWords } from './access-words.ts';
 import styles from './share-dialog.module.css';
 import { unsentWords } from './sync-words.ts';
 
-function Question(props: {
+export function Question(props: {
   readonly title: string;
   readonly act: string;
   readonly run: () => Promise<void>;
@@ -113,8 +114,16 @@ export function StopQuestion({
   );
 }
 
-export function LeaveQuestion({ onClose }: { readonly onClose: () => void }) {
+export function LeaveQuestion({
+  isSeries,
+  onClose,
+}: {
+  readonly isSeries: boolean;
+  readonly onClose: () => void;
+}) {
   const sync = useSync();
+  const isMeeting = useMeeting(({ meta }) => !meta.kind);
+  const [leavesSeries, setLeavesSeries] = useState(!isMeeting);
   const pending = unsentWords(useSyncStatus());
   const { show } = useToasts();
   return (
@@ -123,11 +132,19 @@ export function LeaveQuestion({ onClose }: { readonly onClose: () => void }) {
       act={t('share.leave.confirm')}
       onClose={onClose}
       run={async () => {
-        await sync.leaveRoom();
+        await sync.leaveRoom(leavesSeries ? 'series' : 'meeting');
         show({ text: t('share.leave.done') });
       }}
     >
       <p>{t('share.leave.effect')}</p>
+      {isSeries && (
+        <Checkbox
+          label={t('share.leave.series')}
+          checked={leavesSeries}
+          isDisabled={!isMeeting}
+          onChange={setLeavesSeries}
+        />
+      )}
       {pending && <p className={styles.wrong}>{pending}</p>}
       <p>{t('share.leave.rejoin')}</p>
     </Question>

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useSync } from '../../session/meeting/meeting-context.tsx';
+import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -13,6 +13,7 @@ import { NamePart } from './name-part.tsx';
 import { KeepQuestion, LeaveQuestion, ResetQuestion, StopQuestion } from './room-questions.tsx';
 import styles from './share-dialog.module.css';
 import { useMeetingPoint } from './use-meeting-point.ts';
+import { useSeriesChoice } from './use-series-choice.ts';
 import { WaysPart } from './ways-part.tsx';
 
 export interface ShareDialogProps {
@@ -26,6 +27,8 @@ export interface ShareDialogProps {
 export function ShareDialog(props: ShareDialogProps) {
   const room = useStore(useSync().room, ({ room }) => room);
   const point = useMeetingPoint();
+  const series = useSeriesChoice(room);
+  const isMeeting = useMeeting(({ meta }) => !meta.kind);
   const [asks, setAsks] = useState<Member | 'reset' | 'stop' | 'leave' | 'keep' | null>(null);
   const close = () => setAsks(null);
   const { onClose } = props;
@@ -54,7 +57,7 @@ export function ShareDialog(props: ShareDialogProps) {
           </div>
         ) : room ? (
           <div className={styles.sections}>
-            <InvitePart room={room} own={point.own} />
+            <InvitePart room={room} own={point.own} series={series} />
             <MemberList room={room} onRemove={setAsks} />
             <details className={styles.disclosure}>
               <summary>{t('share.network.title')}</summary>
@@ -66,9 +69,11 @@ export function ShareDialog(props: ShareDialogProps) {
                   <Button size="sm" onPress={() => setAsks('reset')}>
                     {t('share.reset.open')}
                   </Button>
-                  <Button size="sm" onPress={() => setAsks('stop')}>
-                    {t('share.stop.open')}
-                  </Button>
+                  {isMeeting && (
+                    <Button size="sm" onPress={() => setAsks('stop')}>
+                      {t('share.stop.open')}
+                    </Button>
+                  )}
                 </>
               )}
               <Button size="sm" onPress={() => setAsks('leave')}>
@@ -89,7 +94,7 @@ export function ShareDialog(props: ShareDialogProps) {
       )}
       {asks === 'stop' && <StopQuestion isSeries={room?.invite.series !== undefined} onClose={close} />}
       {asks === 'keep' && <KeepQuestion onClose={close} />}
-      {asks === 'leave' && <LeaveQuestion onClose={close} />}
+      {asks === 'leave' && <LeaveQuestion isSeries={room?.invite.series !== undefined} onClose={close} />}
     </>
   );
 }

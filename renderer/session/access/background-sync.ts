@@ -7,8 +7,10 @@ import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import { unsentIn } from '../library/rooms/room-memory.ts';
 import type { SharedMeeting } from '../library/rooms/shared-meetings.ts';
 import type { BackgroundContext } from './background-pass.ts';
-import { type MeetingWatcher, type Semaphore, watchClosedMeeting } from './meeting-watcher.ts';
+import { createSemaphore, priorityOf } from './download-order.ts';
+import { type MeetingWatcher, watchClosedMeeting } from './meeting-watcher.ts';
 import { watchSeries } from './series-sync.ts';
+import { watchOffer } from './share-series.ts';
 
 export interface BackgroundSync {
   update(meetings: readonly SharedMeeting[], open: ReadonlySet<MeetingId>): void;
@@ -37,20 +39,32 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
 
   function plan(open: ReadonlySet<MeetingId>): ReadonlyMap<string, Job> {
     const jobs = new Map<string, Job>();
+    // Sorted: the order of the list changes with every meeting that arrives.
     const keyChanges = current
-      .map(({ id, room, follows }) => [
-        id,
-        room?.invite.secret,
-        room?.invite.series?.secret,
-        room?.ended,
-        follows,
-      ])
+      .map(({ id, room, follows }) =>
+        [id, room?.invite.secret, room?.invite.series?.secret, room?.ended, room?.toGrant, follows].join(),
+      )
+      .sort()
       .join();
-    for (const meeting of current) {
+    // A meeting whose sharing has ended does not learn of a move to other relays.
+    const followed = new Set(
+      current.map(({ room }) => room && !room.ended && room.invite.series?.secret.join()),
+    );
+    for (const meeting of current.toSorted((a, b) => priorityOf(b) - priorityOf(a))) {
       const { id, room, summary } = meeting;
       if (!room || room.offline) continue;
       const { secret, relays, series } = room.invite;
-      if (series)
+      const { offered } = room;
+      if (offered && !room.ended)
+        jobs.set(`${id} ${bytesToHex(offered.secret)} ${relays}`, {
+          relays,
+          revision: '',
+          watch: (relay) =>
+            watchLater(context.hub.inRoom(room), (hub) =>
+              watchOffer({ ...context, hub }, room, offered, relay),
+            ),
+        });
+      if (series && !(room.ended && followed.has(series.secret.join())))
         jobs.set(`${bytesToHex(series.secret)} ${relays}`, {
           relays,
           revision: keyChanges,
@@ -63,7 +77,7 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
       jobs.set(`${id} ${bytesToHex(secret)} ${room.joinedAt} ${relays}`, {
         relays,
         revision: `${summary.updatedAt} ${unsentIn(meeting)}`,
-        watch: (relay) => watchClosedMeeting(context, room, relay, acquire),
+        watch: (relay) => watchClosedMeeting(context, room, relay, () => acquire(priorityOf(meeting))),
       });
     }
     return jobs;
@@ -110,18 +124,4 @@ function watchLater<T>(needed: Promise<T>, watch: (value: T) => MeetingWatcher):
       watcher?.stop();
     },
   };
-}
-
-function createSemaphore(size: number): Semaphore {
-  const holders = new Set<() => void>();
-  const waiting: (() => void)[] = [];
-  return () =>
-    new Promise((resolve) => {
-      const enter = (): void => {
-        holders.add(enter);
-        resolve(() => holders.delete(enter) && waiting.shift()?.());
-      };
-      if (holders.size < size) enter();
-      else waiting.push(enter);
-    });
 }

@@ -48,8 +48,8 @@ export async function saveCheckpoint(
   });
 }
 
-/** Joining again starts afresh, since leaving forgets the member list. */
+/** Joining again starts afresh, since leaving forgets the member list. So does an upgrade from a release that skipped grants. */
 function nameOf({ invite, joinedAt }: Room, { info }: OnlineRelay): string {
   const { room, canWrite } = relayKeysOf(invite);
-  return `${room} ${canWrite} ${joinedAt} ${info.storeId}`;
+  return `${room} ${canWrite} ${joinedAt} ${info.storeId} 2`;
 }

@@ -2,58 +2,59 @@
 // Operations that need a relay reject with a RelayError.
 
 import { equalBytes } from '@noble/ciphers/utils.js';
-import { randomBytes } from '@noble/hashes/utils.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import {
-  type Invite,
-  type RoomAccess,
-  SECRET_LENGTH,
-  withAccess,
-  withSeries,
-} from '../../../shared/invite/invite.ts';
+import type { Instant } from '../../../shared/domain/time.ts';
+import { type Invite, type RoomAccess, withAccess, withSeries } from '../../../shared/invite/invite.ts';
+import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import type { RelayClient } from '../../../shared/relay/client-types.ts';
 import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
 import { type Member, writeRecord } from '../../sync/relay/records.ts';
 import { deliverPolicy, post, RelayError, readEntries, rotateRoom } from '../../sync/relay/room-admin.ts';
 import { writeDeletion } from '../../sync/relay/seal-policy.ts';
-import { readSeriesEntries, writeSeriesEntry } from '../../sync/relay/series-entry.ts';
+import { readSeriesEntries, type SeriesEntry, writeSeriesEntry } from '../../sync/relay/series-entry.ts';
+import { addToSeriesLog, emptySeriesLog, rewriteSeriesLog } from '../../sync/relay/series-log.ts';
 import { listMeetings } from '../library/read-library.ts';
-import { readMemories, readMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
+import { readMemories, readMemory, updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { LinkChoice, Room } from '../sync-types.ts';
 import { sealsOf } from './membership.ts';
-import { inheritSeries } from './series-link.ts';
-import { isInSeries, replaceSeries } from './series-sync.ts';
+import { isInSeries, replaceSeries, roomOf } from './series-keys.ts';
+import { offerSeries, shareSeries } from './share-series.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 const ANNOUNCE_MS = 30_000;
 
 export async function inviteFor(
   hub: SyncHub,
-  { invite }: Room,
+  room: Room,
   { role, scope }: LinkChoice,
+  now: Instant,
+  how?: 'preview',
 ): Promise<Invite> {
-  const series = scope === 'series' ? (invite.series ?? (await startSeries(hub, invite))) : undefined;
-  if (role === 'edit') return withSeries(invite, series);
+  const invite =
+    scope === 'meeting'
+      ? withSeries(room.invite, undefined)
+      : await (how === 'preview' ? offerSeries(hub, room) : shareSeries(hub, room, now));
+  if (role === 'edit') return invite;
   return withSeries(
     withAccess(invite, relayKeysOf(invite).viewAccess),
-    series && relayKeysOf(series).viewAccess,
+    invite.series && relayKeysOf(invite.series).viewAccess,
   );
 }
 
-/** A series begins with this meeting and takes in its document and the later meetings. Earlier ones stay private. */
-async function startSeries({ library, device }: SyncHub, invite: Invite): Promise<RoomAccess | undefined> {
-  if (!ownerSigner(invite, device)) throw new RelayError('forbidden');
-  const fresh = { secret: randomBytes(SECRET_LENGTH), owner: device.publicKey };
-  await updateRoom(library, invite, (room) => ({ invite: { series: fresh, ...room.invite } }));
-  const all = await listMeetings(library);
-  const { seriesId, firstDay } = all.find(({ id }) => id === invite.meeting) ?? {};
-  for (const other of all) {
-    const isShared = other.kind !== undefined || (other.firstDay ?? '') > (firstDay ?? '');
-    if (seriesId && other.seriesId === seriesId && isShared && other.deletedAt === null)
-      await inheritSeries(library, invite.meeting, other.id);
-  }
-  return (await readMemory(library, invite.meeting)).room?.invite.series;
+/** The series' watcher sends the keys once a relay has confirmed them. */
+export async function bringAlong(
+  hub: SyncHub,
+  room: Room,
+  members: readonly Member[],
+  now: Instant,
+): Promise<void> {
+  if (!room.invite.owner || !ownerSigner(room.invite, hub.device)) throw new RelayError('forbidden');
+  await shareSeries(hub, room, now);
+  await updateRoom(hub.library, room.invite, ({ toGrant = [] }) => ({
+    toGrant: [...toGrant, ...members.map(({ key }) => key)],
+  }));
 }
 
 /**
@@ -73,26 +74,56 @@ export async function resetLinks(
   if (!ownerSigner(room.invite, device)) throw new RelayError('forbidden');
   const self: Member = { key: device.id, user, name, role: 'edit' };
   const rotation = { client: clientOf(hub, relays), device, remove, known: [self] };
+  const memories = await readMemories(library);
+  // Before there are new keys: a link that was only shown stops working too, and whoever is removed is sent nothing.
+  for (const [id, { room: other }] of memories)
+    if (
+      (other?.offered && id === meeting) ||
+      (other?.toGrant?.length && (id === meeting || (series && isInSeries(other, series))))
+    )
+      await updateRoom(library, other.invite, ({ toGrant }) => ({
+        offered: undefined,
+        toGrant: toGrant?.filter((key) => key !== remove),
+      }));
   if (series && ownerSigner(series, device)) {
-    const memories = await readMemories(library);
     const next = await rotateRoom(series, {
       ...rotation,
       carry: (entries, from, to) => {
-        const latest = new Map(readSeriesEntries(from, entries).map((entry) => [entry.meeting, entry]));
-        return [...latest.values()].map((entry) => writeSeriesEntry(to, entry));
+        const log = addToSeriesLog(emptySeriesLog(), from, entries);
+        if (isSeriesOnly) {
+          log.listed.delete(meeting);
+          log.withdrawn.set(meeting, roomOf(room.invite));
+        }
+        return rewriteSeriesLog(log, to);
       },
     });
     await replaceSeries(hub, series, next?.access, next?.seal);
     // Read after the seal, so that a meeting added a moment before it is not missed.
     const listed = readSeriesEntries(series, await readEntries({ ...rotation, keys: relayKeysOf(series) }));
-    const others = new Map(listed.map((entry) => [entry.meeting, entry.access]));
-    for (const [id, { room: other }] of memories) if (isInSeries(other, series)) others.set(id, other.invite);
-    for (const [id, access] of others) {
-      if (id === meeting || !ownerSigner(access, device)) continue;
+    const others = new Map(listed.map((entry) => [entry.meeting, entry]));
+    for (const [id, { room: other }] of memories)
+      if (isInSeries(other, series)) others.set(id, { ...other.invite, access: other.invite });
+    const here = new Set(
+      (await listMeetings(library)).flatMap(({ id, deletedAt }) => (deletedAt === null ? id : [])),
+    );
+    const absent: SeriesEntry[] = [];
+    for (const [id, entry] of others) {
+      if (id === meeting || !ownerSigner(entry.access, device)) continue;
       const local = memories.get(id)?.room;
       const client = clientOf(hub, local?.invite.relays ?? relays);
-      await rotateRoom(access, { ...rotation, client, known: [self, ...(local?.members ?? [])] });
+      const moved = await rotateRoom(entry.access, {
+        ...rotation,
+        client,
+        known: [self, ...(local?.members ?? [])],
+      });
+      if (moved && !(local && here.has(id))) absent.push({ ...entry, access: moved.access });
     }
+    // The series' watcher lists the new keys only of the meetings that this device syncs.
+    if (next && absent.length > 0)
+      await post(
+        { ...rotation, keys: relayKeysOf(next.access) },
+        absent.map((entry) => writeSeriesEntry(next.access, entry)),
+      );
   }
   if (!isSeriesOnly) await rotateRoom(room.invite, { ...rotation, known: [self, ...(room.members ?? [])] });
 }
@@ -129,6 +160,35 @@ export async function setRelays(
     return () => {};
   });
   setTimeout(stop, ANNOUNCE_MS);
+}
+
+/** The same for all that the meeting's series link covers. Each keeps the relays that it alone has. */
+export async function moveRelays(
+  hub: SyncHub,
+  { invite }: Room,
+  relays: readonly string[],
+  now: number,
+): Promise<void> {
+  const memories = await readMemories(hub.library);
+  const moves = [setRelays(hub, invite.meeting, relays, now)];
+  for (const [id, { room }] of memories) {
+    if (id === invite.meeting || !invite.series || !isInSeries(room, invite.series)) continue;
+    const own = room.invite.relays.filter((relay) => !invite.relays.includes(relay));
+    moves.push(setRelays(hub, id, [...new Set([...relays, ...own])].slice(0, MAX_RELAYS), now));
+  }
+  await Promise.all(moves);
+}
+
+/** Everything that the link covers stays as a copy that no longer syncs. */
+export async function leaveLink(hub: SyncHub, series: RoomAccess): Promise<void> {
+  const all = await readMemories(hub.library);
+  const covered = [...all].filter(([, { room, follows }]) =>
+    isInSeries(follows ? all.get(follows)?.room : room, series),
+  );
+  // First, so that the series' watcher takes none of them back.
+  await replaceSeries(hub, series, undefined);
+  const left = { room: null, follows: undefined, leftSeriesOf: bytesToHex(relayKeysOf(series).policy.owner) };
+  await Promise.all(covered.map(([id]) => updateMemory(hub.library, id, () => left)));
 }
 
 function clientOf({ pool }: SyncHub, relays: readonly string[]): RelayClient {

@@ -1,5 +1,6 @@
-// Follows what a meeting's log says about access: who has joined, new keys, removal, and a move to other relays.
+// Follows what a meeting's log says about access: who has joined, new keys, its series, removal, and a move to other relays.
 
+import { equalBytes } from '@noble/ciphers/utils.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
 import { roleOf, withAccess } from '../../../shared/invite/invite.ts';
@@ -8,11 +9,13 @@ import { decode, encode } from '../../../shared/relay/codec.ts';
 import { POLICY } from '../../../shared/relay/messages.ts';
 import type { Policy } from '../../../shared/relay/protocol.ts';
 import { roomIdOf } from '../../../shared/relay/signing.ts';
+import { openEnvelope } from '../../sync/relay/envelopes.ts';
 import { relayKeysOf } from '../../sync/relay/keys.ts';
-import type { Payload } from '../../sync/relay/payloads.ts';
+import type { Grant, Payload } from '../../sync/relay/payloads.ts';
 import { type Member, mergeMembers, writeMemberRecord } from '../../sync/relay/records.ts';
 import type { RoomEnd, RoomLog } from '../../sync/relay/room-log.ts';
 import { endOf } from '../../sync/relay/room-log.ts';
+import { hasSeriesOwner } from '../../sync/relay/series-entry.ts';
 import { cleanName } from '../identity.ts';
 import { updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
@@ -57,6 +60,11 @@ export function followMembership(
     );
   }
 
+  function takeSeries(grant: Grant): void {
+    const series = equalBytes(grant.recipient, device.publicKey) && openEnvelope(grant, device);
+    if (series && hasSeriesOwner(series, invite)) update((room) => ({ invite: { series, ...room.invite } }));
+  }
+
   log.listen({
     onReset: () => {
       registeredAs = null;
@@ -65,6 +73,7 @@ export function followMembership(
       const joined: Member[] = [];
       for (const entry of entries) {
         if (entry.type === 'member') joined.push({ ...entry.member, name: cleanName(entry.member.name) });
+        if (entry.type === 'grant') takeSeries(entry.grant);
         if (entry.type !== 'relays' || entry.revision <= (move?.revision ?? 0)) continue;
         if (entry.relays.length > 0 && entry.relays.every(isRelayAddress)) move = entry;
       }

@@ -28,7 +28,8 @@ export function startBackgroundSync(
   }
 
   function update(): void {
-    if (meetings.some(isAtRisk) !== warns) {
+    const links = new Set(meetings.flatMap(({ id, room }) => (canExtendSeries(room) ? id : [])));
+    if (meetings.some((meeting) => isAtRisk(meeting, links)) !== warns) {
       warns = !warns;
       host.setUnsent(warns);
     }
@@ -53,7 +54,7 @@ export function startBackgroundSync(
 }
 
 /** Nobody on another computer waits for a meeting that is shared only on this one. */
-function isAtRisk(meeting: SharedMeeting, _: number, all: readonly SharedMeeting[]): boolean {
-  if (!meeting.room) return canExtendSeries(all.find(({ id }) => id === meeting.follows)?.room);
+function isAtRisk(meeting: SharedMeeting, links: ReadonlySet<string>): boolean {
+  if (!meeting.room) return links.has(meeting.follows ?? '');
   return unsentIn(meeting) > 0 && !meeting.room.invite.relays.every(isLoopback);
 }

@@ -12,6 +12,7 @@ import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { canExtendSeries, TAKEN } from '../access/series-link.ts';
 import { editStored } from '../library/edit-stored.ts';
 import { listMeetings } from '../library/read-library.ts';
+import { untilRestored } from '../library/restoring.ts';
 import type { RoomMemory } from '../library/rooms/room-memory.ts';
 import { readMemories } from '../library/rooms/shared-meetings.ts';
 import { createSeries } from './create-series.ts';
@@ -86,6 +87,7 @@ let last: Promise<unknown> = Promise.resolve();
 export function adoptMeetings(services: SeriesServices): Promise<void> {
   const run = last.then(async () => {
     const { library } = services;
+    await untilRestored();
     const [all, memories, taken] = await Promise.all([
       listMeetings(library),
       readMemories(library),

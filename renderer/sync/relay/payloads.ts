@@ -30,6 +30,8 @@ const name = text(120);
 const update = bytes(0, MAX_RECORD_BYTES);
 const encryptedAccess = bytes(0, MAX_ACCESS_BYTES + 40);
 
+export const MAX_RANKS = 100_000;
+
 /** The body of an `update` or `snapshot` record. Only editors can sign one. */
 export const PAYLOAD = union({
   /** A Yjs update made while connected. */
@@ -42,12 +44,20 @@ export const PAYLOAD = union({
   relays: { relays: list(text(MAX_RELAY_LENGTH), MAX_RELAYS), revision: uint },
   /** In the log of a series: one of its meetings. */
   meeting: { meeting: id, title: name, view: bytes(MAX_ACCESS_BYTES), edit: encryptedAccess },
+  /** In the log of a series: the order in which to fetch its meetings, the highest rank first. */
+  ranks: { ranks: list(struct({ meeting: id, rank: uint }), MAX_RANKS) },
+  /** In the log of a series: the owner has stopped sharing this meeting, which was in that room. */
+  withdrawn: { meeting: id, room: id },
 });
 export type Payload = Decoded<typeof PAYLOAD>;
 
 export const MEMBER = struct({ key: bytes(32), user: id, name, role: oneOf(['edit', 'view']) });
 /** The body of a `member` record. */
 export const SIGNED_MEMBER = struct({ member: MEMBER, signature: bytes(64) });
+
+/** The body of a `member` record by which the owner gives one member of a meeting the keys of its series. */
+export const GRANT = struct({ recipient: bytes(32), ephemeralKey: bytes(32), envelope: encryptedAccess });
+export type Grant = Decoded<typeof GRANT>;
 
 /** The data of a policy that seals a room: the next room's keys, encrypted for each remaining device. */
 export const ROTATION = struct({

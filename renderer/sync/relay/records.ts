@@ -3,7 +3,7 @@
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { MemberRole } from '../../../shared/invite/invite.ts';
+import type { MemberRole, RoomAccess } from '../../../shared/invite/invite.ts';
 import { type Decoded, decode, encode } from '../../../shared/relay/codec.ts';
 import type { Cursor, Policy, RecordKind, SignedRecord } from '../../../shared/relay/protocol.ts';
 import {
@@ -15,8 +15,9 @@ import {
   verifyRecord,
 } from '../../../shared/relay/signing.ts';
 import { decrypt, encrypt } from './cipher.ts';
+import { writeEnvelopes } from './envelopes.ts';
 import type { RelayKeys } from './keys.ts';
-import { MEMBER, PAYLOAD, type Payload, SIGNED_MEMBER } from './payloads.ts';
+import { GRANT, type Grant, MEMBER, PAYLOAD, type Payload, SIGNED_MEMBER } from './payloads.ts';
 
 /** One device that has joined. */
 export interface Member {
@@ -30,6 +31,7 @@ export interface Member {
 export type LogEntry = { readonly kind: RecordKind } & (
   | Payload
   | { readonly type: 'member'; readonly member: Member }
+  | { readonly type: 'grant'; readonly grant: Grant }
   | { readonly type: 'invalid' }
 );
 
@@ -51,12 +53,33 @@ export function writeMemberRecord(keys: RelayKeys, device: Signer, { key, ...res
   return signRecord(author, keys.room, { kind: 'member', body });
 }
 
+/** As `member` records, which no snapshot replaces. Releases that know no grants cannot decrypt them, and skip them. */
+export function writeGrants(
+  keys: RelayKeys,
+  owner: Signer,
+  series: RoomAccess,
+  members: readonly Member[],
+): readonly SignedRecord[] {
+  const { ephemeralKey, envelopes } = writeEnvelopes(series, members);
+  return members.map(({ key }, at) => {
+    const grant = { recipient: hexToBytes(key), ephemeralKey, envelope: envelopes[at] ?? new Uint8Array() };
+    const body = encrypt(keys.contentKey, 'grant', encode(GRANT, grant));
+    return signRecord(owner, keys.room, { kind: 'member', body });
+  });
+}
+
+function readGrant({ policy, contentKey }: RelayKeys, { kind, author, body }: SignedRecord): LogEntry | null {
+  const plain = kind === 'member' && equalBytes(author, policy.owner) && decrypt(contentKey, 'grant', body);
+  const grant = plain && decode(GRANT, plain);
+  return grant ? { kind, type: 'grant', grant } : null;
+}
+
 export async function readRecord(keys: RelayKeys, record: SignedRecord): Promise<LogEntry> {
   const { kind } = record;
   const invalid = { kind, type: 'invalid' } as const;
   if (!mayAppend(keys.policy, record) || !(await verify(keys, record))) return invalid;
   const plain = decrypt(keys.contentKey, kind === 'member' ? 'member' : 'record', record.body);
-  if (!plain) return invalid;
+  if (!plain) return readGrant(keys, record) ?? invalid;
   if (kind !== 'member') return { kind, ...(decode(PAYLOAD, plain) ?? invalid) };
   const member = readMember(keys, record.author, plain);
   return member ? { kind, type: 'member', member } : invalid;

@@ -12,6 +12,7 @@ export interface Member extends SeriesFacts {
 /** What lists show in place of a document's own words. */
 export interface Membership {
   readonly seriesId: MeetingId | undefined;
+  readonly mergedFrom?: MeetingId;
   readonly series: string;
   readonly isSkipped: boolean;
   /** Never without its series, which alone could stand in for it. */
@@ -45,6 +46,7 @@ export function resolveMembership(all: readonly Member[]): (member: Member) => M
     const document = seriesId && documents.get(seriesId);
     return {
       seriesId,
+      ...(direct && direct !== seriesId && { mergedFrom: direct }),
       series: document?.series || series,
       isUntouched: isUntouched === true && document !== undefined,
       isSkipped:

@@ -36,6 +36,8 @@ export interface SeriesFacts {
   readonly plan?: SeriesPlan;
   /** In lists, the series that it belongs to; until then, the one that it names. */
   readonly seriesId?: MeetingId | undefined;
+  /** Only in lists: its own series, where that has been merged into `seriesId`. */
+  readonly mergedFrom?: MeetingId;
   /** Its regular date, also after a move. */
   readonly occurrence?: CalendarDate;
   readonly createdAt?: Instant;

@@ -18,6 +18,7 @@ import { Checkbox } from '../../../ui/checkbox.tsx';
 import { useRuleField } from '../../../ui/rule-field.tsx';
 import { Strip } from '../../../ui/strip.tsx';
 import { useToasts } from '../../../ui/toast.tsx';
+import { useBringAlong } from './bring-along.tsx';
 import styles from './facts.module.css';
 
 export function RepeatForm(props: {
@@ -41,6 +42,7 @@ export function RepeatForm(props: {
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
   const { field, rule } = useRuleField(date, current);
+  const { offer, bring } = useBringAlong();
   const own = series?.all.find(({ meeting }) => meeting === open.id);
   const hasStarted = useMeeting(({ run }) => run.length > 0);
   const regular = useMeeting(({ meta }) => meta.occurrence) ?? own?.occurrence ?? date;
@@ -59,6 +61,7 @@ export function RepeatForm(props: {
   const save = async (): Promise<void> => {
     const standing = new Set(topics.flatMap(({ id }) => (once.includes(id) ? [] : id)));
     if (rule !== undefined && rule !== current) await setRepeat(services, open, rule, standing);
+    if (rule && !current) await bring();
   };
   const skip = async ({ id }: Series): Promise<void> => {
     await skipMeeting(services, id, regular);
@@ -89,6 +92,7 @@ export function RepeatForm(props: {
           ))}
         </fieldset>
       )}
+      {rule && !current && offer}
       {problem !== '' && (
         <Strip boxed tone="warn" role="status">
           {problem}

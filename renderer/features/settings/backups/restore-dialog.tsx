@@ -2,6 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { BackupSource } from '../../../../shared/ipc/backups.ts';
 import { type BackupEntry, type Backups, isMissing } from '../../../session/library/backups.ts';
+import { beginRestoring } from '../../../session/library/restoring.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { BackupRow, backupTitle } from './backup-row.tsx';
@@ -26,6 +27,7 @@ export function RestoreDialog(props: {
     setEntries(found);
     return found.length === 0 ? t('desktop.restore.empty') : '';
   }, [backups]);
+  useEffect(beginRestoring, []);
   useEffect(() => void run(refresh), [run, refresh]);
 
   const chooseFolder = async (): Promise<string> => {

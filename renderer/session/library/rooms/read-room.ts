@@ -18,6 +18,8 @@ export function readRoom(kept: unknown, meeting: MeetingId): Room | null {
     ended,
     seals,
     seriesSeals,
+    offered,
+    toGrant,
     relaysRevision,
     logRelay,
   } = fieldsOf(kept);
@@ -37,6 +39,8 @@ export function readRoom(kept: unknown, meeting: MeetingId): Room | null {
     ...((ended === 'removed' || ended === 'expired' || ended === 'deleted') && { ended }),
     ...(Array.isArray(seals) && { seals: textsOf(seals) }),
     ...(Array.isArray(seriesSeals) && { seriesSeals: textsOf(seriesSeals) }),
+    ...(offered !== undefined && { offered: readAccess(offered) }),
+    ...(Array.isArray(toGrant) && { toGrant: textsOf(toGrant) }),
     ...(isInstant(relaysRevision) && { relaysRevision }),
     ...(typeof logRelay === 'string' && { logRelay }),
   };
@@ -58,7 +62,7 @@ function readKey(kept: unknown): Uint8Array | null {
     : null;
 }
 
-function readMember(kept: unknown): Member[] {
+export function readMember(kept: unknown): Member[] {
   const { key, user, name, role } = fieldsOf(kept);
   if (typeof key !== 'string' || !/^[0-9a-f]{64}$/.test(key) || typeof user !== 'string') return [];
   return [{ key, user, name: textOf(name), role: role === 'edit' ? role : 'view' }];

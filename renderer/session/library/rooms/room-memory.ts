@@ -32,7 +32,11 @@ export interface RoomMemory {
   /** Changes arrived in the background since the meeting was last open. */
   readonly unseen?: boolean;
   /** Not shared yet: waits to join the shared series of this meeting. */
-  readonly follows?: MeetingId;
+  readonly follows?: MeetingId | undefined;
+  /** Left together with its series, which has this owner. It comes back with the series. */
+  readonly leftSeriesOf?: string;
+  /** Its place in the order of downloads, as its series gave it. */
+  readonly rank?: number;
 }
 
 export const NO_ROOM: RoomMemory = {
@@ -54,7 +58,10 @@ export function roomKey(meeting: MeetingId): string {
 
 export function readRoomMemory(kept: unknown, meeting: MeetingId): RoomMemory {
   const { room, unsent, confirmedAt, people, wantedFiles, fileCopies, unseen, follows } = fieldsOf(kept);
+  const { leftSeriesOf, rank } = fieldsOf(kept);
   return {
+    ...(!room && typeof leftSeriesOf === 'string' && { leftSeriesOf }),
+    ...(isCount(rank) && { rank }),
     ...(unseen === true && { unseen }),
     ...(!room && isId(follows) && { follows: follows as MeetingId }),
     room: readRoom(room, meeting),

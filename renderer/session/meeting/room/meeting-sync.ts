@@ -179,26 +179,32 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
       // A room of its own would part it from the members of its series.
       if (!current && (await waitsForSeries(library, id)))
         throw new UserError(message('share.error.waitsForSeries'));
+      if (!current && meeting.getState().meta.kind)
+        throw new UserError(message('share.error.seriesDocument'));
       if (!current) return makeRoom(relays);
       const all = [...new Set([...current.invite.relays, ...relays])].slice(0, MAX_RELAYS);
       const invite = { ...current.invite, relays: all };
       await keep((kept) => kept && { ...kept, invite: { ...kept.invite, relays: all }, offline: false });
       return invite;
     },
-    inviteFor: (choice) => managing().then(({ inviteFor, hub, current }) => inviteFor(hub, current, choice)),
+    inviteFor: (choice, how) => managing().then((m) => m.inviteFor(m.hub, m.current, choice, now(), how)),
+    bringAlong: (members) => managing().then((m) => m.bringAlong(m.hub, m.current, members, now())),
     resetLinks: async (remove) => {
       const { resetLinks, hub, current } = await managing();
       await resetLinks(hub, current, lifecycle.me(), remove?.key ?? null);
     },
     stopSharing: async () => {
+      if (meeting.getState().meta.kind) throw new UserError(message('share.error.seriesDocument'));
       const { deleteFromRelays, resetLinks, hub, current } = await managing();
       // A link to the series is one of this meeting's links, and opens the later meetings too.
       if (current.invite.series) await resetLinks(hub, current, lifecycle.me(), null, true);
       await deleteFromRelays(hub, current);
       await keep(() => null);
     },
-    setRelays: (relays) => managing().then(({ setRelays, hub }) => setRelays(hub, id, relays, now())),
-    leaveRoom: async () => {
+    setRelays: (relays) => managing().then((m) => m.moveRelays(m.hub, m.current, relays, now())),
+    leaveRoom: async (scope = meeting.getState().meta.kind ? 'series' : 'meeting') => {
+      const series = scope === 'series' && room.getState().room?.invite.series;
+      if (series) await managing().then(({ leaveLink, hub }) => leaveLink(hub, series));
       await keep(() => null);
       log.add(t('share.leave.done'));
     },

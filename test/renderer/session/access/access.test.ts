@@ -2,6 +2,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { adoptSeal, sealsOf } from '../../../../renderer/session/access/membership.ts';
 import { inheritSeries } from '../../../../renderer/session/access/series-link.ts';
 import { NO_ROOM } from '../../../../renderer/session/library/rooms/room-memory.ts';
+import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
 import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
 import { writeRecord } from '../../../../renderer/sync/relay/records.ts';
 import { post } from '../../../../renderer/sync/relay/room-admin.ts';
@@ -209,6 +210,7 @@ test('a new series takes in later meetings that are already planned, and no earl
       editMeta(doc, { series: 'Weekly' });
       return Boolean(addDay(doc, newId, { date: `2030-01-1${index}` as CalendarDate }));
     });
+  await adoptMeetings(ana.services);
   await ben.join(await open.sync.inviteFor({ role: 'view', scope: 'series' }));
   await eventually(() => ben.words(later)).toBe('');
   expect(await ana.memory(earlier)).toEqual(NO_ROOM);

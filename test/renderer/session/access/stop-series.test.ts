@@ -16,6 +16,8 @@ function signal() {
   return { promise, resolve };
 }
 
+const isJoining = (change: (kept: unknown) => unknown): boolean => String(change([])) !== '';
+
 test('the owner can edit and share a meeting of a series again after its sharing has stopped', async () => {
   const { ana, ben, id, open, invite } = await startTeam();
   await open.sync.inviteFor({ role: 'edit', scope: 'series' });
@@ -29,7 +31,7 @@ test('the owner can edit and share a meeting of a series again after its sharing
   const [halfway, stopped] = [signal(), signal()];
   const update = settings.update.bind(settings);
   vi.spyOn(settings, 'update').mockImplementation(async (key, change) => {
-    if (key === 'series.taken') {
+    if (key === 'series.taken' && isJoining(change)) {
       halfway.resolve();
       await stopped.promise;
     }

@@ -1,7 +1,7 @@
 // Several devices, each with a real library, session and background sync, and a real relay on loopback. No WebRTC.
 
 import { createHash } from 'node:crypto';
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
@@ -32,9 +32,10 @@ const REMOTE = 'relay.test';
 
 export const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 30_000, interval: 100 });
 
-export async function startServer(options: Partial<RelayOptions> = {}) {
+export async function startServer(options: Partial<RelayOptions> = {}, database?: Uint8Array) {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-team-'));
   const [file, backup] = [join(folder, 'relay.db'), join(folder, 'backup.db')];
+  if (database) writeFileSync(file, database);
   const start = (port: number, more: Partial<RelayOptions>) =>
     startRelay({ host: '127.0.0.1', port, app: null, store: openSqliteStore(file), ...more });
   let relay = await start(0, options);
@@ -61,10 +62,14 @@ export const remoteAddress = (port: number): string => `ws://${REMOTE}:${port}/s
 
 export type Device = Awaited<ReturnType<typeof startDevice>>;
 
-export async function startDevice(name: string, clock?: () => Instant) {
+export async function startDevice(
+  name: string,
+  clock?: () => Instant,
+  place = { ...newPlace(), name: newId() },
+) {
   let time = Date.UTC(2030, 0, 1);
   const now = clock ?? ((): Instant => ++time as Instant);
-  const library = await openLibrary({ ...newPlace(), name: newId(), newId, now });
+  const library = await openLibrary({ ...place, newId, now });
   const seen = { sockets: 0, warnsOnQuit: false };
   const host = { ...testHost(), setUnsent: (warnsOnQuit: boolean) => Object.assign(seen, { warnsOnQuit }) };
   const network = { isUp: true, sockets: [] as WebSocket[] };
@@ -82,7 +87,7 @@ export async function startDevice(name: string, clock?: () => Instant) {
     now,
     newId,
     me,
-    ownZone: 'UTC',
+    ownZone: 'UTC' as TimeZone,
     relays: createRelayService(async () => hub),
   };
   const sessions: OpenMeeting[] = [];
@@ -90,6 +95,7 @@ export async function startDevice(name: string, clock?: () => Instant) {
 
   const device = {
     library,
+    place,
     services,
     hub,
     seen,

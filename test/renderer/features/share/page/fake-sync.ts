@@ -59,6 +59,7 @@ export function fakeSync(
       return enter([...(current?.invite.relays ?? []), ...relays], 1);
     },
     inviteFor: () => Promise.reject(Object.assign(new Error(), { code: 'forbidden' })),
+    bringAlong: async () => {},
     resetLinks: async () => {
       asked.push('reset links');
       enter(room.getState().room?.invite.relays ?? [], 9);

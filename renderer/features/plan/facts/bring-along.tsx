@@ -1,0 +1,50 @@
+// In the Repeat form of a shared meeting: who gets the series.
+
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
+import { formatList, t } from '../../../../shared/i18n/translate.ts';
+import { useSeriesMembers } from '../../../session/access/use-series-members.ts';
+import { useSync } from '../../../session/meeting/meeting-context.tsx';
+import type { Member } from '../../../session/sync-types.ts';
+import { Checkbox } from '../../../ui/checkbox.tsx';
+
+const namesOf = (members: readonly Member[]): string =>
+  formatList([...new Map(members.map(({ user, name }) => [user, shownName(name)])).values()]);
+
+/** `bring` gives the series, once there is one, to those whom `offer` names. */
+export function useBringAlong(): { readonly offer: ReactNode; readonly bring: () => Promise<void> } {
+  const sync = useSync();
+  const room = useStore(sync.room, (state) => (state.room?.ended ? null : state.room));
+  const [isOn, setOn] = useState(true);
+  const { series, owner } = room?.invite ?? {};
+  const inSeries = useSeriesMembers(series).filter(({ key }) => key !== room?.self);
+  const isOwner = owner !== undefined && bytesToHex(owner) === room?.self;
+  const guests = (isOwner ? (room?.members ?? []) : []).filter(
+    ({ key }) => key !== room?.self && !inSeries.some((member) => member.key === key),
+  );
+  return {
+    offer: (
+      <>
+        {series && (
+          <p>
+            {inSeries.length > 0
+              ? t('plan.repeat.sharedWith', { names: namesOf(inSeries) })
+              : t('plan.repeat.sharedByLink')}
+          </p>
+        )}
+        {guests.length > 0 && (
+          <Checkbox
+            label={t('plan.repeat.bringAlong', { names: namesOf(guests) })}
+            checked={isOn}
+            onChange={setOn}
+          />
+        )}
+      </>
+    ),
+    bring: async () => {
+      if (isOn && guests.length > 0) await sync.bringAlong(guests);
+    },
+  };
+}

@@ -1,0 +1,109 @@
+// Joins the meetings that the log of a series lists.
+
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { purgeDeletedText } from '../../../shared/doc/purge.ts';
+import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { type RoomAccess, roleOf } from '../../../shared/invite/invite.ts';
+import { relayKeysOf } from '../../sync/relay/keys.ts';
+import type { SeriesEntry } from '../../sync/relay/series-entry.ts';
+import { type SeriesLog, validEntries } from '../../sync/relay/series-log.ts';
+import { untilRestored } from '../library/restoring.ts';
+import { NO_ROOM, type RoomMemory, readRoomMemory } from '../library/rooms/room-memory.ts';
+import { readMemories, updateMemory } from '../library/rooms/shared-meetings.ts';
+import type { BackgroundContext } from './background-pass.ts';
+import { RANKS } from './download-order.ts';
+import { asList, isInSeries, roomOf } from './series-keys.ts';
+import { TAKEN } from './series-link.ts';
+import type { SyncHub } from './sync-hub.ts';
+import { withInvite } from './with-invite.ts';
+
+export interface Listing {
+  readonly series: RoomAccess;
+  readonly relays: readonly string[];
+  readonly log: SeriesLog;
+  readonly isLive: () => boolean;
+}
+
+/** Meetings that are written together, so that the lists are read anew once for all of them. */
+const BATCH = { first: 4, most: 64 } as const;
+
+/** Text deleted while a meeting was private must not travel with it. False when that could not be ensured. */
+async function purgeStored(library: SyncHub['library'], id: MeetingId): Promise<boolean> {
+  const opened = await library.open(id);
+  if (!opened.ok) return false;
+  const { doc } = opened.value;
+  try {
+    if (checkVersion(doc) === 'older') upgrade(doc);
+    purgeDeletedText(doc);
+    return (await opened.value.settled()).state !== 'failed';
+  } finally {
+    await opened.value.close();
+  }
+}
+
+export async function joinListed(
+  { hub: { library, device }, now }: Pick<BackgroundContext, 'hub' | 'now'>,
+  { series, relays, log, isLive }: Listing,
+): Promise<void> {
+  await untilRestored();
+  const taken = new Set(asList(await library.settings.get(TAKEN)));
+  const all = await readMemories(library);
+  if (![...all.values()].some(({ room }) => isInSeries(room, series))) return;
+  const owner = bytesToHex(relayKeysOf(series).policy.owner);
+  const nameOf = ({ access }: SeriesEntry): string => `${roomOf(series)} ${roomOf(access)} ${roleOf(series)}`;
+  const rankOf = (id: MeetingId): number => Math.min(log.ranks.get(id) || RANKS.unknown, RANKS.series);
+  const joined: string[] = [];
+
+  /** An entry names any id it likes, so it must never pull a private or separately shared meeting into the series. */
+  async function mayJoin(entry: SeriesEntry): Promise<boolean> {
+    const { meeting, access } = entry;
+    const { room, follows, leftSeriesOf } = all.get(meeting) ?? NO_ROOM;
+    if (follows) return isInSeries(all.get(follows)?.room, series) && purgeStored(library, meeting);
+    if (leftSeriesOf === owner) return purgeStored(library, meeting);
+    if (taken.has(nameOf(entry))) return false;
+    if (room)
+      return isInSeries(room, series) && (roomOf(room.invite) === roomOf(access) || room.ended !== undefined);
+    return !taken.has(meeting) && (await library.logEnd(meeting)) === 0;
+  }
+
+  async function choose(meeting: MeetingId): Promise<readonly SeriesEntry[]> {
+    for (const entry of validEntries(log, meeting).toReversed()) if (await mayJoin(entry)) return [entry];
+    return [];
+  }
+
+  async function join(entry: SeriesEntry): Promise<void> {
+    const { meeting, title, access } = entry;
+    const enter = (memory: RoomMemory, had: boolean): RoomMemory => {
+      const invite = { ...access, meeting, title, relays: memory.room?.invite.relays ?? relays, series };
+      const { room, ...rest } = withInvite(memory, invite, { had, now: now() });
+      // Under the same key as in the series, so that removing this device from one removes it from all.
+      return { ...rest, room: room && { self: device.id, ...room } };
+    };
+    const before = all.get(meeting);
+    // The user may have left it, or stopped sharing it, since `all` was read.
+    const hasLeft = ({ room, follows }: RoomMemory): boolean =>
+      !room && !follows && Boolean(before?.room ?? before?.follows);
+    if (before)
+      await updateMemory(library, meeting, (memory) => (hasLeft(memory) ? {} : enter(memory, true)));
+    else
+      await library.join(meeting, title, (kept, had) => ({
+        ...enter(readRoomMemory(kept, meeting), had),
+        rank: rankOf(meeting),
+      }));
+    joined.push(nameOf(entry), meeting);
+  }
+
+  const queue = [...log.listed.keys()].reverse().sort((a, b) => rankOf(b) - rankOf(a));
+  try {
+    for (let size: number = BATCH.first; queue.length > 0; size = Math.min(2 * size, BATCH.most)) {
+      const entries: SeriesEntry[] = [];
+      for (const meeting of queue.splice(0, size)) entries.push(...(await choose(meeting)));
+      if (!isLive()) return;
+      await Promise.all(entries.map(join));
+    }
+  } finally {
+    if (joined.length > 0)
+      await library.settings.update(TAKEN, (kept) => [...new Set([...asList(kept), ...joined])]);
+  }
+}

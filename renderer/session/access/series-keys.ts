@@ -1,0 +1,39 @@
+// The keys of a series link, as the meetings that it covers hold them.
+
+import { type RoomAccess, withSeries } from '../../../shared/invite/invite.ts';
+import type { Policy } from '../../../shared/relay/protocol.ts';
+import { relayKeysOf } from '../../sync/relay/keys.ts';
+import type { RoomMemory } from '../library/rooms/room-memory.ts';
+import { readMemories, updateMemory } from '../library/rooms/shared-meetings.ts';
+import type { Room } from '../sync-types.ts';
+import { withSeal } from './membership.ts';
+import { TAKEN } from './series-link.ts';
+import type { SyncHub } from './sync-hub.ts';
+
+export const roomOf = (access: RoomAccess): string => relayKeysOf(access).room;
+export const asList = (kept: unknown): readonly unknown[] => (Array.isArray(kept) ? kept : []);
+
+export function isInSeries(room: Room | null | undefined, series: RoomAccess): room is Room {
+  const own = room?.invite.series;
+  return own !== undefined && roomOf(own) === roomOf(series);
+}
+
+/** Gives the meetings of a series its new keys, or none, and forgets which entries of the old log were taken. */
+export async function replaceSeries(
+  { library }: SyncHub,
+  old: RoomAccess,
+  next: RoomAccess | undefined,
+  seal?: Policy,
+): Promise<void> {
+  const replace = ({ room }: RoomMemory): Partial<RoomMemory> => {
+    if (!isInSeries(room, old)) return {};
+    const seals = seal && { seriesSeals: withSeal(room.seriesSeals, seal) };
+    return { room: { ...room, invite: withSeries(room.invite, next), ...seals } };
+  };
+  const covered = [...(await readMemories(library))].filter(([, { room }]) => isInSeries(room, old));
+  await Promise.all(covered.map(([id]) => updateMemory(library, id, replace)));
+  const prefix = `${roomOf(old)} `;
+  await library.settings.update(TAKEN, (kept) =>
+    asList(kept).filter((name) => !`${name}`.startsWith(prefix)),
+  );
+}

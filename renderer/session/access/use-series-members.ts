@@ -1,0 +1,15 @@
+import { useEffect, useState } from 'react';
+import type { RoomAccess } from '../../../shared/invite/invite.ts';
+import { readMember } from '../library/rooms/read-room.ts';
+import { useServices } from '../services.tsx';
+import type { Member } from '../sync-types.ts';
+import { seriesMembersKey } from './series-sharing.ts';
+
+/** The devices that have joined by a series link, as far as this one has heard. */
+export function useSeriesMembers(series: RoomAccess | undefined): readonly Member[] {
+  const { settings } = useServices().library;
+  const key = series && seriesMembersKey(series);
+  const [kept, setKept] = useState<unknown>();
+  useEffect(() => (key ? settings.watch(key, setKept) : undefined), [settings, key]);
+  return key && Array.isArray(kept) ? kept.flatMap(readMember) : [];
+}

@@ -1,0 +1,57 @@
+// What the log of a series says, gathered as its records arrive, so that each is decrypted once.
+
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { RoomAccess } from '../../../shared/invite/invite.ts';
+import type { SignedRecord } from '../../../shared/relay/protocol.ts';
+import { relayKeysOf } from './keys.ts';
+import { MAX_RANKS } from './payloads.ts';
+import { type LogEntry, type Member, writeRecord } from './records.ts';
+import { readSeriesEntries, type SeriesEntry, writeSeriesEntry } from './series-entry.ts';
+
+export interface SeriesLog {
+  /** By meeting, in the order of the log. */
+  readonly listed: Map<MeetingId, readonly SeriesEntry[]>;
+  readonly ranks: Map<string, number>;
+  /** The meetings whose sharing has stopped, each with the room that it had. */
+  readonly withdrawn: Map<string, string>;
+  readonly members: Member[];
+}
+
+export function emptySeriesLog(): SeriesLog {
+  return { listed: new Map(), ranks: new Map(), withdrawn: new Map(), members: [] };
+}
+
+export function addToSeriesLog(log: SeriesLog, series: RoomAccess, entries: readonly LogEntry[]): SeriesLog {
+  for (const entry of entries) {
+    if (entry.type === 'member') log.members.push(entry.member);
+    if (entry.type === 'withdrawn') log.withdrawn.set(entry.meeting, entry.room);
+    if (entry.type === 'ranks') for (const { meeting, rank } of entry.ranks) log.ranks.set(meeting, rank);
+  }
+  for (const entry of readSeriesEntries(series, entries))
+    log.listed.set(entry.meeting, [...(log.listed.get(entry.meeting) ?? []), entry]);
+  return log;
+}
+
+/** A released app lists a withdrawn meeting again. */
+export function validEntries({ listed, withdrawn }: SeriesLog, meeting: MeetingId): readonly SeriesEntry[] {
+  const gone = withdrawn.get(meeting);
+  return (listed.get(meeting) ?? []).filter(({ access }) => !gone || relayKeysOf(access).room !== gone);
+}
+
+export function writeRanks(series: RoomAccess, all: Iterable<readonly [string, number]>): SignedRecord {
+  const ranks = [...all].slice(-MAX_RANKS).map(([meeting, rank]) => ({ meeting, rank }));
+  return writeRecord(relayKeysOf(series), { type: 'ranks', ranks });
+}
+
+/** The same, without the members and the outdated entries, for the series' next room. */
+export function rewriteSeriesLog(log: SeriesLog, to: RoomAccess): readonly SignedRecord[] {
+  return [
+    writeRanks(to, log.ranks),
+    ...[...log.withdrawn].map(([meeting, room]) =>
+      writeRecord(relayKeysOf(to), { type: 'withdrawn', meeting, room }),
+    ),
+    ...[...log.listed.keys()]
+      .flatMap((meeting) => validEntries(log, meeting).slice(-1))
+      .map((entry) => writeSeriesEntry(to, entry)),
+  ];
+}

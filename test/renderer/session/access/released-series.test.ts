@@ -1,0 +1,91 @@
+// What release c126677e left on its relay, and on a device that was offline.
+
+import { readFileSync } from 'node:fs';
+import { beforeEach, expect, test, vi } from 'vitest';
+import * as Y from 'yjs';
+import { inheritSeries } from '../../../../renderer/session/access/series-link.ts';
+import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
+import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
+import { listSeries } from '../../../../renderer/session/series/series-list.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
+import { nextMeetingId, occurrenceId } from '../../../../shared/domain/series/next-id.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import { decodeInvite } from '../../../../shared/invite/find-invite.ts';
+import links from '../../../fixtures/released-c126677e/links.json' with { type: 'json' };
+import offline from '../../../fixtures/released-c126677e/offline-week.json' with { type: 'json' };
+import { date, deskOf } from '../series/desk.ts';
+import { testPage } from '../test-session.ts';
+import { type Device, eventually, startDevice, startServer } from './team.ts';
+import { arrived, SERIES } from './weekly-team.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+beforeEach(() => void testPage());
+
+const RELAY = new URL('../../../fixtures/released-c126677e/relay.sqlite', import.meta.url);
+const FIRST = 'BvMZLfIRb4VQfVl6ZAL1Lw' as MeetingId;
+
+async function seriesOn({ library, services }: Device) {
+  await adoptMeetings(services);
+  return listSeries(await listMeetings(library));
+}
+
+test('its three links work, and the series link gives one series with one open task', async () => {
+  // The clock keeps the relay from erasing the rooms for their age.
+  const server = await startServer({ now: () => 0 }, readFileSync(RELAY));
+  const joinBy = async (link: keyof typeof links): Promise<Device> => {
+    const invite = decodeInvite(links[link].slice(links[link].indexOf('v2.')));
+    if (!invite.ok) throw new Error(invite.error.code);
+    const device = await startDevice(link, () => Date.UTC(2026, 11, 26) as Instant);
+    await device.join({ ...invite.value, relays: [server.address] });
+    await arrived(device, FIRST);
+    return device;
+  };
+  const [editor, viewer, member] = await Promise.all([joinBy('edit'), joinBy('view'), joinBy('series')]);
+  await editor.write(FIRST, 'Tove');
+  await eventually(() => viewer.words(FIRST)).toContain('Tove');
+  expect((await viewer.write(FIRST, 'No')).ok).toBe(false);
+
+  await arrived(member, nextMeetingId(FIRST));
+  await eventually(() => seriesOn(member)).toMatchObject([
+    { name: 'Lighthouse keepers', document: { kind: 'series' }, meetings: { length: 2 } },
+  ]);
+  const tasks = await deskOf(member.services).tasks();
+  expect(tasks.filter((task) => !isClosed(task)).map(({ text }) => text)).toEqual([
+    expect.stringContaining('paint the railing'),
+  ]);
+  expect(await listMeetings(editor.library)).toHaveLength(1);
+});
+
+// Recorded from that release: it planned the next week, ticked one copied task, reworded another, and took notes.
+test('a week that it planned offline becomes the occurrence of its date, with its changes to the tasks', async () => {
+  const server = await startServer();
+  const [ana, ben] = [await startDevice('Ana'), await startDevice('Ben')];
+  const [first, second] = ['weekly' as MeetingId, nextMeetingId('weekly' as MeetingId)];
+  const apply = (update: string) => (doc: Y.Doc) => Y.applyUpdate(doc, Buffer.from(update, 'base64'));
+  await ana.library.create(apply(offline.start), { id: first });
+  await ben.library.create(apply(offline.first), { id: first });
+  await ben.library.create(apply(offline.second), { id: second });
+  const [series] = await seriesOn(ana);
+  const seriesId = series?.key as MeetingId;
+  const { sync } = await ana.open(first);
+  await sync.share([server.address]);
+  const link = await sync.inviteFor(SERIES);
+  const opened = await ana.open(occurrenceId(seriesId, date('2030-01-08')));
+
+  await ben.join(link);
+  await inheritSeries(ben.library, first, second);
+  await arrived(ben, seriesId, opened.id);
+  await arrived(ana, second);
+  for (const device of [ana, ben]) {
+    const desk = deskOf(device.services);
+    await eventually(() => seriesOn(device)).toMatchObject([{ key: seriesId, meetings: { length: 2 } }]);
+    await eventually(async () => (await desk.next(seriesId, '2030-01-08'))?.id).toBe(second);
+    expect((await desk.tasks()).map(({ text, status }) => `${text}: ${status}`).sort()).toEqual([
+      'Fix the chart: done',
+      'Order paper: open',
+      'Renew the lease for two years: open',
+    ]);
+    expect(JSON.stringify(await device.library.read(second))).toContain('Written offline');
+  }
+});
