@@ -43,6 +43,9 @@ import { useWhenIdle } from './use-when-idle.ts';
 const PALETTE = lazyCode(async () => (await import('./command-palette.tsx')).CommandPalette);
 const MAKE = lazyCode(async () => (await import('../features/library/make-dialog.tsx')).MakeDialog);
 const DELETE = lazyCode(async () => (await import('../features/library/delete-dialog.tsx')).DeleteDialog);
+const ADD_TASK = lazyCode(
+  async () => (await import('../features/actions/add-task-dialog.tsx')).AddTaskDialog,
+);
 const SHORTCUTS = lazyCode(async () => (await import('./shortcuts-dialog.tsx')).ShortcutsDialog);
 
 /** What the next press is likely to need. */
@@ -151,6 +154,8 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const pdfAnswered = useCallback(() => setPdfWished(false), []);
   const showPalette = useCallback(() => setOver('palette'), []);
   const showShortcuts = useCallback(() => setOver('shortcuts'), []);
+  const [isAdding, setAdding] = useState(false);
+  const addTask = useCallback(() => setAdding(true), []);
   const close = useCallback(() => setOver(null), []);
   const { startNow, newMeeting, importFile, openSample } = acts;
   const commands = useCommands({
@@ -158,6 +163,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
     go,
     startNow,
     newMeeting,
+    addTask,
     importFile,
     openSample,
     savePdf,
@@ -211,6 +217,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
           waiting={null}
         />
       )}
+      {isAdding && <LazyView code={ADD_TASK} props={{ onClose: () => setAdding(false) }} waiting={null} />}
       {over === 'palette' && (
         <LazyView code={PALETTE} props={{ commands, onGo: go, onClose: close }} waiting={null} />
       )}

@@ -10,6 +10,7 @@ export interface Command {
     | 'palette'
     | 'search'
     | 'start-now'
+    | 'add-task'
     | 'sample'
     | 'meetings'
     | 'report'

@@ -15,6 +15,7 @@ import styles from './app.module.css';
 import type { BesideMeeting } from './beside.ts';
 import { Busy } from './busy.tsx';
 import { Failure } from './failure.tsx';
+import { HomeTasks } from './home-tasks.tsx';
 import { preloadView } from './meeting-code.ts';
 import {
   DELETED,
@@ -188,6 +189,7 @@ function LibraryPlaces(props: PlacesProps) {
           allHref={`#${MEETINGS}`}
           deletedHref={`#${DELETED}`}
           offer={restore.offer}
+          tasks={place.kind === 'home' && <HomeTasks />}
         />
       ) : (
         <Busy text={t('app.loadingMeetings')} />

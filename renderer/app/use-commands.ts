@@ -24,6 +24,7 @@ export interface CommandDeps {
   readonly go: (path: string) => void;
   readonly startNow: () => void;
   readonly newMeeting: () => void;
+  readonly addTask: () => void;
   readonly importFile: () => void;
   readonly openSample: () => void;
   readonly savePdf: () => void;
@@ -43,6 +44,7 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
     go,
     startNow,
     newMeeting,
+    addTask,
     importFile,
     openSample,
     savePdf,
@@ -66,6 +68,7 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
       { id: 'import', label: t('app.command.import'), group: 'action', keys: [KEYS.import], run: importFile },
       { id: 'start-now', label: t('app.command.startNow'), group: 'action', run: startNow },
       { id: 'join', label: t('library.join'), group: 'action', run: () => go(JOIN) },
+      { id: 'add-task', label: t('actions.add'), group: 'action', run: addTask },
       { id: 'sample', label: t('app.command.sample'), group: 'action', run: openSample },
       { id: 'home', label: t('common.home'), group: 'navigation', keys: [KEYS.home], run: () => go(HOME) },
       { id: 'meetings', label: t('app.command.meetings'), group: 'navigation', run: () => go(MEETINGS) },
@@ -180,6 +183,7 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
     go,
     startNow,
     newMeeting,
+    addTask,
     importFile,
     openSample,
     savePdf,

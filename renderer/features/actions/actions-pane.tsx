@@ -42,7 +42,7 @@ export function ActionsPane(props: {
         />
       </FilterBar>
       <div ref={setScroller} className={styles.scroller}>
-        {look.who === ME && me === null ? (
+        {look.who === ME && me === null && state.found.length === 0 ? (
           <WhoAmI />
         ) : state.shown.length === 0 ? (
           <NothingShown {...props} />

@@ -13,7 +13,7 @@ import {
   namesOf,
   taskReference,
 } from './action-entry.ts';
-import type { KnownPeople } from './known-people.ts';
+import { isMine, type Self } from './mine.ts';
 
 export type Show = 'open' | 'overdue' | 'done' | 'deferred' | 'all';
 export type Due = 'any' | 'week' | 'month' | 'none';
@@ -52,17 +52,17 @@ export function isShown(entry: ActionEntry, show: Show, today: CalendarDate): bo
 export function findActions(
   entries: readonly ActionEntry[],
   { text, who, place, due }: ActionFilter,
-  context: { readonly people: KnownPeople; readonly me: string | null; readonly today: CalendarDate },
+  context: Self & { readonly today: CalendarDate },
 ): readonly ActionEntry[] {
-  const { people, me, today } = context;
-  const wanted = who === ME ? me : who;
+  const { people, today } = context;
   const words = wordsOf(text);
   const until = due === 'any' || due === 'none' ? null : addDays(today, due === 'week' ? 7 : 31);
-  const isAbout = (entry: ActionEntry): boolean =>
-    wanted === '' ||
-    (wanted === NOBODY
-      ? entry.assignees.length === 0
-      : [...entry.assignees, ...entry.helpers].some((id) => people.keyIn(entry.of, id) === wanted));
+  const isAbout = (entry: ActionEntry): boolean => {
+    if (who === '') return true;
+    if (who === NOBODY) return entry.assignees.length === 0;
+    const ids = [...entry.assignees, ...entry.helpers];
+    return who === ME ? isMine(entry, ids, context) : ids.some((id) => people.keyIn(entry.of, id) === who);
+  };
   return entries.filter(
     (entry) =>
       isAbout(entry) &&

@@ -13,17 +13,17 @@ import { Segmented } from '../../ui/segmented.tsx';
 import { ActionDetails } from './action-details.tsx';
 import { ActionsPane } from './actions-pane.tsx';
 import styles from './actions-view.module.css';
+import { AddTaskButton } from './add-task-dialog.tsx';
 import { BY_DUE, type GroupBy } from './arrange-actions.ts';
 import { collectDecisions } from './decision-entry.ts';
 import { DecisionsPane } from './decisions-pane.tsx';
 import { meetingPlaces } from './filter-bar.tsx';
 import { ME } from './find-actions.ts';
-import { knowPeople } from './known-people.ts';
 import { NO_FILTER, useLook } from './look.ts';
 import { RegisterContext, type RegisterScreen } from './register-context.ts';
 import { RemarksPane, remarkEntries } from './remarks-pane.tsx';
 import { countShown, SHOWN, useActions } from './use-actions.ts';
-import { useMe } from './use-me.ts';
+import { useSelf } from './use-self.ts';
 import { useWriteStored } from './use-write.ts';
 
 const GROUPS: readonly GroupBy[] = ['week', 'person', 'meeting', 'series', 'status'];
@@ -42,8 +42,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
   const { now, ownZone } = useServices();
   const { registers, missing } = all;
   const today = wallTime(now(), ownZone).date;
-  const people = useMemo(() => knowPeople(registers), [registers]);
-  const { me, sayWho } = useMe(people);
+  const { people, me, ownId, sayWho } = useSelf(all);
   const write = useWriteStored();
   const [look, setLook] = useLook('all', {
     ...NO_FILTER,
@@ -53,7 +52,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
     order: BY_DUE,
   });
   const [shown, setShown] = useState<'actions' | 'decisions' | 'remarks'>('actions');
-  const state = useActions({ registers, write, look, people, me, today });
+  const state = useActions({ registers, write, look, people, me, ownId, today });
   const { entries, edit, found, chosen } = state;
   const decisions = useMemo(() => collectDecisions(registers), [registers]);
   const remarks = useMemo(() => remarkEntries(registers), [registers]);
@@ -99,6 +98,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
                 }))}
               />
             )}
+            {shown === 'actions' && <AddTaskButton />}
             {missing > 0 && <p role="status">{t('actions.loading', { count: missing })}</p>}
           </div>
           {shown === 'actions' ? (

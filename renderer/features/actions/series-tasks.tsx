@@ -40,7 +40,10 @@ function Tasks({ seriesId, lineHref, all }: SeriesTasksProps & { readonly all: A
     () => all.registers.filter((of) => (series.all.length > 0 ? of.seriesId : of.series) === seriesId),
     [all, series, seriesId],
   );
-  const people = useMemo(() => knowPeople(registers), [registers]);
+  const people = useMemo(
+    () => knowPeople(series.all.length > 0 ? series.all : registers),
+    [series, registers],
+  );
   const { keep, ...tasks } = useOpenTasks(registers, isListed);
   const me = useMe(people);
   const document = useEditableDocument(series);

@@ -7,6 +7,7 @@ import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
 import { type ActionEntry, isOverdue, isTaskList, meetingTitle, taskReference } from './action-entry.ts';
 import { DueCell } from './due-cell.tsx';
+import { isPrivateList } from './mine.ts';
 import { PeopleCell } from './people-cell.tsx';
 import { Progress } from './progress.tsx';
 import { useRegister } from './register-context.ts';
@@ -47,15 +48,15 @@ export const TaskRow = memo(function TaskRow(props: {
         <Origin entry={entry} withTitle={isMine} />
         {!isMine && <PeopleCell entry={entry} />}
         <DueCell entry={entry} />
-        <StatusCell
-          entry={entry}
-          onChosen={(next) => (next === 'deferred' || next === 'cancelled') && setExpanded(true)}
-        />
         {isOverdue(entry, today) && (
           <span className={styles.overdue} aria-hidden>
             {t('actions.overdue')}
           </span>
         )}
+        <StatusCell
+          entry={entry}
+          onChosen={(next) => (next === 'deferred' || next === 'cancelled') && setExpanded(true)}
+        />
         {reviewing?.isFinal && statusThen !== status && (
           <Chip>{t('actions.review.then', { status: t(`common.status.${statusThen}`) })}</Chip>
         )}
@@ -80,10 +81,9 @@ function Origin({
 }): ReactNode {
   const { lineHref } = useRegister();
   const { of, line } = entry.origin;
-  const isPrivate = isTaskList(of) && !of.seriesId;
-  const words = isPrivate
+  const words = isPrivateList(of)
     ? t('actions.mine.private')
-    : `${withTitle ? `${meetingTitle(of)}, ` : ''}${taskReference(entry)}`;
+    : `${withTitle ? `${of.series || meetingTitle(of)}, ` : ''}${taskReference(entry)}`;
   if (isTaskList(of)) return <span className={styles.origin}>{words}</span>;
   return (
     <a href={lineHref(of.meeting, line.item, line.id)} className={styles.origin}>

@@ -1,6 +1,7 @@
 // The state of a register of action items, on whichever screen it stands.
 
 import { useMemo, useState } from 'react';
+import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
@@ -36,9 +37,10 @@ export function useActions(options: {
   readonly look: Look;
   readonly people: KnownPeople;
   readonly me: string | null;
+  readonly ownId?: PersonId;
   readonly today: CalendarDate;
 }): ActionsState {
-  const { registers, others, write, look, people, me, today } = options;
+  const { registers, others, write, look, people, me, ownId, today } = options;
   const { entries, edit } = useEditing(
     useMemo(() => actionEntries(registers, others), [registers, others]),
     write,
@@ -47,8 +49,8 @@ export function useActions(options: {
   const [chosen, choose] = useState<string | null>(null);
   const { show, text, who, place, due, group, order } = look;
   const found = useMemo(
-    () => findActions(entries, { show, text, who, place, due }, { people, me, today }),
-    [entries, show, text, who, place, due, people, me, today],
+    () => findActions(entries, { show, text, who, place, due }, { people, me, ownId, today }),
+    [entries, show, text, who, place, due, people, me, ownId, today],
   );
   const shown = useMemo(() => found.filter((entry) => isShown(entry, show, today)), [found, show, today]);
   const groups = useMemo(

@@ -20,7 +20,7 @@ export interface TypedTask {
   /** In place of a date in the line. */
   readonly due?: CalendarDate | null;
   /** Where the line names nobody. */
-  readonly assignee?: PersonLine;
+  readonly assignee?: PersonLine | undefined;
 }
 
 /** `add` resolves with the new row's key, or with `null` and sets `problem`. */

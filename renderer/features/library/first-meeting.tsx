@@ -14,6 +14,7 @@ export function FirstMeeting(props: {
   readonly acts: LibraryActs;
   readonly offer: ReactNode;
   readonly aside: ReactNode;
+  readonly tasks: ReactNode;
 }) {
   const { acts, offer, aside } = props;
   const { host } = useServices();
@@ -64,6 +65,7 @@ export function FirstMeeting(props: {
           </Button>
         </p>
         {aside && <p className={styles.sample}>{aside}</p>}
+        {props.tasks}
       </div>
     </main>
   );

@@ -49,6 +49,8 @@ export interface LibraryViewProps {
   readonly deletedHref: string;
   /** Shown while the library is empty. */
   readonly offer?: ReactNode;
+  /** Shown between the upcoming and the past meetings. */
+  readonly tasks?: ReactNode;
 }
 
 export function LibraryView(props: LibraryViewProps) {
@@ -61,7 +63,7 @@ export function LibraryView(props: LibraryViewProps) {
     <a href={props.deletedHref}>{t('library.deleted.title')}</a>
   );
   if (place.kind !== 'templates' && place.kind !== 'deleted' && listed.every(isTemplate))
-    return <FirstMeeting acts={acts} offer={props.offer} aside={deletedLink} />;
+    return <FirstMeeting acts={acts} offer={props.offer} aside={deletedLink} tasks={props.tasks} />;
 
   const arranged = arrangeMeetings(listed, today, (zone) => wallTime(now, zone).date);
   const hrefOf = (meeting: MeetingSummary) =>
@@ -130,6 +132,7 @@ function MeetingLists(
         aside={t('library.zoneNote', { city: zoneCity(ownZone) })}
       />
       <MeetingList title={t('library.noDate')} meetings={undated} past={false} acts={acts} hrefOf={hrefOf} />
+      {props.tasks}
       <MeetingList
         title={t('library.past')}
         meetings={recent}

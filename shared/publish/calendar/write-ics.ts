@@ -95,14 +95,14 @@ function eventLines(event: CalendarEvent, context: Context): readonly string[] {
   ].filter((line): line is string => Boolean(line));
 }
 
-function text(value: string): string {
+export function text(value: string): string {
   return cleanText(value)
     .replace(/[\\;,]/g, '\\$&')
     .replace(/[\n\u2028\u2029]/g, '\\n');
 }
 
 /** Lines of at most 75 octets, never cut inside a character. */
-function fold(line: string): string {
+export function fold(line: string): string {
   let folded = '';
   let octets = 0;
   for (const character of line) {

@@ -1,0 +1,82 @@
+// On Home: the open tasks of the person who sits here, from all meetings. Nothing while they have none.
+
+import { CalendarArrowDown } from 'lucide-react';
+import { type ReactNode, useCallback } from 'react';
+import type { Task } from '../../../shared/domain/registers/tasks.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
+import { useServices } from '../../session/services.tsx';
+import { Button } from '../../ui/button.tsx';
+import { useToasts } from '../../ui/toast.tsx';
+import { isOpen, isTaskList, meetingTitle, taskReference } from './action-entry.ts';
+import { AddTaskButton } from './add-task-dialog.tsx';
+import { isMine } from './mine.ts';
+import type { LineHref } from './register-context.ts';
+import { TaskList, TaskSection } from './task-list.tsx';
+import { useOpenTasks } from './use-open-tasks.ts';
+import { useSelf } from './use-self.ts';
+
+const FIRST = 5;
+
+export interface MyTasksProps {
+  readonly lineHref: LineHref;
+  readonly reportHref: string;
+}
+
+export function MyTasks(props: MyTasksProps): ReactNode {
+  const all = useRegisters();
+  return all && <Mine {...props} all={all} />;
+}
+
+function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllRegisters }): ReactNode {
+  const self = useSelf(all);
+  const isListed = useCallback((task: Task) => isOpen(task) && isMine(task, task.assignees, self), [self]);
+  const { keep, ...tasks } = useOpenTasks(all.registers, isListed);
+  if (tasks.entries.length === 0) return null;
+  const tools = (
+    <>
+      <AddTaskButton onAdded={(key) => keep([key])} />
+      <SaveCalendar tasks={tasks.entries.filter(isListed)} />
+      <a href={reportHref}>{t('actions.mine.all')}</a>
+    </>
+  );
+  return (
+    <TaskSection title={t('actions.mine.title')} tools={tools}>
+      <TaskList {...tasks} {...self} first={FIRST} empty="" readOnly={false} lineHref={lineHref} isMine />
+    </TaskSection>
+  );
+}
+
+function describe(task: Task): string {
+  return isTaskList(task.origin.of)
+    ? meetingTitle(task.of)
+    : `${meetingTitle(task.origin.of)}, ${taskReference(task)}`;
+}
+
+function SaveCalendar({ tasks }: { readonly tasks: readonly Task[] }): ReactNode {
+  const { host, now } = useServices();
+  const { show } = useToasts();
+  const save = async (): Promise<void> => {
+    const { writeTasksIcs } = await import('../../../shared/publish/calendar/write-tasks-ics.ts');
+    const { ics, confidential, undated } = writeTasksIcs(tasks, describe, now());
+    const name = `${t('actions.mine.title')}.ics`;
+    const bytes = new TextEncoder().encode(ics ?? '');
+    if (ics && (await host.saveFile({ name, type: 'text/calendar', bytes })) !== 'saved') return;
+    const sentences = [
+      ics ? t('actions.calendar.saved', { name }) : t('actions.calendar.empty'),
+      confidential > 0 && t('actions.calendar.confidential', { count: confidential }),
+      undated > 0 && t('actions.calendar.undated', { count: undated }),
+    ];
+    show({ text: sentences.filter(Boolean).join(' '), tone: ics ? 'ok' : 'warn' });
+  };
+  return (
+    <Button
+      size="sm"
+      variant="quiet"
+      icon={<CalendarArrowDown size={14} />}
+      onPress={() => void save().catch((error: unknown) => show({ text: errorText(error), tone: 'warn' }))}
+    >
+      {t('actions.calendar.save')}
+    </Button>
+  );
+}

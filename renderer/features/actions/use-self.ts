@@ -1,0 +1,18 @@
+import { useMemo } from 'react';
+import type { PersonId } from '../../../shared/domain/ids.ts';
+import type { Registers } from '../../../shared/domain/series/series-registers.ts';
+import { useServices } from '../../session/services.tsx';
+import { knowPeople } from './known-people.ts';
+import type { Self } from './mine.ts';
+import { useMe } from './use-me.ts';
+
+/** The person who sits here, among the people of all meetings and series. */
+export function useSelf({
+  registers,
+  series,
+}: Registers): Self & { readonly ownId: PersonId; readonly sayWho: (name: string) => void } {
+  const { user } = useServices().me;
+  const people = useMemo(() => knowPeople([...registers, ...series]), [registers, series]);
+  const { me, sayWho } = useMe(people);
+  return useMemo(() => ({ people, me, sayWho, ownId: user as PersonId }), [people, me, sayWho, user]);
+}

@@ -1,0 +1,142 @@
+// A series' tasks in its review, on Home and in the task report, for somebody who has given no name.
+
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { type App, startApp } from './support/app.ts';
+import { axeViolations } from './support/axe.ts';
+import { openView } from './support/meeting.ts';
+
+let app: App;
+let page: Page;
+
+beforeAll(async () => {
+  app = await startApp();
+  await app.context.clock.install({ time: '2026-10-20T10:00+02:00' });
+  page = await app.open();
+  page.setDefaultTimeout(12000); // SHOT
+  await button(/^Start now/).click();
+  await page
+    .getByRole('textbox', { name: /^Minutes/ })
+    .and(page.locator(':focus'))
+    .waitFor();
+  await page.keyboard.type('a: @sam fix the chart by Friday\nTODO: renew the lease\n');
+  await page.clock.fastForward('10:00');
+  await button(/^End meeting/).click();
+  await openView(page, 'Plan');
+  await button('Repeat: Does not repeat').click();
+  await button('Save').click();
+  await button(/^Repeat: (?!Does not)/).waitFor();
+  await link('Home').click();
+  await region('Upcoming').waitFor();
+  await page.goto('about:blank');
+  await app.context.clock.setSystemTime('2026-10-27T09:00+01:00');
+  await page.goto(app.url);
+});
+afterEach(() => page.screenshot({ path: `/tmp/tasks-shots/after-${Date.now()}.png` }).then(() => {})); // SHOT
+afterAll(() => app?.close());
+
+const button = (name: string | RegExp, within: Page | Locator = page) =>
+  within.getByRole('button', { name, exact: true });
+const link = (name: string | RegExp) => page.getByRole('link', { name, exact: true });
+const region = (name: string) => page.getByRole('region', { name, exact: true });
+const row = (list: string, text: string) =>
+  region(list)
+    .getByRole('listitem')
+    .filter({ has: tick(text) });
+const tick = (text: string) => page.getByRole('checkbox', { name: `Done: ${text}` });
+const undo = (text: string) =>
+  button('Undo', region('Messages').locator('div').filter({ hasText: text }).last()).click();
+const shot = async (name: string) => {
+  for (const [suffix, colorScheme, width] of [
+    ['light', 'light', 1280],
+    ['dark', 'dark', 390],
+  ] as const) {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize({ width, height: 800 });
+    await page.waitForTimeout(400);
+    await page.screenshot({ path: `/tmp/tasks-shots/${name}-${suffix}.png` });
+  }
+  await page.emulateMedia({ colorScheme: 'light' });
+  await page.setViewportSize({ width: 1440, height: 900 });
+}; // SHOT
+
+test('the review edits a task in the minutes where it arose, and keeps one that was ticked', async () => {
+  await region('Upcoming')
+    .getByRole('link', { name: /^Meeting/ })
+    .first()
+    .click();
+  await openView(page, 'Plan');
+  await page.getByText('2 open tasks').waitFor();
+  await openView(page, 'Run');
+  await page.getByRole('link', { name: /Review of action items/ }).click();
+  await button(/^Overdue, due Fri 23 Oct/, row('Open tasks', 'fix the chart')).waitFor();
+  await tick('renew the lease').press('Space');
+  await button('1 progress note: renew the lease').click();
+  await row('Open tasks', 'renew the lease').getByText('Status: Done').waitFor();
+  await region('Messages').getByText('Done: renew the lease').waitFor();
+  await shot('review'); // SHOT
+  expect(await axeViolations(page)).toEqual([]);
+  await undo('Done: renew the lease');
+  await button('0 progress notes: renew the lease').waitFor();
+  await button('Task: fix the chart').click();
+  await page.getByRole('textbox', { name: 'Task' }).fill('fix the sales chart');
+  await page.keyboard.press('Enter');
+  await tick('fix the sales chart').press('Space');
+  await region('Messages').getByText('Done: fix the sales chart').waitFor();
+
+  await openView(page, 'Actions');
+  expect(await row('From earlier meetings', 'fix the sales chart').getByRole('checkbox').isChecked()).toBe(
+    true,
+  );
+  await shot('actions'); // SHOT
+  await link('20 Oct A1').click();
+  await page
+    .getByRole('group', { name: /^Action item.*done/ })
+    .filter({ hasText: 'fix the sales chart' })
+    .waitFor();
+});
+
+test('tasks added outside a meeting are mine on Home, and go into a calendar file', async () => {
+  await link('Home').click();
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('menuitem', { name: 'Add a task' }).waitFor();
+  expect(await region('My tasks').count()).toBe(0);
+  await page.getByRole('menuitem', { name: 'Add a task' }).click();
+  await page.getByRole('textbox', { name: 'Task' }).fill('call the bank');
+  await page.keyboard.press('Enter');
+  await button('Add a task', region('My tasks')).click();
+  await page.getByRole('textbox', { name: 'Task' }).fill('order chairs by Friday');
+  await button(/Add to/).click();
+  await page.getByRole('option').last().click();
+  await shot('add'); // SHOT
+  await button('Add').click();
+  await button(/^Due Fri 30 Oct/, row('My tasks', 'order chairs')).waitFor();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await shot('home'); // SHOT
+  expect(await axeViolations(page)).toEqual([]);
+
+  await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    button('Save as a calendar file').click(),
+  ]);
+  expect(readFileSync(await download.path(), 'utf8').match(/^SUMMARY:[^\r]*/gm)).toEqual([
+    'SUMMARY:order chairs',
+  ]);
+  await region('Messages').getByText('1 task without a due date is left out.').waitFor();
+});
+
+test('the report names a task list without a link, and deletes its task with a way back', async () => {
+  await link('All tasks').click();
+  const rowOf = (text: string) => page.getByRole('row').filter({ hasText: text });
+  await rowOf('renew the lease').getByText('20 Oct A2').waitFor();
+  await rowOf('call the bank').getByText('My tasks').waitFor();
+  expect(await rowOf('call the bank').getByRole('link').count()).toBe(0);
+  await button(/^A1 ?call the bank/).click();
+  await shot('report'); // SHOT
+  await button('Delete task').click();
+  await rowOf('call the bank').waitFor({ state: 'detached' });
+  await undo('Task deleted');
+  await rowOf('call the bank').waitFor();
+});
