@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
 import { openView } from './support/meeting.ts';
@@ -14,7 +14,6 @@ beforeAll(async () => {
   app = await startApp();
   await app.context.clock.install({ time: '2026-10-20T10:00+02:00' });
   page = await app.open();
-  page.setDefaultTimeout(12000); // SHOT
   await button(/^Start now/).click();
   await page
     .getByRole('textbox', { name: /^Minutes/ })
@@ -33,7 +32,6 @@ beforeAll(async () => {
   await app.context.clock.setSystemTime('2026-10-27T09:00+01:00');
   await page.goto(app.url);
 });
-afterEach(() => page.screenshot({ path: `/tmp/tasks-shots/after-${Date.now()}.png` }).then(() => {})); // SHOT
 afterAll(() => app?.close());
 
 const button = (name: string | RegExp, within: Page | Locator = page) =>
@@ -47,19 +45,6 @@ const row = (list: string, text: string) =>
 const tick = (text: string) => page.getByRole('checkbox', { name: `Done: ${text}` });
 const undo = (text: string) =>
   button('Undo', region('Messages').locator('div').filter({ hasText: text }).last()).click();
-const shot = async (name: string) => {
-  for (const [suffix, colorScheme, width] of [
-    ['light', 'light', 1280],
-    ['dark', 'dark', 390],
-  ] as const) {
-    await page.emulateMedia({ colorScheme });
-    await page.setViewportSize({ width, height: 800 });
-    await page.waitForTimeout(400);
-    await page.screenshot({ path: `/tmp/tasks-shots/${name}-${suffix}.png` });
-  }
-  await page.emulateMedia({ colorScheme: 'light' });
-  await page.setViewportSize({ width: 1440, height: 900 });
-}; // SHOT
 
 test('the review edits a task in the minutes where it arose, and keeps one that was ticked', async () => {
   await region('Upcoming')
@@ -75,7 +60,6 @@ test('the review edits a task in the minutes where it arose, and keeps one that 
   await button('1 progress note: renew the lease').click();
   await row('Open tasks', 'renew the lease').getByText('Status: Done').waitFor();
   await region('Messages').getByText('Done: renew the lease').waitFor();
-  await shot('review'); // SHOT
   expect(await axeViolations(page)).toEqual([]);
   await undo('Done: renew the lease');
   await button('0 progress notes: renew the lease').waitFor();
@@ -89,7 +73,6 @@ test('the review edits a task in the minutes where it arose, and keeps one that 
   expect(await row('From earlier meetings', 'fix the sales chart').getByRole('checkbox').isChecked()).toBe(
     true,
   );
-  await shot('actions'); // SHOT
   await link('20 Oct A1').click();
   await page
     .getByRole('group', { name: /^Action item.*done/ })
@@ -109,11 +92,9 @@ test('tasks added outside a meeting are mine on Home, and go into a calendar fil
   await page.getByRole('textbox', { name: 'Task' }).fill('order chairs by Friday');
   await button(/Add to/).click();
   await page.getByRole('option').last().click();
-  await shot('add'); // SHOT
   await button('Add').click();
   await button(/^Due Fri 30 Oct/, row('My tasks', 'order chairs')).waitFor();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
-  await shot('home'); // SHOT
   expect(await axeViolations(page)).toEqual([]);
 
   await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
@@ -134,7 +115,6 @@ test('the report names a task list without a link, and deletes its task with a w
   await rowOf('call the bank').getByText('My tasks').waitFor();
   expect(await rowOf('call the bank').getByRole('link').count()).toBe(0);
   await button(/^A1 ?call the bank/).click();
-  await shot('report'); // SHOT
   await button('Delete task').click();
   await rowOf('call the bank').waitFor({ state: 'detached' });
   await undo('Task deleted');

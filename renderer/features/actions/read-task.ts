@@ -1,14 +1,22 @@
 // "@sam book the room by Friday", read as the minutes would read it. The date parser is large: import this on demand.
 
+import type { NewId, PersonId } from '../../../shared/domain/ids.ts';
+import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { PersonLine } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { findDeadline } from '../../editor/typed/date-words.ts';
 import { readName } from '../../editor/typed/known-name.ts';
 import type { NewTask } from '../../session/series/task-list.ts';
 
-/** A name that nobody has, or several do, stays in the words. So does everything if no words would be left. */
-export function readTask(line: string, people: readonly PersonLine[], today: CalendarDate): NewTask {
+/** An unknown name at the start is a new person. Any other that is unknown, or that several have, stays in the words. */
+export function readTask(
+  line: string,
+  known: readonly PersonLine[],
+  today: CalendarDate,
+  newId: NewId,
+): NewTask {
   const whole = line.replace(/\s+/gu, ' ').trim();
+  const people = [...known, ...newcomerIn(whole, known, newId)];
   const assignees = new Set<PersonLine>();
   let [text, from] = ['', 0];
   for (const { index } of whole.matchAll(/(?<!\S)@/g)) {
@@ -28,4 +36,11 @@ export function readTask(line: string, people: readonly PersonLine[], today: Cal
   return text === ''
     ? { text: whole, assignees: [], due: null }
     : { text, assignees: [...assignees], due: deadline?.date ?? null };
+}
+
+function newcomerIn(line: string, known: readonly PersonLine[], newId: NewId): readonly PersonLine[] {
+  const [, word] = /^@(\p{L}[\p{L}\p{M}'’-]*)[\s,:]/u.exec(line) ?? [];
+  const parts = known.flatMap(({ name }) => foldName(name).split(/[\s-]+/));
+  if (!word || parts.includes(foldName(word)) || readName(line, 0, known)) return [];
+  return [{ id: newId() as PersonId, name: word.replace(/^./u, (first) => first.toUpperCase()), email: '' }];
 }

@@ -91,7 +91,7 @@ function AddTaskField(props: {
         maxLength={MAX_TASK}
         error={problem}
       />
-      <Button type="submit" isDisabled={line === ''}>
+      <Button type="submit" aria-label={t('actions.add')} isDisabled={line === ''}>
         {t('common.add')}
       </Button>
     </form>

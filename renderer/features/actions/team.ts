@@ -5,15 +5,21 @@ import type { MeetingRegister, PersonLine } from '../../../shared/domain/registe
 import type { Registers } from '../../../shared/domain/series/series-registers.ts';
 import { knowPeople } from './known-people.ts';
 
-/** The series document, and its latest meeting for those who have joined since. */
+/** Whoever was in none of so many meetings has probably left. */
+const RECENT = 8;
+
+/** The series document, its latest meetings and its task lists. */
 export function teamRegisters(
   all: Registers | null,
   series: MeetingId | null | undefined,
 ): readonly MeetingRegister[] {
   if (!all || !series) return [];
-  const document = all.series.find(({ meeting }) => meeting === series);
-  const latest = all.registers.find(({ seriesId, kind }) => seriesId === series && !kind);
-  return [document, latest].flatMap((each) => each ?? []);
+  const own = all.registers.filter(({ seriesId }) => seriesId === series);
+  return [
+    ...all.series.filter(({ meeting }) => meeting === series),
+    ...own.filter(({ kind }) => !kind).slice(0, RECENT),
+    ...own.filter(({ kind }) => kind),
+  ];
 }
 
 /** Everybody in the first register, then those of the others who are not among them. */

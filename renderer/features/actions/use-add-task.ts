@@ -37,7 +37,7 @@ export function useAddTask(series: MeetingId | null): {
     setProblem('');
     try {
       const { readTask } = await import('./read-task.ts');
-      const read = readTask(line, peopleOf(teamRegisters(all, series)), today);
+      const read = readTask(line, peopleOf(teamRegisters(all, series)), today, services.newId);
       const assignees = read.assignees.length === 0 && assignee ? [assignee] : read.assignees;
       const due = chosen ?? read.due;
       const id = await addTask(services, series, { text: read.text, assignees, due });

@@ -9,7 +9,7 @@ import {
 } from '../../../../renderer/features/actions/change-action.ts';
 import { reviewedStatuses, withChangeNote } from '../../../../renderer/features/actions/change-note.ts';
 import { readTask } from '../../../../renderer/features/actions/read-task.ts';
-import { peopleOf } from '../../../../renderer/features/actions/team.ts';
+import { peopleOf, teamRegisters } from '../../../../renderer/features/actions/team.ts';
 import { appendActions } from '../../../../shared/doc/commands/append-action.ts';
 import { removeAction, restoreAction } from '../../../../shared/doc/commands/rewrite-action.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
@@ -111,10 +111,18 @@ test('a meeting that is over keeps the status it recorded, unless that is change
   expect(recorded(inverseOf(ticked), false, true)).toEqual(['in-progress']);
 });
 
-test('the people to choose from are those of the task’s meeting and of its series, each once', () => {
-  const meeting = register('March', { people: [person('sam', 'Sam')] });
-  const series = register('Leads', { people: [person('dana', 'Dana'), person('sam', 'Sam Lee')] });
-  expect(peopleOf([meeting, series]).map(({ id }) => id)).toEqual(['sam', 'dana']);
+test('the people to choose from are those of the series and of its recent meetings, each once', () => {
+  const seriesId = 'Leads' as MeetingId;
+  const series = [register('Leads', { seriesId, kind: 'series', people: [person('dana', 'Dana')] })];
+  const registers = [
+    register('March', { seriesId, people: [person('dana', 'Dana Ortiz')] }),
+    register('Board', { people: [person('ben', 'Ben')] }),
+    register('February', { seriesId, people: [person('sam', 'Sam')] }),
+  ];
+  expect(peopleOf(teamRegisters({ series, registers }, seriesId)).map(({ id }) => id)).toEqual([
+    'dana',
+    'sam',
+  ]);
 });
 
 test.each([
@@ -122,9 +130,11 @@ test.each([
   ['Book the room @Sam Lee @dana ortiz', 'Book the room', ['sam', 'dana'], null],
   ['@sam: write to dana@example.org', 'write to dana@example.org', ['sam'], null],
   ['Ask @dana and @nobody', 'Ask @dana and @nobody', [], null],
+  ['@marco pay @dana', 'pay @dana', ['new'], null],
+  ['@dana pay', '@dana pay', [], null],
   ['@sam', '@sam', [], null],
 ])('a typed task is read: %s', (typed, text, assignees, due) => {
   const people = [person('sam', 'Sam Lee'), person('dana', 'Dana Ortiz'), person('other', 'Dana Wu')];
-  const task = readTask(typed, people, today);
+  const task = readTask(typed, people, today, () => 'new');
   expect({ ...task, assignees: task.assignees.map(({ id }) => id) }).toEqual({ text, assignees, due });
 });
