@@ -71,7 +71,7 @@ export function sameValue(a: unknown, b: unknown): boolean {
   const keys = Object.keys(a);
   return (
     keys.length === Object.keys(b).length &&
-    keys.every((key) => sameValue((a as Fields)[key], (b as Fields)[key]))
+    keys.every((key) => key in b && sameValue((a as Fields)[key], (b as Fields)[key]))
   );
 }
 

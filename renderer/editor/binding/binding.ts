@@ -91,12 +91,17 @@ export class Binding {
     this.#writer.endTyping();
     const now = saveSelection(this.#shown, this.#view.state.selection);
     const last = (which: typeof way) => this.#undo[`${which}Stack`].at(-1);
+    // A conflict in a line without words shows only below the text.
+    const countConflicts = (): number =>
+      layoutOf(this.#text).lines.reduce((sum, { segments }) => sum + (segments[0]?.conflicts.length ?? 0), 0);
+    const conflicts = countConflicts();
     for (let step = last(way); step; step = last(way)) {
       const taken = step;
       if (!this.#quietly(() => takeStep(this.#undo, way, taken))) continue;
       last(way === 'undo' ? 'redo' : 'undo')?.meta.set(SELECTION, now);
       this.#undo.stopCapturing();
-      if (this.#show('undo', this.#shown.layout, step.meta.get(SELECTION) ?? now)) return true;
+      const isChanged = this.#show('undo', this.#shown.layout, step.meta.get(SELECTION) ?? now);
+      if (isChanged || countConflicts() !== conflicts) return true;
     }
     return false;
   }

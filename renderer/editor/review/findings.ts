@@ -65,6 +65,7 @@ const TITLES: Readonly<Record<Conflict['kind'], MessageKey>> = {
   'old-app': 'editor.review.oldApp',
   field: 'editor.review.sameField',
   reworded: 'editor.review.reworded',
+  converted: 'editor.review.converted',
 };
 
 export function findFindings(text: SharedText): Finding[] {
@@ -114,7 +115,7 @@ function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: Na
   }
   const partsOf = ({ chars: own, value }: Reading): Version['parts'] =>
     conflict.field
-      ? [`${textOf(line.spans)}: `, fieldWords(line, conflict.field, value), '']
+      ? [line.spans.length > 0 ? `${textOf(line.spans)}: ` : '', fieldWords(line, conflict.field, value), '']
       : [lastWords(before), say(own).replaceAll(new RegExp(`${LOST}+`, 'g'), '…'), firstWords(after)];
   return {
     key: conflict.key,
@@ -152,8 +153,13 @@ function lastWords(text: string): string {
 
 function fieldWords({ fields }: Line, name: string, value: unknown): string {
   const action = attrsOf('actionItem', { ...fields, [name]: value }) as ActionAttrs;
-  if (name !== 'due') return statusFact(action);
-  return action.due ? t('editor.fact.due', { date: dateWords(action.due) }) : t('editor.action.noDate');
+  const due = action.due && t('editor.fact.due', { date: dateWords(action.due) });
+  if (name === 'due') return due || t('editor.action.noDate');
+  if (name !== 'type' && name !== 'state') return statusFact(action);
+  if (value === 'actionItem' || value === 'line')
+    return t('editor.action.name', { details: [due, statusFact(action)].filter(Boolean).join(', ') });
+  if (name === 'state') return '';
+  return t(value === 'decision' ? 'editor.kind.decision' : 'editor.review.noAction');
 }
 
 function ofDuplicate(duplicate: Duplicate, nameOf: NameOf): Omit<Finding, 'line'> {

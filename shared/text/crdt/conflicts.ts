@@ -3,10 +3,12 @@
 
 import type * as Y from 'yjs';
 import { keyOf } from './char-ids.ts';
+import { DETAILS } from './merge/fields.ts';
 import {
   type Char,
   charsOf,
   DELETED_BY_OLD_APP,
+  type FieldConflict,
   isDeleted,
   isVisible,
   type Line,
@@ -16,6 +18,7 @@ import {
 } from './model.ts';
 import { findItem } from './read/spans.ts';
 import { indexOf, isStrandText } from './read/text-index.ts';
+import { disputedDeletion, keepAction } from './write/actions.ts';
 import { writeField } from './write/fields.ts';
 import { settle, settling } from './write/settle.ts';
 
@@ -30,7 +33,14 @@ export interface Reading {
 
 export interface Conflict {
   readonly key: string;
-  readonly kind: 'same-words' | 'moved-away' | 'deleted-line' | 'old-app' | 'field' | 'reworded';
+  readonly kind:
+    | 'same-words'
+    | 'moved-away'
+    | 'deleted-line'
+    | 'old-app'
+    | 'field'
+    | 'reworded'
+    | 'converted';
   readonly segment: Segment;
   /** The disputed characters, hidden ones included. */
   readonly chars: readonly Char[];
@@ -39,15 +49,15 @@ export interface Conflict {
   readonly readings: readonly Reading[];
 }
 
+const FIELD_KINDS: Readonly<Record<string, Conflict['kind']>> = { state: 'deleted-line', type: 'converted' };
+
 export function conflictsIn(doc: Y.Doc, { segments }: Pick<Line, 'segments'>): Conflict[] {
   return segments.flatMap((segment, i) => [
     ...(isDeleted(segment) && !segment.isEmpty && !isDisputed(segment) ? [deletedLine(doc, segment)] : []),
     ...segment.overlaps.filter(({ versions }) => versions.length > 0).map((one) => ofOverlap(segment, one)),
-    ...(i === 0 ? segment.conflicts : []).map(({ name, versions, isReworded }): Conflict => {
-      const readings = versions.map(({ client, value }) => ({ client, value, chars: [] }));
-      const kind = isReworded ? 'reworded' : 'field';
-      return { key: `${segment.id}/${name}`, kind, segment, chars: [], field: name, readings };
-    }),
+    ...(i === 0 ? segment.conflicts : [])
+      .filter((one) => one !== conversionWithDeletion(segment))
+      .map((one) => ofField(segment, one)),
   ]);
 }
 
@@ -56,7 +66,11 @@ export function resolveConflict(text: SharedText, conflict: Conflict, chosen: Re
   const { segment, chars, field, readings } = conflict;
   const reading = chosen ?? (readings[0] as Reading);
   const index = indexOf(text);
+  const isDeletion = field === 'state' || chars === disputedDeletion(segment)?.chars;
+  const type = isDeletion && conversionWithDeletion(segment)?.versions[readings.indexOf(reading)];
+  if (type) writeField(index, segment, 'type', type.value);
   if (field) {
+    if (DETAILS.includes(field)) keepAction(index, segment);
     writeField(index, segment, field, reading.value);
     return;
   }
@@ -67,6 +81,26 @@ export function resolveConflict(text: SharedText, conflict: Conflict, chosen: Re
   settling(index, [{ ...strand, overlaps: others }], () =>
     settle(index, strand, { chars, versions: readings }, reading.chars),
   );
+  // A deletion that is chosen is the chooser's own too, and stays when the first one is undone.
+  for (const now of index.strand(strand.id).segments) {
+    const wasShown = strand.segments.some(({ id, isEmpty }) => id === now.id && !isEmpty);
+    if (wasShown && now.isEmpty && (now.fields.state ?? 'line') !== 'line')
+      writeField(index, now, 'state', isDeleted(now) ? index.doc.clientID : 'blank');
+  }
+}
+
+/** Where an action was converted, and it or its words were deleted, one choice decides both. */
+function conversionWithDeletion(segment: Segment): FieldConflict | undefined {
+  const [type, state] = ['type', 'state'].map((field) =>
+    segment.conflicts.find(({ name }) => name === field),
+  );
+  return type && (state || disputedDeletion(segment)) ? type : undefined;
+}
+
+function ofField(segment: Segment, { name, versions, isReworded }: FieldConflict): Conflict {
+  const readings = versions.map(({ client, value }) => ({ client, value, chars: [] }));
+  const kind = isReworded ? 'reworded' : (FIELD_KINDS[name] ?? 'field');
+  return { key: `${segment.id}/${name}`, kind, segment, chars: [], field: name, readings };
 }
 
 function isDisputed({ spans }: Segment): boolean {
@@ -77,7 +111,14 @@ function ofOverlap(segment: Segment, { chars, versions }: Overlap): Conflict {
   const isCut = (client: number): boolean =>
     chars.some(({ edits }) => edits?.some((edit) => edit.kind === 'cut' && edit.client === client));
   const isMoved = versions.some((version) => version.chars.length === 0 && isCut(version.client));
-  const kind = isMoved ? 'moved-away' : isDeleted(segment) ? 'deleted-line' : 'same-words';
+  const isConverted = conversionWithDeletion(segment) && chars === disputedDeletion(segment)?.chars;
+  const kind = isMoved
+    ? 'moved-away'
+    : isDeleted(segment)
+      ? 'deleted-line'
+      : isConverted
+        ? 'converted'
+        : 'same-words';
   // Named after a character, which it keeps when its line is split or joined.
   const first = chars.find(({ marker }) => !marker) ?? (chars[0] as Char);
   return { key: `${segment.strand}/${keyOf(first)}`, kind, segment, chars, readings: versions };

@@ -7,8 +7,9 @@ import type { Run } from '../runs.ts';
 import type { CharId } from './char-ids.ts';
 import { charsOf, fieldKey, type Line, type SharedText } from './model.ts';
 import { indexOf, layoutOf } from './read/text-index.ts';
+import { setLineFields } from './write/actions.ts';
 import { hideChars } from './write/deletions.ts';
-import { setFields } from './write/fields.ts';
+import { writeField } from './write/fields.ts';
 import { settling } from './write/settle.ts';
 import { addStrand } from './write/strands.ts';
 
@@ -49,7 +50,7 @@ export function setLineAttrs(ref: TextLineRef, attrs: Fields): void {
   );
   const [head] = line.segments;
   const index = indexOf(text);
-  if (head) settling(index, [], () => setFields(index, head, Object.fromEntries(fields)));
+  if (head) settling(index, [], () => setLineFields(index, head, Object.fromEntries(fields)));
 }
 
 export function addNote(action: TextLineRef, attrs: Fields, runs: readonly Run[]): void {
@@ -65,7 +66,7 @@ export function removeLine({ text, line }: TextLineRef): void {
       index,
       charsOf(line.spans).filter(({ ghost }) => !ghost),
     );
-    for (const segment of line.segments) setFields(index, segment, { state: index.doc.clientID });
+    for (const segment of line.segments) writeField(index, segment, 'state', index.doc.clientID);
   });
 }
 

@@ -198,9 +198,10 @@ export function isDeleted({ fields }: Segment): boolean {
   return typeof fields.state === 'number';
 }
 
-/** A line that began with a split exists for the sake of its text. */
-export function hidesWhenEmpty({ fields, marker }: Segment): boolean {
-  return (fields.state ?? (marker ? 'blank' : 'line')) !== 'line';
+/** A line that began with a split exists for the sake of its text. One whose deletion is disputed is shown. */
+export function hidesWhenEmpty({ fields, marker, conflicts }: Segment): boolean {
+  const state = fields.state ?? (marker ? 'blank' : 'line');
+  return state !== 'line' && !conflicts.some(({ name }) => name === 'state');
 }
 
 /** The characters from offset `from` up to `to`. */

@@ -1,15 +1,62 @@
-// An action's details are set for the words that their writer saw. Where somebody else deleted those words meanwhile, or
-// changed the words of an action that was being closed, the two edits are rivals.
+// An action's details are set for the action that their writer saw. Where somebody else deleted or converted it meanwhile,
+// or changed the words of an action that was being closed, the two edits are rivals.
 
+import { type Fields, LINE_TYPES } from '../../flatten.ts';
 import { textOf } from '../../runs.ts';
 import { type Char, type FieldConflict, isVisible, type Segment } from '../model.ts';
 import { unitsOf } from '../units.ts';
-import type { FieldWrite } from './fields.ts';
-import { type Head, type History, NOW } from './history.ts';
+import { byWriter, DETAILS, type FieldWrite, headsOf, knows, mergeFields, strengthOf } from './fields.ts';
+import { type Head, type History, NOW, type View } from './history.ts';
+import { versionIn } from './overlaps.ts';
 import type { Placed } from './sequence.ts';
 import { wordsOf } from './words.ts';
 
 const CLOSED: readonly unknown[] = ['done', 'cancelled'];
+
+/** Stands for a `type` that an undo has deleted. It is derived, never stored. */
+export const UNDONE_TYPE = 'undoneType';
+
+export function isDetail({ name, isPlain }: FieldWrite): boolean {
+  return !isPlain && DETAILS.includes(name);
+}
+
+/**
+ * Merges the fields of a line. It stays an action where it was converted without its details in sight. Whether it was is
+ * read from `converted`, where there is any, because the `type` that an undo writes back can win over a colleague's.
+ */
+export function mergeLineFields(
+  base: Fields,
+  writes: readonly FieldWrite[],
+  history: History | null,
+): ReturnType<typeof mergeFields> {
+  const line = mergeFields(base, writes, history);
+  if (writes.every(({ isPlain }) => isPlain)) return line;
+  const withFields = (fields: Fields): typeof line => ({
+    ...mergeFields(
+      { ...base, ...fields },
+      writes.filter(({ name }) => !(name in fields)),
+      history,
+    ),
+    writers: line.writers,
+  });
+  const isAction = line.fields.type === 'actionItem';
+  const [conversion] = conversionsOf(history, writes);
+  if (!conversion && line.writers.converted) return isAction ? line : withFields({ type: 'actionItem' });
+  const rival = conversion ?? (isAction ? undefined : (line.writers.type ?? line.writers[UNDONE_TYPE]));
+  if (!rival) return line;
+  const [kind, id = line.fields.id] = (conversion?.value ?? []) as readonly unknown[];
+  const type = isAction ? kind : (line.fields.type ?? null);
+  const write = unseenDetails(history, writes).find((one) =>
+    rival === line.writers[UNDONE_TYPE] ? one.client !== rival.client : !knows(history, rival, one),
+  );
+  if (!write) return isAction ? withFields({ type }) : line;
+  const action = withFields({ type: 'actionItem', id });
+  const versions = [
+    { client: write.client, value: 'actionItem' },
+    { client: rival.client, value: type },
+  ];
+  return { ...action, conflicts: [{ name: 'type', versions }, ...action.conflicts] };
+}
 
 /** Brings back an action whose words were all deleted. `chars` are those of its strand, and `writes` its own. */
 export function contestedAction(
@@ -24,14 +71,26 @@ export function contestedAction(
   const next = chars.findIndex((char, at) => at > from && char.marker);
   const range = [from, next < 0 ? chars.length : next] as const;
   const own = chars.slice(...range);
+  const details = unseenDetails(history, writes);
+  if (details.length === 0) return [];
+  const wordsIn = (view: View): Char[] => versionIn({ history, chars, scope: NOW, depth: 0 }, range, view);
   const heads = history.heads(own, NOW);
   const deliberate = heads.filter(({ isUndo }) => !isUndo);
-  const deletions = deliberate.length > 0 ? deliberate : heads;
-  for (const write of writes.toSorted((a, b) => b.client - a.client || b.clock - a.clock)) {
+  const whole = deliberate.filter(({ view }) => wordsIn(view).length === 0);
+  for (const write of details) {
+    const parts = deliberate.filter(({ op }) => op.client !== write.client);
+    const deletions = [whole, parts].find(({ length }) => length > 0) ?? heads;
     // The writer may have seen a deletion cancelled that an undo has put back in force.
     const deletion = deletions.every(({ op }) => !history.viewOf(op).sees(write)) && deletions[0];
-    const shown = own.filter((char) => history.shows(char, history.viewOf(write)));
-    if (!deletion || shown.length === 0 || shown.some(({ ghost }) => ghost)) continue;
+    if (!deletion) continue;
+    // The writer's last words, or those that they had before they undid keeping them.
+    const view = history.viewOf(write);
+    const then: View = {
+      ...view,
+      sees: (op) => (op.client === write.client ? op.clock < write.clock : view.sees(op)),
+    };
+    const shown = [view, then].map(wordsIn).find(({ length }) => length > 0);
+    if (!shown || shown.some(({ ghost }) => ghost === 'erased')) continue;
     const versions = [
       { client: write.client, chars: shown },
       { client: deletion.op.client, chars: [] },
@@ -41,11 +100,20 @@ export function contestedAction(
   return [];
 }
 
+/** Adds the choice between keeping and deleting to a deleted action that has no words to bring back. */
+export function withDeletion(history: History, segment: Segment, writes: readonly FieldWrite[]): Segment {
+  if (!segment.isEmpty || segment.fields.type !== 'actionItem') return segment;
+  const [[deletion], [write]] = [deletionsOf(history, writes), unseenDetails(history, writes)];
+  if (!deletion || !write) return segment;
+  const versions = [{ client: write.client, value: 'line' }, deletion];
+  return { ...segment, conflicts: [{ name: 'state', versions }, ...segment.conflicts] };
+}
+
 /** Adds the choice between closed and open to an action that was reworded while somebody closed it. */
 export function withRewording(history: History, segment: Segment, writes: readonly FieldWrite[]): Segment {
   const { fields, writers, conflicts, spans } = segment;
   if (fields.type !== 'actionItem' || !CLOSED.includes(fields.status)) return segment;
-  const closing = writes.find((write) => write === writers.status);
+  const closing = writes.find((write) => write === writers.status && isDetail(write));
   if (!closing || conflicts.some(({ name }) => name === 'status')) return segment;
   const chars = unitsOf(spans);
   const view = history.viewOf(closing);
@@ -60,6 +128,24 @@ export function withRewording(history: History, segment: Segment, writes: readon
   const versions = [closing, { client: rival.client, value: null }];
   const conflict: FieldConflict = { name: 'status', versions, isReworded: true };
   return { ...segment, conflicts: [...conflicts, conflict] };
+}
+
+/** The details that nobody had in sight who deleted or converted the action. */
+function unseenDetails(history: History | null, writes: readonly FieldWrite[]): FieldWrite[] {
+  const ends = [...deletionsOf(history, writes), ...conversionsOf(history, writes)];
+  return writes
+    .filter((write) => isDetail(write) && !ends.some((end) => knows(history, end, write)))
+    .sort(byWriter);
+}
+
+function conversionsOf(history: History | null, writes: readonly FieldWrite[]): FieldWrite[] {
+  return headsOf(history, writes, 'converted').filter(
+    ({ value }) => Array.isArray(value) && LINE_TYPES.has(value[0]),
+  );
+}
+
+function deletionsOf(history: History | null, writes: readonly FieldWrite[]): FieldWrite[] {
+  return headsOf(history, writes, 'state').filter((write) => strengthOf(write) > 0);
 }
 
 function isRival(history: History, { op }: Head, write: FieldWrite): boolean {

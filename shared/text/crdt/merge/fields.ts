@@ -12,6 +12,12 @@ import type { History } from './history.ts';
 export const MULTI_VALUE: readonly string[] = ['due', 'status', 'deferredTo'];
 /** Stored likewise as `name@client:member`. The value is the place in the list, or `null` once it is removed. */
 export const SETS: readonly string[] = ['assignees', 'helpers'];
+export const DETAILS: readonly string[] = [...MULTI_VALUE, ...SETS];
+/**
+ * Also stored for each writer, so that they outlast another's undo: a line's `state`, and `converted`, which is the type that
+ * an action was given and the id that it had, or `null` once it is an action again.
+ */
+export const PER_WRITER: readonly string[] = [...MULTI_VALUE, 'state', 'converted'];
 
 export interface FieldWrite extends CharId {
   readonly name: string;
@@ -25,7 +31,7 @@ export interface FieldWrite extends CharId {
 export function readFieldWrite(key: string, value: unknown, { lastId }: Y.Item): FieldWrite {
   const { client, clock } = lastId;
   const [, name = '', writer = '', member] = /^(\w+)@(\w+)(?::(.+))?$/.exec(key) ?? [];
-  if (!(member ? SETS : MULTI_VALUE).includes(name) || !Array.isArray(value) || !isCount(value[0]))
+  if (!(member ? SETS : PER_WRITER).includes(name) || !Array.isArray(value) || !isCount(value[0]))
     return { client, clock, name: key, value, isPlain: true };
   const id = { client: Number.parseInt(writer, 36) || 0, clock: value[0] };
   return { ...id, name, value: value[1], ...(member && { member }), isPlain: false };
@@ -42,15 +48,9 @@ export function mergeFields(
   for (const write of writes)
     if (write.isPlain) [fields[write.name], writers[write.name]] = [write.value, write];
   for (const name of new Set(writes.flatMap((write) => (write.isPlain ? [] : write.name)))) {
-    const own = writes
-      .filter((write) => write.name === name)
-      .sort((a, b) => b.client - a.client || b.clock - a.clock);
-    const knows = (a: FieldWrite, b: FieldWrite): boolean =>
-      a.client === b.client ? a.clock > b.clock : (history?.viewOf(a).sees(b) ?? false);
-    const heads = own.filter(
-      (write) => !own.some((other) => other.member === write.member && knows(other, write)),
-    );
-    const [shown = own[0] as FieldWrite] = heads;
+    const heads = headsOf(history, writes, name);
+    if (name === 'state') heads.sort((a, b) => strengthOf(b) - strengthOf(a));
+    const shown = heads[0] as FieldWrite;
     writers[name] = shown;
     fields[name] = SETS.includes(name) ? mergeSet(fields[name], heads) : shown.value;
     const versions = heads.filter(
@@ -60,6 +60,28 @@ export function mergeFields(
       conflicts.push({ name, versions });
   }
   return { fields, writers, conflicts };
+}
+
+/** The writes to a field that no other writer of it had seen, in the same order at every peer. */
+export function headsOf(history: History | null, writes: readonly FieldWrite[], name: string): FieldWrite[] {
+  const own = writes.filter((write) => write.name === name).sort(byWriter);
+  const heads = own.filter(
+    (write) => !own.some((other) => other.member === write.member && knows(history, other, write)),
+  );
+  return heads.length > 0 ? heads : own.slice(0, 1);
+}
+
+export function byWriter(a: CharId, b: CharId): number {
+  return b.client - a.client || b.clock - a.clock;
+}
+
+export function knows(history: History | null, a: CharId, b: CharId): boolean {
+  return a.client === b.client ? a.clock > b.clock : (history?.viewOf(a).sees(b) ?? false);
+}
+
+/** Of rival states a deletion wins. That loses nothing: a line is hidden only while it is empty. */
+export function strengthOf({ value }: FieldWrite): number {
+  return typeof value === 'number' ? 2 : Number(value === 'blank');
 }
 
 /** Adding a member wins over a removal by somebody who had not seen that. */

@@ -148,7 +148,8 @@ function baseOf(sequence: Sequence, range: Range, heads: readonly Head[]): Char[
   return versionIn(sequence, range, commonView(heads.map(({ view }) => view)));
 }
 
-function versionIn(sequence: Sequence, range: Range, view: View): Char[] {
+/** What the screen of somebody with that view showed. */
+export function versionIn(sequence: Sequence, range: Range, view: View): Char[] {
   const scope: View = { sees: (op) => sequence.scope.sees(op) && view.sees(op), has: view.has };
   const past = { ...sequence, scope, depth: sequence.depth + 1 };
   const isPlain = past.depth > MAX_DEPTH || !hasConcurrentOps(past, range);

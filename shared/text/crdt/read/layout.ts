@@ -81,7 +81,7 @@ export function layOut(
 export function sameShape(a: Strand, b: Strand): boolean {
   const shapeOf = ({ after, moves, unknown, segments }: Strand): unknown => [
     [after, moves, unknown],
-    segments.map(({ id, fields, isEmpty }) => [id, fields, isEmpty]),
+    segments.map((one) => [one.id, one.fields, one.isEmpty, hidesWhenEmpty(one)]),
   ];
   return sameValue(shapeOf(a), shapeOf(b));
 }

@@ -5,9 +5,16 @@ import { isContainer, LAYOUT_FIELDS, LINE_TYPES } from '../../flatten.ts';
 import { nodeRule } from '../../rich-text-check.ts';
 import type { CharId } from '../char-ids.ts';
 import { OVERLAY, overlayOf, weaveOverlays } from '../legacy/overlay.ts';
-import { contestedAction, withRewording } from '../merge/action-edits.ts';
+import {
+  contestedAction,
+  isDetail,
+  mergeLineFields,
+  UNDONE_TYPE,
+  withDeletion,
+  withRewording,
+} from '../merge/action-edits.ts';
 import { findEpochs, wasTypedInTurns } from '../merge/epochs.ts';
-import { type FieldWrite, MULTI_VALUE, mergeFields, readFieldWrite } from '../merge/fields.ts';
+import { type FieldWrite, MULTI_VALUE, PER_WRITER, readFieldWrite } from '../merge/fields.ts';
 import { History } from '../merge/history.ts';
 import { mergeChars, showOverlaps } from '../merge/merge-chars.ts';
 import {
@@ -37,6 +44,7 @@ const FIELDS = new Set([
   'join',
   'seam',
   'state',
+  'converted',
   'parent',
   'whole',
   'distinct',
@@ -84,20 +92,21 @@ export function readStrand(source: StrandSource): Strand {
 
   const replaced = woven?.isDisputed && { state: DELETED_BY_OLD_APP };
   const base = legacy?.fields ?? overlay?.fields;
-  const fieldsOf = (marker: string): ReturnType<typeof mergeFields> =>
-    mergeFields({ ...(marker === '' && base), ...replaced }, fields.get(marker) ?? [], history);
+  const fieldsOf = (marker: string): ReturnType<typeof mergeLineFields> =>
+    mergeLineFields({ ...(marker === '' && base), ...replaced }, fields.get(marker) ?? [], history);
   let segments = toSegments(id, spans, overlaps, fieldsOf);
-  if (history && isShared && writes.some(({ isPlain }) => !isPlain)) {
-    const detailsOf = ({ marker }: Segment): FieldWrite[] =>
-      fields.get(marker?.marker ?? '')?.filter(({ isPlain }) => !isPlain) ?? [];
+  if (history && isShared && writes.some(isDetail)) {
+    const writesOf = ({ marker }: Segment): FieldWrite[] => fields.get(marker?.marker ?? '') ?? [];
     const emptied = segments.filter((segment) => segment.isEmpty && segment.overlaps.length === 0);
     const chars = emptied.length > 0 ? unitsOf(spans) : [];
-    const contested = emptied.flatMap((one) => contestedAction(history, chars, one, detailsOf(one)));
+    const contested = emptied.flatMap((one) => contestedAction(history, chars, one, writesOf(one)));
     if (contested.length > 0) {
       [spans, overlaps] = [showOverlaps(chars, contested), [...overlaps, ...contested]];
       segments = toSegments(id, spans, overlaps, fieldsOf);
     }
-    segments = segments.map((segment) => withRewording(history, segment, detailsOf(segment)));
+    segments = segments
+      .map((segment) => withRewording(history, segment, writesOf(segment)))
+      .map((segment) => withDeletion(history, segment, writesOf(segment)));
   }
   const read = { after, segments, spans, edits, contexts, clocks, overlaps, moves, unknown: [...unknown] };
   return { id, child, legacy, texts, ...read };
@@ -108,6 +117,13 @@ function readAttributes({ texts }: StrandSource, unknown: Set<string>): Attribut
   const items = new Map<string, Y.Item>();
   for (const text of texts) for (const [key, item] of text._map) if (!item.deleted) items.set(key, item);
   const read: Attributes = { edits: [], contexts: [], moves: [], fields: new Map(), after: null };
+  for (const [key, { deleted, lastId }] of texts.at(-1)?._map ?? []) {
+    if (!deleted || !/(?:^|\/)type$/.test(key) || items.has(key)) continue;
+    const { client, clock } = lastId;
+    read.fields.set(key.slice(0, -'/type'.length), [
+      { client, clock, name: UNDONE_TYPE, value: null, isPlain: true },
+    ]);
+  }
   for (const [key, item] of items) {
     const value = plainValue(item.content.getContent().at(-1));
     if (key[0] === DELETION || key[0] === RESTORATION) read.edits.push(...readEdit(key, value));
@@ -143,7 +159,7 @@ function isKnown(name: string, value: unknown): boolean {
 
 /** Whether it matters who had seen a write. */
 function isCausal({ name, isPlain }: FieldWrite): boolean {
-  return !isPlain || name === 'join' || MULTI_VALUE.includes(name);
+  return !isPlain || name === 'join' || PER_WRITER.includes(name);
 }
 
 /** An app on schema 1 sets a due date on the old element, and that is a rival of one set here. */

@@ -1,7 +1,7 @@
 // Writes the fields of a segment, in the form that merge/fields.ts reads.
 
 import { type Fields, sameValue } from '../../flatten.ts';
-import { MULTI_VALUE, SETS } from '../merge/fields.ts';
+import { PER_WRITER, SETS } from '../merge/fields.ts';
 import { fieldKey, isVisible, REJOINED, type Segment } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
 import { noteContext } from './context.ts';
@@ -17,9 +17,9 @@ export function setFields(index: TextIndex, segment: Segment, fields: Fields): v
 export function writeField(index: TextIndex, segment: Segment, name: string, value: unknown): void {
   const write = (key: string, stored: () => unknown): void =>
     writableText(index, segment.strand).setAttribute(fieldKey(segment, key), stored());
-  const writeOwn = (suffix: string, own: unknown): void => {
+  const writeOwn = (suffix: string, own: unknown, field = name): void => {
     noteContext(index, segment.strand);
-    write(`${name}@${index.doc.clientID.toString(36)}${suffix}`, () => [nextId(index).clock, own]);
+    write(`${field}@${index.doc.clientID.toString(36)}${suffix}`, () => [nextId(index).clock, own]);
   };
   if (SETS.includes(name)) {
     const [old = [], members = []] = [segment.fields[name], value].map((list) =>
@@ -32,9 +32,18 @@ export function writeField(index: TextIndex, segment: Segment, name: string, val
     for (const member of old) if (!members.includes(member)) writeOwn(`:${member}`, null);
     for (const [i, member] of members.entries())
       if (!isAppended || i >= kept.length) writeOwn(`:${member}`, first + i);
-  } else if (MULTI_VALUE.includes(name)) writeOwn('', value);
+  } else if (PER_WRITER.includes(name)) writeOwn('', value);
   else if (name === 'join') writeJoin(index, segment, value);
   else write(name, () => value);
+  if (name !== 'type') return;
+  const { type, id = null } = segment.fields;
+  if (value !== 'actionItem') {
+    if (type === 'actionItem') writeOwn('', [value ?? 'paragraph', id], 'converted');
+  } else if (segment.writers.converted) {
+    writeOwn('', null, 'converted');
+    // It was only shown as an action, and may be stored with the id of a decision.
+    if (type === 'actionItem') write('id', () => id);
+  }
 }
 
 /** Past the place of every member. */

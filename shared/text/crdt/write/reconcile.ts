@@ -25,11 +25,12 @@ import {
   type Segment,
 } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
+import { setLineFields } from './actions.ts';
 import { assignSegments, keptChars } from './assign-segments.ts';
 import { formatChars, insertRuns } from './chars.ts';
 import { restoreChars } from './deletions.ts';
 import { type Draft, rangesWhere } from './draft.ts';
-import { setFields, writeJoin } from './fields.ts';
+import { setFields, writeField, writeJoin } from './fields.ts';
 import { reorder, type Wanted } from './moves.ts';
 import { nameCells } from './name-cells.ts';
 import { writing } from './settle.ts';
@@ -81,11 +82,13 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
   // What somebody else deleted too stays deleted.
   restoreChars(index, pasted, ({ client }) => client === index.doc.clientID);
   removeChars(index, removed, isTypo, intent === 'cut');
-  for (const { segment, line } of dropped)
-    setFields(index, segment, {
-      state: line.spans.length > 0 || lineId(line.fields) ? index.doc.clientID : 'blank',
-      type: (segment.fields.id && kinds.get(segment.id)) || segment.fields.type,
-    });
+  for (const { segment, line } of dropped) {
+    const type = segment.fields.id && kinds.get(segment.id);
+    const isBlank = line.spans.length === 0 && !lineId(line.fields) && !type;
+    // Also where it has that state already: the writer has seen more since, or somebody else may take theirs back.
+    writeField(index, segment, 'state', isBlank ? 'blank' : index.doc.clientID);
+    if (type) setFields(index, segment, { type });
+  }
 
   const wanted: Wanted[] = [];
   const heads: Segment[] = [];
@@ -107,7 +110,7 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
     const parent = parentOf(head, draft, item, parents);
     // A line of a kind that only a newer version knows reads as a paragraph, and must not become one.
     if (LINE_TYPES.has(head.fields.type ?? 'paragraph'))
-      setFields(index, head, { ...resetFields(draft.fields), ...draft.fields, parent, join: null });
+      setLineFields(index, head, { ...resetFields(draft.fields), ...draft.fields, parent, join: null });
     if (draft.kept) {
       writeText(index, head, draft);
       writeJoins(index, parts);

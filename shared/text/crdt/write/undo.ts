@@ -22,6 +22,8 @@ export function undoInsertion(item: Y.Item, step: UndoStep): boolean {
   const key = item.parentSub;
   // Somebody else's join may rely on the same `seam`.
   if (key?.[0] === CONTEXT || (key && /\bseam$/.test(key))) return false;
+  // Their due date may rely on the `id`, which means nothing on a plain line.
+  if (key?.endsWith('/id') || (key === 'id' && !overlayOf(type)?.fields.id)) return false;
   const isRecord = key?.[0] === DELETION || key?.[0] === RESTORATION;
   // A line that others wrote in stays, with the fields that it was made with.
   if (key !== null && !isRecord)

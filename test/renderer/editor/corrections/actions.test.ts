@@ -15,6 +15,8 @@ const ID = 'callthebank' as never;
 const set = (peer: Peer, patch: object) => editAction(peer.doc, peer.item, ID, patch);
 const attrsOf = (peer: Peer) => (peer.content.content[1] as ActionItemNode).attrs;
 const remove = (peer: Peer) => deleteLines(peer.before('call').editor);
+const empty = (peer: Peer) => peer.select('call the bank').press('Backspace');
+const DUE = { due: '2027-01-04' };
 
 function meet(a: Peer, b: Peer) {
   sync(a, b);
@@ -116,6 +118,123 @@ describe.each([
       end(b);
       expect(meet(a, b)).toEqual(left);
     }
+  });
+
+  test('a date that is changed while the deletion is disputed keeps the action', () => {
+    const [a, b] = two();
+    set(a, DUE);
+    remove(b);
+    sync(a, b);
+    set(a, { due: '2027-02-01' });
+    expect(meet(a, b)).toEqual(['@ call the bank']);
+    expect(attrsOf(b).due).toBe('2027-02-01');
+  });
+
+  test('such a date is a rival of choosing the deletion', () => {
+    const [a, b] = two();
+    set(a, DUE);
+    remove(b);
+    sync(a, b);
+    set(a, { due: '2027-02-01' });
+    choose(b, b);
+    expect(meet(a, b)).toEqual(['@ «call the bank»']);
+  });
+
+  test('an action with disputed words comes back in one version', () => {
+    const [a, b] = two();
+    sync(a.select('bank').type('25000'), b.select('bank').type('30000'));
+    const shown = a.outline[1]?.slice(2);
+    set(a, DUE);
+    expect(a.marked[1]).toMatch(/^@ call the «\d{5}»$/);
+    remove(b);
+    expect(meet(a, b)).toEqual([`@ «${shown}»`]);
+  });
+
+  test.each([
+    ['that had no words', (a: Peer, b: Peer) => sync(empty(a), b), () => {}],
+    ['whose words were erased for good', () => {}, (b: Peer) => purgeDeletedText(b.doc)],
+  ])('a date on a deleted action %s is a choice', (_, before, after) => {
+    const [a, b] = two();
+    before(a, b);
+    set(a, DUE);
+    deleteLines(b.selectRange(b.find('End') - 3).editor);
+    after(b);
+    for (const [whose, left] of [
+      [b, []],
+      [a, ['@ ']],
+    ] as const) {
+      expect(meet(a, b)).toEqual(['@ ']);
+      expect(attrsOf(b)).toMatchObject(DUE);
+      expect(b.offered).toEqual([expect.stringMatching(/^Action item, due .*4/), '']);
+      choose(a, whose);
+      expect(meet(a, b)).toEqual(left);
+      expect(b.offered).toEqual([]);
+      a.editor.commands.undo();
+    }
+    expect(meet(a, b)).toEqual(['@ ']);
+    b.selectRange(b.find('End') - 3).type('ring');
+    expect(meet(a, b)).toEqual(['@ ring']);
+  });
+
+  test.each([
+    ['emptied and made plain', (peer: Peer) => empty(peer).press('Backspace'), 'call the bank', ['']],
+    ['erased by Backspace', (peer: Peer) => empty(peer).press('Backspace', 'Backspace'), 'call the bank', []],
+    [
+      'made plain',
+      (peer: Peer) => peer.before('call').press('Backspace'),
+      'call the bank',
+      ['call the bank'],
+    ],
+    [
+      'made a decision',
+      (peer: Peer) => peer.before('call').press('Ctrl-Shift-d'),
+      'call the bank',
+      ['! call the bank'],
+    ],
+    ['written over as plain text', (peer: Peer) => empty(peer).press('Backspace').type('no'), 'no', ['no']],
+  ])('a date on an action that was %s is one choice', (_, act, words, left) => {
+    const [a, b] = two();
+    set(a, DUE);
+    asOneStep(b.editor.state, () => act(b));
+    expect(meet(a, b)).toEqual([`@ «${words}»`]);
+    expect(attrsOf(b)).toMatchObject({ ...DUE, id: ID });
+    expect(b.offered).toHaveLength(2);
+    choose(a, b);
+    expect(meet(a, b)).toEqual(left);
+    expect(b.offered).toEqual([]);
+    a.editor.commands.undo();
+    expect(meet(a, b)).toEqual([`@ «${words}»`]);
+    choose(b, a);
+    expect(meet(a, b)).toEqual([`@ ${words}`]);
+    expect(attrsOf(a)).toMatchObject({ ...DUE, id: ID });
+  });
+
+  test('a date on a line is a rival of undoing that it became an action', () => {
+    const [a, b] = two();
+    asOneStep(b.editor.state, () => b.before('End').editor.commands.makeLine('actionItem'));
+    sync(a, b);
+    const made = () => a.content.content[2] as ActionItemNode;
+    const { id } = made().attrs;
+    editAction(a.doc, a.item, id, DUE as never);
+    b.editor.commands.undo();
+    meet(a, b);
+    expect(a.marked[2]).toBe('@ «End»');
+    expect(made().attrs).toMatchObject({ ...DUE, id });
+    choose(a, b);
+    meet(a, b);
+    expect(a.marked[2]).toBe('End');
+  });
+
+  test('an action that is converted with its date in sight stays converted, whoever converts it again', () => {
+    const [a, b] = two();
+    const c = new Peer(a.saved, 3);
+    set(a, DUE);
+    sync(a, b);
+    b.before('call').press('Backspace');
+    expect(meet(a, b)).toEqual(['call the bank']);
+    sync(b, c);
+    c.before('call').press('Ctrl-Shift-d');
+    expect(meet(a, c)).toEqual(['! call the bank']);
   });
 
   test.each([

@@ -64,7 +64,12 @@ test('D69: a word takes one correction, the same one once, and rivals are disput
 );
 
 /** Meetings of long runs that reach cases which the first seeds do not. */
-const RARE = { words: [284, 381, 420, 620, 636], bullets: [281], actions: [42, 114, 487, 499, 988] };
+const RARE = {
+  words: [284, 381, 420, 620, 636],
+  bullets: [281],
+  actions: [42, 114, 441, 476, 487, 499, 967, 988, 1048, 1049, 1453],
+  conversions: [448, 2505, 3121, 3310, 3539],
+};
 
 test('D69: every word shown is one that somebody left standing', LIMITS, () =>
   playMeetings(async (meeting) => {
@@ -220,54 +225,72 @@ test(
   'D69: an action is closed for the words it has, and deleted only with its details in sight',
   LIMITS,
   () =>
-    playMeetings(async (meeting) => {
-      const { pick } = meeting;
-      const { peers, any, meet, act } = gather(meeting, ['Start', '@ call', 'End'], 2 + pick(2));
-      const actionOf = (peer: Peer) => peer.content.content.find((node) => node.type === 'actionItem');
-      const set = (peer: Peer, patch: object) => editAction(peer.doc, peer.item, 'call' as never, patch);
-      const inAction = (peer: Peer) => peer.selectRange(peer.find('End') - 3);
-      let count = 0;
-      const acts = Object.entries<(peer: Peer) => unknown>({
-        tick: (peer) => set(peer, { status: actionOf(peer)?.attrs.status === 'done' ? 'open' : 'done' }),
-        date: (peer) => set(peer, { due: `${2027 + ++count}-01-04` }),
-        assign: (peer) => set(peer, { assignees: [`p${++count}`] }),
-        reword: (peer) => inAction(peer).type(` w${++count}`),
-        remove: (peer) => deleteLines(inAction(peer).editor),
-      });
-      for (let round = 0; round < 4 && actionOf(any(peers)); round += 1) {
-        const before = actionOf(any(peers))?.attrs;
-        for (const peer of peers) {
-          for (let left = pick(3); left > 0 && actionOf(peer); left -= 1) {
-            const [name, run] = any(acts);
-            await act(peer, name, () => run(peer));
-            if (pick(6) === 0) await act(peer, 'undo', () => peer.editor.commands.undo());
+    playMeetings(
+      async (meeting) => {
+        const { pick } = meeting;
+        const { peers, any, meet, act } = gather(meeting, ['Start', '@ call', 'End'], 2 + pick(2));
+        const actionOf = (peer: Peer) => peer.content.content.find((node) => node.type === 'actionItem');
+        const set = (peer: Peer, patch: object) => editAction(peer.doc, peer.item, 'call' as never, patch);
+        const inAction = (peer: Peer) => peer.selectRange(peer.find('End') - 3);
+        const lineOf = ({ outline }: Peer) => (outline.length > 2 ? outline[1] : undefined);
+        const empty = (peer: Peer) => {
+          const { $head } = inAction(peer).editor.state.selection;
+          return $head.parentOffset > 0
+            ? peer.selectRange($head.start(), $head.pos).press('Backspace')
+            : peer;
+        };
+        let count = 0;
+        const acts = Object.entries<(peer: Peer) => unknown>({
+          tick: (peer) => set(peer, { status: actionOf(peer)?.attrs.status === 'done' ? 'open' : 'done' }),
+          date: (peer) => set(peer, { due: `${2027 + ++count}-01-04` }),
+          assign: (peer) => set(peer, { assignees: [`p${++count}`] }),
+          reword: (peer) => inAction(peer).type(` w${++count}`),
+          remove: (peer) => deleteLines(inAction(peer).editor),
+          // The rare meetings were found without these.
+          ...(!RARE.actions.includes(meeting.seed) && {
+            empty,
+            'empty, make plain': (peer: Peer) => empty(peer).press('Backspace'),
+            'erase by Backspace': (peer: Peer) => empty(peer).press('Backspace', 'Backspace'),
+            'make a decision': (peer: Peer) =>
+              lineOf(peer) !== '@ ' && peer.selectRange(peer.find('Start') + 8).press('Ctrl-Shift-d'),
+          }),
+        });
+        for (let round = 0; round < 4 && actionOf(any(peers)); round += 1) {
+          const before = actionOf(any(peers))?.attrs;
+          for (const peer of peers) {
+            for (let left = pick(3); left > 0 && actionOf(peer); left -= 1) {
+              const [name, run] = any(acts);
+              await act(peer, name, () => run(peer));
+              if (pick(6) === 0) await act(peer, 'undo', () => peer.editor.commands.undo());
+            }
           }
+          const left = peers.map((peer) => ({ attrs: actionOf(peer)?.attrs, text: lineOf(peer) }));
+          const merged = meet();
+          // An action without words has nothing to highlight; its versions stand below the text.
+          const isMarked =
+            lineOf(merged) === '@ ' ? merged.offered.length > 1 : merged.marked.join().includes('«');
+          if (left.some(({ attrs }) => attrs && attrs.due !== before?.due))
+            expect(actionOf(merged), 'an action with a new date').toBeDefined();
+          if (actionOf(merged) && left.some(({ attrs }) => !attrs)) expect(isMarked, 'undeleted').toBe(true);
+          const isEmpty = (text?: string) => text === '' || text === '@ ';
+          if (isEmpty(lineOf(merged)))
+            expect(
+              left.some(({ text }) => isEmpty(text)),
+              'emptied',
+            ).toBe(true);
+          if (actionOf(merged)?.attrs.status === 'done' && before?.status !== 'done' && !isMarked)
+            expect(left.flatMap(({ attrs, text }) => (attrs?.status === 'done' ? text : []))).toContain(
+              merged.outline[1],
+            );
+          const judge = any(peers);
+          for (let most = 5; most > 0 && findFindings(judge.text).length > 0; most -= 1) {
+            const choice = any(any(findFindings(judge.text)).versions).choice;
+            await act(judge, 'choose', () => judge.doc.transact(() => choice?.apply(), syncKey));
+          }
+          const chosen = judge.outline;
+          expect(meet().marked).toEqual(chosen);
         }
-        const left = peers.map((peer) => ({
-          attrs: actionOf(peer)?.attrs,
-          text: peer.outline[1],
-          marked: peer.marked[1],
-        }));
-        const merged = meet();
-        const isMarked = merged.marked.join().includes('«');
-        if (
-          left.some(({ attrs, marked }) => attrs && attrs.due !== before?.due && marked?.startsWith('@ call'))
-        )
-          expect(actionOf(merged)).toBeDefined();
-        // Where a second deletion of the line was undone, its words go and the empty line stays.
-        const hasWords = actionOf(merged) && merged.outline[1] !== '@ ';
-        if (hasWords && left.some(({ attrs }) => !attrs)) expect(isMarked, 'undeleted').toBe(true);
-        if (actionOf(merged)?.attrs.status === 'done' && before?.status !== 'done' && !isMarked)
-          expect(left.flatMap(({ attrs, text }) => (attrs?.status === 'done' ? text : []))).toContain(
-            merged.outline[1],
-          );
-        const judge = any(peers);
-        for (let most = 5; most > 0 && findFindings(judge.text).length > 0; most -= 1) {
-          const choice = any(any(findFindings(judge.text)).versions).choice;
-          await act(judge, 'choose', () => judge.doc.transact(() => choice?.apply(), syncKey));
-        }
-        const chosen = judge.outline;
-        expect(meet().marked).toEqual(chosen);
-      }
-    }, RARE.actions),
+      },
+      [...RARE.actions, ...RARE.conversions],
+    ),
 );

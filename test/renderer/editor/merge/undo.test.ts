@@ -1,5 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
+import { syncKey } from '../../../../renderer/editor/binding/sync-state.ts';
+import { deleteLines } from '../../../../renderer/editor/move/line-acts.ts';
+import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { picker } from '../at-random/hands.ts';
 import { COMMANDS, goAnywhere, placesOf } from './commands.ts';
@@ -50,6 +53,37 @@ test('D66: a word that two people deleted is back, once, when both have undone t
   takeAll(b, 'undo');
   sync(a, b);
   expect(a.outline).toEqual(['was not approved']);
+});
+
+test.each(['two', '- two', '@ two', '! two', ''])(
+  'D66: the line "%s" that two people deleted is back only when both have undone that',
+  (line) => {
+    for (const [schema, first, hasHeard] of [1, 2].flatMap((schema) =>
+      [0, 1].flatMap((first) => [true, false].map((hasHeard) => [schema as 1 | 2, first, hasHeard] as const)),
+    )) {
+      const start = startWith(['one', line, 'End'], schema);
+      const [a, b] = [new Peer(start, 1 + first), new Peer(start, 2 - first)];
+      for (const peer of [a, b]) deleteLines((line ? peer.before('two') : peer.selectRange(6)).editor);
+      if (hasHeard) sync(a, b);
+      takeAll(a, 'undo');
+      sync(a, b);
+      expect(a.marked).toEqual(['one', 'End']);
+      takeAll(b, 'undo');
+      sync(a, b);
+      expect(a.marked).toEqual(['one', line, 'End']);
+    }
+  },
+);
+
+test('D66: a line stays deleted for whoever chose that, when the one who deleted it undoes', () => {
+  const [a, b] = two('one', '@ two', 'End');
+  deleteLines(a.before('two').editor);
+  sync(a, b.after('two').type('s'));
+  b.doc.transact(() => findFindings(b.text)[0]?.versions[1]?.choice?.apply(), syncKey);
+  sync(a, b);
+  takeAll(a, 'undo');
+  sync(a, b);
+  expect(a.marked).toEqual(['one', 'End']);
 });
 
 test('D66: undoing everything leaves all that others wrote, and nothing else', async () => {

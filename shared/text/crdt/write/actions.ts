@@ -1,0 +1,32 @@
+// Setting a detail of an action whose deletion or conversion is disputed decides that it stays, as editing its words does.
+
+import { type Fields, sameValue } from '../../flatten.ts';
+import { DETAILS } from '../merge/fields.ts';
+import { charsOf, isVisible, type Overlap, type Segment } from '../model.ts';
+import type { TextIndex } from '../read/text-index.ts';
+import { setFields, writeField } from './fields.ts';
+import { settle } from './settle.ts';
+
+/** `setFields` for the first segment of a line. */
+export function setLineFields(index: TextIndex, head: Segment, fields: Fields): void {
+  const isNew = (name: string): boolean => name in fields && !sameValue(fields[name], head.fields[name]);
+  if (!isNew('type') && DETAILS.some(isNew)) keepAction(index, head);
+  setFields(index, head, fields);
+}
+
+export function keepAction(index: TextIndex, head: Segment): void {
+  const overlap = disputedDeletion(head);
+  if (overlap) settle(index, index.strand(head.strand), overlap, overlap.shown);
+  for (const { name, versions } of head.conflicts)
+    if (name === 'type' || name === 'state') writeField(index, head, name, versions[0]?.value);
+}
+
+/** The conflict between all of a segment's words and none. */
+export function disputedDeletion({ overlaps, spans }: Segment): Overlap | undefined {
+  return overlaps.find(
+    ({ versions, shown }) =>
+      versions.length === 2 &&
+      versions[1]?.chars.length === 0 &&
+      shown.length === charsOf(spans.filter(isVisible)).length,
+  );
+}
