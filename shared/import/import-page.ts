@@ -3,7 +3,8 @@
 
 import { fail, ok, type Result } from '../base/result.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
-import { message } from '../i18n/message.ts';
+import { type MessageKey, message } from '../i18n/message.ts';
+import { allConfidential, isConfidentialCopy, splitMarkedRows, withSecretRows } from './confidential-copy.ts';
 import { ENGLISH_TITLES } from './default-titles.ts';
 import { readHtmlPage } from './formats/html-page.ts';
 import { readMarkdownPage } from './formats/markdown-page.ts';
@@ -27,7 +28,12 @@ import type { ImportOptions } from './recognise/read-record.ts';
 import { type PlacedPage, readRecord } from './recognise/read-record.ts';
 import { checkSize } from './report/check-size.ts';
 import { countRecord } from './report/count-record.ts';
-import { draftReport, type FidelityReport, type ReportDraft } from './report/fidelity-report.ts';
+import {
+  createFinding,
+  draftReport,
+  type FidelityReport,
+  type ReportDraft,
+} from './report/fidelity-report.ts';
 import { isTooComplex, MAX_NODES } from './tree/html-tree.ts';
 import type { Page } from './tree/page.ts';
 import { partText } from './tree/sections.ts';
@@ -76,7 +82,7 @@ export function importPages(pages: readonly Page[], name: string, options: Impor
     const filled = pages.filter(
       ({ title, parts }) => title !== '' || parts.some((part) => partText(part).trim() !== ''),
     );
-    const [newest, ...earlier] = filled.flatMap((page) => readMeetings(page, name, options));
+    const [newest, ...earlier] = filled.flatMap((page) => readWithMarks(page, name, options));
     return newest ? ok({ ...newest, ...(earlier.length > 0 && { earlier }) }) : fail(NO_MEETING);
   });
 }
@@ -88,6 +94,37 @@ function withinLimits(read: () => Imported): Imported {
     if (isTooComplex(error)) return fail(TOO_COMPLEX);
     throw error;
   }
+}
+
+/** What a page says is confidential is marked so. */
+function readWithMarks(page: Page, name: string, options: ImportOptions): ImportedMeeting[] {
+  const told = (record: MeetingRecord, report: FidelityReport, key: MessageKey): ImportedMeeting => {
+    const findings = [createFinding('confidential', null, '', { key }), ...report.findings];
+    return { record, report: { ...report, findings, counts: countRecord(record) } };
+  };
+  if (isConfidentialCopy(page)) {
+    return readMeetings(page, name, options).map(({ record, report }) =>
+      told(allConfidential(record, options.newId), report, 'import.finding.confidentialCopy'),
+    );
+  }
+  const [open = page, rows] = splitMarkedRows(page) ?? [];
+  const meetings = readMeetings(open, name, options);
+  const [[first, ...earlier], [secret, ...more]] = [meetings, rows ? readMeetings(rows, name, options) : []];
+  if (!first || !secret) return meetings;
+  const record = [secret, ...more].reduce(
+    (all, one) => withSecretRows(all, one.record, options.newId),
+    first.record,
+  );
+  checkSize(record);
+  // Both parts have the same headings, and lack the same date.
+  const known = new Set([...first.report.findings, ...first.report.readings].map(({ line }) => line));
+  const isNew = ({ line }: { readonly line: number | null }): boolean => line !== null && !known.has(line);
+  const findings = [...first.report.findings, ...secret.report.findings.filter(isNew)];
+  const readings = [...first.report.readings, ...secret.report.readings.filter(isNew)];
+  return [
+    told(record, { ...first.report, findings, readings }, 'import.finding.confidentialRows'),
+    ...earlier,
+  ];
 }
 
 function readMeetings(written: Page, name: string, options: ImportOptions): ImportedMeeting[] {

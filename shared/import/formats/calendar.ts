@@ -150,6 +150,7 @@ function eventPage(
   return {
     title,
     isInvitation: true,
+    isConfidential: text(component, 'class') === 'CONFIDENTIAL' && text(component, 'uid').endsWith('@quorum'),
     ...((event.isRecurring() || event.isRecurrenceException()) && { series: title }),
     findings: notices.flatMap((reason): Finding[] =>
       reason ? [createFinding('date', null, title, reason)] : [],

@@ -3,6 +3,7 @@
 import { strFromU8, strToU8 } from 'fflate';
 import mammoth from 'mammoth';
 import { message } from '../../i18n/message.ts';
+import { saysConfidential } from '../confidential-copy.ts';
 import { createFinding, type Finding } from '../report/fidelity-report.ts';
 import { textOf } from '../tree/html-text.ts';
 import { MAX_NODES, parseHtmlFragment } from '../tree/html-tree.ts';
@@ -61,7 +62,9 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
       (text): Finding =>
         createFinding(isOwn ? 'furniture' : 'leftover', null, text, message('import.finding.headerFooter')),
     );
-  return [{ ...page, findings: [...repeats, ...findings] }];
+  return [
+    { ...page, isConfidential: isOwn && inBody.some(saysConfidential), findings: [...repeats, ...findings] },
+  ];
 }
 
 function writeNumbers(parts: Map<string, Uint8Array>): void {

@@ -168,7 +168,7 @@ function mentioned(day: DayDraft, newId: NewId): MeetingRecord['next'] {
 }
 
 /** Outcomes that stand apart from the agenda come last on the last day. */
-function withOutcomes(
+export function withOutcomes(
   days: readonly Day<RecordItem>[],
   outcomes: readonly RecordItem[],
   date: CalendarDate,

@@ -34,6 +34,8 @@ export type FindingKind =
   | 'link'
   | 'image'
   | 'encoding'
+  /** What the page says is confidential was marked so. */
+  | 'confidential'
   /** A table of contents: it lists what the page has anyway. */
   | 'contents'
   /** Words of the wiki around the page: buttons, placeholders, derived reports. */

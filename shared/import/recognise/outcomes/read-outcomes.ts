@@ -61,7 +61,11 @@ export function readOutcomes(
   });
 }
 
-function outcomeItem(title: string, blocks: readonly RichBlock[], context: TextContext): RecordItem {
+export function outcomeItem(
+  title: string,
+  blocks: readonly RichBlock[],
+  context: Pick<TextContext, 'newId'>,
+): RecordItem {
   return {
     id: context.newId() as ItemId,
     kind: 'topic',
