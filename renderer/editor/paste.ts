@@ -1,7 +1,7 @@
 // What is copied is readable elsewhere (copy/), and what is pasted becomes text of our schema (paste/). Actions, decisions and
 // remarks that are copied are new ones; those that are cut or dragged stay the same.
 
-import { Extension } from '@tiptap/core';
+import { Extension, isMacOS } from '@tiptap/core';
 import { Fragment, type Node, Slice } from '@tiptap/pm/model';
 import { Plugin, Selection, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
@@ -11,6 +11,7 @@ import { nodeRule } from '../../shared/text/rich-text-check.ts';
 import type { TextImages } from '../ui/text-images.tsx';
 import { CopiedHtml } from './copy/copied-html.ts';
 import { copiedText } from './copy/copied-text.ts';
+import { withDisputeLabels } from './copy/disputes.ts';
 import { withShownNumbers } from './copy/numbers.ts';
 import { withNames, withPeople } from './copy/people.ts';
 import { buildLine, lineAt, onlyWords } from './line-nodes.ts';
@@ -42,6 +43,8 @@ export const PasteAsText = Extension.create<PasteHost>({
     const html = new CopiedHtml(this.editor.schema);
     /** Copied in another app. */
     let isForeign = false;
+    /** What is cut or moved gets no label for a dispute. */
+    let [isCut, unlabelled] = [false, Fragment.empty];
     /** The HTML that is being pasted or dropped. */
     let arriving: { readonly html: string; readonly pictures: Pictures } | null = null;
     /** Set while a paste is repeated with its pictures stored. */
@@ -86,14 +89,16 @@ export const PasteAsText = Extension.create<PasteHost>({
               wholeLines(selected, view),
               view.state.selection.$from,
             );
-            html.slice = new Slice(withNames(content, people()), openStart, openEnd);
+            const copied = isCut ? content : withDisputeLabels(content, view.state.schema);
+            [isCut, unlabelled] = [false, content];
+            html.slice = new Slice(withNames(copied, people()), openStart, openEnd);
             return html.slice;
           },
           clipboardSerializer: html,
           clipboardTextSerializer: copiedText,
           transformPasted: (slice, view) => {
+            if (view.dragging?.move) return new Slice(unlabelled, slice.openStart, slice.openEnd);
             const lines = withPeople(slice.content, people(), isPoured(slice, view) ? null : addPerson);
-            if (view.dragging?.move) return new Slice(lines, slice.openStart, slice.openEnd);
             const content = fresh(lines, newId, (node) => isMoved(view, node));
             const pasted = new Slice(content, slice.openStart, slice.openEnd);
             return isForeign ? withWholeLines(pasted) : pasted;
@@ -114,6 +119,12 @@ export const PasteAsText = Extension.create<PasteHost>({
           handleDOMEvents: {
             cut: (view) => {
               noteCut(view);
+              isCut = !view.state.selection.empty;
+              return false;
+            },
+            // The key that copies counts as it is at the drop.
+            drop: ({ dragging }, { altKey, ctrlKey }) => {
+              if (dragging) dragging.move = !(isMacOS() ? altKey : ctrlKey);
               return false;
             },
           },

@@ -210,7 +210,15 @@ function marked(node: TextNode): ReactNode {
 const TAGS = { ...STYLE_TAGS, bold: 'strong', italic: 'em' } as const;
 
 function withMark(mark: RichMark, inner: ReactNode): ReactNode {
-  if (mark.type === 'disputed') return <span data-disputed={t('editor.review.disputed')}>{inner}</span>;
+  if (mark.type === 'disputed') {
+    // The label is real text here, so that the browser copies it with the words.
+    return (
+      <>
+        <span data-disputed="">{inner}</span>
+        <small data-disputed-label>{` [${t('editor.review.disputed')}]`}</small>
+      </>
+    );
+  }
   if (mark.type !== 'link') {
     const Tag = TAGS[mark.type];
     return <Tag>{inner}</Tag>;

@@ -1,13 +1,16 @@
+import { labelText } from '../domain/disputes.ts';
 import type { NewId } from '../domain/ids.ts';
+import { isLanguage } from '../domain/language.ts';
 import type { SharedText } from '../text/crdt/model.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { replaceText } from '../text/crdt/write/write-rich-text.ts';
 import { mapBlocks } from '../text/map-blocks.ts';
 import type { RichBlock, RichDoc } from '../text/rich-text.ts';
+import { metaOf } from './schema.ts';
 
 /** Puts a copy of one text into another, in place of what is there. Its decisions, actions and remarks get ids of their own. */
 export function copyText(from: SharedText, to: SharedText, newId: NewId): void {
-  replaceText(to, withNewIds(readRichText(from).doc.content, newId));
+  replaceText(to, withNewIds(copyOf(from), newId));
 }
 
 /** Puts below a text what another says beyond it. Nothing that is there is touched: somebody may be writing in it. */
@@ -17,11 +20,15 @@ export function addText(from: SharedText, to: SharedText, newId: NewId): void {
     copyText(from, to, newId);
     return;
   }
-  const said = new Set(content.map(wordsOf));
-  const added = readRichText(from).doc.content.filter(
-    (block) => !isBlank(block) && !said.has(wordsOf(block)),
-  );
+  const said = new Set(copyOf(to).map(wordsOf));
+  const added = copyOf(from).filter((block) => !isBlank(block) && !said.has(wordsOf(block)));
   replaceText(to, { type: 'doc', content: [...content, ...withNewIds(added, newId).content] });
+}
+
+/** A conflict stays with its text, so a copy says in words what is disputed. */
+function copyOf(text: SharedText): readonly RichBlock[] {
+  const language = text.doc && metaOf(text.doc).get('language');
+  return labelText(readRichText(text).doc, isLanguage(language) ? language : 'en').content;
 }
 
 function withNewIds(content: readonly RichBlock[], newId: NewId): RichDoc {

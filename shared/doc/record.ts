@@ -2,6 +2,7 @@
 // record written and read again is the same record. What this version does not know is not part of a record.
 
 import * as Y from 'yjs';
+import { labelDisputes } from '../domain/disputes.ts';
 import type { AgendaItem, MeetingRecord, Proposal, RecordItem, RecordProposal } from '../domain/meeting.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
@@ -40,9 +41,13 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
   );
 }
 
-/** Fills an empty document. A document that holds a meeting already is a mistake of the caller. */
-export function writeRecord(doc: Y.Doc, record: MeetingRecord): void {
+/**
+ * Fills an empty document. A document that holds a meeting already is a mistake of the caller. A record has only one version
+ * of a conflict, which is labelled as disputed.
+ */
+export function writeRecord(doc: Y.Doc, source: MeetingRecord): void {
   if (metaOf(doc).size > 0) throw new Error('writeRecord needs an empty document');
+  const record = labelDisputes(source);
   doc.transact(() => {
     const meta = metaOf(doc);
     for (const [name, value] of Object.entries({ schema: SCHEMA_VERSION, ...record.meta }))

@@ -1,7 +1,7 @@
 // Text that has an open conflict. A record holds one version of it, with the mark `disputed`.
 
 import type { RichDoc, RichInline, RichMark } from '../text/rich-text.ts';
-import { orderMarks } from '../text/rich-text-check.ts';
+import { joinTexts, orderMarks } from '../text/rich-text-check.ts';
 import { DISPUTED } from '../text/runs.ts';
 import type { Language } from './language.ts';
 import type { MeetingRecord, RecordItem } from './meeting.ts';
@@ -35,7 +35,7 @@ export function labelDisputes(
   language: Language = record.meta.language ?? 'en',
 ): MeetingRecord {
   if (disputedTitles(record).length === 0) return record;
-  const text = (doc: RichDoc): RichDoc => labelled(doc, ` [${LABELS[language]}]`) as RichDoc;
+  const text = (doc: RichDoc): RichDoc => labelText(doc, language);
   const item = (one: RecordItem): RecordItem => ({
     ...one,
     prep: text(one.prep),
@@ -52,6 +52,11 @@ export function labelDisputes(
   };
 }
 
+/** The same for one text. */
+export function labelText(doc: RichDoc, language: Language): RichDoc {
+  return labelled(doc, ` [${LABELS[language]}]`) as RichDoc;
+}
+
 function isDisputed(node: Node | undefined): boolean {
   return node?.marks?.some(({ type }) => type === DISPUTED) === true;
 }
@@ -60,7 +65,7 @@ function hasDispute(node: Node): boolean {
   return isDisputed(node) || node.content?.some(hasDispute) === true;
 }
 
-function labelled(node: Node, label: string): Node {
+export function labelled(node: Node, label: string): Node {
   if (!node.content || !hasDispute(node)) return node;
   const content = node.content.flatMap((child, i, all): readonly Node[] => {
     if (!isDisputed(child)) return [labelled(child, label)];
@@ -74,5 +79,5 @@ function labelled(node: Node, label: string): Node {
     const note: RichInline = { type: 'text', text: /\s$/.test(text) ? `${label.trim()} ` : label };
     return isDisputed(next) ? [shown] : [shown, note];
   });
-  return { ...node, content };
+  return { ...node, content: joinTexts(content as RichInline[]) };
 }

@@ -4,7 +4,7 @@
 import type { Finder } from './find-words.ts';
 
 // i18n-ignore: a selector for what is beside the text and no part of it
-const ASIDE = 'button, svg, [aria-hidden="true"], [hidden]';
+const ASIDE = 'button, svg, [aria-hidden="true"], [hidden], [data-disputed-label]';
 // i18n-ignore: a selector
 const BLOCK = 'p, h1, h2, h3, h4, h5, h6, li, pre, td, th, div';
 

@@ -5,6 +5,7 @@ import { TextSelection } from '@tiptap/pm/state';
 import type { NewId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { announce } from '../../ui/live-region.tsx';
+import { withDisputeLabels } from '../copy/disputes.ts';
 import { fresh } from '../paste.ts';
 import { asOneStep } from '../undo.ts';
 import { linesAt } from './chosen-lines.ts';
@@ -16,10 +17,16 @@ export function duplicateLines({ state, view }: Editor, newId: NewId): void {
   if (!lines) return;
   const { from, to } = lines;
   const { tr } = state;
-  tr.insert(to, fresh(state.doc.slice(from, to).content, newId));
-  const by = to - from;
+  const { content } = state.doc.slice(from, to);
+  tr.insert(to, fresh(withDisputeLabels(content, state.schema), newId));
+  const inCopy = (pos: number): number => {
+    const before = content.cut(0, pos - from);
+    return pos + to - from + withDisputeLabels(before, state.schema).size - before.size;
+  };
   asOneStep(state, () =>
-    view.dispatch(tr.setSelection(TextSelection.create(tr.doc, anchor + by, head + by)).scrollIntoView()),
+    view.dispatch(
+      tr.setSelection(TextSelection.create(tr.doc, inCopy(anchor), inCopy(head))).scrollIntoView(),
+    ),
   );
   announce(t('editor.line.duplicated'));
 }
