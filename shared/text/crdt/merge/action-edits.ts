@@ -44,13 +44,12 @@ export function mergeLineFields(
   if (!conversion && line.writers.converted) return isAction ? line : withFields({ type: 'actionItem' });
   const rival = conversion ?? (isAction ? undefined : (line.writers.type ?? line.writers[UNDONE_TYPE]));
   if (!rival) return line;
-  const [kind, id = line.fields.id] = (conversion?.value ?? []) as readonly unknown[];
-  const type = isAction ? kind : (line.fields.type ?? null);
+  const type = isAction ? conversion?.value : (line.fields.type ?? null);
   const write = unseenDetails(history, writes).find((one) =>
     rival === line.writers[UNDONE_TYPE] ? one.client !== rival.client : !knows(history, rival, one),
   );
   if (!write) return isAction ? withFields({ type }) : line;
-  const action = withFields({ type: 'actionItem', id });
+  const action = withFields({ type: 'actionItem', id: line.fields.actionId ?? line.fields.id });
   const versions = [
     { client: write.client, value: 'actionItem' },
     { client: rival.client, value: type },
@@ -139,9 +138,7 @@ function unseenDetails(history: History | null, writes: readonly FieldWrite[]): 
 }
 
 function conversionsOf(history: History | null, writes: readonly FieldWrite[]): FieldWrite[] {
-  return headsOf(history, writes, 'converted').filter(
-    ({ value }) => Array.isArray(value) && LINE_TYPES.has(value[0]),
-  );
+  return headsOf(history, writes, 'converted').filter(({ value }) => LINE_TYPES.has(value));
 }
 
 function deletionsOf(history: History | null, writes: readonly FieldWrite[]): FieldWrite[] {

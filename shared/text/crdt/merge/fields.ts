@@ -15,7 +15,7 @@ export const SETS: readonly string[] = ['assignees', 'helpers'];
 export const DETAILS: readonly string[] = [...MULTI_VALUE, ...SETS];
 /**
  * Also stored for each writer, so that they outlast another's undo: a line's `state`, and `converted`, which is the type that
- * an action was given and the id that it had, or `null` once it is an action again.
+ * an action was given, or `null` once it is an action again.
  */
 export const PER_WRITER: readonly string[] = [...MULTI_VALUE, 'state', 'converted'];
 

@@ -37,7 +37,10 @@ import { toSegments } from './segments.ts';
 import { readSpans } from './spans.ts';
 
 const ATTRIBUTES = new Set([...LINE_TYPES].flatMap((type) => Object.keys(nodeRule(type)?.attrs ?? {})));
-/** Beside those of `Segment.fields`: `distinct` lists similar lines that someone chose to keep beside this one. */
+/**
+ * Beside those of `Segment.fields`: `distinct` lists similar lines that someone chose to keep beside this one, and `actionId`
+ * is the id that a converted line had as an action.
+ */
 const FIELDS = new Set([
   ...ATTRIBUTES,
   ...LAYOUT_FIELDS,
@@ -45,6 +48,7 @@ const FIELDS = new Set([
   'seam',
   'state',
   'converted',
+  'actionId',
   'parent',
   'whole',
   'distinct',

@@ -12,6 +12,8 @@ export function setLineFields(index: TextIndex, head: Segment, fields: Fields): 
   const isNew = (name: string): boolean => name in fields && !sameValue(fields[name], head.fields[name]);
   if (!isNew('type') && DETAILS.some(isNew)) keepAction(index, head);
   setFields(index, head, fields);
+  if (!isNew('type') && isNew('id') && head.conflicts.some(({ name }) => name === 'type'))
+    writeField(index, head, 'actionId', fields.id);
 }
 
 export function keepAction(index: TextIndex, head: Segment): void {

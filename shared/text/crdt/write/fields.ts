@@ -37,9 +37,10 @@ export function writeField(index: TextIndex, segment: Segment, name: string, val
   else write(name, () => value);
   if (name !== 'type') return;
   const { type, id = null } = segment.fields;
-  if (value !== 'actionItem') {
-    if (type === 'actionItem') writeOwn('', [value ?? 'paragraph', id], 'converted');
-  } else if (segment.writers.converted) {
+  if (value !== 'actionItem' && type === 'actionItem') {
+    writeOwn('', value ?? 'paragraph', 'converted');
+    write('actionId', () => id);
+  } else if (value === 'actionItem' && segment.writers.converted) {
     writeOwn('', null, 'converted');
     // It was only shown as an action, and may be stored with the id of a decision.
     if (type === 'actionItem') write('id', () => id);

@@ -7,6 +7,7 @@ import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { editAction, noteProgress } from '../../../../shared/doc/commands/actions.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
+import { linesWithId, setLineAttrs } from '../../../../shared/text/crdt/lines.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 import { Peer, startWith, sync } from '../merge/peer.ts';
 import { expectShown } from '../merge/perform.ts';
@@ -207,6 +208,17 @@ describe.each([
     choose(b, a);
     expect(meet(a, b)).toEqual([`@ ${words}`]);
     expect(attrsOf(a)).toMatchObject({ ...DUE, id: ID });
+  });
+
+  test('an action whose conversion is disputed can be given an id of its own', () => {
+    const [a, b] = two();
+    set(a, DUE);
+    b.before('call').press('Ctrl-Shift-d');
+    sync(a, b);
+    const [, line] = linesWithId(a.text);
+    a.doc.transact(() => line && setLineAttrs(line, { id: 'own' }));
+    expect(meet(a, b)).toEqual(['@ «call the bank»']);
+    expect(attrsOf(b).id).toBe('own');
   });
 
   test('a date on a line is a rival of undoing that it became an action', () => {
