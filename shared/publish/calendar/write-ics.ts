@@ -77,8 +77,7 @@ function eventLines(event: CalendarEvent, context: Context): readonly string[] {
   return [
     'BEGIN:VEVENT',
     `UID:${text(event.id)}@quorum`,
-    `DTSTAMP:${compact(new Date(options.now).toISOString())}Z`,
-    `SEQUENCE:${Math.max(0, Math.floor((options.now - SEQUENCE_EPOCH) / 1000))}`,
+    ...revisionLines(options.now),
     replaces && `RECURRENCE-ID${when(replaces, replaces.start)}`,
     `DTSTART${when(event, start)}`,
     start === null
@@ -93,6 +92,14 @@ function eventLines(event: CalendarEvent, context: Context): readonly string[] {
     description && `DESCRIPTION:${text(description)}`,
     'END:VEVENT',
   ].filter((line): line is string => Boolean(line));
+}
+
+/** They make a calendar take a later export as an update. */
+export function revisionLines(now: number): readonly string[] {
+  return [
+    `DTSTAMP:${compact(new Date(now).toISOString())}Z`,
+    `SEQUENCE:${Math.max(0, Math.floor((now - SEQUENCE_EPOCH) / 1000))}`,
+  ];
 }
 
 export function text(value: string): string {

@@ -5,9 +5,8 @@ import type { Task } from '../../domain/registers/tasks.ts';
 import type { CalendarDate, Instant } from '../../domain/time.ts';
 import { redactLines } from '../redact-rows.ts';
 import { compact } from './time-zone.ts';
-import { fold, text } from './write-ics.ts';
+import { fold, revisionLines, text } from './write-ics.ts';
 
-const SEQUENCE_EPOCH = Date.UTC(2025, 0);
 /** A shorter id was written by hand, and other meetings may have it too. */
 const RANDOM_ID_LENGTH = 16;
 /** 9:00 on the day before, and on the day. Outlook takes one alarm, and only one before the start, so that one is first. */
@@ -70,8 +69,7 @@ function eventLines({ uid, due, summary, description }: TaskEvent, now: Instant)
   return [
     'BEGIN:VEVENT',
     `UID:task-${text(uid)}@quorum`,
-    `DTSTAMP:${compact(new Date(now).toISOString())}Z`,
-    `SEQUENCE:${Math.max(0, Math.floor((now - SEQUENCE_EPOCH) / 1000))}`,
+    ...revisionLines(now),
     `DTSTART;VALUE=DATE:${compact(due)}`,
     `DTEND;VALUE=DATE:${compact(addDays(due, 1))}`,
     `SUMMARY:${text(summary)}`,

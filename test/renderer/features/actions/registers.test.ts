@@ -157,6 +157,21 @@ describe('action items', () => {
     expect(told(actionEntries([january], [sameDay]))[0]).toEqual(['January/book', 'Afternoon']);
   });
 
+  test('say in a line that is only history what the task does now', () => {
+    const january = register('January', {
+      people: [person('m', 'Marco'), person('d1', 'Dana')],
+      actions: [line('pay', { assignees: [person('m').id] })],
+    });
+    const now = { text: 'pay $5000', status: 'done', confidential: true } as const;
+    const march = register('March', {
+      people: [person('d2', 'Dana')],
+      actions: [line('pay', { ...now, carriedFrom: 'January', assignees: [person('d2').id] })],
+    });
+    expect(actionEntries([january], [march])).toMatchObject([
+      { ...now, key: 'January/pay', assignees: ['d1'] },
+    ]);
+  });
+
   test('of nobody who is known are not everybody’s', () => {
     const people = knowPeople([]);
     const filter = { show: 'all', text: '', who: ME, place: '', due: 'any' } as const;

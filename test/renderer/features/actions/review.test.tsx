@@ -1,0 +1,115 @@
+// @vitest-environment happy-dom
+// The review of a second week, drawn over a real library.
+
+import { createRoot } from 'react-dom/client';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { ReviewTasks } from '../../../../renderer/features/actions/review-tasks.tsx';
+import { roomKey } from '../../../../renderer/session/library/rooms/room-memory.ts';
+import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
+import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
+import { ServicesProvider } from '../../../../renderer/session/services.tsx';
+import { ToastProvider } from '../../../../renderer/ui/toast.tsx';
+import { editAction } from '../../../../shared/doc/commands/actions.ts';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
+import { addPerson } from '../../../../shared/doc/commands/people.ts';
+import { writeRecord } from '../../../../shared/doc/record.ts';
+import { readReview } from '../../../../shared/doc/series/review-entries.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
+import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { present } from '../../../shared/doc/peers.ts';
+import { action } from '../../../shared/publish/sample-record.ts';
+import { date, NEWS, startDesk, weekly } from '../../session/series/desk.ts';
+
+const FIRST = 'first' as MeetingId;
+const PAY = action('pay', 'Pay the rent', { due: date('2026-10-30') });
+const SOON = { interval: 10, timeout: 10_000 };
+
+const named = (name: string) => document.querySelector<HTMLInputElement>(`[aria-label="${name}"]`);
+const find = (name: string) => vi.waitUntil(() => named(name), SOON);
+const shown = () => expect.poll(() => document.querySelector('section')?.textContent, SOON);
+
+async function secondWeek() {
+  const desk = await startDesk('2026-10-27');
+  await desk.library.create((doc) => writeRecord(doc, weekly('2026-10-27', {}, [PAY])), { id: FIRST });
+  const first = await desk.open(FIRST);
+  const series = await setRepeat(
+    desk.services,
+    first,
+    parseRecurrence('2026-10-27/weekly/1'),
+    new Set([NEWS]),
+  );
+  await first.dispose();
+  desk.clock.today = '2026-11-03';
+  const open = await desk.open(occurrenceId(series, date('2026-11-03')));
+  const root = createRoot(document.body.appendChild(document.createElement('div')));
+  onTestFinished(() => root.unmount());
+  root.render(
+    <ServicesProvider services={{ ...desk.services, suggests: false }}>
+      <ToastProvider>
+        <MeetingProvider open={open}>
+          <ReviewTasks lineHref={(...parts) => `#${parts.join('/')}`} />
+        </MeetingProvider>
+      </ToastProvider>
+    </ServicesProvider>,
+  );
+  return { desk, open, tick: await find('Done: Pay the rent') };
+}
+
+test('a tick and a new assignee are written to the task, with who changed what', async () => {
+  const { desk, open, tick } = await secondWeek();
+  const task = () => expect.poll(async () => (await desk.tasks()).find(({ id }) => id === 'pay'), SOON);
+  addPerson(open.doc, () => 'sam', { name: 'Sam Lee' });
+  tick.click();
+  await task().toMatchObject({
+    status: 'done',
+    progress: [{ date: '2026-11-03', text: expect.stringMatching(/^Status: Done/) }],
+  });
+  expect(readReview(open.doc)).toEqual({ pay: { meeting: FIRST, status: 'done', isEdited: true } });
+  expect(named('Done: Pay the rent')?.checked).toBe(true);
+
+  present(
+    [...document.querySelectorAll('button')].find(({ textContent }) => textContent.startsWith('Unassigned')),
+  ).click();
+  (await find('Assignee: Sam Lee')).click();
+  await task().toMatchObject({ assignees: ['sam'] });
+  expect((await desk.library.read(FIRST)).people).toContainEqual(
+    expect.objectContaining({ id: 'sam', name: 'Sam Lee', kind: 'named' }),
+  );
+});
+
+test('a meeting that is over shows the status then, a late confidential mark, and what is missing', async () => {
+  const { desk, open } = await secondWeek();
+  desk.start(open);
+  desk.end(open);
+  await desk.edit(
+    FIRST,
+    (doc) =>
+      editItem(doc, NEWS, { confidential: true }) && editAction(doc, NEWS, PAY.attrs.id, { status: 'done' }),
+  );
+  await shown().toContain('At this meeting: Open');
+  expect(named('Done: Pay the rent')?.checked).toBe(true);
+  expect(named('Confidential')).not.toBeNull();
+  await desk.library.remove(FIRST);
+  await shown().toBe('Open tasks1 task is in a meeting that hasn’t arrived or isn’t shared with you.');
+});
+
+test('a task of a view-only meeting says so, and is still overdue to a screen reader', async () => {
+  const { desk, tick } = await secondWeek();
+  const key = new Uint8Array(32).fill(7);
+  const invite = {
+    meeting: FIRST,
+    title: '',
+    relays: [],
+    secret: key,
+    writeKey: key,
+    owner: key,
+  };
+  await desk.library.settings.put(roomKey(FIRST), { room: { invite, joinedAt: 0, offline: true } });
+  await shown().toContain('View only');
+  expect(tick.disabled).toBe(true);
+  expect(document.querySelector('li .visually-hidden')?.textContent).toBe('Overdue, ');
+  await desk.library.settings.put(roomKey(FIRST), {});
+  await desk.edit(FIRST, (doc) => editAction(doc, NEWS, PAY.attrs.id, { status: 'done' }));
+  await shown().toBe('Open tasksNo open tasks.');
+});
