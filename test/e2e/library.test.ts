@@ -161,7 +161,6 @@ test('a task that is ticked in the next meeting’s review is one task, and is d
   await goTo('#/meetings');
   await page.getByRole('link', { name: 'Summer days' }).first().click();
   await page.getByRole('link', { name: /^Actions/ }).click();
-  await page.getByRole('radio', { name: /^All/ }).click();
   expect(await rows.getByRole('checkbox', { name: /^Done/ }).isChecked()).toBe(true);
   expect(await axeFinds()).toEqual([]);
 });
@@ -215,7 +214,7 @@ test('the series page keeps topics and dates, and tasks outlive their meeting', 
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('textbox').fill('House days');
   await page.getByRole('menuitem', { name: 'House days Series' }).click();
-  await page.getByRole('region', { name: 'Open tasks' }).getByText('Book the boat').waitFor();
+  await button('Task: Book the boat').waitFor();
   await inbox.getByText('Confidential').click();
   await inbox.getByRole('textbox').fill('Salaries 10m');
   await inbox.getByRole('textbox').press('Enter');

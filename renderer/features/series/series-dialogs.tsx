@@ -55,7 +55,9 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
       ? { ...chosen, anchor: from }
       : chosen;
   const [first, second, third] = from && rule ? regularDates({ rules: [{ from, rule }] }, from) : [];
-  const dates = [first, second, third].flatMap((date) => (date ? formatNearDate(date, today) : []));
+  const dates = [first, second, third].flatMap((date) =>
+    date && !plan.skipped.includes(date) ? formatNearDate(date, today) : [],
+  );
   return (
     <FormDialog
       title={t('plan.repeat.label')}
@@ -73,9 +75,9 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
       />
       {field}
       <p className={styles.quiet} aria-live="polite">
-        {dates.length > 0 && `${t('plan.repeat.next', { date: formatList(dates) })} · `}
-        {t('series.rule.hint')}
+        {dates.length > 0 && t('plan.repeat.next', { date: formatList(dates) })}
       </p>
+      <p className={styles.quiet}>{t('series.rule.hint')}</p>
     </FormDialog>
   );
 }

@@ -31,12 +31,9 @@ export function TopicInbox(props: {
   readonly all: readonly MeetingSummary[];
 }): ReactNode {
   const { today, mayEdit } = useSeriesPage();
-  const inbox = useInbox(props.series, today, props.all);
+  const topics = useInbox(props.series, today, props.all);
   const [count, setCount] = useState(FEW);
   const { next } = upcomingOf(props.listed, props.all, today, 0);
-  // What was added just now stands right under the field.
-  const added = inbox.filter(({ of }) => of.kind === 'series').reverse();
-  const topics = [...added, ...inbox.filter(({ of }) => of.kind !== 'series').reverse()];
   return (
     <Section title={t('series.inbox')}>
       <ul className={styles.card}>

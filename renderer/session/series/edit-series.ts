@@ -6,7 +6,7 @@ import { readMeta } from '../../../shared/doc/rows.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
 import { setHandled, setMembership, setRule, setSkipped } from '../../../shared/doc/series/plan.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
-import type { MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
+import type { DayId, MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
 import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
 import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
@@ -89,10 +89,11 @@ export async function scheduleTopic(
   topic: InboxTopic,
   meeting: MeetingId,
   edit: EditMeeting,
+  day: DayId | null = null,
 ): Promise<void> {
   await prepareOccurrence(services, meeting);
   const source = await services.library.read(topic.of.meeting).then(labelDisputes, () => null);
-  const result = await edit(meeting, (doc) => addTopicItem(doc, services.newId, topic, source) !== null);
+  const result = await edit(meeting, (doc) => addTopicItem(doc, services.newId, topic, source, day) !== null);
   if (!result.ok) throw new Error(result.error);
   await editDocument(services, series, (doc) => setHandled(doc, topic.id, meeting));
 }

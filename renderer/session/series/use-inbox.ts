@@ -17,7 +17,7 @@ export function useToday(zone: TimeZone | null): CalendarDate {
   return todayIn(services, zone);
 }
 
-/** `all`: the documents of this device, deleted ones included. */
+/** What people added, then what meetings left, each the latest first. `all`: the documents of this device, deleted ones included. */
 export function useInbox(
   series: Series,
   today: CalendarDate,
@@ -27,8 +27,8 @@ export function useInbox(
     .flatMap(({ id, deletedAt }) => (deletedAt === null ? [] : id))
     .sort()
     .join();
-  return useMemo(
-    () => inboxOf(series, today, new Set(deleted.split(',').filter(Boolean))),
-    [series, today, deleted],
-  );
+  return useMemo(() => {
+    const topics = inboxOf(series, today, new Set(deleted.split(',').filter(Boolean))).toReversed();
+    return topics.sort((a, b) => Number(b.of.kind === 'series') - Number(a.of.kind === 'series'));
+  }, [series, today, deleted]);
 }

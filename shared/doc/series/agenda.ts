@@ -1,7 +1,7 @@
 // Changes of an agenda that come from its series.
 
 import * as Y from 'yjs';
-import type { ItemId, NewId } from '../../domain/ids.ts';
+import type { DayId, ItemId, NewId } from '../../domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { isClosedSession } from '../../domain/plan/confidential.ts';
 import type { InboxTopic } from '../../domain/series/inbox.ts';
@@ -63,15 +63,16 @@ export function applyLateMarks(doc: Y.Doc, ids: readonly string[]): void {
   });
 }
 
-/** Puts a topic of the inbox on the agenda, before the close. `source` is where it was written, if that can be read. */
+/** Puts a topic of the inbox on `day` or the last one, before the close. `source` is where it was written, if that can be read. */
 export function addTopicItem(
   doc: Y.Doc,
   newId: NewId,
   topic: InboxTopic,
   source: MeetingRecord | null,
+  day: DayId | null = null,
 ): ItemId | null {
   const meeting = readMeeting(doc);
-  const blocks = meeting.days.at(-1)?.blocks ?? [];
+  const blocks = (meeting.days.find(({ id }) => id === day) ?? meeting.days.at(-1))?.blocks ?? [];
   // A public item would make the title and moderators of a closed session public.
   const block = blocks.findLast((each) => topic.confidential || !isClosedSession(each)) ?? blocks.at(-1);
   if (!block) return null;

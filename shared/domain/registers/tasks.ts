@@ -30,10 +30,8 @@ export function tasksOf(registers: readonly MeetingRegister[]): readonly Task[] 
     const own = known.get(of) ?? of.actions.map((line) => ({ ...line, of, origin: { of, line } }));
     known.set(of, own);
     if (copied.size === 0) return own;
-    return own.flatMap((each) => {
-      const task = copied.get(each.id) ?? each;
-      return task.of === of ? task : [];
-    });
+    const tasks = own.map((each) => copied.get(each.id) ?? each);
+    return [...new Set(tasks)].filter((task) => task.of === of);
   });
 }
 
@@ -43,7 +41,10 @@ export function copiedTasks(registers: readonly MeetingRegister[]): ReadonlyMap<
   for (const { actions } of registers)
     for (const { id, carriedFrom } of actions) if (carriedFrom !== null) places.set(id, []);
   if (places.size === 0) return new Map();
-  for (const of of registers) for (const line of of.actions) places.get(line.id)?.push({ of, line });
+  // Two people may each have moved a task to the list. Edits go to the first such line, so that one counts as the latest.
+  for (const of of registers)
+    for (const line of of.kind === 'tasks' ? of.actions.toReversed() : of.actions)
+      places.get(line.id)?.push({ of, line });
   return new Map([...places].flatMap(([id, all]) => taskIn(all.sort(oldestFirst)).map((task) => [id, task])));
 }
 

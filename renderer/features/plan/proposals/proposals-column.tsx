@@ -102,7 +102,7 @@ export function ProposalsColumn(props: {
         </>
       )}
       <div className={styles.scroll}>
-        <SeriesInbox />
+        <SeriesInbox day={props.day} />
         {listed.length > 0 ? (
           <ProposalList
             listed={listed}

@@ -1,6 +1,7 @@
 import { Plus } from 'lucide-react';
 import { type ReactNode, useId, useState } from 'react';
 import { entityOf } from '../../../../shared/doc/schema.ts';
+import type { DayId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import type { InboxTopic } from '../../../../shared/domain/series/inbox.ts';
 import { isPast, type Series } from '../../../../shared/domain/series/series-registers.ts';
@@ -22,16 +23,16 @@ import styles from './proposals.module.css';
 const [FEW, MORE] = [5, 50];
 
 /** The topics that wait in the series, for a meeting that is still to come. Nothing while there are none. */
-export function SeriesInbox(): ReactNode {
+export function SeriesInbox({ day }: { readonly day: DayId | null }): ReactNode {
   const { id } = useOpenMeeting();
   const { readOnly } = usePlan();
   const { seriesId, template } = useMeeting((meeting) => meeting.meta);
   const series = useSeriesOf(id, seriesId);
   const document = useEditableDocument(series);
-  return series && document && !readOnly && !template && <Topics series={series} />;
+  return series && document && !readOnly && !template && <Topics series={series} day={day} />;
 }
 
-function Topics({ series }: { readonly series: Series }): ReactNode {
+function Topics({ series, day }: { readonly series: Series; readonly day: DayId | null }): ReactNode {
   const { id, doc } = useOpenMeeting();
   const services = useServices();
   const { show } = useToasts();
@@ -45,12 +46,12 @@ function Topics({ series }: { readonly series: Series }): ReactNode {
   const [adding, setAdding] = useState<readonly string[]>([]);
   const [count, setCount] = useState(FEW);
   const own = series.all.find(({ meeting }) => meeting === id);
-  const topics = inbox.filter((topic) => topic.of !== own && !taken.includes(topic.id)).reverse();
+  const topics = inbox.filter((topic) => topic.of !== own && !taken.includes(topic.id));
   if (topics.length === 0 || (own && isPast(own, today))) return null;
   const add = (topic: InboxTopic): void => {
     if (adding.includes(topic.id)) return;
     setAdding([...adding, topic.id]);
-    void scheduleTopic(services, series.id, topic, id, editOpen(doc))
+    void scheduleTopic(services, series.id, topic, id, editOpen(doc), day)
       .then(
         () => announce(t('proposals.addedToAgenda', { title: topic.title })),
         (error: unknown) => show({ text: errorText(error), tone: 'warn' }),

@@ -1,5 +1,6 @@
 // What the series page lists, and what deleting does, on a real library.
 import { beforeEach, expect, test } from 'vitest';
+import * as Y from 'yjs';
 import {
   latestDecisions,
   missingCount,
@@ -25,14 +26,18 @@ import { addMeeting } from '../../../../renderer/session/series/occurrences.ts';
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { countMovableTasks, rescueTasks } from '../../../../renderer/session/series/rescue-tasks.ts';
 import { findSeries, listSeries } from '../../../../renderer/session/series/series-list.ts';
+import { editAction } from '../../../../shared/doc/commands/actions.ts';
+import { appendActions } from '../../../../shared/doc/commands/append-action.ts';
 import { editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
+import { seedRecord } from '../../../../shared/doc/seed-record.ts';
 import { setMembership } from '../../../../shared/doc/series/plan.ts';
-import type { ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
+import type { ActionId, ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { TASKS, taskListRecord } from '../../../../shared/domain/series/task-list.ts';
 import { action, decision, remark } from '../../../shared/publish/sample-record.ts';
 import { date, NEWS, retype, rewrite, startDesk, weekly } from '../../session/series/desk.ts';
 import { testPage } from '../../session/test-session.ts';
@@ -228,3 +233,19 @@ test.each(['kept', 'removed'])(
     ]);
   },
 );
+
+test('a task that two people moved to the series while apart is there once', async () => {
+  const { id, first, services, tasks, edit } = await team();
+  await rescueTasks(services, first);
+  const list = taskListId(id);
+  const theirs = new Y.Doc();
+  seedRecord(theirs, taskListRecord(id, 'Weekly', date('2026-10-28'), services.now()));
+  appendActions(theirs, TASKS, [action('pay', 'Pay', { carriedFrom: '27 Oct A1' })]);
+  await edit(list, (doc) => {
+    Y.applyUpdate(doc, Y.encodeStateAsUpdate(theirs));
+    return true;
+  });
+  expect((await tasks()).map(({ text }) => text).sort()).toEqual(['Old', 'Pay', 'Renew']);
+  await edit(list, (doc) => editAction(doc, TASKS, 'pay' as ActionId, { status: 'done' }));
+  expect((await tasks()).find(({ id }) => id === 'pay')?.status).toBe('done');
+});
