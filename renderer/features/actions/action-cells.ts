@@ -1,6 +1,7 @@
 // Registers as rows of cells, for spreadsheets.
 
 import type { Cell } from '../../../shared/domain/files/csv.ts';
+import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -26,7 +27,7 @@ export function actionCells(entries: readonly ActionEntry[]): readonly (readonly
   return [
     HEAD.map((key) => t(key)),
     ...entries.map((entry) => [
-      `A${entry.number}`,
+      `A${numberText(entry)}`,
       entry.text,
       namesOf(entry, entry.assignees).join(', '),
       namesOf(entry, entry.helpers).join(', '),

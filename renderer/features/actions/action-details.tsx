@@ -2,6 +2,7 @@
 
 import { ArrowRight, X } from 'lucide-react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { IconButton } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
@@ -24,18 +25,20 @@ export function ActionDetails({
   readonly entry: ActionEntry;
   readonly onClose: () => void;
 }) {
-  const { edit, readOnly, isReport, lineHref } = useRegister(entry);
+  const { edit, readOnly, isReport, lineHref, today } = useRegister(entry);
   const { of, item, status, deferredTo, carriedFrom } = entry;
   const isListed = isTaskList(of);
   return (
     <aside
       className={styles.details}
-      aria-label={t('actions.numbered', { number: entry.number })}
+      aria-label={t('actions.numbered', { number: numberText(entry) })}
       onKeyDown={(event) => event.key === 'Escape' && onClose()}
     >
       <div className={styles.head}>
         <Chip tone="accent">
-          {isReport && of.series ? taskReference(entry) : t('actions.numbered', { number: entry.number })}
+          {isReport && of.series
+            ? taskReference(entry, today)
+            : t('actions.numbered', { number: numberText(entry) })}
         </Chip>
         <IconButton
           size="sm"

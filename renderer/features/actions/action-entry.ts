@@ -3,6 +3,7 @@
 import { dateLocale } from '../../../shared/domain/calendar/display.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
+import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
 import { referenceOf } from '../../../shared/domain/registers/references.ts';
 import type { ActionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { type ActionPlace, copiedTasks, type Task, tasksOf } from '../../../shared/domain/registers/tasks.ts';
@@ -67,8 +68,8 @@ export function isTaskList({ kind }: Pick<MeetingRegister, 'kind'>): boolean {
 }
 
 /** "2 Feb A6" in a series, whose meetings all have an A6; else "A6". */
-export function taskReference(task: Task): string {
-  return task.of.seriesId || task.of.series ? referenceOf(task, dateLocale()) : `A${task.number}`;
+export function taskReference(task: Task, today?: CalendarDate): string {
+  return task.of.seriesId || task.of.series ? referenceOf(task, dateLocale(), today) : `A${numberText(task)}`;
 }
 
 export function isOpen({ status }: Pick<ActionLine, 'status'>): boolean {

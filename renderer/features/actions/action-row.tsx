@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
 import { type Ticket, ticketsOf } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
@@ -26,7 +27,7 @@ export interface ActionRowProps {
 /** The cells of a row. */
 export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
   const { entry, selected, chosen, onChoose } = props;
-  const { isReport, addressOf } = useRegister();
+  const { isReport, addressOf, today } = useRegister();
   const { key, text } = entry;
   const tickets = ticketsOf(entry, addressOf).filter(({ href, title }) => href !== null || title !== '');
   return (
@@ -50,7 +51,9 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
           aria-expanded={chosen}
           onClick={() => props.onToggle(key)}
         >
-          <span className={styles.number}>{isReport ? taskReference(entry) : `A${entry.number}`}</span>
+          <span className={styles.number}>
+            {isReport ? taskReference(entry, today) : `A${numberText(entry)}`}
+          </span>
           <span className={styles.words}>{text || t('actions.untitled')}</span>
         </button>
         {tickets.map((ticket) => (

@@ -2,6 +2,7 @@
 
 import { describeAttendance } from '../../../shared/domain/attendance/room-words.ts';
 import type { DecisionId } from '../../../shared/domain/ids.ts';
+import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
 import type { DecisionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -42,7 +43,7 @@ export function findDecisions(
 ): readonly DecisionEntry[] {
   const words = wordsOf(text);
   const saidOf = (entry: DecisionEntry) =>
-    `d${entry.number} ${entry.text} ${itemWords(entry)} ${entry.of.title}`;
+    `d${numberText(entry)} ${entry.text} ${itemWords(entry)} ${entry.of.title}`;
   return entries.filter((entry) => (place === '' || isIn(entry, place)) && holdsAll(entry, words, saidOf));
 }
 
@@ -67,7 +68,7 @@ export function decisionAttendance({ room }: DecisionEntry): string {
 
 /** "D3", and of another meeting "D3 of Platform leads, winter review". */
 export function decisionName(entry: DecisionEntry, seenFrom: MeetingRegister | null): string {
-  const name = `D${entry.number}`;
+  const name = `D${numberText(entry)}`;
   return seenFrom?.meeting === entry.of.meeting
     ? name
     : t('actions.decision.ofMeeting', { name, meeting: meetingTitle(entry.of) });

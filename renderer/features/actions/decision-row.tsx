@@ -1,5 +1,6 @@
 import { formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
 import type { DecisionId } from '../../../shared/domain/ids.ts';
+import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { ComboBox } from '../../ui/combo-box.tsx';
@@ -31,7 +32,7 @@ export function DecisionRow(props: {
   return (
     <>
       <td>
-        <div className={cx(styles.text, styles.decision)}>D{entry.number}</div>
+        <div className={cx(styles.text, styles.decision)}>D{numberText(entry)}</div>
       </td>
       <td>
         <div className={styles.text}>
@@ -53,7 +54,7 @@ export function DecisionRow(props: {
         )}
         {entry.room && <span className={styles.aside}>{decisionAttendance(entry)}</span>}
       </td>
-      <td>{readOnly ? old && `D${old.number}` : <ReplacesCell {...props} old={old ?? null} />}</td>
+      <td>{readOnly ? old && `D${numberText(old)}` : <ReplacesCell {...props} old={old ?? null} />}</td>
       <td>
         <div className={styles.text}>{formatDateRange(entry.day, entry.day)}</div>
       </td>
@@ -86,12 +87,12 @@ function ReplacesCell(props: {
     entry.replaces === null
       ? t('actions.decision.none')
       : old
-        ? `D${old.number}`
+        ? `D${numberText(old)}`
         : t('actions.decision.unknown');
   return (
     <InPlace
-      label={t('actions.decision.choose', { name: `D${entry.number}` })}
-      name={t('actions.decision.replacesValue', { name: `D${entry.number}`, value: words })}
+      label={t('actions.decision.choose', { name: `D${numberText(entry)}` })}
+      name={t('actions.decision.replacesValue', { name: `D${numberText(entry)}`, value: words })}
       value={<span className={cx(entry.replaces === null && styles.nobody)}>{words}</span>}
     >
       {(close) => <EarlierChoice entry={entry} decisions={decisions} onReplace={onReplace} onClose={close} />}
@@ -122,7 +123,7 @@ function EarlierChoice(props: {
         placeholder={t('actions.decision.findEarlier')}
         items={earlier.map((old) => ({
           id: old.id,
-          label: `D${old.number} ${old.text}`,
+          label: `D${numberText(old)} ${old.text}`,
           description: `${meetingTitle(old.of)}, ${formatDate(old.day, 'long')}`,
         }))}
         value={null}

@@ -5,6 +5,7 @@ import { useMemo } from 'react';
 import { replaceDecision } from '../../../shared/doc/commands/actions.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { DecisionId, MeetingId } from '../../../shared/domain/ids.ts';
+import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { Empty } from '../../ui/empty.tsx';
@@ -43,7 +44,7 @@ export function DecisionsPane(props: {
   const shown = useMemo(() => findDecisions(own, { text, place }), [own, text, place]);
   const replace = (entry: DecisionEntry, replaces: DecisionId | null): void => {
     if (replaces === entry.replaces) return;
-    const name = `D${entry.number}`;
+    const name = `D${numberText(entry)}`;
     const words =
       replaces === null ? t('actions.decision.unlinked', { name }) : t('actions.decision.linked', { name });
     void edit(
@@ -120,7 +121,7 @@ function NoDecisions({ isFiltered }: { readonly isFiltered: boolean }) {
 
 function decisionCells(shown: readonly DecisionEntry[], { byId, replacedBy }: Decisions) {
   const nameOf = (entry: DecisionEntry | undefined) =>
-    entry ? `D${entry.number}, ${formatDate(entry.day, 'long')}` : '';
+    entry ? `D${numberText(entry)}, ${formatDate(entry.day, 'long')}` : '';
   return [
     [
       t('actions.number'),
@@ -134,7 +135,7 @@ function decisionCells(shown: readonly DecisionEntry[], { byId, replacedBy }: De
     ],
     ...shown.map((entry) => [
       ...[
-        `D${entry.number}`,
+        `D${numberText(entry)}`,
         entry.text,
         entry.day,
         itemWords(entry),

@@ -4,6 +4,7 @@ import { MessageCircleQuestionMark } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { settleRemark } from '../../../shared/doc/commands/actions.ts';
 import { formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
 import type { MeetingRegister, RemarkLine } from '../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { LINE_KINDS, needsFollowUp } from '../../../shared/text/line-kinds.ts';
@@ -20,6 +21,7 @@ import { useRegister } from './register-context.ts';
 import table from './register-table.module.css';
 import { RegisterTable } from './register-table.tsx';
 import { useLineEdit } from './use-line-edit.ts';
+import { useSentRows } from './use-sent-rows.ts';
 
 interface RemarkEntry extends RemarkLine {
   readonly key: string;
@@ -50,6 +52,7 @@ export function RemarksPane(props: {
     const words = wordsOf(text);
     return entries.filter((entry) => holdsAll(entry, words, saidOf));
   }, [entries, text]);
+  useSentRows(() => shown);
   const settle = (entry: RemarkEntry, settled: boolean): void => {
     const { item, id, kind } = entry;
     const state = settled ? settledLabel(kind) : t('actions.remarks.reopened');
@@ -109,7 +112,7 @@ function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (set
         <div className={table.text}>
           <span className={table.number}>
             {letter}
-            {entry.number}
+            {numberText(entry)}
           </span>
           <span className={table.words}>{text || t('actions.untitled')}</span>
         </div>

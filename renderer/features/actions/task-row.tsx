@@ -79,11 +79,11 @@ function Origin({
   readonly entry: ActionEntry;
   readonly withTitle: boolean;
 }): ReactNode {
-  const { lineHref } = useRegister();
+  const { lineHref, today } = useRegister();
   const { of, line } = entry.origin;
   const words = isPrivateList(of)
     ? t('actions.mine.private')
-    : `${withTitle ? `${of.series || meetingTitle(of)}, ` : ''}${taskReference(entry)}`;
+    : `${withTitle ? `${of.series || meetingTitle(of)}, ` : ''}${taskReference(entry, today)}`;
   if (isTaskList(of)) return <span className={styles.origin}>{words}</span>;
   return (
     <a href={lineHref(of.meeting, line.item, line.id)} className={styles.origin}>

@@ -10,10 +10,9 @@ import { reviewOf } from '../../../shared/domain/series/review.ts';
 import { type Series, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { withSeries } from '../../../shared/domain/series/with-series.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { t } from '../../../shared/i18n/translate.ts';
-import { fixNumbersIn } from '../../session/library/exports/fix-numbers.ts';
 import type { AllRegisters } from '../../session/library/use-registers.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
@@ -50,28 +49,17 @@ export function seriesWhenRead(
   return !all || (all.missing > 0 && (series || meta.series !== '')) ? undefined : series;
 }
 
-/** Fixes the numbers that `outgoing` shows, and says so where that fails. Nobody waits for the other meetings. */
-export function useFixNumbers(): (outgoing: Outgoing) => void {
-  const services = useServices();
-  const { id, doc } = useOpenMeeting();
-  const readOnly = useReadOnly();
-  const { show } = useToasts();
-  const warn = (): void => void show({ text: t('publish.numbersLoose'), tone: 'warn' });
-  return ({ numbered }) =>
-    void fixNumbersIn(services, numbered, { id, doc, readOnly }).then((isFixed) => isFixed || warn(), warn);
-}
-
 /** The meeting as it is at this moment, with its numbers fixed. */
 export function useHandOut(): (series: Series | null) => Outgoing {
   const services = useServices();
   const open = useOpenMeeting();
-  const fix = useFixNumbers();
+  const fix = useFixNumbers(useToasts().show);
   return (series) => {
     const read = (): Outgoing => {
       const stored = readRecord(open.doc);
       return outgoingOf(open, stored, series, todayIn(services, stored.meta.timeZone));
     };
-    fix(read());
+    fix(read().numbered);
     return read();
   };
 }

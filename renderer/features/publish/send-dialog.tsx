@@ -15,15 +15,17 @@ import type { PublishOptions } from '../../../shared/publish/publish-options.ts'
 import { redact } from '../../../shared/publish/redact.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { copyRichText, copyText } from '../../platform/copy-text.ts';
+import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { TextField } from '../../ui/text-field.tsx';
+import { useToasts } from '../../ui/toast.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { SaveStatus } from './export-progress.tsx';
 import { LooseNumbers } from './loose-numbers.tsx';
-import { type Outgoing, useFixNumbers } from './outgoing.ts';
+import type { Outgoing } from './outgoing.ts';
 import styles from './publish-view.module.css';
 import { useMailEdits } from './use-mail-edits.ts';
 import { keptRecipients, useKeepRecipients } from './use-recipients.ts';
@@ -39,7 +41,7 @@ export function SendDialog(props: {
   const { record, series } = outgoing;
   const { host } = useServices();
   const saving = useSave(series);
-  const fixNumbers = useFixNumbers();
+  const fixNumbers = useFixNumbers(useToasts().show);
   const keepRecipients = useKeepRecipients(series, options);
   const [status, setStatus] = useState<MessageKey>('publish.send.hint');
   const [edits, setEdits] = useMailEdits(options);
@@ -65,7 +67,7 @@ export function SendDialog(props: {
   };
   const report = (copied: boolean): void => {
     if (copied) {
-      fixNumbers(outgoing);
+      fixNumbers(outgoing.numbered);
       done('publish.send.copied');
     } else setStatus('publish.send.copyFailed');
   };
@@ -74,7 +76,7 @@ export function SendDialog(props: {
     if (invalid.length > 0) toField.current?.focus();
     else if (!fitsMailto(href)) setStatus('publish.send.tooMany');
     else {
-      fixNumbers(outgoing);
+      fixNumbers(outgoing.numbered);
       host.openExternal(href);
       done(isShortened ? 'publish.send.shortened' : 'publish.send.opened');
     }

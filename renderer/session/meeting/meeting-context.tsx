@@ -23,6 +23,11 @@ export function useOpenMeeting(): OpenMeeting {
   return open;
 }
 
+/** `null` on a screen that shows no one meeting. */
+export function useOpenMeetingIfAny(): OpenMeeting | null {
+  return useContext(MeetingContext);
+}
+
 /** Renders again only when what `select` gives is no longer shallowly equal. */
 export function useMeeting<T>(select: (meeting: Meeting) => T): T {
   return useStore(useOpenMeeting().meeting, useShallow(select));

@@ -39,7 +39,8 @@ export async function rescueTasks(
   if (!series) return async () => {};
   await moveTasksToSeries(services, meeting, (task) => referenceOf(task, dateLocale()));
   const list = taskListId(series);
-  const stateOf = ({ number: _, ...line }: ActionLine): string => JSON.stringify(line);
+  const stateOf = ({ number: _, suffix: __, fixedOn: ___, ...line }: ActionLine): string =>
+    JSON.stringify(line);
   const lines = (await readRegisters(library)).registers.find((each) => each.meeting === list)?.actions ?? [];
   const moved = new Set(lines.filter((line) => tasks.some(({ id }) => id === line.id)).map(stateOf));
   return () =>

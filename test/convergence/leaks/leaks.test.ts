@@ -122,9 +122,14 @@ function* play(seed: number): Generator<Week> {
         watch(secrets, readRecord(last));
         steps.push('mark last week');
       }
+      const marks = lateMarks(readRegister(id, doc), series.read(), today);
+      const marked = fork(doc);
+      applyLateMarks(marked, marks);
+      // A session that was closed only afterwards may have public items this week, and then its title is public.
+      if (marks.length > 0) watch(secrets, readRecord(marked));
       // A viewer, who cannot write the marks.
       yield week();
-      applyLateMarks(doc, lateMarks(readRegister(id, doc), series.read(), today));
+      applyLateMarks(doc, marks);
       [colleague, version, undo] = [copyOf(doc), fork(doc), createUndoManager(doc)];
     }
     watch(secrets, readRecord(doc));

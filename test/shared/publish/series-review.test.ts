@@ -4,12 +4,14 @@ import { editItem } from '../../../shared/doc/commands/items.ts';
 import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { fixNumbers } from '../../../shared/doc/sent-numbers.ts';
+import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
 import { readPlan, setRecipients, setRule, setSkipped } from '../../../shared/doc/series/plan.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { recordReview } from '../../../shared/doc/series/review-entries.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
-import type { ItemId } from '../../../shared/domain/ids.ts';
+import type { BlockId, ItemId } from '../../../shared/domain/ids.ts';
 import { collectRegisters, numbersOfLines } from '../../../shared/domain/registers/registers.ts';
+import { inboxOf } from '../../../shared/domain/series/inbox.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -135,4 +137,20 @@ test('a series keeps its recipients, and passes over what is no text', () => {
   expect(readPlan(document).recipients).toBe('a@example.org, b@example.org');
   document.getMap('meta').set('recipients', 7);
   expect(readPlan(document).recipients).toBeUndefined();
+});
+
+test('neither the review nor a topic from the inbox opens a closed session', async () => {
+  const closed = (id: string) => ({
+    ...{ id: id as BlockId, title: 'ZZclosed', moderators: [] },
+    items: [item(`in-${id}`, { confidential: true })],
+  });
+  const open = day('d', '2026-02-02', [item('left', { title: 'Left over' })]);
+  const days = [{ ...open, blocks: [closed('before'), ...open.blocks, closed('after')] }];
+  const series = weeklySeries(docOf(emptyRecord({ days })), ({ confidential }) => confidential);
+  const [id, second] = series.open('2026-02-09');
+  for (const topic of inboxOf(series.read(), date('2026-02-09'), new Set()))
+    addTopicItem(second, newId, topic, null);
+  const page = await exportedText('html', series.exported(id));
+  expect(page).toMatch(/Review of action items.*Left over/s);
+  expect(page).not.toContain('ZZclosed');
 });
