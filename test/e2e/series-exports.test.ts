@@ -38,10 +38,10 @@ test('next week’s agenda fixes the numbers that it prints, and the series reme
   await expect.poll(() => summary.inputValue()).toMatch(/A2 book the hall\n- A1 renew the lease/);
   expect(await summary.inputValue()).toMatch(/27 October 2026/);
   await page.getByRole('textbox', { name: 'To' }).fill('Board <board@example.org>');
-  await Promise.all([page.waitForEvent('download'), button(page, 'Save draft with PDF').click()]);
+  await button(page, 'Copy as Markdown').click();
   await page
     .getByRole('dialog')
-    .getByText(/^Draft saved/)
+    .getByText(/copied/i)
     .waitFor();
 
   await page.goto(second);

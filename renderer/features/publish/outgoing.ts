@@ -1,6 +1,5 @@
 // The open meeting on its way out of the app. Publish, its preview, Send and Print all take it from here.
 
-import type * as Y from 'yjs';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -12,6 +11,7 @@ import { withSeries } from '../../../shared/domain/series/with-series.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { AllRegisters } from '../../session/library/use-registers.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
@@ -28,7 +28,7 @@ export interface Outgoing {
 }
 
 export function outgoingOf(
-  { id, doc }: { readonly id: MeetingId; readonly doc: Y.Doc },
+  { id, doc }: Pick<OpenMeeting, 'id' | 'doc'>,
   stored: MeetingRecord,
   series: Series | null,
   today: CalendarDate,

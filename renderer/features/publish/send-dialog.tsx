@@ -176,7 +176,9 @@ export function SendDialog(props: {
               </>
             }
           >
-            {isOutdated ? t('publish.send.outdated') : t('publish.send.edited')}
+            {isOutdated
+              ? t('publish.send.outdated')
+              : t(keepRecipients && edits.to !== undefined ? 'publish.send.editedTo' : 'publish.send.edited')}
           </Strip>
         )}
         <SaveStatus saving={saving} />
