@@ -57,6 +57,12 @@ export function labelText(doc: RichDoc, language: Language): RichDoc {
   return labelled(doc, ` [${LABELS[language]}]`) as RichDoc;
 }
 
+/** `words` were edited from what `content` reads as: without the labels that it was shown with. */
+export function withoutLabels(words: string, content: readonly RichInline[]): string {
+  if (!content.some(isDisputed)) return words;
+  return Object.values(LABELS).reduce((text, label) => text.replaceAll(` [${label}]`, ''), words);
+}
+
 function isDisputed(node: Node | undefined): boolean {
   return node?.marks?.some(({ type }) => type === DISPUTED) === true;
 }

@@ -1,6 +1,7 @@
 // Changes the words of an action item, or removes it, without an editor.
 
 import type * as Y from 'yjs';
+import { withoutLabels } from '../../domain/disputes.ts';
 import type { ActionId, ItemId } from '../../domain/ids.ts';
 import { progressNotes } from '../../domain/registers/registers.ts';
 import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
@@ -21,7 +22,7 @@ export function rewordAction(
     const next = mapBlocks(readRichText(text).doc, (block) => {
       if (block.type !== 'actionItem' || block.attrs.id !== id || before) return block;
       before = block.content.flatMap((part) => (part.type === 'paragraph' && part.content) || []);
-      const content = typeof words === 'string' ? keepingMarks(before, words) : words;
+      const content = typeof words === 'string' ? keepingMarks(before, withoutLabels(words, before)) : words;
       return { ...block, content: [{ type: 'paragraph', content }, ...progressNotes(block)] };
     });
     if (!before) continue;

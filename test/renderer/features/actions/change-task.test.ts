@@ -71,6 +71,19 @@ describe('a task outside its minutes', () => {
     expect(first()).toMatchObject({ text: 'Pay $5000 for the invoice', links: [LINK], progress: [] });
   });
 
+  test('that two people reworded apart does not take the label of its dispute as words', () => {
+    const [ours, theirs] = [taskList(), new Y.Doc()];
+    Y.applyUpdate(theirs, Y.encodeStateAsUpdate(ours.doc));
+    const entry = ours.first();
+    applyChanges(ours.doc, [{ entry, patch: { text: 'Pay $700 for the invoice' } }]);
+    applyChanges(theirs, [{ entry, patch: { text: 'Pay $900 for the invoice' } }]);
+    Y.applyUpdate(ours.doc, Y.encodeStateAsUpdate(theirs));
+    expect(ours.first().text).toContain('[disputed]');
+    applyChanges(ours.doc, [{ entry, patch: { text: `${ours.first().text} today` } }]);
+    expect(ours.first().text).toMatch(/^Pay \$[79]00( \[disputed\])? for the invoice today$/);
+    expect(JSON.stringify(readRecord(ours.doc))).not.toContain('[disputed]');
+  });
+
   test('is assigned to somebody whom its meeting does not list, under the same id', () => {
     const { doc, first } = taskList();
     const sam = person('sam', 'Sam Lee');
