@@ -59,9 +59,11 @@ test('the review edits a task in the minutes where it arose, and keeps one that 
   await tick('renew the lease').press('Space');
   await button('1 progress note: renew the lease').click();
   await row('Open tasks', 'renew the lease').getByText('Status: Done').waitFor();
-  await region('Messages').getByText('Done: renew the lease').waitFor();
+  // The pointer keeps the offer to undo from running out.
+  await region('Messages').getByText('Done: renew the lease').hover();
   expect(await axeViolations(page)).toEqual([]);
   await undo('Done: renew the lease');
+  await page.getByRole('radio', { name: 'All notes' }).click();
   await button('0 progress notes: renew the lease').waitFor();
   await button('Task: fix the chart').click();
   await page.getByRole('textbox', { name: 'Task' }).fill('fix the sales chart');
@@ -119,4 +121,18 @@ test('the report names a task list without a link, and deletes its task with a w
   await rowOf('call the bank').waitFor({ state: 'detached' });
   await undo('Task deleted');
   await rowOf('call the bank').waitFor();
+});
+
+test('the series’ page adds a task for somebody who was only named last week', async () => {
+  await page
+    .getByRole('navigation')
+    .getByRole('link', { name: /^(M )?Meeting$/ })
+    .click();
+  await page.getByRole('textbox', { name: 'Add a task' }).fill('@sam paint the hall by Friday');
+  await page.keyboard.press('Enter');
+  await button(/^Sam\b/, row('Open tasks', 'paint the hall')).waitFor();
+  await button('0 progress notes: paint the hall').click();
+  await page.getByRole('textbox', { name: 'Add a note' }).fill('Paint is ordered');
+  await page.keyboard.press('Enter');
+  await row('Open tasks', 'paint the hall').getByText('Paint is ordered').waitFor();
 });

@@ -42,7 +42,7 @@ function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllR
   );
   return (
     <TaskSection title={t('actions.mine.title')} tools={tools}>
-      <TaskList {...tasks} {...self} first={FIRST} empty="" readOnly={false} lineHref={lineHref} isMine />
+      <TaskList {...tasks} first={FIRST} empty="" readOnly={false} lineHref={lineHref} isMine />
     </TaskSection>
   );
 }

@@ -40,7 +40,7 @@ export function ReviewList(props: {
   const today = useToday();
   const write = useWriteOpen();
   const people = useMemo(() => knowPeople([own, ...series.all]), [own, series]);
-  const { me, sayWho } = useMe(people);
+  const { me } = useMe(people);
   const { isFinal = false } = own;
   const record = useCallback(
     (changes: readonly ActionChange[], isUndo: boolean): void => {
@@ -65,25 +65,17 @@ export function ReviewList(props: {
     [editing.edit, people, me, name, today],
   );
   const isAlone = series.all.every(({ meeting }) => meeting === id);
+  const none = isAlone ? 'actions.review.alone' : 'actions.noOpenTasks';
   return (
     <TaskSection title={props.title}>
       <TaskList
         entries={editing.entries}
         first={FIRST}
-        empty={
-          missing > 0
-            ? ''
-            : t(
-                isFinal
-                  ? 'actions.review.noneThen'
-                  : isAlone
-                    ? 'actions.review.alone'
-                    : 'actions.noOpenTasks',
-              )
-        }
+        empty={missing > 0 ? '' : t(isFinal ? 'actions.review.noneThen' : none)}
         reviewing={own}
         lineHref={props.lineHref}
-        {...{ edit, readOnly, people, me, sayWho }}
+        edit={edit}
+        readOnly={readOnly}
       />
       {missing > 0 && <p className={styles.hint}>{t('actions.review.missing', { count: missing })}</p>}
     </TaskSection>

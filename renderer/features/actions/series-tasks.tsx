@@ -10,12 +10,10 @@ import { useEditableDocument } from '../../session/series/use-series.ts';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { useUnsubmitted } from '../../ui/use-draft.ts';
-import { knowPeople } from './known-people.ts';
 import type { LineHref } from './register-context.ts';
 import styles from './task-list.module.css';
 import { TaskList, TaskSection } from './task-list.tsx';
 import { MAX_TASK, useAddTask } from './use-add-task.ts';
-import { useMe } from './use-me.ts';
 import { useOpenTasks } from './use-open-tasks.ts';
 
 const FIRST = 20;
@@ -40,22 +38,15 @@ function Tasks({ seriesId, lineHref, all }: SeriesTasksProps & { readonly all: A
     () => all.registers.filter((of) => (series.all.length > 0 ? of.seriesId : of.series) === seriesId),
     [all, series, seriesId],
   );
-  const people = useMemo(
-    () => knowPeople(series.all.length > 0 ? series.all : registers),
-    [series, registers],
-  );
   const { keep, ...tasks } = useOpenTasks(registers, isListed);
-  const me = useMe(people);
   const document = useEditableDocument(series);
   return (
     <TaskSection title={t('actions.openTasks')}>
       <TaskList
         {...tasks}
-        {...me}
         first={FIRST}
         empty={t('actions.noOpenTasks')}
         readOnly={false}
-        people={people}
         lineHref={lineHref}
       />
       {document && <AddTaskField series={series.id} onAdded={(key) => keep([key])} />}

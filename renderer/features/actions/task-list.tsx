@@ -7,6 +7,7 @@ import { useSharingStates } from '../../session/library/rooms/use-sharing-states
 import { useRegisters } from '../../session/library/use-registers.ts';
 import { Button } from '../../ui/button.tsx';
 import type { ActionEntry } from './action-entry.ts';
+import { knowPeople } from './known-people.ts';
 import { RegisterContext, type RegisterScreen } from './register-context.ts';
 import styles from './task-list.module.css';
 import { TaskRow } from './task-row.tsx';
@@ -14,6 +15,9 @@ import { useToday } from './use-today.ts';
 
 /** Rows that one press adds; thousands at once would freeze the window. */
 const STEP = 200;
+
+/** What rows do not use. */
+const UNUSED = { isReport: true, addressOf: () => null, people: knowPeople([]), me: null, sayWho: () => {} };
 
 export function TaskSection(props: {
   readonly title: string;
@@ -33,7 +37,7 @@ export function TaskSection(props: {
   );
 }
 
-export interface TaskListProps extends Omit<RegisterScreen, 'isReport' | 'today' | 'addressOf'> {
+export interface TaskListProps extends Pick<RegisterScreen, 'reviewing' | 'readOnly' | 'edit' | 'lineHref'> {
   readonly entries: readonly ActionEntry[];
   /** How many are shown at first. */
   readonly first: number;
@@ -45,28 +49,18 @@ export interface TaskListProps extends Omit<RegisterScreen, 'isReport' | 'today'
 }
 
 export function TaskList(props: TaskListProps): ReactNode {
-  const { entries, kept, isMine = false, reviewing, people, readOnly, edit, lineHref, me, sayWho } = props;
+  const { entries, kept, isMine = false, reviewing, readOnly, edit, lineHref } = props;
   const today = useToday();
   const sharingOf = useSharingStates();
   const loading = useRegisters()?.missing ?? 0;
   const [limit, setLimit] = useState(props.first);
   const [screen, locked] = useMemo((): readonly [RegisterScreen, RegisterScreen] => {
-    const all = {
-      isReport: true,
-      addressOf: () => null,
-      reviewing,
-      today,
-      people,
-      edit,
-      lineHref,
-      me,
-      sayWho,
-    };
+    const all = { ...UNUSED, reviewing, today, edit, lineHref };
     return [
       { ...all, readOnly },
       { ...all, readOnly: true },
     ];
-  }, [reviewing, today, people, readOnly, edit, lineHref, me, sayWho]);
+  }, [reviewing, today, readOnly, edit, lineHref]);
   let room = limit;
   const shown = entries.filter(
     (entry) => (kept?.has(entry.key) && entry.status === 'done') || room-- > 0 || kept?.has(entry.key),

@@ -9,11 +9,11 @@ import { type ActionEntry, isOverdue, isTaskList, meetingTitle, taskReference } 
 import { DueCell } from './due-cell.tsx';
 import { isPrivateList } from './mine.ts';
 import { PeopleCell } from './people-cell.tsx';
-import { Progress } from './progress.tsx';
 import { useRegister } from './register-context.ts';
 import { StatusCell } from './status-cell.tsx';
 import { DeleteTask, TaskTick, TaskWords } from './task-controls.tsx';
 import styles from './task-list.module.css';
+import { TaskNotes } from './task-notes.tsx';
 
 export const TaskRow = memo(function TaskRow(props: {
   readonly entry: ActionEntry;
@@ -64,7 +64,7 @@ export const TaskRow = memo(function TaskRow(props: {
       </div>
       {isExpanded && (
         <div className={styles.details}>
-          <Progress key={status} entry={entry} />
+          <TaskNotes entry={entry} />
           {!readOnly && isTaskList(entry.of) && <DeleteTask entry={entry} />}
         </div>
       )}
