@@ -8,6 +8,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { deriveRun } from '../../shared/domain/run/run-state.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { FilesProvider, preloadFiles } from '../features/attachments/files-provider.tsx';
+import { WhoAreYou } from '../features/join/who-are-you.tsx';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { FollowProvider } from '../features/presence/follow-provider.tsx';
 import { MovedOnStrip } from '../features/presence/moved-on.tsx';
@@ -160,15 +161,18 @@ function OpenFrame(props: MeetingFrameProps) {
       <KeptAwake />
       <MeetingPrint place={place} />
       <TopBar place={place} acts={props.acts} beside={beside} />
-      <MeetingStrips onShowHistory={() => go(historyPath(place.id))}>
-        <MovedOnStrip shown={place.view === 'run' ? place.item : null}>
-          <SyncStrips
-            onShowMerge={(id) => beside.show({ kind: 'merge', id })}
-            onShowConnection={() => beside.show({ kind: 'connection' })}
-            otherwise={<PdfOffer />}
-          />
-        </MovedOnStrip>
-      </MeetingStrips>
+      <div>
+        <MeetingStrips onShowHistory={() => go(historyPath(place.id))}>
+          <MovedOnStrip shown={place.view === 'run' ? place.item : null}>
+            <SyncStrips
+              onShowMerge={(id) => beside.show({ kind: 'merge', id })}
+              onShowConnection={() => beside.show({ kind: 'connection' })}
+              otherwise={<PdfOffer />}
+            />
+          </MovedOnStrip>
+        </MeetingStrips>
+        <WhoAreYou />
+      </div>
       <div className={styles.view}>
         <ErrorBoundary resetKey={`${place.id}/${place.view}`}>
           {!isOutOfPlace && <MeetingViewOf {...props} />}

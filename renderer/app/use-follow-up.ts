@@ -1,14 +1,18 @@
 import { useEffect, useEffectEvent } from 'react';
-import { createDisposer } from '../../shared/base/disposer.ts';
+import { createDisposer, type Dispose } from '../../shared/base/disposer.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { showNotice } from '../platform/system-notice.ts';
+import { keepListed } from '../session/series/keep-listed.ts';
 import { useServices } from '../session/services.tsx';
 import { whenIdle } from '../session/when-idle.ts';
 import { useToasts } from '../ui/toast.tsx';
 import { REPORT } from './paths.ts';
 
-/** For as long as this window is open: reminds of due tasks, and gives series documents to meetings that lack one. */
+/** Milliseconds. Settings stores the name with each letter. */
+const NAME_DEBOUNCE = 1_000;
+
+/** For as long as this window is open: reminds of due tasks, gives series documents to meetings that lack one, and keeps the user listed. */
 export function useFollowUp(preferences: PreferencesStore): void {
   const current = useServices();
   const toasts = useToasts();
@@ -38,4 +42,16 @@ export function useFollowUp(preferences: PreferencesStore): void {
       off.dispose();
     };
   }, []);
+  const { name } = current.me;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new name is carried into the meetings anew
+  useEffect(() => {
+    let stop: Dispose | null = null;
+    const timer = setTimeout(() => {
+      stop = keepListed(services());
+    }, NAME_DEBOUNCE);
+    return () => {
+      clearTimeout(timer);
+      stop?.();
+    };
+  }, [name]);
 }

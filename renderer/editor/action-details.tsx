@@ -8,6 +8,7 @@ import { Popover } from 'react-aria-components/Popover';
 import type { PersonId } from '../../shared/domain/ids.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { canonicalIds } from '../../shared/domain/people/aliases.ts';
+import { pickerHint } from '../../shared/domain/people/namesakes.ts';
 import { searchPeople } from '../../shared/domain/people/person-search.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../shared/text/rich-text.ts';
@@ -148,7 +149,7 @@ function PeopleField(props: {
         items={others.map((person) => ({
           id: person.id,
           label: person.name,
-          description: person.organisation,
+          description: pickerHint(people, person),
         }))}
         value={null}
         placeholder={ids.length > 0 ? t('editor.action.addPerson') : t('editor.action.nobody')}

@@ -49,6 +49,7 @@ export const VALUE_FIELDS: Readonly<Record<EntityRoot, readonly string[]>> = {
     'apology',
     'timeZone',
     'confidential',
+    'mergedInto',
   ],
   days: ['date', 'title', 'confidential'],
   blocks: ['order', 'day', 'title', 'confidential'],

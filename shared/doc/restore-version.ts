@@ -13,6 +13,7 @@ import { VALUE_FIELDS } from './check-document.ts';
 import { keepingConfidential } from './confidential.ts';
 import { addEntity } from './entity.ts';
 import { findItem, itemsOf } from './locate.ts';
+import { readClaims } from './people/read-claims.ts';
 import { readMeeting } from './read-meeting.ts';
 import { readRecord } from './record.ts';
 import { isRemoved, markRemoved } from './removal.ts';
@@ -42,7 +43,8 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
   const shown = readMeeting(version);
   const there = new Set(itemsOf(shown).map(({ id }): string => id));
   for (const day of shown.days) for (const { id } of [day, ...day.blocks]) there.add(id);
-  const stays = spokenOf(readRecord(doc));
+  const joined = Object.values(readClaims(doc)).map(({ person }) => person);
+  const stays = new Set([...spokenOf(readRecord(doc)), ...joined]);
   keepingConfidential(doc, () => {
     restoreValues(metaOf(doc), metaOf(version), META);
     const texts = roots.flatMap((root) => {

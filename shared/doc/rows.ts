@@ -58,7 +58,7 @@ export type ItemRow = ItemPlace & Row<AgendaItem>;
 
 export interface RowOf {
   readonly logistics: Row<JoinWay>;
-  readonly people: Row<Person>;
+  readonly people: Row<Person> & { readonly mergedInto?: string };
   readonly days: DayRow;
   readonly blocks: BlockRow;
   readonly items: ItemRow;
@@ -181,6 +181,7 @@ export function readRow<R extends EntityRoot>(doc: Y.Doc, root: R, id: string): 
 
 /** What an entity says of its place. */
 function readPlace(root: EntityRoot, get: (field: string) => unknown): object {
+  if (root === 'people') return read.text(get('mergedInto')) ? { mergedInto: get('mergedInto') } : {};
   if (root === 'blocks') return { day: read.text(get('day')) };
   return root === 'items' ? { block: read.text(get('block')), parent: read.text(get('parent')) } : {};
 }

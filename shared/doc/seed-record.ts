@@ -67,6 +67,15 @@ export function seedRecord(doc: Y.Doc, record: MeetingRecord): void {
   source.destroy();
 }
 
+/** Adds one entity in the same way. */
+export function seedEntity(doc: Y.Doc, root: EntityRoot, id: string, fields: object): void {
+  const shell = shellOf(root, id);
+  const updates = Object.entries(fields).map(([name, value]) =>
+    hashedUpdate([shell], (to) => entityIn(to, root, id).set(name, value)),
+  );
+  Y.applyUpdate(doc, Y.mergeUpdates(updates), IMPORTED);
+}
+
 /**
  * A write for each value, set and text that is not empty. Of two seeds that differ, one wins over the other and over
  * what was edited on top of it, so they must be rivals only where they really differ.

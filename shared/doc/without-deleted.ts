@@ -8,6 +8,7 @@ import { layoutOf } from '../text/crdt/read/text-index.ts';
 import { withholdText } from '../text/crdt/withhold.ts';
 import { textOf } from '../text/runs.ts';
 import { VALUE_FIELDS } from './check-document.ts';
+import { claimsOf } from './people/read-claims.ts';
 import { purgeDeletedText } from './purge.ts';
 import { readRecord } from './record.ts';
 import { isRemoved } from './removal.ts';
@@ -45,6 +46,7 @@ export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null
   const folded = foldName(json);
   const copy = decode(Y.encodeStateAsUpdate(doc));
   purgeDeletedText(copy, () => true, true);
+  claimsOf(copy).clear();
   const isClean = copy.transact((transaction) =>
     entitiesOf(copy).every(({ root, id, entity }) => {
       const isGone = (isRemoved(entity) || DEPENDENT.includes(root)) && !ids.has(id);

@@ -7,6 +7,7 @@ import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { canonicalIds } from '../../../shared/domain/people/aliases.ts';
 import { BLANK_PERSON } from '../../../shared/domain/people/blank-person.ts';
+import { pickerHint } from '../../../shared/domain/people/namesakes.ts';
 import { findByName, foldName, searchPeople } from '../../../shared/domain/people/person-search.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { readAction } from '../nodes/action-words.ts';
@@ -44,7 +45,7 @@ export function peopleChoices(host: PeopleHost, editor: Editor, typed: string): 
   const isOver = begun.length === 0 && named !== null;
   const found = isOver ? people.filter(({ id }) => id === named.id) : begun;
   const choices = found.slice(0, MOST).map((person): Choice => {
-    const { id, name, organisation } = person;
+    const { id, name } = person;
     const toId = () => (strangers.includes(person) ? host.addPerson(name) : id);
     /** The words behind the name stay. */
     const takeName =
@@ -54,8 +55,8 @@ export function peopleChoices(host: PeopleHost, editor: Editor, typed: string): 
     return {
       id,
       label: name,
-      hint: organisation,
-      isWhole: foldName(name) === foldName(typed),
+      hint: pickerHint([...host.people(), ...strangers], person),
+      isWhole: found.length === 1 && foldName(name) === foldName(typed),
       takeBefore: (next) =>
         named?.id === id && endsBefore(people, typed, named.end, next) ? takeName(next) : null,
       take: isOver ? takeName() : (editor, range) => put(editor, range, toId(), name),

@@ -7,6 +7,7 @@ import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { withSeriesClaims } from '../../../shared/domain/people/claims.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -58,7 +59,7 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
   const registers = useMemo(() => [register], [register]);
   const all = useRegisters();
   const others = useMemo(() => all?.registers.filter(({ meeting }) => meeting !== id) ?? [], [all, id]);
-  const people = useMemo(() => knowPeople(registers), [registers]);
+  const people = useMemo(() => knowPeople(withSeriesClaims(register, all)), [register, all]);
   const { me, sayWho } = useMe(people);
   const write = useWriteOpen();
   const [shown, setShown] = useState<'actions' | 'decisions' | 'remarks'>('actions');

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
+import { distinctName } from '../../../shared/domain/people/namesakes.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -102,6 +103,7 @@ function PeopleChoice({ entry }: { readonly entry: ActionEntry }) {
         <span />
         {people
           .filter(({ name }) => foldName(name).includes(words))
+          .map((person) => ({ id: person.id, name: distinctName(people, person) }))
           .flatMap(({ id, name }) => [
             ...(['assignees', 'helpers'] as const).map((role) => (
               <Checkbox

@@ -1,12 +1,11 @@
 import { useCallback, useEffect, useState } from 'react';
+import { SAID_NAME } from '../../session/series/keep-listed.ts';
 import { useServices } from '../../session/services.tsx';
 import type { KnownPeople } from './known-people.ts';
 
-const KEY = 'actions.me';
-
 /**
- * The key of the person who sits here: by the name they gave, else by what they said when asked (`sayWho`), which is kept on
- * this computer. `null` where no meeting knows them.
+ * The key of the person who sits here: by their claim, by the name they gave, or by what they said when asked
+ * (`sayWho`), which is kept on this computer. `null` where no meeting knows them.
  */
 export function useMe(people: KnownPeople): {
   readonly me: string | null;
@@ -15,13 +14,16 @@ export function useMe(people: KnownPeople): {
   const { library, me } = useServices();
   const { settings } = library;
   const [said, setSaid] = useState('');
-  useEffect(() => settings.watch(KEY, (name) => setSaid(typeof name === 'string' ? name : '')), [settings]);
+  useEffect(
+    () => settings.watch(SAID_NAME, (name) => setSaid(typeof name === 'string' ? name : '')),
+    [settings],
+  );
   const sayWho = useCallback(
     (name: string) => {
       setSaid(name);
-      settings.put(KEY, name).catch(console.error);
+      settings.put(SAID_NAME, name).catch(console.error);
     },
     [settings],
   );
-  return { me: people.keyOfName(me.name) ?? people.keyOfName(said), sayWho };
+  return { me: people.keyOfUser(me, said), sayWho };
 }

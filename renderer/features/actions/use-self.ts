@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
+import { ownPersonId } from '../../../shared/domain/people/claims.ts';
 import type { Registers } from '../../../shared/domain/series/series-registers.ts';
 import { useServices } from '../../session/services.tsx';
 import { knowPeople } from './known-people.ts';
@@ -14,5 +15,5 @@ export function useSelf({
   const { user } = useServices().me;
   const people = useMemo(() => knowPeople([...registers, ...series]), [registers, series]);
   const { me, sayWho } = useMe(people);
-  return useMemo(() => ({ people, me, sayWho, ownId: user as PersonId }), [people, me, sayWho, user]);
+  return useMemo(() => ({ people, me, sayWho, ownId: ownPersonId(user) }), [people, me, sayWho, user]);
 }

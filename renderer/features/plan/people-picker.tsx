@@ -7,7 +7,8 @@ import { addPerson } from '../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../shared/doc/origins.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { PersonKind } from '../../../shared/domain/meeting.ts';
-import { namesOf, searchPeople } from '../../../shared/domain/people/person-search.ts';
+import { distinctName, pickerHint } from '../../../shared/domain/people/namesakes.ts';
+import { findByName, namesOf, searchPeople } from '../../../shared/domain/people/person-search.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Button, IconButton } from '../../ui/button.tsx';
@@ -49,7 +50,8 @@ export function PeoplePicker(props: PeoplePickerProps) {
     const found = searchPeople(list, name);
     const [only] = found;
     if (only && found.length === 1) add(only.id);
-    else if (found.length > 1 && name === name.toLowerCase()) announce(t('plan.picker.ambiguous'));
+    else if (found.length > 1 && (name === name.toLowerCase() || findByName(found, name)))
+      announce(t('plan.picker.ambiguous'));
     else doc.transact(() => add(addPerson(doc, newId, { name, kind: newKind })), LOCAL);
   };
   const others = list.filter((person) => !value.includes(person.id));
@@ -64,7 +66,7 @@ export function PeoplePicker(props: PeoplePickerProps) {
             return (
               <li key={id} className={styles.person}>
                 <Avatar name={person.name} size="sm" />
-                <span className={styles.name}>{person.name}</span>
+                <span className={styles.name}>{distinctName(list, person)}</span>
                 {first && (
                   <IconButton
                     size="sm"
@@ -88,7 +90,7 @@ export function PeoplePicker(props: PeoplePickerProps) {
         key={round}
         label={t('plan.picker.addTo', { list: props.label })}
         hideLabel
-        items={others.map(({ id, name, organisation }) => ({ id, label: name, description: organisation }))}
+        items={others.map((each) => ({ id: each.id, label: each.name, description: pickerHint(list, each) }))}
         value={null}
         onChange={(id) => id && add(id)}
         onText={addNamed}

@@ -2,6 +2,7 @@
 // a notice if they want that, and that their own item is near. Renders nothing.
 
 import { useEffect, useRef } from 'react';
+import { listedName } from '../../../shared/doc/people/read-claims.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
@@ -58,7 +59,8 @@ export function useNotices(wishes: NoticeWishes): void {
       if (calls === before) return;
       store.setState({ calls });
       for (const [item, told] of calls) {
-        if (told === before.get(item) || !speaksIn(state, item, me.name)) continue;
+        if (told === before.get(item) || !speaksIn(state, item, listedName(open.doc, state.people, me)))
+          continue;
         const title = itemTitle(state.days, item) ?? '';
         const text = callWords(title, told, now, ownZone);
         toasts.show({ text, subject: `call:${item}` });
@@ -69,7 +71,7 @@ export function useNotices(wishes: NoticeWishes): void {
     look();
     const timer = setInterval(look, LOOK_EVERY);
     return () => clearInterval(timer);
-  }, [open, me.name, ownZone, toasts]);
+  }, [open, me, ownZone, toasts]);
 
   // A clock that is set forward cannot be told from a sleep, so the person at it gets to know.
   useEffect(() => {

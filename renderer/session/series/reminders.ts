@@ -5,6 +5,7 @@ import { dueActions } from '../../../shared/domain/registers/due-actions.ts';
 import type { ActionLine } from '../../../shared/domain/registers/register-lines.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 import { registerStoreOf } from '../library/register-store.ts';
+import { SAID_NAME } from './keep-listed.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
 
 export interface Reminders {
@@ -28,7 +29,14 @@ export function startReminders(
 
   async function remind(): Promise<void> {
     const today = todayIn(services(), null);
-    const due = dueActions(store.getState().all?.registers ?? [], services().me.name, today);
+    const said = await library.settings.get(SAID_NAME);
+    const { series = [], registers = [] } = store.getState().all ?? {};
+    const due = dueActions(
+      [...series, ...registers],
+      services().me,
+      today,
+      typeof said === 'string' ? said : '',
+    );
     if (due.length === 0) return;
     const keys = due.map(({ id }) => `${today}/${id}`);
     const reminded = await library.settings.get(REMINDED);

@@ -4,18 +4,22 @@
 import type * as Y from 'yjs';
 import type { ItemId, NewId, PersonId } from '../../domain/ids.ts';
 import type { Person } from '../../domain/meeting.ts';
+import { findPerson, idsOf, type MergedPerson } from '../../domain/people/aliases.ts';
 import { BLANK_PERSON } from '../../domain/people/blank-person.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { addListed, change, editEntity, removeEntity } from '../change.ts';
-import { additionFields } from '../duplicates/copies.ts';
-import { setMembers } from '../entity.ts';
+import { additionFields, aliasesOf, editCopies } from '../duplicates/copies.ts';
+import { command, patchEntity, setMembers } from '../entity.ts';
 import { findEntity } from '../locate.ts';
-import type { EntityRoot } from '../schema.ts';
+import { readMeeting } from '../read-meeting.ts';
+import { readRow } from '../rows.ts';
+import { type EntityRoot, entityOf, REMOVED } from '../schema.ts';
 
 export type PersonFields = Partial<Omit<Person, 'id' | 'guestOf'>>;
 
 // Items a guest comes for are a set of their own.
 const { guestOf: _, ...VALUES } = BLANK_PERSON;
+const DETAILS = ['email', 'organisation', 'role', 'remark', 'timeZone'] as const;
 const EMPTY = { kind: 'attendee', ...VALUES };
 
 export function addPerson(
@@ -36,8 +40,49 @@ export function editPerson(doc: Y.Doc, id: PersonId, patch: PersonFields): boole
   return editEntity(doc, 'people', id, patch);
 }
 
+/** With the entries that were merged into them. */
 export function removePerson(doc: Y.Doc, id: PersonId): boolean {
-  return removeEntity(doc, 'people', id);
+  const person = findPerson(readMeeting(doc).people, id);
+  if (!person) return false;
+  command(doc, () => {
+    for (const each of idsOf(person)) removeEntity(doc, 'people', each);
+  });
+  return true;
+}
+
+/** Makes two entries one. `into` keeps its name, and takes the details that it lacks. */
+export function mergePeople(doc: Y.Doc, id: PersonId, into: PersonId): boolean {
+  const { people } = readMeeting(doc);
+  const [from, to] = [findPerson(people, id), findPerson(people, into)];
+  if (!from || !to || from === to) return false;
+  return command(doc, () => {
+    const lacking = DETAILS.filter((field) => !to[field] && from[field]).map((field) => [field, from[field]]);
+    editPerson(doc, to.id, {
+      ...Object.fromEntries(lacking),
+      ...(to.kind === 'named' && { kind: from.kind, apology: from.apology }),
+      ...(from.confidential && { confidential: true }),
+    });
+    setGuestOf(doc, to.id, [...to.guestOf, ...from.guestOf]);
+    return editEntity(doc, 'people', from.id, { mergedInto: to.id });
+  });
+}
+
+/** The entries that were merged into a person, under the names they had. */
+export function mergedEntries(doc: Y.Doc, person: MergedPerson): readonly Person[] {
+  const copies = aliasesOf(doc, 'people');
+  return (person.aliases ?? []).flatMap((id) =>
+    copies.has(id) ? [] : (readRow(doc, 'people', id)?.value ?? []),
+  );
+}
+
+/** Takes back the merge of the entry `id` into another. */
+export function separatePerson(doc: Y.Doc, id: PersonId): boolean {
+  const person = findPerson(readMeeting(doc).people, id);
+  if (!person || !entityOf(doc, 'people', id)?.get('mergedInto')) return false;
+  command(doc, () =>
+    editCopies(doc, 'people', id, (entity) => patchEntity(entity, { mergedInto: null, [REMOVED]: false })),
+  );
+  return true;
 }
 
 export function setGuestOf(doc: Y.Doc, id: PersonId, items: readonly ItemId[]): boolean {

@@ -4,6 +4,7 @@ import type { PersonKind } from '../../domain/meeting.ts';
 import type { MergedPerson } from '../../domain/people/aliases.ts';
 import type { Row, RowOf, Rows } from '../rows.ts';
 import { type Aliases, aliasesIn, type Copies, groupCopies } from './group.ts';
+import { applyMerges } from './merged-people.ts';
 
 /** The most specific first: `attendee` and `named` are defaults. */
 const PERSON_KINDS: readonly PersonKind[] = ['absent', 'guest', 'attendee', 'named'];
@@ -14,10 +15,12 @@ export function mergeDuplicates(rows: Rows): Rows {
   const days = groupCopies('days', rows.days.values());
   const blocks = groupCopies('blocks', rows.blocks.values(), aliasesIn(days));
   const next = groupCopies('next', rows.next.values());
-  if (people.length + days.length + blocks.length + next.length === 0) return rows;
+  const hasMerges = [...rows.people.values()].some(({ mergedInto }) => mergedInto !== undefined);
+  if (people.length + days.length + blocks.length + next.length === 0 && !hasMerges) return rows;
+  const everybody = applyMerges(collapse(rows.people, people, mergePeople), aliasesIn(people));
   const merged: Rows = {
     ...rows,
-    people: collapse(rows.people, people, mergePeople),
+    people: everybody.people,
     days: collapse(rows.days, days, (values) => ({ title: joined(values, 'title') })),
     blocks: collapse(rows.blocks, blocks, (values) => ({
       title: joined(values, 'title'),
@@ -29,7 +32,7 @@ export function mergeDuplicates(rows: Rows): Rows {
       note: joined(values, 'note'),
     })),
   };
-  return redirect(merged, aliasesIn(people), aliasesIn(days), aliasesIn(blocks));
+  return redirect(merged, everybody.aliases, aliasesIn(days), aliasesIn(blocks));
 }
 
 type PersonRow = RowOf['people'];

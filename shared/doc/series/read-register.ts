@@ -19,6 +19,7 @@ import type { SeriesFacts } from '../../domain/series/series-plan.ts';
 import { hoursOf } from '../../domain/series/series-schedule.ts';
 import { isReviewItem } from '../../domain/series/standing.ts';
 import { isDerivedClient } from '../derived-writes.ts';
+import { readRoster } from '../people/read-claims.ts';
 import { readRecord } from '../record.ts';
 import { type Entity, entityOf, metaOf, rootOf } from '../schema.ts';
 import { uneditedCopies } from './old-copies.ts';
@@ -58,6 +59,7 @@ export function readRegister(
   const unedited = uneditedCopies(doc, lines.actions);
   return {
     ...lines,
+    ...readRoster(doc),
     ...readSeriesFacts(id, doc, record),
     meeting: id,
     actions: lines.actions.map((line) => (unedited.has(line.id) ? { ...line, isUnedited: true } : line)),

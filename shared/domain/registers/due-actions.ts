@@ -1,22 +1,28 @@
-import { foldName } from '../people/person-search.ts';
+import { ownPersonId } from '../people/claims.ts';
+import { knowPeople, type User } from '../people/known-people.ts';
 import type { CalendarDate } from '../time.ts';
 import type { ActionLine, MeetingRegister } from './register-lines.ts';
 import { tasksOf } from './tasks.ts';
 
-/** The open actions of the person called `name` that are due today or overdue, each once. */
+/**
+ * The open tasks of a user, or of the person of a name, that are due today or overdue, each once. `registers` include
+ * the series documents. `said` is who they said they are in the task report.
+ */
 export function dueActions(
   registers: readonly MeetingRegister[],
-  name: string,
+  who: User | string,
   today: CalendarDate,
+  said = '',
 ): readonly ActionLine[] {
-  const full = foldName(name);
-  if (full === '') return [];
-  return tasksOf(registers).filter(({ of, due, status, assignees }) => {
-    if (due === null || due > today || (status !== 'open' && status !== 'in-progress')) return false;
-    // Small teams assign by first name.
-    const [me] = [full, full.split(' ')[0]].flatMap((key) =>
-      of.people.filter((person) => foldName(person.name) === key),
-    );
-    return me !== undefined && assignees.includes(me.id);
+  const due = tasksOf(registers.filter(({ kind }) => kind !== 'series')).filter(
+    (task) => task.due !== null && task.due <= today && ['open', 'in-progress'].includes(task.status),
+  );
+  if (due.length === 0) return [];
+  const people = knowPeople(registers);
+  const me = typeof who === 'string' ? people.keyOfName(who) : people.keyOfUser(who, said);
+  const own = typeof who === 'string' ? null : ownPersonId(who.user);
+  return due.filter(({ of, assignees }) => {
+    const isPrivate = of.kind === 'tasks' && !of.seriesId;
+    return isPrivate || assignees.some((id) => id === own || (me !== null && people.keyIn(of, id) === me));
   });
 }

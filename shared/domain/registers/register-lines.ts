@@ -6,6 +6,7 @@ import { readAttendance } from '../attendance/attendance.ts';
 import { type ItemAttendance, itemAttendance } from '../attendance/room-words.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
 import type { MeetingRecord, Person } from '../meeting.ts';
+import type { Claims } from '../people/claim.ts';
 import { confidentialItems } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { deriveRun } from '../run/run-state.ts';
@@ -15,7 +16,12 @@ import type { CalendarDate, Duration, TimeZone } from '../time.ts';
 import type { LineNumber } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
 
-export type PersonLine = Pick<Person, 'id' | 'name' | 'email'>;
+export interface PersonLine extends Pick<Person, 'id' | 'name' | 'email'> {
+  /** The ids of the entries that were merged into this one. */
+  readonly aliases?: readonly PersonId[];
+  /** On no list of the meeting. */
+  readonly isMentioned?: boolean;
+}
 
 /** Where a line stands in the minutes. */
 interface ItemOfLine {
@@ -111,6 +117,7 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts {
   readonly isOver?: boolean;
   /** It is over or published: its review is what it has recorded. */
   readonly isFinal?: boolean;
+  readonly claims?: Claims;
   readonly topics?: readonly TopicLine[];
   /** By the task's id. */
   readonly review?: Readonly<Record<string, ReviewEntry>>;

@@ -3,12 +3,17 @@ import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { attendedWords } from '../../../../shared/domain/attendance/attendance-days.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
+import { findPerson } from '../../../../shared/domain/people/aliases.ts';
+import { claimIn, ownPersonId } from '../../../../shared/domain/people/claims.ts';
+import { namesakeHint } from '../../../../shared/domain/people/namesakes.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
 import { clockAt } from '../../../session/meeting/people/people-words.ts';
 import { useAttendedDays } from '../../../session/meeting/people/use-attended-days.ts';
+import { useClaims } from '../../../session/meeting/people/use-claims.ts';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -27,6 +32,8 @@ export function PeopleEditor(props: { readonly isOpen: boolean; readonly onClose
   const { list } = usePlanPeople();
   const zone = useMeeting((meeting) => meeting.meta.timeZone) ?? ownZone;
   const days = useAttendedDays(zone);
+  const { user } = useServices().me;
+  const mine = findPerson(list, claimIn({ claims: useClaims() }, user)?.person ?? ownPersonId(user))?.id;
   const attended = (person: Person) => attendedWords(person, days, (at) => clockAt(at, zone), shownPhrases());
   return (
     <Dialog
@@ -41,7 +48,13 @@ export function PeopleEditor(props: { readonly isOpen: boolean; readonly onClose
       ) : (
         <ul className={styles.list}>
           {list.map((person) => (
-            <PersonRow key={person.id} person={person} attended={attended(person)} />
+            <PersonRow
+              key={person.id}
+              person={person}
+              attended={attended(person)}
+              hint={props.isOpen ? namesakeHint(list, person) : ''}
+              isMe={person.id === mine}
+            />
           ))}
         </ul>
       )}

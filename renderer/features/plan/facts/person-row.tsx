@@ -10,10 +10,12 @@ import { Avatar } from '../../../ui/avatar.tsx';
 import { IconButton } from '../../../ui/button.tsx';
 import { Chip } from '../../../ui/chip.tsx';
 import { ComboBox } from '../../../ui/combo-box.tsx';
+import { cx } from '../../../ui/cx.ts';
 import { InlineText } from '../../../ui/inline-text.tsx';
 import { Select } from '../../../ui/select.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from './people.module.css';
+import { PersonIdentity } from './person-identity.tsx';
 import { ZonePicker } from './zone-picker.tsx';
 
 const KINDS: readonly PersonKind[] = ['attendee', 'guest', 'absent', 'named'];
@@ -23,13 +25,16 @@ export const PersonRow = memo(function PersonRow(props: {
   readonly person: Person;
   /** What they had of the days so far: "not Wed"; '' while attendance was not taken. */
   readonly attended: string;
+  /** What tells them from a namesake. */
+  readonly hint: string;
+  readonly isMe: boolean;
 }) {
   const { person } = props;
   const { doc, readOnly, undoable } = usePlan();
   const { now } = useServices();
   const [isOpen, setOpen] = useState(false);
   const detailsId = useId();
-  const about = [person.role, person.organisation, person.remark, props.attended]
+  const about = [...new Set([props.hint, person.role, person.organisation, person.remark, props.attended])]
     .filter((part) => part !== '')
     .join(', ');
   return (
@@ -56,6 +61,7 @@ export const PersonRow = memo(function PersonRow(props: {
             onCommit={(name) => name !== '' && editPerson(doc, person.id, { name })}
             readOnly={readOnly}
           />
+          {props.isMe && <Chip tone="accent">{t('common.you')}</Chip>}
           {about !== '' && <span className={styles.about}>{about}</span>}
           {person.apology !== null && (
             <span className={styles.about}>
@@ -141,6 +147,7 @@ export const PersonRow = memo(function PersonRow(props: {
             />
           </div>
           <GuestOf person={person} />
+          {!readOnly && <PersonIdentity person={person} />}
         </div>
       )}
     </li>
@@ -184,7 +191,7 @@ function GuestOf({ person }: { readonly person: Person }) {
     setRound(round + 1);
   };
   return (
-    <div className={styles.detail}>
+    <div className={cx(styles.detail, styles.wide)}>
       <span className={styles.label}>{t('plan.person.guestFor')}</span>
       <span className={styles.guestOf}>
         {chosen.map(({ id, title }) => (

@@ -2,8 +2,9 @@
 // While attendance is taken, its list stands here instead.
 
 import { useMemo } from 'react';
+import { listedName } from '../../../../shared/doc/people/read-claims.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useIsOffline, usePeopleHere } from '../../../session/meeting/meeting-context.tsx';
+import { useIsOffline, useOpenMeeting, usePeopleHere } from '../../../session/meeting/meeting-context.tsx';
 import { isPresent } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
 import { useRun } from '../run-context.tsx';
@@ -24,6 +25,7 @@ export function PeopleHere() {
   const others = usePeopleHere();
   const isOffline = useIsOffline();
   const { me } = useServices();
+  const { doc } = useOpenMeeting();
   const at = live ?? shown;
   const expected = useMemo(() => (at ? expectedFor(at.item, at.block.moderators, people) : []), [at, people]);
   const places = useLastPlaces();
@@ -31,9 +33,9 @@ export function PeopleHere() {
 
   // Cut off from all, this computer knows of nobody whether they are still there.
   const listed = isOffline ? others : others.filter(isPresent);
-  const names = listed.map(({ name }) => name);
+  const names = listed.map((person) => listedName(doc, people, person));
   // Who is in a room with others is here as well, though not in a list of the others.
-  const missing = notHere(expected, names.length > 0 ? [...names, me.name] : []);
+  const missing = notHere(expected, names.length > 0 ? [...names, listedName(doc, people, me)] : []);
   const isTaken = people.some(({ id }) => presencesIn(attendance, id, sitting).length > 0);
   return (
     <>

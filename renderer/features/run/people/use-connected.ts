@@ -1,7 +1,12 @@
 import { useMemo } from 'react';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
-import { foldName } from '../../../../shared/domain/people/person-search.ts';
+import type { Person } from '../../../../shared/domain/meeting.ts';
+import { findPerson } from '../../../../shared/domain/people/aliases.ts';
+import { claimIn, ownPersonId } from '../../../../shared/domain/people/claims.ts';
+import type { User } from '../../../../shared/domain/people/known-people.ts';
+import { findByName } from '../../../../shared/domain/people/person-search.ts';
 import { usePeopleHere } from '../../../session/meeting/meeting-context.tsx';
+import { useClaims } from '../../../session/meeting/people/use-claims.ts';
 import { isPresent } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
 import { usePeople } from '../use-names.ts';
@@ -12,18 +17,19 @@ export interface Connected {
   readonly strangers: readonly string[];
 }
 
-/** Who is in the room by a computer, known by their names. This one's user is among them, if the meeting knows them. */
+/** Who is in the room by a computer, known by their claims or else their names. This one's user is among them. */
 export function useConnected(): Connected {
   const people = usePeople();
   const others = usePeopleHere();
+  const claims = useClaims();
   const { me } = useServices();
   return useMemo(() => {
-    const names = others.filter(isPresent).map(({ name }) => name);
-    const known = new Set(people.map(({ name }) => foldName(name)));
-    const here = new Set([me.name, ...names].map(foldName));
+    const personOf = ({ user, name }: User): Person | null =>
+      findPerson(people, claimIn({ claims }, user)?.person ?? ownPersonId(user)) ?? findByName(people, name);
+    const present = others.filter(isPresent);
     return {
-      people: new Set(people.filter(({ name }) => here.has(foldName(name))).map(({ id }) => id)),
-      strangers: names.filter((name) => name.trim() !== '' && !known.has(foldName(name))),
+      people: new Set([me, ...present].flatMap((each) => personOf(each)?.id ?? [])),
+      strangers: present.filter((each) => each.name.trim() !== '' && !personOf(each)).map(({ name }) => name),
     };
-  }, [people, others, me]);
+  }, [people, others, claims, me]);
 }

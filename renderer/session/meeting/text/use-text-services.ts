@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
+import { listedName } from '../../../../shared/doc/people/read-claims.ts';
 import { formatClock } from '../../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { findByName } from '../../../../shared/domain/people/person-search.ts';
@@ -25,7 +26,7 @@ export function useTextServices() {
         const names = sync.people
           .getState()
           .people.filter(isPresent)
-          .map(({ name }) => name);
+          .map((person) => listedName(doc, people, person));
         return names.filter((name) => name.trim() !== '' && !findByName(people, name));
       },
       now: () => {

@@ -1,0 +1,78 @@
+// Asks a newcomer which of the listed people they are. A strip, which takes no focus: they may be typing already.
+
+import { CircleUserRound } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import type { PersonId } from '../../../shared/domain/ids.ts';
+import type { Question } from '../../../shared/domain/people/candidates.ts';
+import { distinctName } from '../../../shared/domain/people/namesakes.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { followPeople, identify } from '../../session/meeting/people/follow-people.ts';
+import { useServices } from '../../session/services.tsx';
+import { Button } from '../../ui/button.tsx';
+import { announce } from '../../ui/live-region.tsx';
+import { Select } from '../../ui/select.tsx';
+import { Strip } from '../../ui/strip.tsx';
+import { useToasts } from '../../ui/toast.tsx';
+import styles from './who-are-you.module.css';
+
+/** No id has a colon. */
+const NOT_LISTED = ':none';
+
+export function WhoAreYou() {
+  const [services, open] = [useServices(), useOpenMeeting()];
+  const [question, setQuestion] = useState<Question | null>(null);
+  useEffect(() => followPeople(services, open, setQuestion), [services, open]);
+  return question && <Choice question={question} />;
+}
+
+function Choice({ question: { candidates, likely } }: { readonly question: Question }) {
+  const [services, open, toasts] = [useServices(), useOpenMeeting(), useToasts()];
+  const [picked, setPicked] = useState<PersonId | typeof NOT_LISTED | null>(null);
+  const [isBusy, setBusy] = useState(false);
+  const items = [
+    ...candidates.map((each) => ({
+      id: each.id,
+      label: distinctName(candidates, each),
+      description: each.isClaimed ? t('people.who.claimed') : undefined,
+    })),
+    { id: NOT_LISTED, label: t('people.who.notListed') } as const,
+  ];
+  const value = items.find(({ id }) => id === picked)?.id ?? likely?.id ?? NOT_LISTED;
+  const confirm = (): void => {
+    setBusy(true);
+    identify(services, open, value === NOT_LISTED ? null : value)
+      .then(
+        () => announce(t('people.who.done')),
+        (error: unknown) => toasts.show({ text: errorText(error) }),
+      )
+      .finally(() => setBusy(false));
+  };
+  return (
+    <section aria-label={t('people.who.question')}>
+      <Strip
+        tone="accent"
+        icon={<CircleUserRound />}
+        actions={
+          <>
+            <Select
+              label={t('people.who.question')}
+              hideLabel
+              size="sm"
+              items={items}
+              value={value}
+              onChange={setPicked}
+              className={styles.choice}
+            />
+            <Button size="sm" variant="primary" isPending={isBusy} onPress={confirm}>
+              {t('people.who.confirm')}
+            </Button>
+          </>
+        }
+      >
+        <strong>{t('people.who.question')}</strong>{' '}
+        <span className={styles.hint}>{t('people.who.hint')}</span>
+      </Strip>
+    </section>
+  );
+}

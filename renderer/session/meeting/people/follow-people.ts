@@ -1,0 +1,81 @@
+// Keeps the people of the open meeting up to date with who has joined, for as long as it is shown.
+
+import { createDisposer, type Dispose } from '../../../../shared/base/disposer.ts';
+import { claimsOf } from '../../../../shared/doc/people/read-claims.ts';
+import type { PersonId } from '../../../../shared/domain/ids.ts';
+import type { Question } from '../../../../shared/domain/people/candidates.ts';
+import type { Registers } from '../../../../shared/domain/series/series-registers.ts';
+import { readRegisters } from '../../library/read-library.ts';
+import { registerStoreOf } from '../../library/register-store.ts';
+import type { SeriesServices } from '../../series/series-services.ts';
+import type { PersonHere } from '../../sync-types.ts';
+import { whenIdle } from '../../when-idle.ts';
+import type { OpenMeeting } from '../open-meeting.ts';
+import { joinPeople, listViewers, sayWhoIAm, type Visit } from './join-people.ts';
+
+function visitOf({ id, doc, meeting, sync }: OpenMeeting, all: Registers): Visit {
+  const { room } = sync.room.getState();
+  return { id, doc, all, meeting: meeting.getState(), role: room && (room.guest ? 'guest' : 'host') };
+}
+
+function viewersIn({ sync }: OpenMeeting): readonly PersonHere[] {
+  const members = sync.room.getState().room?.members ?? [];
+  return sync.people.getState().people.filter(({ user, liveness }) => {
+    const roles = members.filter((member) => member.user === user).map(({ role }) => role);
+    return liveness !== 'away' && roles.length > 0 && roles.every((role) => role === 'view');
+  });
+}
+
+export async function identify(
+  services: SeriesServices,
+  open: OpenMeeting,
+  id: PersonId | null,
+): Promise<void> {
+  await sayWhoIAm(services, visitOf(open, await readRegisters(services.library)), id);
+}
+
+export function followPeople(
+  services: SeriesServices,
+  open: OpenMeeting,
+  onQuestion: (question: Question | null) => void,
+): Dispose {
+  const off = createDisposer();
+  const registers = registerStoreOf(services.library);
+  let [queue, isQueued, isOn, viewers] = [Promise.resolve(), false, true, ''];
+
+  async function update(): Promise<void> {
+    isQueued = false;
+    const { all } = registers.getState();
+    if (!isOn || !all) return;
+    if (open.access.getState().kind !== 'edit') return onQuestion(null);
+    listViewers(services, visitOf(open, all), viewersIn(open));
+    const question = await joinPeople(services, visitOf(open, all));
+    if (isOn) onQuestion(question);
+  }
+  function check(): void {
+    if (isQueued) return;
+    isQueued = true;
+    queue = queue.then(update).catch((error: unknown) => console.warn('The people were not updated', error));
+  }
+  function checkViewers(): void {
+    const before = viewers;
+    viewers = JSON.stringify(viewersIn(open).map(({ user, name }) => [user, name]));
+    if (viewers !== before) check();
+  }
+
+  for (const store of [registers, open.access, open.sync.room]) off.add(store.subscribe(check));
+  off.add(open.meeting.subscribe(({ people }, before) => people !== before.people && check()));
+  off.add(open.sync.people.subscribe(checkViewers));
+  claimsOf(open.doc).observe(check);
+  off.add(() => {
+    isOn = false;
+    claimsOf(open.doc).unobserve(check);
+  });
+  // Reading all registers would compete with the meeting's first render.
+  whenIdle(() => {
+    if (!isOn) return;
+    off.add(registers.retain());
+    check();
+  });
+  return off.dispose;
+}

@@ -1,0 +1,128 @@
+// Makes whoever has a shared or repeating meeting open one of its people, and finds out whom to ask who they are.
+
+import { readRoster } from '../../../../shared/doc/people/read-claims.ts';
+import {
+  addAttendee,
+  applyClaim,
+  followsSeries,
+  storeClaim,
+} from '../../../../shared/doc/people/write-claims.ts';
+import type { PersonId } from '../../../../shared/domain/ids.ts';
+import type { Meeting } from '../../../../shared/domain/meeting.ts';
+import {
+  claimOf,
+  findCandidates,
+  firstClaim,
+  type Question,
+  questionFor,
+} from '../../../../shared/domain/people/candidates.ts';
+import type { Claim } from '../../../../shared/domain/people/claim.ts';
+import {
+  claimIn,
+  latestClaim,
+  listingOf,
+  type Roster,
+  renamed,
+} from '../../../../shared/domain/people/claims.ts';
+import type { User } from '../../../../shared/domain/people/known-people.ts';
+import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
+import { currentRule } from '../../../../shared/domain/series/series-plan.ts';
+import { type Registers, seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
+import { MINUTE } from '../../../../shared/domain/time.ts';
+import { cleanName } from '../../identity.ts';
+import { editStored } from '../../library/edit-stored.ts';
+import type { Held } from '../../series/repeat.ts';
+import { type SeriesServices, todayIn } from '../../series/series-services.ts';
+
+/** A meeting or series document that is open for editing. */
+export interface Visit extends Held {
+  readonly meeting: Meeting;
+  readonly all: Registers;
+  /** `null` while it is not shared. */
+  readonly role: 'host' | 'guest' | null;
+}
+
+/** A meeting whose timer was used this recently is being held, whatever its date. */
+const STILL_HELD = 12 * 60 * MINUTE;
+
+function isPast(services: SeriesServices, { meta, days, run, publications }: Meeting): boolean {
+  if (meta.kind === 'series') return false;
+  if (meta.template || publications.length > 0 || isMeetingOver(days, deriveRun(run))) return true;
+  const today = todayIn(services, meta.timeZone);
+  return (days.at(-1)?.date ?? today) < today && !run.some(({ at }) => services.now() - at < STILL_HELD);
+}
+
+/** The open document first, as it is now, then the rest of its series. */
+function surveyOf({ id, doc, meeting: { meta, people }, all }: Visit) {
+  const series = seriesOfMeeting(all, id, meta.seriesId);
+  const own: Roster = {
+    ...{ ...readRoster(doc, people), meeting: id },
+    ...(series && { seriesId: series.id }),
+    ...(meta.kind && { kind: meta.kind }),
+  };
+  return {
+    rosters: [own, ...(series?.all.filter(({ meeting }) => meeting !== id) ?? [])],
+    document: series?.document?.meeting === id ? null : (series?.document ?? null),
+    repeats: series !== null && currentRule(series.plan) !== null,
+  };
+}
+
+function userOf({ user, name }: User): User {
+  return { user, name: cleanName(name) };
+}
+
+/** Into the meeting, unless it is past, and into its series document. Whether either holds the claim. */
+async function record(services: SeriesServices, visit: Visit, claim: Claim): Promise<boolean> {
+  const { rosters, document } = surveyOf(visit);
+  const listing = listingOf(rosters, services.me.user, claim);
+  const isCurrent = !isPast(services, visit.meeting);
+  const stored = document && claimIn(document, listing.user);
+  let isInSeries = stored !== null && stored.revision >= claim.revision;
+  // An untouched occurrence has its people from the series.
+  if (isCurrent && !(isInSeries && followsSeries(visit.doc))) applyClaim(visit.doc, listing);
+  if (document && !isInSeries)
+    await editStored(services)(document.meeting, (doc) => {
+      isInSeries = true;
+      return applyClaim(doc, listing);
+    });
+  return isCurrent || isInSeries;
+}
+
+/** Lists the user, and those who joined the series. Resolves with the question that the user still has to answer. */
+export async function joinPeople(services: SeriesServices, visit: Visit): Promise<Question | null> {
+  const me = userOf(services.me);
+  const { rosters, document, repeats } = surveyOf(visit);
+  if (document && !isPast(services, visit.meeting))
+    for (const [user, claim] of Object.entries(document.claims ?? {})) {
+      const listing = listingOf(rosters, user, claim);
+      const isKnown = claimIn(rosters[0] ?? {}, user) !== null;
+      if (!listing.isRemoved && !isKnown) addAttendee(visit.doc, listing);
+    }
+  const latest = latestClaim(rosters, me.user);
+  if (!latest && (me.name === '' || !(visit.role || repeats))) return null;
+  const candidates = latest?.answer === 'given' ? [] : findCandidates(rosters, me);
+  const claim = latest ? renamed(latest, me.name) : firstClaim(me, candidates, visit.role === 'guest');
+  return (await record(services, visit, claim)) ? questionFor(claim, candidates) : null;
+}
+
+/** For viewers, who cannot write: an editor's app lists them in the meeting. */
+export function listViewers(services: SeriesServices, visit: Visit, viewers: readonly User[]): void {
+  if (visit.meeting.meta.template || isPast(services, visit.meeting)) return;
+  for (const viewer of viewers.map(userOf)) {
+    const { rosters } = surveyOf(visit);
+    if (viewer.name === '' || claimIn(rosters[0] ?? {}, viewer.user)) continue;
+    const claim =
+      latestClaim(rosters, viewer.user) ?? firstClaim(viewer, findCandidates(rosters, viewer), true);
+    applyClaim(visit.doc, listingOf(rosters, viewer.user, claim));
+  }
+}
+
+/** The user says who they are, at first or later; `null` is nobody who is listed. Past minutes read as before. */
+export async function sayWhoIAm(services: SeriesServices, visit: Visit, id: PersonId | null): Promise<void> {
+  const me = userOf(services.me);
+  const { rosters } = surveyOf(visit);
+  const chosen = findCandidates(rosters, me).find((each) => each.id === id || (id && each.also.includes(id)));
+  const claim = claimOf(me, chosen ?? null, latestClaim(rosters, me.user));
+  if (!(await record(services, visit, claim))) storeClaim(visit.doc, { user: me.user, claim });
+}

@@ -1,0 +1,69 @@
+// Carries the user's claims and name into the documents that are not open: series, and meetings that are still to come.
+
+import type { Dispose } from '../../../shared/base/disposer.ts';
+import { applyClaim } from '../../../shared/doc/people/write-claims.ts';
+import { claimIn, latestClaim, listingOf, renamed } from '../../../shared/domain/people/claims.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import { isPast, type Registers } from '../../../shared/domain/series/series-registers.ts';
+import { cleanName } from '../identity.ts';
+import { editStored } from '../library/edit-stored.ts';
+import { registerStoreOf } from '../library/register-store.ts';
+import { type SeriesServices, todayIn } from './series-services.ts';
+
+/** The setting with the name that the user picked as theirs in the task report. */
+export const SAID_NAME = 'actions.me';
+
+/** `tried` holds the writes that were made or refused, so that each is tried once. */
+export async function spreadClaims(
+  services: SeriesServices,
+  { series, registers }: Registers,
+  tried = new Set<string>(),
+): Promise<void> {
+  const { user, name } = services.me;
+  const today = todayIn(services, null);
+  const scopes = new Map<string, MeetingRegister[]>();
+  for (const each of [...series, ...registers]) {
+    const scope = scopes.get(each.seriesId ?? each.meeting) ?? [];
+    scopes.set(each.seriesId ?? each.meeting, scope);
+    scope.push(each);
+  }
+  for (const rosters of scopes.values()) {
+    const latest = latestClaim(rosters, user);
+    if (!latest) continue;
+    const claim = renamed(latest, cleanName(name));
+    const behind = rosters.filter((each) => {
+      const known = claimIn(each, user);
+      if (each.kind === 'tasks' ? !known : !each.kind && (each.isFinal || isPast(each, today))) return false;
+      return (known?.revision ?? -1) < claim.revision;
+    });
+    for (const { meeting } of behind) {
+      const attempt = `${meeting} ${claim.revision}`;
+      if (tried.has(attempt)) continue;
+      tried.add(attempt);
+      const listing = listingOf(rosters, user, claim);
+      await editStored(services)(meeting, (doc) => applyClaim(doc, listing));
+    }
+  }
+}
+
+/** Start it anew when the user's name changes. */
+export function keepListed(services: SeriesServices): Dispose {
+  const store = registerStoreOf(services.library);
+  const tried = new Set<string>();
+  let [queue, isOn] = [Promise.resolve(), true];
+  const check = (): void => {
+    queue = queue
+      .then(async () => {
+        const { all } = store.getState();
+        if (all && isOn) await spreadClaims(services, all, tried);
+      })
+      .catch((error: unknown) => console.warn('A list of people was not updated', error));
+  };
+  const [stop, release] = [store.subscribe(check), store.retain()];
+  check();
+  return () => {
+    isOn = false;
+    stop();
+    release();
+  };
+}

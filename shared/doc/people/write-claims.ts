@@ -1,0 +1,81 @@
+// Puts users on the list of a meeting or series. These writes are the app's own: no step to undo, and an untouched
+// occurrence stays untouched (RULES.md, D141 to D143).
+
+import type * as Y from 'yjs';
+import { findPerson } from '../../domain/people/aliases.ts';
+import type { Claim } from '../../domain/people/claim.ts';
+import { type Listing, ownPersonId } from '../../domain/people/claims.ts';
+import { editPerson, separatePerson } from '../commands/people.ts';
+import { writeDerived } from '../derived-writes.ts';
+import { lastKey } from '../entity.ts';
+import { WRITER } from '../origins.ts';
+import { readMeeting } from '../read-meeting.ts';
+import { isRemoved } from '../removal.ts';
+import { entityOf, metaOf } from '../schema.ts';
+import { seedEntity } from '../seed-record.ts';
+import { isUntouched } from '../series/read-register.ts';
+import { claimsOf, readClaim, readClaims } from './read-claims.ts';
+
+export function followsSeries(doc: Y.Doc): boolean {
+  return metaOf(doc).has('standing') && isUntouched(doc);
+}
+
+function write(doc: Y.Doc, edit: (doc: Y.Doc) => void): void {
+  if (followsSeries(doc)) writeDerived(doc, edit);
+  else doc.transact(() => edit(doc), WRITER);
+}
+
+/** Adds an attendee, unless the document has or had them under one of their ids. */
+export function addAttendee(doc: Y.Doc, { ids, name }: Pick<Listing, 'ids' | 'name'>): boolean {
+  const [id] = ids;
+  if (!id || name === '' || ids.some((each) => entityOf(doc, 'people', each))) return false;
+  seedEntity(doc, 'people', id, { kind: 'attendee', name, order: lastKey(doc, 'people', id) });
+  return true;
+}
+
+/** Stores the claim alone: the meeting reads as before. Whether it was news. */
+export function storeClaim(doc: Y.Doc, { user, claim }: Pick<Listing, 'user' | 'claim'>): boolean {
+  if (!isNews(doc, user, claim)) return false;
+  write(doc, (to) => claimsOf(to).set(user, claim));
+  return true;
+}
+
+function isNews(doc: Y.Doc, user: string, claim: Claim): boolean {
+  return claim.revision > (readClaim(claimsOf(doc).get(user))?.revision ?? -1);
+}
+
+/** Stores the claim, and lists its person as an attendee under their name. Whether it was news. */
+export function applyClaim(doc: Y.Doc, listing: Listing): boolean {
+  const { user, claim, ids, name } = listing;
+  if (!isNews(doc, user, claim)) return false;
+  const before = readClaim(claimsOf(doc).get(user));
+  const own = ownPersonId(user);
+  const ownEntry = entityOf(doc, 'people', own);
+  // Answering the question is no way back onto the list.
+  if (!listing.isRemoved && !(ownEntry && isRemoved(ownEntry))) addAttendee(doc, listing);
+  write(doc, (to) => {
+    const isNew = !before || !ids.includes(before.person);
+    if (before && isNew) release(to, user, before);
+    const id = ids.find((each) => entityOf(to, 'people', each)) ?? claim.person;
+    claimsOf(to).set(user, { ...claim, person: id });
+    const person = findPerson(readMeeting(to).people, id);
+    if (!person) return;
+    if (isNew && person.kind === 'named') editPerson(to, person.id, { kind: 'attendee' });
+    if (name !== '' && (isNew || before.name !== claim.name)) editPerson(to, person.id, { name });
+    const given = isNew && person.id !== own && entityOf(to, 'people', own);
+    if (given && !isRemoved(given)) given.set('mergedInto', person.id);
+  });
+  return true;
+}
+
+/** Gives back an entry that was claimed by mistake. */
+function release(doc: Y.Doc, user: string, { person, was }: Claim): void {
+  const own = ownPersonId(user);
+  if (person === own) return;
+  separatePerson(doc, own);
+  const isShared = Object.entries(readClaims(doc)).some(
+    ([other, claim]) => other !== user && claim.person === person,
+  );
+  if (was && !isShared)
+    editPerson(doc, person, { name: was.name, ...(was.isMentioned && { kind: 'named' }) });
+}

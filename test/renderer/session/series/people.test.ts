@@ -1,0 +1,212 @@
+// People who join a series, each on a device with a real library. Documents travel when the test says so.
+import { beforeEach, expect, test } from 'vitest';
+import * as Y from 'yjs';
+import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
+import {
+  joinPeople,
+  listViewers,
+  sayWhoIAm,
+  type Visit,
+} from '../../../../renderer/session/meeting/people/join-people.ts';
+import { spreadClaims } from '../../../../renderer/session/series/keep-listed.ts';
+import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
+import { addTask } from '../../../../renderer/session/series/task-list.ts';
+import { derive } from '../../../../renderer/storage/derived.ts';
+import { appendAction } from '../../../../shared/doc/commands/append-action.ts';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
+import {
+  addPerson,
+  mergePeople,
+  removePerson,
+  separatePerson,
+} from '../../../../shared/doc/commands/people.ts';
+import { publishMinutes } from '../../../../shared/doc/commands/publish.ts';
+import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
+import { isUntouched } from '../../../../shared/doc/series/read-register.ts';
+import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
+import { ownPersonId } from '../../../../shared/domain/people/claims.ts';
+import { dueActions } from '../../../../shared/domain/registers/due-actions.ts';
+import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
+import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { publicationOf } from '../../../../shared/publish/published.ts';
+import { newId, testPage } from '../test-session.ts';
+import { date, NEWS, startDesk, weekly } from './desk.ts';
+
+const FIRST = 'first' as MeetingId;
+const [MARCO, DANA] = ['marco', 'dana'] as [PersonId, PersonId];
+const DUE = date('2026-10-27');
+
+beforeEach(() => void testPage());
+
+async function device(user: string, name: string, role: Visit['role'] = 'guest') {
+  const desk = await startDesk('2026-10-27');
+  const { library, services } = desk;
+  Object.assign(services, { me: { user, name, device: user } });
+  const visit = async <T>(id: MeetingId, act: (visit: Visit) => T): Promise<Awaited<T>> => {
+    const open = await desk.open(id);
+    const all = await readRegisters(library);
+    const result = await act({ id, doc: open.doc, meeting: open.meeting.getState(), all, role });
+    await open.dispose();
+    await spreadClaims(services, await readRegisters(library));
+    return result;
+  };
+  return {
+    ...desk,
+    visit,
+    enter: (id: MeetingId) => visit(id, (at) => joinPeople(services, at)),
+    say: (id: MeetingId, person: PersonId | null) => visit(id, (at) => sayWhoIAm(services, at, person)),
+    rename: async (name: string) => {
+      Object.assign(services, { me: { ...services.me, name } });
+      await spreadClaims(services, await readRegisters(library));
+    },
+    attendees: async (id: MeetingId) =>
+      (await library.read(id)).people.flatMap(({ name, kind }) => (kind === 'attendee' ? name : [])).sort(),
+    due: async () => {
+      const { series, registers } = await readRegisters(library);
+      return dueActions([...series, ...registers], services.me, DUE)
+        .map(({ text }) => text)
+        .sort();
+    },
+  };
+}
+
+type Device = Awaited<ReturnType<typeof device>>;
+
+async function send(from: Device, ...others: readonly Device[]): Promise<void> {
+  for (const { id } of await listMeetings(from.library)) {
+    const source = await from.library.open(id);
+    if (!source.ok) throw new Error(source.error.code);
+    const state = Y.encodeStateAsUpdate(source.value.doc);
+    await source.value.close();
+    for (const { library, services } of others) {
+      if (!(await listMeetings(library)).some((each) => each.id === id))
+        await library.create((doc) => Y.applyUpdate(doc, state), { id });
+      const target = await library.open(id);
+      if (!target.ok) throw new Error(target.error.code);
+      Y.applyUpdate(target.value.doc, state);
+      await target.value.settled();
+      await target.value.putDerived(derive(id, target.value.doc, services.now()));
+      await target.value.close();
+    }
+  }
+}
+
+const assign = (doc: Y.Doc, text: string, person: PersonId) =>
+  appendAction(doc, newId, NEWS, { text, assignees: [person], due: DUE });
+
+/** Dana's weekly meeting, whose first is today. */
+async function team() {
+  const dana = await device('u-dana', 'Dana', 'host');
+  await dana.library.create((doc) => writeRecord(doc, weekly('2026-10-27')), { id: FIRST });
+  const rule = parseRecurrence('2026-10-27/weekly/1');
+  const series = await dana.visit(FIRST, (at) => setRepeat(dana.services, at, rule, new Set([NEWS])));
+  expect(await dana.enter(FIRST), 'the host is not asked').toBeNull();
+  const [second, third] = ['2026-11-03', '2026-11-10'].map((day) => occurrenceId(series, date(day)));
+  const hold = () =>
+    dana.visit(FIRST, ({ doc }) =>
+      publishMinutes(doc, newId, { at: dana.services.now(), by: 'Dana', ...publicationOf(readRecord(doc)) }),
+    );
+  return { dana, series, second: second as MeetingId, third: third as MeetingId, hold };
+}
+
+test('three people who join apart attend, also next week, whether or not that meeting was changed', async () => {
+  const { dana, second, third } = await team();
+  const guests = await Promise.all(['Ana', 'Ben', 'Marco'].map((name) => device(`u-${name}`, name)));
+  await send(dana, ...guests);
+  await dana.visit(second, ({ doc }) => editItem(doc, NEWS, { title: 'Changed' }));
+  const questions = [];
+  for (const guest of guests) questions.push(await guest.enter(FIRST));
+  expect(questions.map((each) => [each?.candidates.length, each?.likely?.name])).toEqual([
+    [1, undefined],
+    [1, undefined],
+    [1, 'Marco'],
+  ]);
+  for (const guest of guests) await send(guest, dana);
+  for (const id of [FIRST, second, third]) {
+    await dana.enter(id);
+    expect(await dana.attendees(id)).toEqual(['Ana', 'Ben', 'Dana', 'Marco']);
+  }
+  expect(await dana.visit(third, ({ doc }) => isUntouched(doc))).toBe(true);
+});
+
+test('a meeting that is neither shared nor repeats lists nobody', async () => {
+  const ines = await device('u-ines', 'Ines', null);
+  await ines.library.create((doc) => writeRecord(doc, weekly('2026-10-27')), { id: FIRST });
+  expect([await ines.enter(FIRST), await ines.attendees(FIRST)]).toEqual([null, ['Dana', 'Marco']]);
+  await addTask(ines.services, null, { text: 'Private', assignees: [], due: DUE });
+  expect(await ines.due()).toEqual(['Private']);
+});
+
+test('Sam Lee takes over "@sam" and renames himself; Sam Ortiz joins and gets none of it', async () => {
+  const { dana, series, second, third, hold } = await team();
+  await dana.edit(FIRST, (doc) => assign(doc, 'Book', addPerson(doc, newId, { name: 'Sam', kind: 'named' })));
+  await hold();
+  const published = await dana.library.read(FIRST);
+  await dana.visit(second, ({ doc }) =>
+    assign(doc, 'Call', addPerson(doc, newId, { name: 'Sam', kind: 'named' })),
+  );
+  const [lee, ortiz] = [await device('u-lee', 'Sam Lee'), await device('u-ortiz', 'Sam Ortiz')];
+  await send(dana, lee);
+  const question = await lee.enter(FIRST);
+  expect([question?.likely?.name, await lee.due()]).toEqual(['Sam', []]);
+  await lee.say(FIRST, question?.likely?.id ?? null);
+  expect(await lee.enter(third), 'asked once in a series').toBeNull();
+  expect(await lee.attendees(second)).toEqual(['Dana', 'Marco', 'Sam Lee']);
+  await lee.rename('Sam Park');
+  await send(lee, ortiz);
+  expect((await ortiz.enter(third))?.candidates.map(({ name }) => name)).toEqual(['Marco']);
+  await send(ortiz, lee);
+  await lee.enter(second);
+  for (const id of [series, second, third])
+    expect(await lee.attendees(id)).toEqual(['Dana', 'Marco', 'Sam Ortiz', 'Sam Park']);
+  expect(await lee.library.read(FIRST)).toEqual(published);
+  expect([await lee.due(), await ortiz.due()]).toEqual([['Book', 'Call'], []]);
+});
+
+test('a changed answer gives back the tasks of past meetings, which keep their old claim', async () => {
+  const { dana, second, hold } = await team();
+  await dana.edit(FIRST, (doc) => assign(doc, 'Pay', MARCO));
+  const ben = await device('u-ben', 'Ben');
+  await send(dana, ben);
+  await ben.enter(FIRST);
+  await ben.say(FIRST, MARCO);
+  expect([await ben.due(), await ben.attendees(FIRST)]).toEqual([['Pay'], ['Dana', 'Marco']]);
+  await hold();
+  await send(dana, ben);
+  await ben.say(second, null);
+  expect([await ben.due(), await ben.attendees(second)]).toEqual([[], ['Ben', 'Dana', 'Marco']]);
+});
+
+test('a merge in one meeting, or in the series, holds for the tasks of all until it is taken back', async () => {
+  const { dana, series, second } = await team();
+  await dana.edit(FIRST, (doc) => assign(doc, 'Pay', MARCO));
+  await dana.enter(second);
+  for (const id of [second, series]) {
+    await dana.edit(id, (doc) => mergePeople(doc, MARCO, DANA));
+    expect(await dana.due()).toEqual(['Pay']);
+    await dana.edit(id, (doc) => separatePerson(doc, MARCO));
+    expect(await dana.due()).toEqual([]);
+  }
+});
+
+test('who was removed from the series is in no later meeting; a viewer is listed by an editor, once', async () => {
+  const { dana, series, second } = await team();
+  const ben = await device('u-ben', 'Ben');
+  await send(dana, ben);
+  await ben.enter(FIRST);
+  await send(ben, dana);
+  await dana.edit(series, (doc) => removePerson(doc, ownPersonId('u-ben')));
+  await send(dana, ben);
+  await ben.visit(second, ({ doc }) => editItem(doc, NEWS, { title: 'Changed' }));
+  await ben.enter(second);
+  await ben.say(second, null);
+  for (const id of [series, second]) expect(await ben.attendees(id)).toEqual(['Dana', 'Marco']);
+
+  const watch = () =>
+    dana.visit(FIRST, (at) => listViewers(dana.services, at, [{ user: 'u-vi', name: 'Vi' }]));
+  await watch();
+  expect(await dana.attendees(FIRST)).toContain('Vi');
+  await dana.edit(FIRST, (doc) => removePerson(doc, ownPersonId('u-vi')));
+  await watch();
+  expect(await dana.attendees(FIRST)).not.toContain('Vi');
+});
