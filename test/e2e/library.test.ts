@@ -235,5 +235,6 @@ test('the series page keeps topics and dates, and tasks outlive their meeting', 
   await button('Add to next meeting: Salaries').click();
   await inbox.getByText(/^No topics are waiting/).waitFor();
   await page.getByRole('region', { name: 'Next meeting' }).getByRole('link').first().click();
+  await page.getByRole('radio', { name: /^Day 2/ }).click();
   await page.getByRole('row').filter({ hasText: 'Salaries' }).getByText('Confidential').waitFor();
 });

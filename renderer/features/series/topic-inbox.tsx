@@ -114,10 +114,10 @@ function TopicRow({
   const [isBusy, setBusy] = useState(false);
   const title = topic.title || t('common.untitledItem');
   const isOwn = topic.of.kind === 'series';
-  const schedule = async ({ id: meeting, firstDay }: MeetingSummary): Promise<void> => {
+  const schedule = async ({ id: meeting, lastDay }: MeetingSummary): Promise<void> => {
     if (isBusy) return;
     setBusy(true);
-    const date = firstDay ? formatNearDate(firstDay, today) : t('library.noDate');
+    const date = lastDay ? formatNearDate(lastDay, today) : t('library.noDate');
     await report(scheduleTopic(services, id, topic, meeting, editStored(services)), {
       text: t('series.inbox.scheduled', { title, date }),
     });

@@ -1,10 +1,14 @@
 // Home, templates, search, settings and the frame around a meeting.
 import type { Page } from 'playwright-core';
 import { test } from 'vitest';
+import { REVIEW_TITLES } from '../../../shared/domain/series/standing.ts';
 import { byRole, checkScreen, own, startTour, t, tourSample, tourView } from '../support/tour.ts';
 
 /** React Aria translates this label itself, and has no pseudo-locale. */
 const COMBO_BOX = ['Show', 'suggestions'];
+
+/** Stored in meetings: the sample's deferrals, and the review's title in the meeting's language. */
+const STORED = ['Mar', 'Jul', ...REVIEW_TITLES.en.split(' ')];
 
 async function checkBothWidths(page: Page, screen: string, names: readonly string[] = []): Promise<void> {
   await checkScreen(page, screen, names);
@@ -97,7 +101,7 @@ test('meetings and search', async () => {
   await page.reload();
   await page.locator('article').scrollIntoViewIfNeeded();
   await page.locator('article h5').first().waitFor();
-  await checkBothWidths(page, 'series-name-only');
+  await checkBothWidths(page, 'series-name-only', STORED);
   await page.locator('article h4 a').click();
   await tourView(page, 'plan');
   await byRole(page, 'button', 'plan.repeat.label').click();
@@ -109,12 +113,12 @@ test('meetings and search', async () => {
   await byRole(page, 'textbox', 'series.inbox.add').fill(`${own('Budget')} 10m`);
   await page.keyboard.press('Enter');
   await byRole(page, 'button', 'series.inbox.dismiss', { title: own('Budget') }).waitFor();
-  await checkBothWidths(page, 'series');
+  await checkBothWidths(page, 'series', STORED);
   await byRole(page, 'button', 'library.options', { title: own('Platform leads') }).click();
   await byRole(page, 'menuitem', 'series.merge.open').click();
-  await checkPopup(page, 'dialog', 'series-merge');
+  await checkPopup(page, 'dialog', 'series-merge', STORED);
   await byRole(page, 'button', 'plan.repeat.label').click();
-  await checkPopup(page, 'dialog', 'series-rule');
+  await checkPopup(page, 'dialog', 'series-rule', STORED);
   await page.goto(`${app.url}#/series/${own('Board')}`);
   await page.getByText(t('library.series.empty')).waitFor();
   await checkScreen(page, 'series-empty');
