@@ -8,7 +8,7 @@ import type { Registers } from '../../../../shared/domain/series/series-register
 import { readRegisters } from '../../library/read-library.ts';
 import { registerStoreOf } from '../../library/register-store.ts';
 import type { SeriesServices } from '../../series/series-services.ts';
-import type { PersonHere } from '../../sync-types.ts';
+import type { PersonHere, SyncStatus } from '../../sync-types.ts';
 import { whenIdle } from '../../when-idle.ts';
 import type { OpenMeeting } from '../open-meeting.ts';
 import { joinPeople, listViewers, sayWhoIAm, type Visit } from './join-people.ts';
@@ -16,6 +16,11 @@ import { joinPeople, listViewers, sayWhoIAm, type Visit } from './join-people.ts
 function visitOf({ id, doc, meeting, sync }: OpenMeeting, all: Registers): Visit {
   const { room } = sync.room.getState();
   return { id, doc, all, meeting: meeting.getState(), role: room && (room.guest ? 'guest' : 'host') };
+}
+
+/** A first copy comes in parts, and only the last may say that the meeting is over or published. */
+function isArriving({ state, nobodyElse, lastConfirmedAt }: SyncStatus): boolean {
+  return (state === 'looking' || state === 'connecting') && !nobodyElse && lastConfirmedAt === null;
 }
 
 function viewersIn({ sync }: OpenMeeting): readonly PersonHere[] {
@@ -48,6 +53,7 @@ export function followPeople(
     const { all } = registers.getState();
     if (!isOn || !all) return;
     if (open.access.getState().kind !== 'edit') return onQuestion(null);
+    if (open.sync.room.getState().room?.guest && isArriving(open.sync.status.getState())) return;
     listViewers(services, visitOf(open, all), viewersIn(open));
     const question = await joinPeople(services, visitOf(open, all));
     if (isOn) onQuestion(question);
@@ -65,6 +71,9 @@ export function followPeople(
 
   for (const store of [registers, open.access, open.sync.room]) off.add(store.subscribe(check));
   off.add(open.meeting.subscribe(({ people }, before) => people !== before.people && check()));
+  off.add(
+    open.sync.status.subscribe((status, before) => isArriving(before) && !isArriving(status) && check()),
+  );
   off.add(open.sync.people.subscribe(checkViewers));
   claimsOf(open.doc).observe(check);
   off.add(() => {
