@@ -18,7 +18,7 @@ import { readSigningKeys } from './keys/signing-keys.ts';
 import { type DatabaseOptions, LibraryDb } from './library-db.ts';
 import { loadMeeting, setAside } from './load-meeting.ts';
 import { readLogEnd, watchMeetings } from './meeting-index.ts';
-import { type Joining, joinMeeting, purgeMeeting, removeMeetings } from './meeting-rows.ts';
+import { type Joining, joinMeeting, joinTables, purgeMeeting, removeMeetings } from './meeting-rows.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './meeting-shelf.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
 import { damagedError, notFoundError, type OpenError, storageError } from './open-error.ts';
@@ -47,6 +47,8 @@ export interface Library {
    * deleted one is restored. Nothing of it is kept when `room` throws.
    */
   join(id: MeetingId, title: string, room: Joining['room']): Promise<void>;
+  /** Commits the joins and settings of `work` as one, so that lists are read anew once. It may wait for nothing else. */
+  together(work: () => Promise<unknown>): Promise<unknown>;
   /** All that a meeting says, to make another of. Throws, with a reason for the user, where that would be less. */
   read(id: MeetingId): Promise<MeetingRecord>;
   /** The same meeting as a draft that has not run. Throws, with a reason for the user, where a copy would hold less. */
@@ -212,6 +214,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     watchRegisters: (onChange) => watchRegisters(db, onChange, console.error),
     create,
     join,
+    together: (work) => db.transaction('rw', joinTables(db), work),
     read: (id) => withWhole(db, id, readRecord),
     duplicate: (id) =>
       withWhole(db, id, (from) => create((doc) => copyMeeting(from, doc, now()), { from: id })),

@@ -1,6 +1,7 @@
 // Which meetings are kept here, apart from what they say: joining one that comes from others, and letting one go with
 // everything that belongs to it.
 
+import type { Table } from 'dexie';
 import * as Y from 'yjs';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
@@ -30,12 +31,15 @@ export interface Joining {
   readonly now: Instant;
 }
 
+export function joinTables(db: LibraryDb): readonly Table[] {
+  return [db.meetings, db.settings, db.updates, db.snapshots, ...derivedTables(db)];
+}
+
 /** One wait for the disk, and never a meeting without its room. Resolves with whether something of it was here. */
 export function joinMeeting(db: LibraryDb, id: MeetingId, { title, room, now }: Joining): Promise<boolean> {
   const derived = derive(id, new Y.Doc(), now);
   const key = roomKey(id);
-  const tables = [db.meetings, db.settings, db.updates, db.snapshots, ...derivedTables(db)];
-  return db.transaction('rw', tables, async () => {
+  return db.transaction('rw', joinTables(db), async () => {
     const [known, listed, kept, ...written] = await Promise.all([
       db.meetings.get(id),
       db.summaries.get(id),

@@ -15,6 +15,7 @@ import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { Question } from './room-questions.tsx';
+import styles from './series-archive.module.css';
 
 /** For the series page. Shows nothing for a series that is private, or shared whole. */
 export function SeriesArchive({ seriesId }: { readonly seriesId: MeetingId }): ReactNode {
@@ -60,6 +61,7 @@ function Offer({ seriesId, archive, link }: ArchiveOfferProps): ReactNode {
     <>
       <Strip
         boxed
+        className={styles.archive}
         actions={
           <Button size="sm" onPress={() => setAsks(true)}>
             {t('share.archive.open')}

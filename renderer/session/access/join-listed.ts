@@ -72,8 +72,7 @@ export async function joinListed(
     return [];
   }
 
-  async function join(entry: SeriesEntry): Promise<void> {
-    const { meeting, title, access } = entry;
+  async function join({ meeting, title, access }: SeriesEntry): Promise<void> {
     const enter = (memory: RoomMemory, had: boolean): RoomMemory => {
       const invite = { ...access, meeting, title, relays: memory.room?.invite.relays ?? relays, series };
       const { room, ...rest } = withInvite(memory, invite, { had, now: now() });
@@ -91,7 +90,6 @@ export async function joinListed(
         ...enter(readRoomMemory(kept, meeting), had),
         rank: rankOf(meeting),
       }));
-    joined.push(nameOf(entry), meeting);
   }
 
   const queue = [...log.listed.keys()].reverse().sort((a, b) => rankOf(b) - rankOf(a));
@@ -100,7 +98,8 @@ export async function joinListed(
       const entries: SeriesEntry[] = [];
       for (const meeting of queue.splice(0, size)) entries.push(...(await choose(meeting)));
       if (!isLive()) return;
-      await Promise.all(entries.map(join));
+      if (entries.length > 0) await library.together(() => Promise.all(entries.map(join)));
+      joined.push(...entries.flatMap((entry) => [nameOf(entry), entry.meeting]));
     }
   } finally {
     if (joined.length > 0)

@@ -188,7 +188,9 @@ export async function leaveLink(hub: SyncHub, series: RoomAccess): Promise<void>
   // First, so that the series' watcher takes none of them back.
   await replaceSeries(hub, series, undefined);
   const left = { room: null, follows: undefined, leftSeriesOf: bytesToHex(relayKeysOf(series).policy.owner) };
-  await Promise.all(covered.map(([id]) => updateMemory(hub.library, id, () => left)));
+  await hub.library.together(() =>
+    Promise.all(covered.map(([id]) => updateMemory(hub.library, id, () => left))),
+  );
 }
 
 function clientOf({ pool }: SyncHub, relays: readonly string[]): RelayClient {

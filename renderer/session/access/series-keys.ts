@@ -31,7 +31,7 @@ export async function replaceSeries(
     return { room: { ...room, invite: withSeries(room.invite, next), ...seals } };
   };
   const covered = [...(await readMemories(library))].filter(([, { room }]) => isInSeries(room, old));
-  await Promise.all(covered.map(([id]) => updateMemory(library, id, replace)));
+  await library.together(() => Promise.all(covered.map(([id]) => updateMemory(library, id, replace))));
   const prefix = `${roomOf(old)} `;
   await library.settings.update(TAKEN, (kept) =>
     asList(kept).filter((name) => !`${name}`.startsWith(prefix)),

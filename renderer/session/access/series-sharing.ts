@@ -87,7 +87,7 @@ export function withRelaysOf(link: Room, relays: readonly string[]): readonly st
 
 /** A meeting that was shared by itself keeps its room, and so its guests. */
 export async function addToLink(
-  library: Pick<Library, 'settings'>,
+  library: Library,
   link: Room,
   documents: readonly Pick<MeetingSummary, 'id'>[],
 ): Promise<void> {
@@ -98,5 +98,5 @@ export async function addToLink(
     const invite = { ...room.invite, series, relays: withRelaysOf(link, room.invite.relays) };
     return canJoin(room, link) ? { room: { ...room, invite } } : {};
   };
-  await Promise.all(documents.map(({ id }) => updateMemory(library, id, add)));
+  await library.together(() => Promise.all(documents.map(({ id }) => updateMemory(library, id, add))));
 }

@@ -1,0 +1,81 @@
+// Sharing a series from the Share dialog, the series page and the Repeat form.
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
+import { type App, startApp } from './support/app.ts';
+import { axeViolations } from './support/axe.ts';
+import { button, go, join } from './support/team.ts';
+
+let served: ServedApp;
+let apps: [App, App];
+
+beforeAll(async () => {
+  served = await serveApp(0);
+  apps = await Promise.all([startApp({ served }), startApp({ served })]);
+});
+afterAll(() => Promise.all(apps.map((app) => app.close())).finally(served.close));
+
+async function startMeeting(): Promise<Page> {
+  const page = await apps[0].open();
+  await button(page, /^Start now/).click();
+  await page.getByRole('textbox', { name: 'Minutes of Discussion' }).and(page.locator(':focus')).waitFor();
+  await page.keyboard.type('TODO: renew the lease\n');
+  await page.getByRole('link', { name: 'Plan', exact: true }).click();
+  return page;
+}
+
+async function copyLink(page: Page): Promise<string> {
+  await button(page, 'Copy link').click();
+  const link = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
+  await page.keyboard.press('Escape');
+  return new URL(link).hash;
+}
+
+async function openSeries(page: Page): Promise<void> {
+  await page.locator('a[href^="#/series/"]').first().click();
+}
+
+test('a repeating meeting shares its series by default, and the earlier meetings on request', async () => {
+  const host = await startMeeting();
+  await button(host, 'Repeat: Does not repeat').click();
+  await button(host, 'Save').click();
+  await host
+    .locator('a[href^="#/m/"]')
+    .and(host.locator(`:not([href*="${host.url().split('/').at(-2)}"])`))
+    .first()
+    .click();
+  await button(host, 'Share').click();
+  await button(host, /^The series.*Gives access to|Gives access to.*The series/).waitFor();
+  const hidden = host.getByText(
+    '1 meeting of this series is private. Your colleagues can’t see 1 open task.',
+  );
+  await hidden.waitFor();
+  expect(await axeViolations(host)).toEqual([]);
+  const guest = await apps[1].open(await copyLink(host));
+  await join(guest, 'Ben');
+
+  await openSeries(host);
+  await hidden.waitFor();
+  await button(host, 'Share all…').click();
+  await button(host, 'Share all').click();
+  await hidden.first().waitFor({ state: 'detached' });
+  await go(guest, new URL(host.url()).hash);
+  await guest.getByText('renew the lease').first().waitFor();
+  await Promise.all([host.close(), guest.close()]);
+});
+
+test('Repeat brings the members of a shared meeting along', async () => {
+  const host = await startMeeting();
+  await button(host, 'Share').click();
+  const guest = await apps[1].open(await copyLink(host));
+  await button(guest, 'Join').click();
+  await button(host, 'Repeat: Does not repeat').click();
+  expect(await host.getByRole('checkbox', { name: 'Share the series with Ben' }).isChecked()).toBe(true);
+  await button(host, 'Save').click();
+  await openSeries(host);
+  await go(guest, '#/');
+  await guest
+    .locator(`a[href="${new URL(host.url()).hash}"]`)
+    .first()
+    .waitFor();
+});
