@@ -5,6 +5,7 @@ import { type ReactNode, useCallback } from 'react';
 import type { Task } from '../../../shared/domain/registers/tasks.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
+import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useToasts } from '../../ui/toast.tsx';
@@ -56,12 +57,14 @@ function describe(task: Task): string {
 function SaveCalendar({ tasks }: { readonly tasks: readonly Task[] }): ReactNode {
   const { host, now } = useServices();
   const { show } = useToasts();
+  const fixNumbers = useFixNumbers(show);
   const save = async (): Promise<void> => {
     const { writeTasksIcs } = await import('../../../shared/publish/calendar/write-tasks-ics.ts');
     const { ics, confidential, undated } = writeTasksIcs(tasks, describe, now());
     const name = `${t('actions.mine.title')}.ics`;
     const bytes = new TextEncoder().encode(ics ?? '');
     if (ics && (await host.saveFile({ name, type: 'text/calendar', bytes })) !== 'saved') return;
+    fixNumbers(tasks.flatMap(({ origin, due, confidential }) => (due && !confidential ? origin.of : [])));
     const sentences = [
       ics ? t('actions.calendar.saved', { name }) : t('actions.calendar.empty'),
       confidential > 0 && t('actions.calendar.confidential', { count: confidential }),

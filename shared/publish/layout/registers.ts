@@ -31,14 +31,19 @@ export function registersOf(placed: PlacedLines, { options, t, nameOf }: Context
 }
 
 const NUMBER_WIDTH = 10;
+/** For "2 Feb A6". */
+const REFERENCE_WIDTH = 18;
 /** Percent of the page from which the last column has room for the item's title. */
 const TITLE_FROM = 20;
 
 export function registerTable({ id, title, lines }: Register, context: Context): readonly Block[] {
   const { t, options } = context;
   const alone = isExtract(options.what);
-  const middle = REGISTERS[id].map(([label, width]): Column => [t(label), width]);
-  const rest = middle.reduce((left, [, width]) => left - width, 100 - NUMBER_WIDTH);
+  const extra = lines.some(({ number }) => number.includes(' ')) ? REFERENCE_WIDTH - NUMBER_WIDTH : 0;
+  const middle = REGISTERS[id].map(
+    ([label, width], at): Column => [t(label), at === 0 ? width - extra : width],
+  );
+  const rest = middle.reduce((left, [, width]) => left - width, 100 - NUMBER_WIDTH - extra);
   const rows = lines.map(({ item, lead, ...line }) => {
     const number = { text: line.number, ...(!alone && { to: line.anchor }) };
     const place = item
@@ -62,7 +67,7 @@ export function registerTable({ id, title, lines }: Register, context: Context):
       ],
     };
   });
-  const table = register([[t('number'), NUMBER_WIDTH], ...middle, [t('item'), rest]], rows);
+  const table = register([[t('number'), NUMBER_WIDTH + extra], ...middle, [t('item'), rest]], rows);
   const missing = paragraph(alone && id === 'actions' ? missingWords(context) : '', 'small');
   return section(title, id, [...(rows.length === 0 ? paragraph(t('none')) : table), ...missing]);
 }
