@@ -1,20 +1,23 @@
-// Three weeks of a team's weekly meeting: the host on a laptop, a guest on a phone, one invite.
+// Three weeks of a team's weekly meeting: the host, Sam Lee on a phone and Sam Ortiz, with one invite.
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
+import { exportAs, openView } from './support/meeting.ts';
 
 let served: ServedApp;
-let apps: [App, App];
+let apps: [host: App, sam: App, namesake: App];
 let host: Page;
-let guest: Page;
+let sam: Page;
+let namesake: Page;
 
 beforeAll(async () => {
   served = await serveApp(0);
   apps = await Promise.all([
     startApp({ served }),
     startApp({ served, viewport: { width: 390, height: 780 } }),
+    startApp({ served }),
   ]);
   for (const { context } of apps) await context.clock.install({ time: '2026-10-20T10:00+02:00' });
   host = await apps[0].open();
@@ -22,100 +25,199 @@ beforeAll(async () => {
 afterAll(() => Promise.all(apps.map((app) => app.close())).finally(served.close));
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
-const link = (page: Page, name: string) => page.getByRole('link', { name, exact: true });
+const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
+const region = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const minutes = (page: Page, item: string) => page.getByRole('textbox', { name: `Minutes of ${item}` });
-const task = (page: Page, text: string) =>
-  page.getByRole('group', { name: /^Action item/ }).filter({ hasText: text });
+const meetings = (page: Page, list: string) => region(page, list).getByRole('link', { name: /^Meeting/ });
+const ticks = (page: Page) =>
+  page
+    .getByRole('checkbox', { name: /^Done: / })
+    .evaluateAll((all) => all.map((each) => each.ariaLabel?.slice(6)).sort());
+const showItem = (page: Page, name: string) =>
+  page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name }).click();
 const REVIEW = 'Review of action items';
 
 /**
  * A second passes first, or the press would count as a double click. It is a real one: two browsers cannot be fast-forwarded
  * at the same instant, and would correct the room's time by the difference.
  */
-async function moveOn(name: RegExp): Promise<void> {
-  await host.waitForTimeout(1000);
-  await button(host, name).click();
+async function moveOn(page: Page, name: RegExp): Promise<void> {
+  await page.waitForTimeout(1000);
+  await button(page, name).click();
 }
 
-/** Both go home, find the next meeting there, and come back to it at `time`. */
-async function nextWeek(count: number, time: string): Promise<void> {
-  await moveOn(/^End meeting/);
-  for (const page of [host, guest]) {
-    await link(page, 'Home').click();
-    await page
-      .getByRole('main')
-      .getByRole('link', { name: /^Meeting/ })
-      .nth(count - 1)
-      .waitFor();
-  }
-  for (const page of [host, guest]) await page.goto('about:blank');
+async function join(app: App, invite: string, name: string): Promise<Page> {
+  const page = await app.open(new URL(invite).hash);
+  await page.getByRole('textbox', { name: 'Your name' }).fill(name);
+  await button(page, 'Join').click();
+  await region(page, 'Which of these are you?').waitFor();
+  return page;
+}
+
+/** Everybody closes the app; `back` open it again at `time`. */
+async function later(time: string, ...back: Page[]): Promise<void> {
+  for (const page of [host, sam, namesake]) await page.goto('about:blank');
   for (const { context } of apps) await context.clock.setSystemTime(time);
-  for (const page of [host, guest]) {
-    await page.goto(served.url);
-    if (page === guest && count === 2)
-      await page
-        .getByText(/^You have 1 task due/)
-        .first()
-        .waitFor();
-    await page
-      .getByRole('region', { name: 'Upcoming' })
-      .getByRole('link', { name: /^Meeting/ })
-      .click();
-    await minutes(page, 'Discussion').waitFor();
-  }
-  await host.getByRole('link', { name: /^10:0\d Discussion/ }).waitFor();
-  await moveOn(/^Start: Discussion/);
-  await moveOn(/^Next: Review/);
-  await minutes(guest, REVIEW).waitFor();
+  for (const page of back) await page.goto(served.url);
 }
 
-test('week 1: the host starts at once, makes it weekly and invites; the guest follows', async () => {
+/** Selects the whole of an action's words. */
+async function select(page: Page, words: string): Promise<void> {
+  await page
+    .getByRole('group', { name: /^Action item/ })
+    .getByText(words)
+    .click();
+  await page.keyboard.press('End');
+  for (const _ of words) await page.keyboard.press('Shift+ArrowLeft');
+}
+
+async function mailOf(page: Page): Promise<string> {
+  await openView(page, 'Publish');
+  await button(page, /^Send or copy summary/).click();
+  const summary = await page.getByRole('textbox', { name: 'Summary' }).inputValue();
+  await button(page, 'Copy as Markdown').click();
+  await page
+    .getByRole('dialog')
+    .getByText(/copied/i)
+    .waitFor();
+  await page.keyboard.press('Escape');
+  return summary;
+}
+
+test('week 1: the default link shares the series, and who joins by name attends', async () => {
   await button(host, /^Start now/).click();
   await minutes(host, 'Discussion').and(host.locator(':focus')).waitFor();
-  await host.keyboard.type('a: @sam fix the chart by Friday\nTODO: renew the lease\n');
+  await host.keyboard.type(
+    'Notes\na: @marco pay $500\nTODO: renew the lease\na: @sam fix the chart by Friday\n',
+  );
   await host.getByLabel('New agenda item').pressSequentially('Budget 10m\n');
-  await link(host, 'Plan').click();
+  await openView(host, 'Plan');
   await button(host, 'Repeat: Does not repeat').click();
   await host.getByText(/^Next: Tuesday 27 October/).waitFor();
   expect(await axeViolations(host)).toEqual([]);
   await button(host, 'Save').click();
-  await link(host, 'Run').click();
+  await button(host, /^Repeat: Weekly/).waitFor();
   await button(host, 'Share').click();
-  await button(host, /Gives access to/).click();
-  await host.getByRole('option', { name: /^The series/ }).click();
   await button(host, 'Copy link').click();
   const invite = await host.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await host.keyboard.press('Escape');
 
-  guest = await apps[1].open(new URL(invite).hash);
-  await guest.getByRole('textbox', { name: 'Your name' }).fill('Sam Lee');
-  await button(guest, 'Join').click();
-  await task(guest, 'fix the chart').waitFor();
-  expect(await button(guest, /^Next/).count()).toBe(0);
-  expect(await axeViolations(guest)).toEqual([]);
-  await moveOn(/^Next: Budget/);
-  await minutes(guest, 'Budget').waitFor();
+  sam = await join(apps[1], invite, 'Sam Lee');
+  await button(sam, 'Confirm').click();
+  await sam.getByRole('group', { name: /^Action item.*Sam Lee/ }).waitFor();
+  expect(await button(sam, /^Next/).count()).toBe(0);
+  expect(await axeViolations(sam)).toEqual([]);
+  namesake = await join(apps[2], invite, 'Sam Ortiz');
+  await button(namesake, 'Confirm').click();
+  await host.getByText('2 attending').waitFor();
+
+  await openView(host, 'Run');
+  await moveOn(host, /^Next: Budget/);
+  await minutes(host, 'Budget').click();
+  await host.keyboard.type('a: offer Ruth a rise\n');
+  await minutes(sam, 'Budget').getByText('offer Ruth a rise').waitFor();
+  await moveOn(host, /^End meeting/);
+  expect(await mailOf(host)).toMatch(/A3 .*fix the chart/);
+  expect(String(await exportAs(host, 'Markdown'))).toMatch(/Sam Lee.*Sam Ortiz/s);
 }, 120_000);
 
-test('week 2, after the clocks changed: the open tasks are there; a typing guest stays, then catches up', async () => {
-  await nextWeek(2, '2026-10-27T10:00+01:00');
-  await task(guest, 'fix the chart').getByRole('checkbox').click();
-  await minutes(guest, REVIEW).locator('p').last().click();
-  await guest.keyboard.type('Chart is live');
-  await moveOn(/^Next: Budget/);
-  await button(guest, 'Go to current item').waitFor();
-  await guest.keyboard.type(' now');
-  await button(guest, 'Go to current item').click();
-  await minutes(guest, 'Budget').waitFor();
-  await host.getByRole('radio', { name: 'All notes' }).click();
-  await minutes(host, REVIEW).getByText('Chart is live now').waitFor();
+test('afterwards: a correction, a deletion and a confidential mark are the same everywhere', async () => {
+  await link(host, 'Home').click();
+  await meetings(host, 'Past').click();
+  await openView(host, 'Run');
+  await showItem(host, 'Budget');
+  await button(host, 'Mark this item as confidential').click();
+  await showItem(host, 'Discussion');
+  await select(host, 'pay $500');
+  await host.keyboard.type('pay $5000');
+  await select(host, 'renew the lease');
+  for (const key of ['Backspace', 'Backspace']) await host.keyboard.press(key);
+  await minutes(host, 'Discussion').getByText('Notes', { exact: true }).click();
+  await host.keyboard.press('End');
+  await host.keyboard.type('\nTODO: book the hall');
+  await link(host, 'Home').click();
+
+  await sam.goto(`${served.url}#/settings`);
+  await sam.getByRole('textbox', { name: 'Your name' }).fill('Samuel Lee');
+  await sam.keyboard.press('Tab');
+  await sam.goto(`${served.url}#/`);
+  await meetings(sam, 'Upcoming').click();
+  await openView(sam, 'Actions');
+  await expect
+    .poll(() => ticks(sam))
+    .toEqual(['book the hall', 'fix the chart', 'offer Ruth a rise', 'pay $5000']);
+  const mail = await mailOf(sam);
+  expect(mail).toMatch(/20 Oct A3 .*fix the chart/);
+  expect(mail).toMatch(/20 Oct A5 .*book the hall/);
+  expect(mail).toContain('pay $5000');
+  expect(mail).not.toMatch(/lease|Ruth|Budget/);
 }, 120_000);
 
-test('week 3: only the unfinished task is left, and the report lists it once', async () => {
-  await nextWeek(3, '2026-11-03T10:00+01:00');
-  await task(guest, 'renew the lease').waitFor();
-  expect(await task(guest, 'fix the chart').count()).toBe(0);
-  await host.goto(`${served.url}#/actions`);
-  await host.getByRole('checkbox', { name: 'Done: renew the lease' }).waitFor();
-  expect(await host.getByRole('checkbox', { name: /^Done: / }).count()).toBe(1);
+test('week 2, with the host away and the clocks changed: the right Sam is reminded, and a typing guest stays', async () => {
+  await later('2026-10-27T10:00+01:00', sam, namesake);
+  await sam
+    .getByText(/^You have 1 task due/)
+    .first()
+    .waitFor();
+  await region(sam, 'My tasks').getByText('fix the chart').waitFor();
+  for (const page of [sam, namesake]) await meetings(page, 'Upcoming').click();
+  await namesake.getByRole('link', { name: /^10:0\d Discussion/ }).waitFor();
+  await moveOn(namesake, /^Start: Discussion/);
+  await moveOn(namesake, /^Next: Review/);
+  await region(namesake, 'Open tasks').getByText('Samuel Lee').waitFor();
+  expect(await namesake.getByText(/^You have \d+ tasks? due/).count()).toBe(0);
+  await sam.getByRole('checkbox', { name: 'Done: fix the chart' }).click();
+  await minutes(sam, REVIEW).click();
+  await sam.keyboard.type('Chart is live');
+  await moveOn(namesake, /^Next: Budget/);
+  await button(sam, 'Go to current item').waitFor();
+  await sam.keyboard.type(' now');
+  await button(sam, 'Go to current item').click();
+  await minutes(sam, 'Budget').waitFor();
+  await moveOn(namesake, /^End meeting/);
+  await namesake.getByRole('radio', { name: 'All notes' }).click();
+  await minutes(namesake, REVIEW).getByText('Chart is live now').waitFor();
+  await region(namesake, 'Open tasks')
+    .getByRole('checkbox', { name: 'Done: fix the chart', checked: true })
+    .waitFor();
+}, 120_000);
+
+test('week 3: the host opens Quorum offline, and has a new meeting beside the one that was held', async () => {
+  await later('2026-11-03T10:00+01:00');
+  const offline = await apps[0].context.newPage();
+  await offline.routeWebSocket(/./, (socket) => socket.close());
+  await offline.goto(served.url);
+  await meetings(offline, 'Upcoming').click();
+  await minutes(offline, 'Discussion').click();
+  await offline.keyboard.type('Written on the train');
+  await link(offline, 'Home').click();
+  await region(offline, 'Upcoming').getByText('Not synced').waitFor();
+  await offline.close();
+
+  for (const page of [host, sam]) await page.goto(served.url);
+  await expect.poll(() => meetings(host, 'Past').count()).toBe(2);
+  await meetings(sam, 'Upcoming').click();
+  await minutes(sam, 'Discussion').getByText('Written on the train').waitFor();
+  await meetings(host, 'Upcoming').click();
+  await showItem(host, REVIEW);
+  await expect.poll(() => ticks(host)).toEqual(['book the hall', 'offer Ruth a rise', 'pay $5000']);
+}, 120_000);
+
+test('the calendar file is one series, in which a moved date is an exception', async () => {
+  const calendar = async () => String(await exportAs(host, 'Calendar', 'Save calendar file'));
+  const valuesOf = (file: string, name: string) => [
+    ...new Set(file.match(new RegExp(`(?<=^${name}[:;]).*`, 'gm'))),
+  ];
+  const before = await calendar();
+  await openView(host, 'Plan');
+  await button(host, /^Date: /).click();
+  await host.getByRole('dialog').getByLabel('Date').fill('2026-11-04');
+  await button(host, 'Move only this meeting').click();
+  await apps[0].context.clock.fastForward(2000);
+  const after = await calendar();
+  expect(valuesOf(after, 'UID')).toEqual(valuesOf(before, 'UID'));
+  expect(valuesOf(after, 'UID')).toHaveLength(1);
+  expect(valuesOf(after, 'RRULE').join()).toMatch(/FREQ=YEARLY.*FREQ=WEEKLY/);
+  expect(valuesOf(after, 'RECURRENCE-ID').join()).toContain('20261103T');
+  expect(Number(valuesOf(after, 'SEQUENCE')[0])).toBeGreaterThan(Number(valuesOf(before, 'SEQUENCE')[0]));
 }, 120_000);

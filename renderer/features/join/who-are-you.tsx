@@ -64,7 +64,7 @@ function Choice({ question: { candidates, likely } }: { readonly question: Quest
               onChange={setPicked}
               className={styles.choice}
             />
-            <Button size="sm" variant="primary" isPending={isBusy} onPress={confirm}>
+            <Button size="sm" variant="primary" isDisabled={isBusy} onPress={confirm}>
               {t('people.who.confirm')}
             </Button>
           </>

@@ -1,6 +1,7 @@
 import { CalendarOff, Copy, LayoutTemplate, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
+import { canExtendSeries } from '../../session/access/series-link.ts';
 import { dateMark, whenOf } from '../../session/library/meeting-times.ts';
 import { isReadOnly, type RoomMemory } from '../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
@@ -30,6 +31,8 @@ export interface MeetingListProps {
 export function MeetingList(props: MeetingListProps) {
   const id = useId();
   const sharingOf = useSharingStates();
+  const isWaiting = ({ follows }: RoomMemory): boolean =>
+    follows !== undefined && canExtendSeries(sharingOf(follows).room);
   if (props.meetings.length === 0) return null;
   return (
     <section aria-labelledby={id} className={styles.section}>
@@ -44,6 +47,7 @@ export function MeetingList(props: MeetingListProps) {
             meeting={meeting}
             past={props.past}
             sharing={sharingOf(meeting.id)}
+            isWaiting={!meeting.isUntouched && isWaiting(sharingOf(meeting.id))}
             acts={props.acts}
             // Opening a date of a series creates its meeting, which a viewer may not do.
             href={
@@ -63,6 +67,7 @@ function MeetingLine(props: {
   readonly past: boolean;
   readonly acts: LibraryActs;
   readonly sharing: RoomMemory;
+  readonly isWaiting: boolean;
   readonly href: string | null;
 }) {
   const { meeting, past, acts } = props;
@@ -96,7 +101,7 @@ function MeetingLine(props: {
         </div>
       </div>
       <div className={styles.state}>
-        <SyncBadge state={props.sharing} />
+        <SyncBadge state={props.sharing} isWaiting={props.isWaiting} />
         {past && meeting.actionCount > 0 && (
           <>
             <Meter

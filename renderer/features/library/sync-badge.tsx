@@ -2,9 +2,9 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { type RoomMemory, unsentIn } from '../../session/library/rooms/room-memory.ts';
 import { Chip } from '../../ui/chip.tsx';
 
-/** What is new and what is unsent in a shared meeting. Nothing when it is up to date. */
-export function SyncBadge({ state }: { readonly state: RoomMemory }) {
-  if (!state.room) return null;
+/** What is new and what is unsent in a shared meeting. Nothing when it is up to date. `isWaiting`: it has yet to join the link of its series. */
+export function SyncBadge({ state, isWaiting }: { readonly state: RoomMemory; readonly isWaiting?: boolean }) {
+  if (!state.room) return isWaiting && <Chip tone="warn">{t('library.sync.notSynced')}</Chip>;
   if (state.room.ended)
     return (
       <Chip tone="warn">

@@ -51,19 +51,19 @@ export function groupDocuments(all: readonly MeetingSummary[], memories: Memorie
   const byName = new Map<string, string>();
   for (const { id, series } of here) {
     const link = linkOf(id);
-    if (link) keys.set(id, `link ${link}`);
-    if (link && series && !memories.get(id)?.room?.guest) byName.set(series, `link ${link}`);
+    if (link) keys.set(id, `link:${link}`);
+    if (link && series && !memories.get(id)?.room?.guest) byName.set(series, `link:${link}`);
   }
   for (const { id, series, seriesId, kind } of here.toSorted((a, b) => Number(!a.kind) - Number(!b.kind))) {
     if (keys.has(id) || memories.get(id)?.room?.guest || (seriesId && !kind)) continue;
     // Series documents with one name stay apart; the first of them gets the loose meetings.
-    const key = (!kind && byName.get(series)) || `own ${id}`;
+    const key = (!kind && byName.get(series)) || `own:${id}`;
     if (series && !byName.has(series)) byName.set(series, key);
     keys.set(id, key);
   }
   // Published minutes were not given a series name afterwards.
   for (const { id, series } of here) {
-    const next = series === '' && keys.get(id) === `own ${id}` && keys.get(nextMeetingId(id));
+    const next = series === '' && keys.get(id) === `own:${id}` && keys.get(nextMeetingId(id));
     if (next) keys.set(id, next);
   }
   const groups = new Map<string, MeetingSummary[]>();
