@@ -124,9 +124,10 @@ test('week 1: the default link shares the series, and who joins by name attends'
 test('afterwards: a correction, a deletion and a confidential mark are the same everywhere', async () => {
   await link(host, 'Home').click();
   await meetings(host, 'Past').click();
+  await openView(host, 'Plan');
+  await button(host, 'Actions for Budget').click();
+  await host.getByRole('menuitem', { name: 'Mark as confidential' }).click();
   await openView(host, 'Run');
-  await showItem(host, 'Budget');
-  await button(host, 'Mark this item as confidential').click();
   await showItem(host, 'Discussion');
   await select(host, 'pay $500');
   await host.keyboard.type('pay $5000');
@@ -138,7 +139,7 @@ test('afterwards: a correction, a deletion and a confidential mark are the same 
   await link(host, 'Home').click();
 
   await sam.goto(`${served.url}#/settings`);
-  await sam.getByRole('textbox', { name: 'Your name' }).fill('Samuel Lee');
+  await sam.getByRole('textbox', { name: 'Name', exact: true }).fill('Samuel Lee');
   await sam.keyboard.press('Tab');
   await sam.goto(`${served.url}#/`);
   await meetings(sam, 'Upcoming').click();
