@@ -4,6 +4,7 @@
 import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
+import { withCurrentNames } from '../../shared/domain/people/current-names.ts';
 import type { MeetingRegister } from '../../shared/domain/registers/register-lines.ts';
 import type { Registers } from '../../shared/domain/series/series-registers.ts';
 import { stampOf } from './derived.ts';
@@ -83,11 +84,14 @@ function says(a: MeetingRegister, b: MeetingRegister): boolean {
 
 function listed(held: ReadonlyMap<MeetingId, Held>): Registers {
   const all = [...held.values()].map(({ register }) => register);
+  const series = all.filter(({ kind }) => kind === 'series');
+  const documents = new Map<string | undefined, MeetingRegister>(series.map((each) => [each.meeting, each]));
   return {
     registers: all
       .filter(({ template, kind, isUntouched }) => kind === 'tasks' || !(template || isUntouched))
+      .map((register) => withCurrentNames(register, documents.get(register.seriesId)))
       .sort((a, b) => (b.firstDay ?? '').localeCompare(a.firstDay ?? '')),
-    series: all.filter(({ kind }) => kind === 'series'),
+    series,
   };
 }
 

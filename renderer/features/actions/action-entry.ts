@@ -88,7 +88,7 @@ export function namesOf(
   const people = later ? [...of.people, ...later.of.people] : of.people;
   return ids.map((id) => {
     const person = people.find((one) => one.id === id);
-    return person ? shownName(person.name) : t('actions.formerParticipant');
+    return person ? shownName(person.currentName ?? person.name) : t('actions.formerParticipant');
   });
 }
 

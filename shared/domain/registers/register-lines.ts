@@ -17,6 +17,8 @@ import type { LineNumber } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
 
 export interface PersonLine extends Pick<Person, 'id' | 'name' | 'email'> {
+  /** Only in lists, and only where it differs: see `withCurrentNames`. */
+  readonly currentName?: string;
   /** The ids of the entries that were merged into this one. */
   readonly aliases?: readonly PersonId[];
   /** On no list of the meeting. */

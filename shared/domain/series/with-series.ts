@@ -43,7 +43,9 @@ export function withSeries(
 function exported(task: ReviewedTask): ExportedTask {
   const { id, of, text, due, statusThen, confidential = false } = task;
   const named = (ids: readonly PersonId[]): readonly NamedPerson[] =>
-    ids.flatMap((id) => of.people.flatMap((each) => (each.id === id ? { id, name: each.name } : [])));
+    ids.flatMap((id) =>
+      of.people.flatMap((each) => (each.id === id ? { id, name: each.currentName ?? each.name } : [])),
+    );
   return {
     ...{ id, meeting: of.meeting, ...originOf(task), text },
     ...{ assignees: named(task.assignees), helpers: named(task.helpers) },

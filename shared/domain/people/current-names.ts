@@ -1,0 +1,43 @@
+// Minutes keep the names that people had then. Lists of tasks call them what their series calls them now.
+
+import type { MeetingRegister } from '../registers/register-lines.ts';
+import { lineOf } from './claims.ts';
+
+const known = new WeakMap<
+  MeetingRegister,
+  { readonly series: MeetingRegister; readonly result: MeetingRegister }
+>();
+const names = new WeakMap<MeetingRegister, ReadonlyMap<string, string>>();
+
+/** With `currentName` for those who have joined `series` under another name. The same object while that stays the same. */
+export function withCurrentNames(
+  register: MeetingRegister,
+  series: MeetingRegister | undefined,
+): MeetingRegister {
+  if (!series) return register;
+  const before = known.get(register);
+  if (before?.series === series) return before.result;
+  const people = register.people.map((person) => {
+    const currentName = claimedNames(series).get(person.id);
+    return currentName && currentName !== person.name ? { ...person, currentName } : person;
+  });
+  const same = [register, before?.result].find((each) =>
+    each?.people.every(({ currentName }, at) => currentName === people[at]?.currentName),
+  );
+  const result = same ?? { ...register, people };
+  known.set(register, { series, result });
+  return result;
+}
+
+function claimedNames(series: MeetingRegister): ReadonlyMap<string, string> {
+  const found =
+    names.get(series) ??
+    new Map(
+      Object.values(series.claims ?? {}).flatMap(({ person, also }) => {
+        const line = lineOf(series, person);
+        return line ? [line.id, ...(line.aliases ?? []), ...also].map((id) => [id, line.name] as const) : [];
+      }),
+    );
+  names.set(series, found);
+  return found;
+}
