@@ -3,7 +3,13 @@ import { type RoomMemory, unsentIn } from '../../session/library/rooms/room-memo
 import { Chip } from '../../ui/chip.tsx';
 
 /** What is new and what is unsent in a shared meeting. Nothing when it is up to date. `isWaiting`: it has yet to join the link of its series. */
-export function SyncBadge({ state, isWaiting }: { readonly state: RoomMemory; readonly isWaiting?: boolean }) {
+export function SyncBadge({
+  state,
+  isWaiting,
+}: {
+  readonly state: RoomMemory;
+  readonly isWaiting?: boolean;
+}) {
   if (!state.room) return isWaiting && <Chip tone="warn">{t('library.sync.notSynced')}</Chip>;
   if (state.room.ended)
     return (
