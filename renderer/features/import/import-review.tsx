@@ -51,7 +51,7 @@ export function ImportReview(props: {
     setBusy(true);
     setProblem('');
     try {
-      props.onImported(await makeMeeting(services, { ...opened, record }, source));
+      props.onImported(await makeMeeting(services, { ...opened, record }, source, duplicate !== undefined));
     } catch (error) {
       setBusy(false);
       setProblem(errorText(error));

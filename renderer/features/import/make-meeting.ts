@@ -3,11 +3,12 @@ import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { mediaType } from '../../../shared/domain/files/file-kinds.ts';
 import { IMPORT_SOURCE } from '../../../shared/domain/files/import-source.ts';
 import type { AttachmentId, MeetingId } from '../../../shared/domain/ids.ts';
-import type { Attachment, MeetingRecord } from '../../../shared/domain/meeting.ts';
+import type { Attachment, MeetingMeta, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { applyHistory } from '../../session/library/file-sync/apply-history.ts';
 import { canAdopt } from '../../session/library/file-sync/merge-bundle.ts';
+import { listMeetings } from '../../session/library/read-library.ts';
 import { whyNotKept } from '../../session/meeting/files/attach-files.ts';
 import type { Services } from '../../session/services.tsx';
 
@@ -18,6 +19,7 @@ export async function makeMeeting(
   services: Services,
   opened: OpenedMeeting,
   source: OpenedFile | null,
+  isSecondCopy = false,
 ): Promise<MeetingId> {
   const { library, newId } = services;
   // With the file's history and id, this copy can later merge with the one that the file was saved from.
@@ -27,14 +29,24 @@ export async function makeMeeting(
   const shelf = library.shelf(id);
   await keepAttachments(shelf, opened);
   const original = opened.kind === 'page' && source ? await keepOriginal(services, shelf, source) : [];
+  const from = opened.history?.meeting;
+  const isCopy =
+    isSecondCopy ||
+    (from && (await listMeetings(library)).some((each) => each.id === from && each.deletedAt === null));
   const record: MeetingRecord = {
     ...opened.record,
+    ...(isCopy && { meta: withoutSeries(opened.record.meta) }),
     attachments: [...opened.record.attachments, ...original],
   };
   return library.create((doc) => (history ? applyHistory(doc, history.state) : writeRecord(doc, record)), {
     id,
     keep: { why: 'imported', name: '', by: '' },
   });
+}
+
+/** In the series, the tasks, decisions and topics of a second copy would count twice. */
+function withoutSeries({ seriesId: _, occurrence: __, repeat: ___, ...meta }: MeetingMeta): MeetingMeta {
+  return { ...meta, series: '' };
 }
 
 export async function keepAttachments(shelf: MeetingShelf, opened: OpenedMeeting): Promise<void> {
