@@ -73,5 +73,7 @@ export function usualDuration({ all }: Pick<Series, 'all'>, item: string): Durat
     const took = all[at]?.topics?.find(({ id }) => id === item)?.took;
     if (took) times.push(took);
   }
-  return times.sort((a, b) => a - b)[Math.floor(times.length / 2)] ?? null;
+  times.sort((a, b) => a - b);
+  const [lower, upper] = [times[Math.ceil(times.length / 2) - 1], times[Math.floor(times.length / 2)]];
+  return lower && upper ? (Math.round((lower + upper) / 2) as Duration) : null;
 }

@@ -90,11 +90,6 @@ export function NextPanel() {
       }
     >
       <ul className={styles.list}>
-        {before && (
-          <li className={styles.entry}>
-            <span className={styles.quiet}>{t('plan.next.previous')}</span> <MeetingLink meeting={before} />
-          </li>
-        )}
         {next.map((entry) => (
           <Entry
             key={entry.announced?.id ?? entry.planned?.id}
@@ -103,6 +98,11 @@ export function NextPanel() {
             onPlan={mayPlan ? () => setAsked({ kind: 'plan', entry: entry.announced }) : null}
           />
         ))}
+        {before && (
+          <li className={styles.entry}>
+            <span className={styles.quiet}>{t('plan.next.previous')}</span> <MeetingLink meeting={before} />
+          </li>
+        )}
         {!before && next.length === 0 && <li className={styles.quiet}>{t('plan.next.none')}</li>}
       </ul>
       {asked?.kind === 'edit' && <NextMeetingDialog entry={asked.entry} onClose={close} />}

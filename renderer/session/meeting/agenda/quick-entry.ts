@@ -66,8 +66,12 @@ export function parseQuickEntry(line: string, people: readonly Person[]): QuickE
 
 /** For a line that has a length and nothing else of an item: times, names and tickets stay in its title. */
 export function splitLength(line: string): Pick<QuickEntry, 'title' | 'duration'> {
-  const split = takeLength(line.trim().split(/\s+/), false);
-  return split.title === '' ? { title: line.trim(), duration: '' } : split;
+  const words = line.trim().split(/\s+/);
+  const end = words.findLastIndex((word) => !/^[@#]/.test(word)) + 1;
+  const { title, duration } = takeLength(words.slice(0, end), false);
+  return title === ''
+    ? { title: line.trim(), duration: '' }
+    : { title: [title, ...words.slice(end)].join(' '), duration };
 }
 
 const NOTHING: QuickEntry = {

@@ -185,6 +185,7 @@ test('a topic keeps all but its length in its title', () => {
     title: '9:30 call @ben #DOC-1',
     duration: '5 min',
   });
+  expect(splitLength('Budget 10m @Ana #DOC-1')).toEqual({ title: 'Budget @Ana #DOC-1', duration: '10m' });
   expect(splitLength('10m')).toEqual({ title: '10m', duration: '' });
 });
 
