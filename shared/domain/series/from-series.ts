@@ -23,7 +23,7 @@ export interface ExportedReview {
 export interface Reference {
   /** Of the meeting, when the number was first sent; `null` for a task outside a meeting. */
   readonly day: CalendarDate | null;
-  /** "A6". */
+  /** "A6", or "S6" outside a meeting. */
   readonly number: string;
 }
 
