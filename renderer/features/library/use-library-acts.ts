@@ -60,7 +60,11 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         show({ text: `${failed} ${errorText(error)}`.trim(), tone: 'warn' });
       });
     };
+    const isInSeries = async (id: MeetingId): Promise<boolean> =>
+      (await listMeetings(library)).some((each) => each.id === id && each.seriesId);
     const deleteNow = async (id: MeetingId, title: string, moveBack?: () => Promise<void>): Promise<void> => {
+      if (await isInSeries(id))
+        await (await import('../../session/series/keep-marks.ts')).keepMarks(services, id);
       const unsent = await deleteMeeting(services, id);
       const undo = told(() => library.restore(id).then(moveBack), t('library.failed.restore'));
       show({ text: t('library.toast.deleted', { title, unsent }), undo });
@@ -68,8 +72,7 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
     const remove = (id: MeetingId, name: string) =>
       told(async () => {
         const title = name || t('common.untitledMeeting');
-        const isInSeries = (await listMeetings(library)).some((each) => each.id === id && each.seriesId);
-        const tasks = isInSeries && (await import('../../session/series/rescue-tasks.ts'));
+        const tasks = (await isInSeries(id)) && (await import('../../session/series/rescue-tasks.ts'));
         const count = tasks ? await tasks.countMovableTasks(services, id) : 0;
         if (!tasks || count === 0) return deleteNow(id, title);
         const answer = (movesTasks: boolean): void =>

@@ -19,6 +19,7 @@ import { isReadOnly } from '../library/rooms/room-memory.ts';
 import { readMemories } from '../library/rooms/shared-meetings.ts';
 import { adoptMeetings, groupDocuments, isLoose, seriesIdOf } from './adopt-meetings.ts';
 import { createSeries, type NewSeries, standingOf } from './create-series.ts';
+import { keepMarks } from './keep-marks.ts';
 import { editDocument, type SeriesServices, todayIn } from './series-services.ts';
 
 /** A meeting that is open for editing. */
@@ -129,6 +130,7 @@ export async function leaveSeries(
       await editDocument(services, each, (to) => setMembership(to, [id], isIn));
     doc.transact(() => editMeta(doc, { series: isIn ? name : '', repeat: '' }), IMPORTED);
   };
+  await keepMarks(services, id, readRecord(doc));
   await setIn(false);
   return () => setIn(true);
 }

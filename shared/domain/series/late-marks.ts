@@ -8,15 +8,16 @@ import { inOrder, isPast, type Series } from './series-registers.ts';
 
 /**
  * The ids of the items, proposals, days and blocks of `own` that lack a mark. Taking a mark off holds from that meeting on.
- * A meeting that is past keeps its standing items public: they had their own content each time.
+ * A past meeting that was held or published keeps its standing items public: they had their own content each time.
  */
 export function lateMarks(own: MeetingRegister, series: Series, today: CalendarDate): readonly string[] {
   const standing = new Set(standingItems(series).map(({ id }) => id));
+  const isHistory = isPast(own, today) && (own.isHeld || own.isFinal);
   const secret = new Set<string>();
   for (const of of series.all) {
     if (of.meeting === own.meeting || inOrder(of, own) > 0) continue;
     for (const { id, confidential, wasUnmarked, isOpen } of topicsOf(of)) {
-      if (confidential && (!isPast(own, today) || (isOpen && !standing.has(id)))) secret.add(id);
+      if (confidential && (!isHistory || (isOpen && !standing.has(id)))) secret.add(id);
       else if (wasUnmarked) secret.delete(id);
     }
     for (const { id, confidential, carriedFrom } of of.actions)
@@ -26,4 +27,23 @@ export function lateMarks(own: MeetingRegister, series: Series, today: CalendarD
   return (own.topics ?? [])
     .filter(({ id, entity }) => secret.has(id) || holders.has(entity))
     .flatMap(({ entity, confidential, wasUnmarked }) => (confidential || wasUnmarked ? [] : entity));
+}
+
+/** Of the items that are `marked` in `own`, the standing ones that later meetings would lose the mark of without it. */
+export function marksOnlyIn(
+  own: MeetingRegister,
+  marked: ReadonlySet<string>,
+  series: Series,
+): readonly string[] {
+  return standingItems(series).flatMap(({ id, entity }) => {
+    const said = series.all.flatMap((of) => {
+      const topic = of.meeting !== own.meeting && of.topics?.find((each) => each.id === id);
+      return topic && (topic.confidential || topic.wasUnmarked)
+        ? { ...topic, isLater: inOrder(of, own) > 0 }
+        : [];
+    });
+    const isInherited = said.findLast(({ isLater }) => !isLater)?.confidential;
+    const isTakenOff = said.findLast(({ isLater }) => isLater)?.wasUnmarked;
+    return marked.has(entity) && !isInherited && !isTakenOff ? entity : [];
+  });
 }

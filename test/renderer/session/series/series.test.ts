@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import * as Y from 'yjs';
+import { makeMeeting } from '../../../../renderer/features/import/make-meeting.ts';
 import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
 import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { registerStoreOf } from '../../../../renderer/session/library/register-store.ts';
@@ -16,6 +17,7 @@ import {
   scheduleTopic,
   skipMeeting,
 } from '../../../../renderer/session/series/edit-series.ts';
+import { keepMarks } from '../../../../renderer/session/series/keep-marks.ts';
 import { defaultChoices } from '../../../../renderer/session/series/next-defaults.ts';
 import { addMeeting } from '../../../../renderer/session/series/occurrences.ts';
 import { planNext } from '../../../../renderer/session/series/plan-next.ts';
@@ -23,6 +25,7 @@ import { startReminders } from '../../../../renderer/session/series/reminders.ts
 import { leaveSeries, setRepeat, setStanding } from '../../../../renderer/session/series/repeat.ts';
 import { listSeries } from '../../../../renderer/session/series/series-list.ts';
 import { addTask, moveTasksToSeries } from '../../../../renderer/session/series/task-list.ts';
+import type { Services } from '../../../../renderer/session/services.tsx';
 import { checkDocument } from '../../../../shared/doc/check-document.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { editDay } from '../../../../shared/doc/commands/days.ts';
@@ -34,11 +37,13 @@ import type { ActionId, BlockId, DayId, ItemId, MeetingId } from '../../../../sh
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { referenceOf } from '../../../../shared/domain/registers/references.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import { usualDuration } from '../../../../shared/domain/series/inbox.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
+import type { OpenedFile } from '../../../../shared/import/open-file.ts';
 import { latestPublished, publicationOf } from '../../../../shared/publish/published.ts';
 import { action, ids, para, person, remark } from '../../../shared/publish/sample-record.ts';
 import { ME, newId, testPage } from '../test-session.ts';
@@ -225,6 +230,55 @@ test('D130: a mark reaches the later meetings, also from an item that was then d
     await expect.poll(() => locked(later.doc)).toEqual(['news']);
     await later.dispose();
   }
+});
+
+test('D130: a meeting that is written up late takes the marks; one that was held before the mark does not', async () => {
+  const { id, on, open, edit, services, clock } = await team();
+  const held = await on('2026-11-03');
+  rewrite(held.doc, BUDGET, () => [para('Public')]);
+  await held.dispose();
+  clock.today = '2026-11-25';
+  await edit(FIRST, (doc) => editItem(doc, BUDGET, { confidential: true }));
+  const second = await open(held.id);
+  const late = await open(await addMeeting(services, id, date('2026-11-17')));
+  await expect.poll(() => locked(late.doc)).toEqual(['budget']);
+  expect(locked(second.doc)).toEqual([]);
+});
+
+test.each(['deleted', 'taken out'])('D130: a mark outlasts its meeting when that is %s', async (how) => {
+  const { id, on, open, edit, services } = await team();
+  await edit(FIRST, (doc) => editItem(doc, BUDGET, { confidential: true }));
+  if (how === 'deleted') await keepMarks(services, FIRST).then(() => services.library.remove(FIRST));
+  else await leaveSeries(services, id, await open(FIRST));
+  expect(locked((await on('2026-11-03')).doc)).toEqual(['budget']);
+});
+
+test('a task of the series does not have the number of a meeting’s own', async () => {
+  const { id, on, services, review } = await team();
+  await addTask(services, id, { text: 'Order chairs', assignees: [], due: null });
+  const { tasks } = await review(await on('2026-11-03'));
+  expect(tasks.map((task) => referenceOf(task, 'en-GB'))).toEqual(['27 Oct A1', '27 Oct A2', 'S1']);
+});
+
+test('a second copy of a meeting stays out of its series', async () => {
+  const { on, services, review, library } = await team();
+  const record = await library.read(FIRST);
+  const meta = { ...record.meta, repeat: '2026-10-27/weekly/1' };
+  const file = { record: { ...record, meta }, attachments: new Map() } as unknown as OpenedFile;
+  await makeMeeting(services as Services, file, null, true);
+  await makeMeeting(services as Services, { ...file, history: { meeting: FIRST } } as OpenedFile, null);
+  await adoptMeetings(services);
+  expect(listSeries(await listMeetings(library)).map(({ meetings }) => meetings.length)).toEqual([1]);
+  expect((await review(await on('2026-11-03'))).tasks).toHaveLength(2);
+});
+
+test('the usual time of two runs lies between them', async () => {
+  const { id, on, start, end, series } = await team();
+  const second = await on('2026-11-03');
+  start(second);
+  end(second, 20);
+  await second.dispose();
+  expect(usualDuration(await series(id), NEWS)).toBeCloseTo(15 * MINUTE, -3);
 });
 
 test('two people who open a date apart, under different standing agendas, get one meeting with the edits of both', async () => {
