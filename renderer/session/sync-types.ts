@@ -26,6 +26,8 @@ export interface Room {
   /** The policies that closed the earlier rooms of the meeting and of its series, in base64url. */
   readonly seals?: readonly string[];
   readonly seriesSeals?: readonly string[];
+  /** It was in a series whose link stopped working for this device. It comes back with a new link. */
+  readonly lostSeries?: true;
   /** The keys of a series link that was shown. The series is shared once the link is copied or used. */
   readonly offered?: RoomAccess | undefined;
   /** Keys of the members who are still to be sent the series. */

@@ -6,7 +6,7 @@ import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { type RoomAccess, roleOf } from '../../../shared/invite/invite.ts';
 import { relayKeysOf } from '../../sync/relay/keys.ts';
-import type { SeriesEntry } from '../../sync/relay/series-entry.ts';
+import { hasSeriesOwner, type SeriesEntry } from '../../sync/relay/series-entry.ts';
 import { type SeriesLog, validEntries } from '../../sync/relay/series-log.ts';
 import { untilRestored } from '../library/restoring.ts';
 import { NO_ROOM, type RoomMemory, readRoomMemory } from '../library/rooms/room-memory.ts';
@@ -62,6 +62,7 @@ export async function joinListed(
     if (follows) return isInSeries(all.get(follows)?.room, series) && purgeStored(library, meeting);
     if (leftSeriesOf === owner) return purgeStored(library, meeting);
     if (taken.has(nameOf(entry))) return false;
+    if (room?.ended && room.lostSeries) return hasSeriesOwner(series, room.invite);
     if (room)
       return isInSeries(room, series) && (roomOf(room.invite) === roomOf(access) || room.ended !== undefined);
     return !taken.has(meeting) && (await library.logEnd(meeting)) === 0;

@@ -28,7 +28,8 @@ export async function replaceSeries(
   const replace = ({ room }: RoomMemory): Partial<RoomMemory> => {
     if (!isInSeries(room, old)) return {};
     const seals = seal && { seriesSeals: withSeal(room.seriesSeals, seal) };
-    return { room: { ...room, invite: withSeries(room.invite, next), ...seals } };
+    const lost = !next && ({ lostSeries: true } as const);
+    return { room: { ...room, invite: withSeries(room.invite, next), ...seals, ...lost } };
   };
   const covered = [...(await readMemories(library))].filter(([, { room }]) => isInSeries(room, old));
   await library.together(() => Promise.all(covered.map(([id]) => updateMemory(library, id, replace))));

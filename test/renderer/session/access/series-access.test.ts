@@ -6,6 +6,8 @@ import { addTask } from '../../../../renderer/session/series/task-list.ts';
 import { backUpLibrary } from '../../../../renderer/storage/backups/back-up.ts';
 import { restoreMeeting } from '../../../../renderer/storage/backups/restore.ts';
 import { refreshIndex } from '../../../../renderer/storage/meeting-index.ts';
+import { post } from '../../../../renderer/sync/relay/room-admin.ts';
+import { accessForMeeting, writeSeriesEntry } from '../../../../renderer/sync/relay/series-entry.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-id.ts';
 import type { BackupFolder } from '../../../../shared/ipc/backups.ts';
@@ -13,7 +15,7 @@ import { openTestDb } from '../../storage/test-db.ts';
 import { date } from '../series/desk.ts';
 import { newId, testPage } from '../test-session.ts';
 import { eventually, startDevice, startServer } from './team.ts';
-import { addWeek, arrived, listedIn, memberOf, SERIES, startSharedWeekly } from './weekly-team.ts';
+import { addWeek, arrived, listedIn, memberOf, SERIES, startSharedWeekly, targetOf } from './weekly-team.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 beforeEach(() => void testPage());
@@ -60,6 +62,36 @@ test('a removal covers the series document, the task list, and meetings that the
   const cy = await startDevice('Cy');
   await cy.join(await open.sync.inviteFor(SERIES));
   for (const each of all) await memberOf(cy, each, 'Cy');
+});
+
+test('a new link brings the whole series to somebody who was removed, or who tried an old link first', async () => {
+  const { server, ana, ben, id, open, seriesId, link } = await startSharedWeekly();
+  const next = await ana.open(occurrenceId(seriesId, date('2030-01-08')));
+  const apart = await ana.open(await ana.create());
+  await ben.join(await apart.sync.share([server.address]));
+  for (const each of [seriesId, next.id]) await memberOf(ana, each, 'Ben');
+  await apart.sync.resetLinks(await memberOf(ana, apart.id, 'Ben'));
+  await open.sync.resetLinks(await memberOf(ana, id, 'Ben'));
+  for (const each of [id, seriesId, next.id, apart.id])
+    await eventually(() => ben.room(each)).toMatchObject({ ended: 'removed' });
+  const cy = await startDevice('Cy');
+  await cy.join(link);
+  await eventually(() => cy.room(id)).toMatchObject({ ended: 'expired' });
+
+  await eventually(async () => (await ana.room(next.id))?.seals).toHaveLength(1);
+  const view = await next.sync.inviteFor({ role: 'view', scope: 'series' });
+  const { series } = await next.sync.inviteFor(SERIES);
+  if (!series) throw new Error('No series');
+  // An editor can list any id. A copy that never was in the series stays out of it.
+  const stray = { meeting: apart.id, title: '', access: accessForMeeting(series, apart.id) };
+  await post(await targetOf(ana, view, series), [writeSeriesEntry(series, stray)]);
+  for (const each of [id, seriesId]) await ana.write(each, 'Since');
+  for (const device of [ben, cy]) {
+    await device.join(view);
+    for (const each of [id, seriesId]) await eventually(() => device.words(each)).toContain('Since');
+    expect((await device.room(id))?.invite.writeKey, 'as a viewer').toBeDefined();
+  }
+  expect(await ben.room(apart.id)).toMatchObject({ ended: 'removed' });
 });
 
 test('a series moves to another server as a whole, and can be left and joined again as a whole', async () => {
