@@ -19,6 +19,8 @@ export interface ChipWords {
 export interface ChipFacts {
   readonly shared: boolean;
   readonly ended?: Room['ended'];
+  /** Not shared yet, but it goes to the members of its series as soon as a relay answers. */
+  readonly isWaiting?: boolean;
   /** Own changes still on their way, as far as it has held for a moment; `null` while nothing steady can be said. */
   readonly onTheWay: number | null;
 }
@@ -28,8 +30,9 @@ export function asksForAct(hint: SyncHint): boolean {
   return hint !== 'some-unreached' && hint !== 'use-team-server';
 }
 
-export function chipWords(status: SyncStatus, { shared, onTheWay, ended }: ChipFacts): ChipWords {
+export function chipWords(status: SyncStatus, { shared, onTheWay, ended, isWaiting }: ChipFacts): ChipWords {
   if (ended) return { shape: 'ring', main: t('share.status.ended'), rest: '' };
+  if (isWaiting) return { shape: 'dashed', main: t('share.status.waiting'), rest: '' };
   const { state, peers, hint } = status;
   const pending = unsentWords(status);
   const nobodyElse: ChipWords = {
@@ -79,9 +82,10 @@ function deliveryWords(count: number, pending: string): string {
 /** The state in a sentence, for the Connection panel. */
 export function stateSentence(
   status: SyncStatus,
-  facts: Pick<ChipFacts, 'shared' | 'ended'> & { readonly byChoice: boolean },
+  facts: Pick<ChipFacts, 'shared' | 'ended' | 'isWaiting'> & { readonly byChoice: boolean },
 ): string {
   if (facts.ended) return t(`share.ended.${facts.ended}`);
+  if (facts.isWaiting) return t('share.error.waitsForSeries');
   switch (status.state) {
     case 'alone':
       return t(facts.shared ? 'share.state.alone' : 'share.state.local');

@@ -28,6 +28,12 @@ describe('the chip', () => {
     expect(chip(alone)).toBe('Nobody else here · 2 changes not synced');
   });
 
+  test('does not call a meeting private that will go to its series', () => {
+    const facts = { shared: false, isWaiting: true, onTheWay: 0, byChoice: false };
+    expect(chipWords(ALONE, facts).main).toBe('Waiting to sync');
+    expect(stateSentence(ALONE, facts)).toContain('will be shared with its series');
+  });
+
   test('says confirmed only of what is confirmed, and nothing while it changes', () => {
     expect(chip({ state: 'live', peers: 3 })).toBe('4 online · Synced');
     expect(chip({ state: 'live', peers: 3, unsent: 1 }, 1)).toBe('4 online · Syncing 1 change');
