@@ -49,8 +49,10 @@ export function renderMarkdown(record: MeetingRecord, options: PublishOptions): 
 export function writeMarkdown(copy: Copy): string {
   const { record, options, itemNumbers: numbers } = copy;
   const context = createContext(copy);
+  // The reader finds people by the names in their list, so namesakes get no hint.
+  const names = new Map(record.people.map(({ id, name }) => [id, name]));
   const scene: Scene = {
-    nameOf: context.nameOf,
+    nameOf: (id) => names.get(id) ?? '',
     zone: record.meta.timeZone,
     attendanceOf: context.attendanceOf,
     lineNumber: copy.lineNumber,

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
+import { distinctName } from '../../../shared/domain/people/namesakes.ts';
 import type { RunRole } from '../../../shared/domain/run/run-event.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../session/meeting/meeting-context.tsx';
@@ -45,7 +46,7 @@ function Role(props: { readonly part: RunRole; readonly name: string; readonly p
         label={name}
         hideLabel
         size="sm"
-        items={able.map(({ id, name: label }) => ({ id, label }))}
+        items={able.map((each) => ({ id: each.id, label: distinctName(people, each) }))}
         value={person}
         placeholder={t('run.nobodyYet')}
         isDisabled={readOnly}

@@ -12,6 +12,8 @@ import { formatClockAs } from '../../domain/calendar/display.ts';
 import { wallTime } from '../../domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../domain/ids.ts';
 import type { Person, RecordItem } from '../../domain/meeting.ts';
+import { namesakeHint } from '../../domain/people/namesakes.ts';
+import { foldName } from '../../domain/people/person-search.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import { attendancePhrases } from '../labels/labels.ts';
@@ -31,6 +33,8 @@ export interface Context extends Copy {
   readonly sittings: readonly SatDay[];
   /** '' where no zone is known. */
   clock(at: Instant | null): string;
+  /** The name, with what tells it from a namesake's in this meeting. */
+  distinct(person: Pick<Person, 'id' | 'name'>): string;
   nameOf(id: PersonId | null): string;
   namesOf(ids: readonly PersonId[]): string;
   /** `null` for an item that this copy does not print, or that has no number. */
@@ -41,9 +45,26 @@ export interface Context extends Copy {
   roomOf(item: RecordItem): string;
 }
 
+/** An email address is not printed to tell namesakes apart. */
+function namesakeHints(people: readonly Person[]): ReadonlyMap<PersonId, string> {
+  const groups = new Map<string, Person[]>();
+  for (const person of people) {
+    const name = foldName(person.name);
+    if (name !== '') groups.set(name, [...(groups.get(name) ?? []), { ...person, email: '' }]);
+  }
+  return new Map(
+    [...groups.values()].flatMap((all) => all.map((each) => [each.id, namesakeHint(all, each)])),
+  );
+}
+
 export function createContext(copy: Copy): Context {
   const { record, zone, run, t } = copy;
-  const names = new Map<PersonId | null, string>(record.people.map(({ id, name }) => [id, name]));
+  const hints = namesakeHints(record.people);
+  const distinct: Context['distinct'] = ({ id, name }) =>
+    hints.get(id) ? `${name} (${hints.get(id)})` : name;
+  const names = new Map<PersonId | null, string>(
+    record.people.map((person) => [person.id, distinct(person)]),
+  );
   const items = new Map<ItemId | null, RecordItem>(agendaItems(record.days).map((item) => [item.id, item]));
   const attendance = readAttendance(record, run.stays);
   const held = sittingsOf(run.stays.filter(({ item }) => items.has(item)));
@@ -58,6 +79,7 @@ export function createContext(copy: Copy): Context {
     months: 'short',
     sittings,
     clock,
+    distinct,
     nameOf: (id) => names.get(id) ?? '',
     namesOf: (ids) => ids.flatMap((id) => names.get(id) || []).join(', '),
     referTo: (id) => {

@@ -53,11 +53,13 @@ export function peopleFacts(context: Context): readonly Fact[] {
           person.remark,
           items ? t('forItem', items) : person.words,
         ]);
-        return joined(' ', [person.name, dim(inBrackets(words(', ', ...notes)))]);
+        const name = context.distinct(person);
+        const isSaid = [...notes].some((note) => name === `${person.name} (${note})`);
+        return joined(' ', [isSaid ? person.name : name, dim(inBrackets(words(', ', ...notes)))]);
       }),
     );
-  const apologies = people.flatMap(({ name, apology, missed }) =>
-    apology !== null && missed ? words(': ', name, apology) : [],
+  const apologies = people.flatMap(({ id, apology, missed }) =>
+    apology !== null && missed ? words(': ', context.nameOf(id), apology) : [],
   );
   const wasTaken = record.people.some((person) => context.attendanceOf(person) !== null);
   const chairs = holdersOf('chair', context);

@@ -49,7 +49,10 @@ export function reviewBlocks(item: ItemId, context: Context, lines: PlacedLines)
       content: [{ type: 'paragraph' }],
     };
     const namesOf: Context['namesOf'] = (ids) =>
-      namesIn(ids.flatMap((id) => everybody.find((each) => each.id === id) ?? []));
+      ids
+        .flatMap((id) => everybody.find((each) => each.id === id) ?? [])
+        .map(context.distinct)
+        .join(', ');
     const line = describeLine(node, {
       context: { ...context, namesOf },
       room: () => '',

@@ -35,6 +35,26 @@ const held = {
   ] as never,
 };
 
+test('namesakes are told apart, never by their email address', async () => {
+  const twins = (organisation: string) =>
+    held.people.map((person, at) =>
+      at < 2
+        ? {
+            ...person,
+            name: 'Sam Lee',
+            role: '',
+            remark: '',
+            email: `sam${at}@example.org`,
+            organisation: at ? organisation : '',
+          }
+        : person,
+    );
+  const words = wordsOf(await exportedText('html', { ...held, people: twins('Sales') }));
+  for (const part of ['Sam Lee (#1), Sam Lee (Sales)', 'ModeratorSam Lee (#1)', 'A1 Sam Lee (Sales):'])
+    expect(words).toContain(part);
+  expect(words).not.toMatch(/sam\d@|\(Sales\) \(Sales/);
+});
+
 test('the header gives the actual times, the chair and the note-taker', async () => {
   const words = wordsOf(await exportedText('html', held));
   for (const fact of ['10:03–10:41 (planned 10:00–10:30) Berlin', 'ChairTobias Renn', 'Minutes byAiko Sato'])
