@@ -31,6 +31,8 @@ export function* occurrences<M extends Dated>(
   first: CalendarDate,
 ): Generator<Occurrence<M>> {
   const meetings = meetingsOf(series, all);
+  const known = new Set<string>(all.flatMap(({ id, firstDay, kind }) => (firstDay || kind ? id : [])));
+  const lacksMember = Object.entries(plan.members).some(([id, isMember]) => isMember && !known.has(id));
   for (const date of regularDates(plan, first)) {
     const id = occurrenceId(series, date);
     if (plan.members[id] === false) continue;
@@ -38,6 +40,8 @@ export function* occurrences<M extends Dated>(
       (each) => each.occurrence === date || (each.firstDay === date && isOn(each)),
     );
     const meeting = found.find(isOn) ?? found[0] ?? null;
+    // The meeting that began the series has an id of its own. It may be private, or not have arrived.
+    if (!meeting && lacksMember && date === plan.since) continue;
     const isSkipped = meeting ? meeting.isSkipped === true : plan.skipped.includes(date);
     yield { date, id: meeting?.id ?? id, meeting, isSkipped };
   }
