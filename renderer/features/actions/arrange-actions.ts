@@ -2,12 +2,12 @@
 
 import { formatDate, startOfWeek } from '../../../shared/domain/calendar/display.ts';
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
+import type { KnownPeople } from '../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { type ActionEntry, isOpen, isTaskList, itemWords, meetingTitle, namesOf } from './action-entry.ts';
-import type { KnownPeople } from './known-people.ts';
 
 export type GroupBy = 'due' | 'week' | 'person' | 'item' | 'meeting' | 'series' | 'status';
 export type Column = 'text' | 'who' | 'due' | 'from' | 'status';

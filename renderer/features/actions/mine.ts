@@ -1,10 +1,10 @@
 // Which tasks are those of the person who sits here. Pure.
 
 import type { PersonId } from '../../../shared/domain/ids.ts';
+import type { KnownPeople } from '../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { Task } from '../../../shared/domain/registers/tasks.ts';
 import { isTaskList } from './action-entry.ts';
-import type { KnownPeople } from './known-people.ts';
 
 export interface Self {
   readonly people: KnownPeople;
@@ -12,6 +12,7 @@ export interface Self {
   readonly me: string | null;
   /** Their id in a list that did not know them. */
   readonly ownId?: PersonId | undefined;
+  readonly ownName?: string | undefined;
 }
 
 export function isPrivateList(of: MeetingRegister): boolean {
@@ -22,7 +23,10 @@ export function isPrivateList(of: MeetingRegister): boolean {
 export function isMine(
   { of }: Pick<Task, 'of'>,
   ids: readonly PersonId[],
-  { people, me, ownId }: Self,
+  { people, me, ownId, ownName = '' }: Self,
 ): boolean {
-  return isPrivateList(of) || ids.some((id) => id === ownId || (me !== null && people.keyIn(of, id) === me));
+  const own = [ownId, people.idByFirstName(of, ownName)];
+  return (
+    isPrivateList(of) || ids.some((id) => own.includes(id) || (me !== null && people.keyIn(of, id) === me))
+  );
 }

@@ -2,11 +2,11 @@
 
 import { createContext, use } from 'react';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import type { KnownPeople } from '../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { TicketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { ActionEntry } from './action-entry.ts';
-import type { KnownPeople } from './known-people.ts';
 import type { Edit } from './use-editing.ts';
 
 /** Address of a line in the minutes. */

@@ -42,7 +42,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
   const { now, ownZone } = useServices();
   const { registers, missing } = all;
   const today = wallTime(now(), ownZone).date;
-  const { people, me, ownId, sayWho } = useSelf(all);
+  const { people, me, ownId, ownName, sayWho } = useSelf(all);
   const write = useWriteStored();
   const [look, setLook] = useLook('all', {
     ...NO_FILTER,
@@ -52,7 +52,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
     order: BY_DUE,
   });
   const [shown, setShown] = useState<'actions' | 'decisions' | 'remarks'>('actions');
-  const state = useActions({ registers, write, look, people, me, ownId, today });
+  const state = useActions({ registers, write, look, people, me, ownId, ownName, today });
   const { entries, edit, found, chosen } = state;
   const decisions = useMemo(() => collectDecisions(registers), [registers]);
   const remarks = useMemo(() => remarkEntries(registers), [registers]);

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useCallback, useMemo } from 'react';
 import { recordReview } from '../../../shared/doc/series/review-entries.ts';
+import { knowPeople } from '../../../shared/domain/people/known-people.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { type OpenReview, useReview } from '../../session/meeting/use-review.ts';
@@ -9,7 +10,6 @@ import { useServices } from '../../session/services.tsx';
 import { entryOf } from './action-entry.ts';
 import type { ActionChange } from './change-action.ts';
 import { reviewedStatuses, withChangeNote } from './change-note.ts';
-import { knowPeople } from './known-people.ts';
 import type { LineHref } from './register-context.ts';
 import styles from './task-list.module.css';
 import { TaskList, TaskSection } from './task-list.tsx';
@@ -65,19 +65,21 @@ export function ReviewList(props: {
     [editing.edit, people, me, name, today],
   );
   const isAlone = series.all.every(({ meeting }) => meeting === id);
+  // Until the review is final, only the tasks that somebody has changed in it are known to be missing.
+  const isCounted = missing > 0 && (isFinal || !isAlone);
   const none = isAlone ? 'actions.review.alone' : 'actions.noOpenTasks';
   return (
     <TaskSection title={props.title}>
       <TaskList
         entries={editing.entries}
         first={FIRST}
-        empty={missing > 0 ? '' : t(isFinal ? 'actions.review.noneThen' : none)}
+        empty={isCounted ? '' : t(isFinal ? 'actions.review.noneThen' : none)}
         reviewing={own}
         lineHref={props.lineHref}
         edit={edit}
         readOnly={readOnly}
       />
-      {missing > 0 && <p className={styles.hint}>{t('actions.review.missing', { count: missing })}</p>}
+      {isCounted && <p className={styles.hint}>{t('actions.review.missing', { count: missing })}</p>}
     </TaskSection>
   );
 }

@@ -1,13 +1,13 @@
 // The compact list of tasks from several meetings: in a review, on a series' page and on Home.
 
 import { type ReactNode, useId, useMemo, useState } from 'react';
+import { knowPeople } from '../../../shared/domain/people/known-people.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { isReadOnly } from '../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import { Button } from '../../ui/button.tsx';
 import type { ActionEntry } from './action-entry.ts';
-import { knowPeople } from './known-people.ts';
 import { RegisterContext, type RegisterScreen } from './register-context.ts';
 import styles from './task-list.module.css';
 import { TaskRow } from './task-row.tsx';

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
+import { knowPeople } from '../../../shared/domain/people/known-people.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import type { ActionEntry } from './action-entry.ts';
-import { knowPeople } from './known-people.ts';
 import { Progress } from './progress.tsx';
 import { RegisterContext, useRegister } from './register-context.ts';
 import { useMe } from './use-me.ts';

@@ -1,9 +1,9 @@
 // Whom a task of a series can be assigned to. Pure.
 
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { knowPeople } from '../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister, PersonLine } from '../../../shared/domain/registers/register-lines.ts';
 import type { Registers } from '../../../shared/domain/series/series-registers.ts';
-import { knowPeople } from './known-people.ts';
 
 /** Whoever was in none of so many meetings has probably left. */
 const RECENT = 8;

@@ -2,6 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import type { PersonId } from '../../../shared/domain/ids.ts';
+import type { KnownPeople } from '../../../shared/domain/people/known-people.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
@@ -9,7 +10,6 @@ import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { type ActionEntry, actionEntries } from './action-entry.ts';
 import { type ActionGroup, arrangeActions } from './arrange-actions.ts';
 import { findActions, isShown, type Show } from './find-actions.ts';
-import type { KnownPeople } from './known-people.ts';
 import type { Look } from './look.ts';
 import { type Edit, useEditing } from './use-editing.ts';
 
@@ -38,9 +38,10 @@ export function useActions(options: {
   readonly people: KnownPeople;
   readonly me: string | null;
   readonly ownId?: PersonId;
+  readonly ownName?: string | undefined;
   readonly today: CalendarDate;
 }): ActionsState {
-  const { registers, others, write, look, people, me, ownId, today } = options;
+  const { registers, others, write, look, people, me, ownId, ownName, today } = options;
   const { entries, edit } = useEditing(
     useMemo(() => actionEntries(registers, others), [registers, others]),
     write,
@@ -49,8 +50,8 @@ export function useActions(options: {
   const [chosen, choose] = useState<string | null>(null);
   const { show, text, who, place, due, group, order } = look;
   const found = useMemo(
-    () => findActions(entries, { show, text, who, place, due }, { people, me, ownId, today }),
-    [entries, show, text, who, place, due, people, me, ownId, today],
+    () => findActions(entries, { show, text, who, place, due }, { people, me, ownId, ownName, today }),
+    [entries, show, text, who, place, due, people, me, ownId, ownName, today],
   );
   const shown = useMemo(() => found.filter((entry) => isShown(entry, show, today)), [found, show, today]);
   const groups = useMemo(

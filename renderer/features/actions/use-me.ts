@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
+import type { KnownPeople } from '../../../shared/domain/people/known-people.ts';
 import { SAID_NAME } from '../../session/series/keep-listed.ts';
 import { useServices } from '../../session/services.tsx';
-import type { KnownPeople } from './known-people.ts';
 
 /**
  * The key of the person who sits here: by their claim, by the name they gave, or by what they said when asked

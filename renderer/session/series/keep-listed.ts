@@ -1,8 +1,15 @@
 // Carries the user's claims and name into the documents that are not open: series, and meetings that are still to come.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { editPerson } from '../../../shared/doc/commands/people.ts';
 import { applyClaim } from '../../../shared/doc/people/write-claims.ts';
-import { claimIn, latestClaim, listingOf, renamed } from '../../../shared/domain/people/claims.ts';
+import {
+  claimIn,
+  latestClaim,
+  listingOf,
+  ownPersonId,
+  renamed,
+} from '../../../shared/domain/people/claims.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { isPast, type Registers } from '../../../shared/domain/series/series-registers.ts';
 import { cleanName } from '../identity.ts';
@@ -26,6 +33,14 @@ export async function spreadClaims(
     const scope = scopes.get(each.seriesId ?? each.meeting) ?? [];
     scopes.set(each.seriesId ?? each.meeting, scope);
     scope.push(each);
+  }
+  const own = ownPersonId(user);
+  // A task can be added, and is the user's own, before they have a name.
+  for (const { meeting, kind, people } of cleanName(name) === '' ? [] : registers) {
+    const isNameless = kind === 'tasks' && people.some((person) => person.id === own && person.name === '');
+    if (!isNameless || tried.has(meeting)) continue;
+    tried.add(meeting);
+    await editStored(services)(meeting, (doc) => editPerson(doc, own, { name: cleanName(name) }));
   }
   for (const rosters of scopes.values()) {
     const latest = latestClaim(rosters, user);

@@ -84,9 +84,9 @@ export function findCandidates(rosters: readonly Roster[], { user, name }: User)
     .sort((a, b) => RANK[a.match] - RANK[b.match]);
 }
 
-/** Unclaimed people, and claimed ones of the same name. */
+/** Unclaimed people, and claimed ones of a name like the user's. */
 function toChooseFrom(candidates: readonly Candidate[]): readonly Candidate[] {
-  return candidates.filter(({ isClaimed, match }) => !isClaimed || match === 'exact');
+  return candidates.filter(({ isClaimed, match }) => !isClaimed || match !== 'none');
 }
 
 /** `null` once it is answered. Who had nothing to choose from is asked only if a name like theirs turns up. */

@@ -22,8 +22,18 @@ export interface KnownPeople {
   readonly keyOfName: (name: string) => string | null;
   /** By their claim. Else the only person of their whole name, unless claimed; else the one they `said` they are. */
   readonly keyOfUser: (user: User, said?: string) => string | null;
+  /** Who in a meeting goes by the first of these names: only where nobody has joined, and no other name begins so. */
+  readonly idByFirstName: (register: Roster, name: string) => PersonId | null;
   /** The name to show, by key, in alphabetical order. Those of namesakes differ. */
   readonly names: ReadonlyMap<string, string>;
+}
+
+function hasClaims({ claims = {} }: Roster): boolean {
+  return Object.keys(claims).length > 0;
+}
+
+function firstName(name: string): string {
+  return foldName(name).split(' ')[0] ?? '';
 }
 
 /** Of several spellings of a name, that of a series document stands, else that of the first register. */
@@ -48,6 +58,7 @@ export function knowPeople(registers: readonly Roster[]): KnownPeople {
   }
   byName.delete('');
   const claimed = new Set(byUser.values());
+  const joined = new Set(registers.filter(hasClaims).map(({ seriesId }) => seriesId));
   const names = [...shown.values()].map((person) => {
     const hasNamesake = (byName.get(foldName(person.name))?.size ?? 0) > 1;
     return [person.id, hasNamesake ? distinctName([...shown.values()], person) : person.name] as const;
@@ -68,6 +79,12 @@ export function knowPeople(registers: readonly Roster[]): KnownPeople {
         names.find(([, label]) => label === said)?.[0] ??
         keyOfName(said)
       );
+    },
+    idByFirstName: (register, name) => {
+      if (hasClaims(register) || (register.seriesId && joined.has(register.seriesId))) return null;
+      const first = firstName(name);
+      const [only, second] = register.people.filter((person) => firstName(person.name) === first);
+      return first && only && !second && foldName(only.name) === first ? only.id : null;
     },
     names: new Map(names.sort(([, a], [, b]) => a.localeCompare(b))),
   };

@@ -21,8 +21,12 @@ export function dueActions(
   const people = knowPeople(registers);
   const me = typeof who === 'string' ? people.keyOfName(who) : people.keyOfUser(who, said);
   const own = typeof who === 'string' ? null : ownPersonId(who.user);
+  const name = typeof who === 'string' ? who : who.name;
   return due.filter(({ of, assignees }) => {
     const isPrivate = of.kind === 'tasks' && !of.seriesId;
-    return isPrivate || assignees.some((id) => id === own || (me !== null && people.keyIn(of, id) === me));
+    const ids = [own, people.idByFirstName(of, name)];
+    return (
+      isPrivate || assignees.some((id) => ids.includes(id) || (me !== null && people.keyIn(of, id) === me))
+    );
   });
 }

@@ -135,6 +135,26 @@ test('D142: two who claim one entry while apart share it, until one says otherwi
   expect([tasks(doc, LEE), tasks(doc, OTHER_LEE)]).toEqual([['Book'], []]);
 });
 
+test('a second device is offered its owner under a shorter name too, but not as the likely answer', () => {
+  const { doc } = scene();
+  join(doc, LEE);
+  join(doc, { user: 'user-dana', name: 'Dana' });
+  const phone = { user: 'user-phone', name: 'Sam' };
+  join(doc, phone);
+  expect(asked(doc, phone)).toMatchObject({ candidates: [{ name: 'Sam Lee' }], likely: null });
+});
+
+test('"@sam" reminds Sam Lee where nobody has joined, and no other Sam is listed', () => {
+  const { doc, assign, mention } = scene();
+  assign('Book', mention('Sam'));
+  const [joined, namesake] = [fork(doc), fork(doc)];
+  join(joined, { user: 'user-dana', name: 'Dana' });
+  addPerson(namesake, newId, { name: 'Sam Ortiz' });
+  expect([doc, joined, namesake].map((each) => tasks(each, LEE))).toEqual([['Book'], [], []]);
+  expect(tasks(doc, { ...LEE, name: 'Samuel Lee' })).toEqual([]);
+  expect(dueActions([readRegister('m' as MeetingId, doc)], 'Sam Lee', DUE)).toHaveLength(1);
+});
+
 test('D143: somebody who was removed stays so when they return, answer or rename themselves', () => {
   const { doc } = scene();
   join(doc, LEE);

@@ -2,6 +2,7 @@
 
 import { createDisposer, type Dispose } from '../../../../shared/base/disposer.ts';
 import { claimsOf } from '../../../../shared/doc/people/read-claims.ts';
+import { watchMerges } from '../../../../shared/doc/people/watch-merges.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { Question } from '../../../../shared/domain/people/candidates.ts';
 import type { Registers } from '../../../../shared/domain/series/series-registers.ts';
@@ -12,6 +13,7 @@ import type { PersonHere, SyncStatus } from '../../sync-types.ts';
 import { whenIdle } from '../../when-idle.ts';
 import type { OpenMeeting } from '../open-meeting.ts';
 import { joinPeople, listViewers, sayWhoIAm, type Visit } from './join-people.ts';
+import { spreadMerges } from './spread-merges.ts';
 
 function visitOf({ id, doc, meeting, sync }: OpenMeeting, all: Registers): Visit {
   const { room } = sync.room.getState();
@@ -29,6 +31,10 @@ function viewersIn({ sync }: OpenMeeting): readonly PersonHere[] {
     const roles = members.filter((member) => member.user === user).map(({ role }) => role);
     return liveness !== 'away' && roles.length > 0 && roles.every((role) => role === 'view');
   });
+}
+
+function warn(error: unknown): void {
+  console.warn('The people were not updated', error);
 }
 
 export async function identify(
@@ -61,7 +67,7 @@ export function followPeople(
   function check(): void {
     if (isQueued) return;
     isQueued = true;
-    queue = queue.then(update).catch((error: unknown) => console.warn('The people were not updated', error));
+    queue = queue.then(update).catch(warn);
   }
   function checkViewers(): void {
     const before = viewers;
@@ -75,6 +81,11 @@ export function followPeople(
     open.sync.status.subscribe((status, before) => isArriving(before) && !isArriving(status) && check()),
   );
   off.add(open.sync.people.subscribe(checkViewers));
+  off.add(
+    watchMerges(open.doc, (merges) => {
+      queue = queue.then(() => spreadMerges(services, open.id, merges)).catch(warn);
+    }),
+  );
   claimsOf(open.doc).observe(check);
   off.add(() => {
     isOn = false;

@@ -15,8 +15,8 @@ import {
   NOBODY,
   placeOf,
 } from '../../../../renderer/features/actions/find-actions.ts';
-import { knowPeople } from '../../../../renderer/features/actions/known-people.ts';
 import type { DecisionId, PersonId } from '../../../../shared/domain/ids.ts';
+import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import type { DecisionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import type { ActionStatus } from '../../../../shared/text/rich-text.ts';
 import { date, line, person, register, rows } from './action-rows.ts';

@@ -8,6 +8,7 @@ import {
   sayWhoIAm,
   type Visit,
 } from '../../../../renderer/session/meeting/people/join-people.ts';
+import { spreadMerges } from '../../../../renderer/session/meeting/people/spread-merges.ts';
 import { spreadClaims } from '../../../../renderer/session/series/keep-listed.ts';
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { addTask } from '../../../../renderer/session/series/task-list.ts';
@@ -21,13 +22,17 @@ import {
   separatePerson,
 } from '../../../../shared/doc/commands/people.ts';
 import { publishMinutes } from '../../../../shared/doc/commands/publish.ts';
+import { watchMerges } from '../../../../shared/doc/people/watch-merges.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { isUntouched } from '../../../../shared/doc/series/read-register.ts';
+import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import { ownPersonId } from '../../../../shared/domain/people/claims.ts';
 import { dueActions } from '../../../../shared/domain/registers/due-actions.ts';
-import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
+import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { nextMeeting } from '../../../../shared/domain/series/schedule.ts';
+import { EMPTY_PLAN } from '../../../../shared/domain/series/series-plan.ts';
 import { publicationOf } from '../../../../shared/publish/published.ts';
 import { newId, testPage } from '../test-session.ts';
 import { date, NEWS, startDesk, weekly } from './desk.ts';
@@ -187,6 +192,43 @@ test('a merge in one meeting, or in the series, holds for the tasks of all until
     await dana.edit(id, (doc) => separatePerson(doc, MARCO));
     expect(await dana.due()).toEqual([]);
   }
+});
+
+test('two entries that were merged are one in the meetings to come, until that is undone', async () => {
+  const { dana, second, third } = await team();
+  await dana.visit(second, ({ doc }) => editItem(doc, NEWS, { title: 'Changed' }));
+  const first = await dana.open(FIRST);
+  const undo = createUndoManager(first.doc);
+  const listsAfter = async (act: () => unknown) => {
+    const spreads: Promise<void>[] = [];
+    const stop = watchMerges(first.doc, (merges) => spreads.push(spreadMerges(dana.services, FIRST, merges)));
+    act();
+    stop();
+    await Promise.all(spreads);
+    await dana.enter(third);
+    return [await dana.attendees(second), await dana.attendees(third)];
+  };
+  expect(await listsAfter(() => mergePeople(first.doc, MARCO, DANA))).toEqual([['Dana'], ['Dana']]);
+  const both = ['Dana', 'Marco'];
+  expect(await listsAfter(() => undo.undo())).toEqual([both, both]);
+});
+
+test('a task that somebody added before they had a name gets that name', async () => {
+  const { dana, series } = await team();
+  const ines = await device('u-ines', '');
+  await send(dana, ines);
+  const assignees = [{ id: ownPersonId('u-ines'), name: '', email: '' }];
+  await addTask(ines.services, series, { text: 'Book', assignees, due: DUE });
+  await ines.rename('Ines Maur');
+  expect((await ines.library.read(taskListId(series))).people).toMatchObject([{ name: 'Ines Maur' }]);
+});
+
+test('who lacks the meeting that began a series is not offered another on its date', async () => {
+  const { dana, series, second } = await team();
+  const all = await listMeetings(dana.library);
+  const plan = all.find(({ id }) => id === series)?.plan ?? EMPTY_PLAN;
+  const others = all.filter(({ id }) => id !== FIRST);
+  expect([all, others].map((here) => nextMeeting(series, plan, here, DUE)?.id)).toEqual([FIRST, second]);
 });
 
 test('who was removed from the series is in no later meeting; a viewer is listed by an editor, once', async () => {
