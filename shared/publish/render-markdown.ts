@@ -12,6 +12,7 @@ import type {
   PersonKind,
   RecordProposal,
 } from '../domain/meeting.ts';
+import { numberedNames } from '../domain/people/namesakes.ts';
 import type { RunRole } from '../domain/run/run-event.ts';
 import { isEmptyText } from './cut-record.ts';
 import { markdownFormatVersion } from './format-version.ts';
@@ -49,8 +50,7 @@ export function renderMarkdown(record: MeetingRecord, options: PublishOptions): 
 export function writeMarkdown(copy: Copy): string {
   const { record, options, itemNumbers: numbers } = copy;
   const context = createContext(copy);
-  // The reader finds people by the names in their list, so namesakes get no hint.
-  const names = new Map(record.people.map(({ id, name }) => [id, name]));
+  const names = numberedNames(record.people);
   const scene: Scene = {
     nameOf: (id) => names.get(id) ?? '',
     zone: record.meta.timeZone,
@@ -149,7 +149,7 @@ function renderPerson(person: Person, scene: Scene): string {
   const apologised = person.apology === '' ? ' · apology:' : '';
   const attended = person.kind === 'named' ? null : scene.attendanceOf(person);
   const guestOf = person.guestOf.map(scene.numberOfItem).filter((number) => number !== '');
-  return dotted(person.name, [
+  return dotted(scene.nameOf(person.id), [
     ['organisation', person.organisation],
     ['role', person.role],
     ['remark', person.remark],

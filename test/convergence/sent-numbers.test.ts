@@ -51,7 +51,7 @@ function send(doc: Y.Doc, at: number): Record<string, string> {
   return mail;
 }
 
-test('a number that was sent changes only where two mails that were sent apart disagree', () => {
+test('D133: a number that was sent changes only where two mails that were sent apart disagree', () => {
   const seen = { kept: 0, suffixes: 0 };
   for (let seed = SEED; seed < SEED + 30; seed += 1) {
     const random = prng.create(seed);

@@ -4,6 +4,7 @@ import { type ReactNode, useCallback, useMemo } from 'react';
 import { recordReview } from '../../../shared/doc/series/review-entries.ts';
 import { knowPeople } from '../../../shared/domain/people/known-people.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { type OpenReview, useReview } from '../../session/meeting/use-review.ts';
 import { useServices } from '../../session/services.tsx';
@@ -68,6 +69,11 @@ export function ReviewList(props: {
   // Until the review is final, only the tasks that somebody has changed in it are known to be missing.
   const isCounted = missing > 0 && (isFinal || !isAlone);
   const none = isAlone ? 'actions.review.alone' : 'actions.noOpenTasks';
+  const isGuest = useSharingStates()(series.id).room?.guest === true;
+  const here = new Set<string>(series.all.map(({ meeting }) => meeting));
+  const lacksSome =
+    isGuest &&
+    Object.entries(series.plan.members).some(([member, isIn]) => isIn && member !== id && !here.has(member));
   return (
     <TaskSection title={props.title}>
       <TaskList
@@ -80,6 +86,7 @@ export function ReviewList(props: {
         readOnly={readOnly}
       />
       {isCounted && <p className={styles.hint}>{t('actions.review.missing', { count: missing })}</p>}
+      {lacksSome && !isCounted && !isFinal && <p className={styles.hint}>{t('actions.review.partial')}</p>}
     </TaskSection>
   );
 }

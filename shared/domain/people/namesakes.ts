@@ -30,3 +30,27 @@ export function distinctName(people: readonly Named[], person: Named): string {
   const hint = namesakeHint(people, person);
   return hint ? `${person.name} (${hint})` : person.name;
 }
+
+/** By id, for a file that refers to people by name: namesakes are "Sam Lee #1" and "Sam Lee #2". */
+export function numberedNames(people: readonly Pick<Named, 'id' | 'name'>[]): ReadonlyMap<string, string> {
+  const byName = new Map<string, string[]>();
+  for (const { id, name } of people) byName.set(foldName(name), [...(byName.get(foldName(name)) ?? []), id]);
+  return new Map(
+    people.map(({ id, name }) => {
+      const all = byName.get(foldName(name)) ?? [];
+      return [id, name !== '' && all.length > 1 ? `${name} #${all.indexOf(id) + 1}` : name];
+    }),
+  );
+}
+
+/** Takes back `numberedNames`. A number that no namesake goes with is part of the name. */
+export function withoutNumbers<P extends Pick<Named, 'name'>>(people: readonly P[]): readonly P[] {
+  const bare = ({ name }: P): string | undefined => /^(.+) #\d+$/s.exec(name)?.[1];
+  const counts = new Map<string, number>();
+  for (const name of people.flatMap((person) => bare(person) ?? []))
+    counts.set(foldName(name), (counts.get(foldName(name)) ?? 0) + 1);
+  return people.map((person) => {
+    const name = bare(person);
+    return name && (counts.get(foldName(name)) ?? 0) > 1 ? { ...person, name } : person;
+  });
+}

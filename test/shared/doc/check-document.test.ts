@@ -58,6 +58,7 @@ describe('checking a document', () => {
           new Y.Map([
             ['confidential', true],
             ['offset', -5],
+            ['mergedInto', 'y'],
           ]),
         );
       else (doc.getMap(root).get(id) as Y.Map<unknown>).set('confidential', true);

@@ -4,6 +4,7 @@ import { isTimeZone } from '../../../domain/calendar/zones.ts';
 import type { ItemId, NewId, PersonId } from '../../../domain/ids.ts';
 import type { Person, PersonKind } from '../../../domain/meeting.ts';
 import { BLANK_PERSON } from '../../../domain/people/blank-person.ts';
+import { withoutNumbers } from '../../../domain/people/namesakes.ts';
 import { nameKey } from '../../recognise/people/names.ts';
 import {
   blockText,
@@ -77,7 +78,7 @@ export function createMarkdownPeople(
     },
     named: (name) => ids.get(nameKey(name)) ?? add(name, 'named', {}),
     finish: (items) =>
-      people.map((person) => {
+      withoutNumbers(people).map((person) => {
         const numbers = guestNumbers.get(person.id) ?? [];
         return {
           ...person,
