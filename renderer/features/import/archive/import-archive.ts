@@ -10,6 +10,7 @@ import type { Services } from '../../../session/services.tsx';
 import { makeMeeting } from '../make-meeting.ts';
 import type { Candidate } from '../use-duplicates.ts';
 import type { ReadFile } from '../use-reading.ts';
+import { linkRepeatedTasks } from './link-tasks.ts';
 
 export interface ArchiveEntry extends Candidate {
   /** Stays the same when the files are read again. */
@@ -75,13 +76,19 @@ export async function importArchive(
   options: ArchiveOptions,
 ): Promise<MeetingId[]> {
   const made: MeetingId[] = [];
+  const named = entries.map(({ opened: { record } }) => {
+    const { meta } = record;
+    return {
+      ...record,
+      meta: { ...meta, series: options.series || meta.series, timeZone: meta.timeZone ?? options.timeZone },
+    };
+  });
+  // Quorum's own files know which lines are one task.
+  const pages = named.filter((_, index) => entries[index]?.opened.kind === 'page');
+  const linked = new Map(linkRepeatedTasks(pages).map((record, index) => [pages[index], record]));
   try {
-    for (const { opened, source, sharesFile } of entries) {
-      const { meta } = opened.record;
-      const record = {
-        ...opened.record,
-        meta: { ...meta, series: options.series || meta.series, timeZone: meta.timeZone ?? options.timeZone },
-      };
+    for (const [index, { opened, source, sharesFile }] of entries.entries()) {
+      const record = linked.get(named[index]) ?? named[index] ?? opened.record;
       made.push(await makeMeeting(services, { ...opened, record }, sharesFile ? null : source));
       options.onProgress(made.length);
       options.signal.throwIfAborted();

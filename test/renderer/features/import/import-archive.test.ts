@@ -9,6 +9,8 @@ import { openLibrary } from '../../../../renderer/storage/library.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { documentBytes, importDocument } from '../../../shared/import/documents.ts';
 import { countingIds, NOW } from '../../../shared/import/import-fixture.ts';
+import { startDesk } from '../../session/series/desk.ts';
+import { testPage } from '../../session/test-session.ts';
 
 test('a cancelled archive leaves no meeting behind', async () => {
   const source = { name: 'a.md', bytes: documentBytes('08-rolling-notes.md') };
@@ -37,4 +39,33 @@ test('a cancelled archive leaves no meeting behind', async () => {
   for (const id of ['m-2', 'm-3', 'm-4'])
     await expect(library.read(id as MeetingId)).rejects.toThrow('not on this device');
   library.close();
+});
+
+test('a task that rolling notes list again is one task, as the last meeting left it', async () => {
+  testPage();
+  const week = (date: string, ...tasks: string[]) =>
+    `## ${date}\n\nAttendees: Lea, Tom\n\n### Shed\n${tasks.map((task) => `- ${task}\n`).join('')}\n`;
+  const notes = [
+    '# Garden club\n\n',
+    week('2027-03-25', '[ ] @Tom order seeds', '[ ] @Lea fix the door'),
+    week('2027-03-18', '[x] @Tom order seeds', '[ ] @Lea fix the door', '[ ] @Tom fix the door'),
+    week('2027-03-11', '[ ] @Tom order seeds', '[ ] @Lea fix the door'),
+  ];
+  const source = { name: 'a.md', bytes: new TextEncoder().encode(notes.join('')) };
+  const value = await importDocument(source.name, source.bytes);
+  const { services, tasks } = await startDesk('2027-03-26');
+  await importArchive(services as Services, archiveEntries([{ source, result: { ok: true, value } }]), {
+    series: 'Garden',
+    timeZone: null,
+    signal: new AbortController().signal,
+    onProgress: () => {},
+  });
+  expect(
+    (await tasks()).map(({ origin, text, status }) => `${origin.of.firstDay} ${text} ${status}`).sort(),
+  ).toEqual([
+    '2027-03-11 fix the door open',
+    '2027-03-11 order seeds done',
+    '2027-03-18 fix the door open',
+    '2027-03-25 order seeds open',
+  ]);
 });
