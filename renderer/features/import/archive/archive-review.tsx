@@ -57,6 +57,7 @@ export function ArchiveReview({ files, asking, homeHref, seriesHref }: ArchiveRe
       const made = await importArchive(services, chosen, {
         series: series.trim(),
         timeZone,
+        known: entries.filter((_, index) => duplicates?.[index]),
         signal,
         onProgress: setDone,
       });

@@ -65,6 +65,8 @@ export interface ArchiveOptions {
   readonly series: string;
   /** For meetings that name none. */
   readonly timeZone: TimeZone | null;
+  /** Entries that the library has already. Their second copies stay out of the series. */
+  readonly known?: readonly ArchiveEntry[];
   readonly signal: AbortSignal;
   readonly onProgress: (done: number) => void;
 }
@@ -76,6 +78,7 @@ export async function importArchive(
   options: ArchiveOptions,
 ): Promise<MeetingId[]> {
   const made: MeetingId[] = [];
+  const isCopy = (entry: ArchiveEntry): boolean => entry.isRepeat || options.known?.includes(entry) === true;
   const named = entries.map(({ opened: { record } }) => {
     const { meta } = record;
     return {
@@ -84,12 +87,17 @@ export async function importArchive(
     };
   });
   // Quorum's own files know which lines are one task.
-  const pages = named.filter((_, index) => entries[index]?.opened.kind === 'page');
+  const pages = entries.flatMap(
+    (entry, index) => (entry.opened.kind === 'page' && !isCopy(entry) && named[index]) || [],
+  );
   const linked = new Map(linkRepeatedTasks(pages).map((record, index) => [pages[index], record]));
   try {
-    for (const [index, { opened, source, sharesFile }] of entries.entries()) {
+    for (const [index, entry] of entries.entries()) {
+      const { opened, source, sharesFile } = entry;
       const record = linked.get(named[index]) ?? named[index] ?? opened.record;
-      made.push(await makeMeeting(services, { ...opened, record }, sharesFile ? null : source));
+      made.push(
+        await makeMeeting(services, { ...opened, record }, sharesFile ? null : source, isCopy(entry)),
+      );
       options.onProgress(made.length);
       options.signal.throwIfAborted();
     }

@@ -69,3 +69,20 @@ test('a task that rolling notes list again is one task, as the last meeting left
     '2027-03-25 order seeds open',
   ]);
 });
+
+test('a second copy that is imported on purpose stays out of the series', async () => {
+  testPage();
+  const source = { name: 'a.md', bytes: documentBytes('08-rolling-notes.md') };
+  const entries = archiveEntries([
+    { source, result: { ok: true, value: await importDocument(source.name, source.bytes) } },
+  ]);
+  const { services, library } = await startDesk('2027-03-26');
+  const made = await importArchive(services as Services, entries.slice(0, 2), {
+    series: 'Garden',
+    timeZone: null,
+    known: entries.slice(0, 1),
+    signal: new AbortController().signal,
+    onProgress: () => {},
+  });
+  expect((await Promise.all(made.map(library.read))).map(({ meta }) => meta.series)).toEqual(['', 'Garden']);
+});
