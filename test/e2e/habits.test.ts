@@ -139,6 +139,11 @@ test('a half-typed item and proposal are still there after a look at another vie
   await propose();
   expect(await topic.inputValue()).toBe('Canteen pri');
   await topic.press('Escape');
+  // The form hands the focus back a frame later, and the next key would follow it.
+  await page
+    .getByRole('button', { name: /^Propose/ })
+    .and(page.locator(':focus'))
+    .waitFor();
   await field.press('Escape');
   await page.reload();
   expect(await field.inputValue()).toBe('');
@@ -232,7 +237,14 @@ test('Print leaves confidential rows out of Actions and the task report', async 
   const actions = page.url().replace(/plan$/, 'actions');
   for (const url of [`${app.url}#/actions`, actions]) {
     await page.goto(url);
-    await page.getByRole('button', { name: /^A\d+ Secret task/ }).click();
+    // The other tasks were printed with their numbers, so the new one comes last.
+    await page.getByRole('button', { name: /^A1 Task1x/ }).hover();
+    await page
+      .getByText(/^Action items\s*61$/)
+      .first()
+      .waitFor();
+    await page.mouse.wheel(0, 10_000);
+    await page.getByRole('button', { name: /^A61 Secret task/ }).click();
     const hidden = ['Secret', 'Budget'];
     expect((await printed([...hidden, ...TASKS])).missing).toEqual(hidden);
     for (const [list, row] of [

@@ -8,6 +8,7 @@
 //   they meet is there.
 // - Moved to the other text by two at once, it stands twice. One keeps the id, the other gets a new one (D52).
 // - Made of a line that another deletes or converts at that moment, it may give way.
+// - Made of an action whose fields another sets at that moment, it is offered in a conflict, and the action is shown.
 
 import * as Y from 'yjs';
 import { undoManagerOf } from '../../../../renderer/editor/undo.ts';
@@ -50,8 +51,13 @@ export function createWorld() {
     checkSame(people);
     const ids = new Set(linesOf(people[0] as Person).map(({ id }) => id));
     const excused = new Set([...taken.values()].flatMap((one) => [...one]));
+    const offered = disputedKinds(people[0] as Person);
     const lost = [...known].filter(
-      (id) => !ids.has(id) && !excused.has(id) && (reshapedBy.get(made.get(id) ?? '')?.size ?? 0) < 2,
+      (id) =>
+        !ids.has(id) &&
+        !excused.has(id) &&
+        !offered.has(made.get(id) ?? '') &&
+        (reshapedBy.get(made.get(id) ?? '')?.size ?? 0) < 2,
     );
     if (lost.length > 0) throw new Error(`Nobody took it away: ${lost}`);
     known.clear();
@@ -125,6 +131,14 @@ function shapesOf({ texts }: Person): Map<string, string> {
   const lines = texts.flatMap((text) => layoutOf(text).lines);
   return new Map(
     lines.map(({ segments, fields }) => [segments[0]?.id ?? '', lineId(fields) ?? typeOf(fields)]),
+  );
+}
+
+/** The first segments of the lines whose kind is in conflict. */
+function disputedKinds({ texts }: Person): Set<string> {
+  const heads = texts.flatMap((text) => layoutOf(text).lines).flatMap(({ segments }) => segments.slice(0, 1));
+  return new Set(
+    heads.flatMap(({ id, conflicts }) => (conflicts.some(({ name }) => name === 'type') ? id : [])),
   );
 }
 
