@@ -164,7 +164,11 @@ export function installInPage(): void {
     statuses,
     fingerprint: () => {
       const doc = docOf(editorOrThrow());
-      const roots = [...doc.share].sort(([a], [b]) => (a < b ? -1 : 1));
+      // Reading a root makes an empty one, on that peer alone; one that was only received has no type yet.
+      const roots = [...doc.share]
+        .filter(([, root]) => root._map.size > 0 || root._start)
+        .map(([name, root]) => [name, root._start ? root : doc.getMap(name)] as const)
+        .sort(([a], [b]) => (a < b ? -1 : 1));
       return hash(
         inPage.amount() + JSON.stringify(roots.map(([name, root]) => [name, sorted(root.toJSON())])),
       );
