@@ -167,7 +167,7 @@ test('a meeting of three days', async () => {
   await tourSample(page);
   await check('sample');
   await click('plan.next.open');
-  await dialog().getByRole('switch').nth(1).waitFor({ state: 'attached' });
+  await dialog().getByRole('radiogroup').waitFor({ state: 'attached' });
   await checkAndClose('next');
   await byRole(page, 'radio', 'proposals.filter.scheduled').click();
   await byRole(page, 'radio', 'common.day', { number: 2 }).click();
