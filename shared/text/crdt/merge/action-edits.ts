@@ -132,8 +132,11 @@ export function withRewording(history: History, segment: Segment, writes: readon
 /** The details that nobody had in sight who deleted or converted the action. */
 function unseenDetails(history: History | null, writes: readonly FieldWrite[]): FieldWrite[] {
   const ends = [...deletionsOf(history, writes), ...conversionsOf(history, writes)];
+  // An older release writes the plain key. Only this one's deletions say whether they had that in sight.
+  const isTold = ends.some(({ isPlain }) => !isPlain);
   return writes
-    .filter((write) => isDetail(write) && !ends.some((end) => knows(history, end, write)))
+    .filter((write) => (isTold ? DETAILS.includes(write.name) : isDetail(write)))
+    .filter((write) => !ends.some((end) => knows(history, end, write)))
     .sort(byWriter);
 }
 

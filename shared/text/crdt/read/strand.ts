@@ -7,14 +7,13 @@ import type { CharId } from '../char-ids.ts';
 import { OVERLAY, overlayOf, weaveOverlays } from '../legacy/overlay.ts';
 import {
   contestedAction,
-  isDetail,
   mergeLineFields,
   UNDONE_TYPE,
   withDeletion,
   withRewording,
 } from '../merge/action-edits.ts';
 import { findEpochs, wasTypedInTurns } from '../merge/epochs.ts';
-import { type FieldWrite, MULTI_VALUE, PER_WRITER, readFieldWrite } from '../merge/fields.ts';
+import { DETAILS, type FieldWrite, MULTI_VALUE, PER_WRITER, readFieldWrite } from '../merge/fields.ts';
 import { History } from '../merge/history.ts';
 import { mergeChars, showOverlaps } from '../merge/merge-chars.ts';
 import {
@@ -99,7 +98,7 @@ export function readStrand(source: StrandSource): Strand {
   const fieldsOf = (marker: string): ReturnType<typeof mergeLineFields> =>
     mergeLineFields({ ...(marker === '' && base), ...replaced }, fields.get(marker) ?? [], history);
   let segments = toSegments(id, spans, overlaps, fieldsOf);
-  if (history && isShared && writes.some(isDetail)) {
+  if (history && isShared && writes.some(({ name }) => DETAILS.includes(name))) {
     const writesOf = ({ marker }: Segment): FieldWrite[] => fields.get(marker?.marker ?? '') ?? [];
     const emptied = segments.filter((segment) => segment.isEmpty && segment.overlaps.length === 0);
     const chars = emptied.length > 0 ? unitsOf(spans) : [];
@@ -163,7 +162,7 @@ function isKnown(name: string, value: unknown): boolean {
 
 /** Whether it matters who had seen a write. */
 function isCausal({ name, isPlain }: FieldWrite): boolean {
-  return !isPlain || name === 'join' || PER_WRITER.includes(name);
+  return !isPlain || name === 'join' || PER_WRITER.includes(name) || DETAILS.includes(name);
 }
 
 /** An app on schema 1 sets a due date on the old element, and that is a rival of one set here. */

@@ -8,6 +8,7 @@ import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { editAction, noteProgress } from '../../../../shared/doc/commands/actions.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { linesWithId, setLineAttrs } from '../../../../shared/text/crdt/lines.ts';
+import { indexOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 import { Peer, startWith, sync } from '../merge/peer.ts';
 import { expectShown } from '../merge/perform.ts';
@@ -269,6 +270,41 @@ describe.each([
     set(a, { assignees: ['max'] });
     meet(a, b);
     expect(attrsOf(b).assignees).toEqual(['max']);
+  });
+});
+
+describe.each([
+  [1, 2],
+  [2, 1],
+])('D69: a detail that a release before 0.3 sets, clients %i and %i', (one, other) => {
+  /** Those releases write the plain key, and no context. */
+  function afterOldWrite(name: string, value: unknown) {
+    const start = startWith(['@ book the hall', '@ call the bank', 'End']);
+    const [old, b] = [new Peer(start, one), new Peer(start, other)];
+    const strand = linesWithId(old.text).find(({ id }) => id === ID)?.line.segments[0]?.strand ?? '';
+    old.doc.transact(() => indexOf(old.text).source(strand).texts[0]?.setAttribute(name, value));
+    return [old, b] as const;
+  }
+
+  test.each([
+    ['due', '2027-01-04'],
+    ['status', 'done'],
+    ['assignees', ['lee']],
+  ])('%s is a rival of a deletion that had not seen it, and goes with one that had', (name, value) => {
+    const [old, b] = afterOldWrite(name, value);
+    remove(b);
+    meet(old, b);
+    expect([attrsOf(b), findFindings(b.text).length]).toEqual([
+      expect.objectContaining({ [name]: value }),
+      1,
+    ]);
+    choose(b, b);
+    expect([meet(old, b), findFindings(b.text)]).toEqual([[], []]);
+
+    const [seen, c] = afterOldWrite(name, value);
+    meet(seen, c);
+    remove(c);
+    expect([meet(seen, c), findFindings(c.text)]).toEqual([[], []]);
   });
 });
 
