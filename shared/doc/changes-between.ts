@@ -2,8 +2,10 @@
 
 import type * as Y from 'yjs';
 import { compareParts, type PartChanges, type TextChanges } from '../domain/compare/compare-records.ts';
+import { labelDisputes } from '../domain/disputes.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { linesWithId } from '../text/crdt/lines.ts';
+import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import type { Wording } from '../text/wording.ts';
 import { entityOf, metaOf, rootOf } from './schema.ts';
 import { fragment } from './texts.ts';
@@ -38,12 +40,14 @@ export function changesBetween(
 ): readonly AuthoredChanges[] {
   const since = clocksOf(from.doc);
   const names = (clients: Iterable<number>) => namesOf(clients, writers);
-  return compareParts(from.record, to.record, wording).map((part) => ({
+  const shown = labelDisputes(to.record);
+  return compareParts(labelDisputes(from.record), shown, wording).map((part) => ({
     ...part,
     by: part.changes.length > 0 ? names(partClients(to.doc, part, since)) : [],
     texts: part.texts.map(({ field, place, heading, lines, after }) => {
       const text = part.id === null ? null : textOf(to.doc, part, field);
-      const words = text ? lineClients(text, after, since) : new Map<object, ReadonlySet<number>>();
+      const written = text && shown !== to.record ? readRichText(text).doc : after;
+      const words = text ? lineClients(text, after, since, written) : new Map<object, ReadonlySet<number>>();
       const marks = new Map((text ? linesWithId(text) : []).map((line) => [line.id, line]));
       const byOf = ({ after: line }: Line) => {
         const marked = marks.get(line?.id?.split(' ')[1] ?? '');

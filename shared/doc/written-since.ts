@@ -47,19 +47,22 @@ export function lineClients(
   text: Y.XmlFragment,
   read: RichDoc,
   since: Clocks,
+  /** `read` before its disputes were labelled. */
+  written: RichDoc = read,
 ): ReadonlyMap<object, ReadonlySet<number>> {
   const writers = letterClients(text, since);
   const found = new Map<object, ReadonlySet<number>>();
   let at = 0;
-  const visit = (node: unknown): void => {
+  const visit = (node: unknown, shown: unknown): void => {
     if (typeof node !== 'object' || node === null) return;
     if ('text' in node && typeof node.text === 'string') at += node.text.length;
     if (!('content' in node) || !Array.isArray(node.content)) return;
     const start = at;
-    node.content.forEach(visit);
-    found.set(node.content, new Set(writers.slice(start, at).filter((client) => client !== 0)));
+    const { content = [] } = Object(shown);
+    for (const [index, child] of node.content.entries()) visit(child, content[index]);
+    found.set(content, new Set(writers.slice(start, at).filter((client) => client !== 0)));
   };
-  visit(read);
+  visit(written, read);
   return at === writers.length ? found : new Map();
 }
 

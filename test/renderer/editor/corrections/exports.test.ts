@@ -4,6 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { renderOutput } from '../../../../electron/cli/render-output.ts';
 import { derive } from '../../../../renderer/storage/derived.ts';
+import { changesBetween } from '../../../../shared/doc/changes-between.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { checkRichDoc } from '../../../../shared/text/rich-text-check.ts';
 import { Peer, startWith, sync } from '../merge/peer.ts';
@@ -42,6 +43,31 @@ test.each([
 test('so has the task report', () => {
   const { register } = derive('m' as never, disputed('@ pay 40000 euros').doc, 0 as never);
   expect(register.actions[0]?.text).toMatch(/^pay (?:25000|30000) \[disputed\] euros$/);
+});
+
+test('so have the changes in History, in either direction', () => {
+  const stateOf = ({ doc }: Peer) => ({ doc, record: readRecord(doc) });
+  const [before, after] = [
+    stateOf(new Peer(startWith(['pay 40000 euros']), 3)),
+    stateOf(disputed('pay 40000 euros')),
+  ];
+  for (const [from, to] of [
+    [before, after],
+    [after, before],
+  ] as const)
+    expect(JSON.stringify(changesBetween(from, to, new Map()))).toMatch(
+      /pay (?:25000|30000) \[disputed\] euros/,
+    );
+});
+
+test('History still says who wrote a line that is labelled', () => {
+  const stateOf = ({ doc }: Peer) => ({ doc, record: readRecord(doc) });
+  const before = stateOf(new Peer(startWith(['pay 40000 euros']), 3));
+  const writers = new Map([1, 2].map((client) => [client, { user: `u${client}`, name: 'Ana' }]));
+  const parts = changesBetween(before, stateOf(disputed('pay 40000 euros')), writers);
+  expect(parts.flatMap(({ texts }) => texts.flatMap(({ lines }) => lines.flatMap(({ by }) => by)))).toEqual([
+    'Ana',
+  ]);
 });
 
 test('so has a code block', async () => {
