@@ -63,11 +63,17 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
     const isInSeries = async (id: MeetingId): Promise<boolean> =>
       (await listMeetings(library)).some((each) => each.id === id && each.seriesId);
     const deleteNow = async (id: MeetingId, title: string, moveBack?: () => Promise<void>): Promise<void> => {
-      if (await isInSeries(id))
-        await (await import('../../session/series/keep-marks.ts')).keepMarks(services, id);
+      const keepsMarks =
+        !(await isInSeries(id)) ||
+        (await (await import('../../session/series/keep-marks.ts')).keepMarks(services, id));
       const unsent = await deleteMeeting(services, id);
       const undo = told(() => library.restore(id).then(moveBack), t('library.failed.restore'));
-      show({ text: t('library.toast.deleted', { title, unsent }), undo });
+      const deleted = t('library.toast.deleted', { title, unsent });
+      show(
+        keepsMarks
+          ? { text: deleted, undo }
+          : { text: t('library.toast.marksLost', { deleted }), tone: 'warn', undo },
+      );
     };
     const remove = (id: MeetingId, name: string) =>
       told(async () => {

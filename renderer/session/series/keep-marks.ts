@@ -12,20 +12,22 @@ import { isReadOnly } from '../library/rooms/room-memory.ts';
 import { readMemory } from '../library/rooms/shared-meetings.ts';
 import { editDocument } from './series-services.ts';
 
-/** `open` is the meeting as it is now, if it is open. Its register may lack the last change. */
+/** `open` is the meeting as it is now, if it is open. Its register may lack the last change. False: this device may not write them. */
 export async function keepMarks(
   services: EditServices,
   meeting: MeetingId,
   open?: MeetingRecord,
-): Promise<void> {
+): Promise<boolean> {
   const all = await readRegisters(services.library);
   const own = all.registers.find((each) => each.meeting === meeting);
   // One that cannot be read can still be deleted.
   const record = open ?? (await services.library.read(meeting).catch(() => null));
-  if (!own?.seriesId || !record) return;
+  if (!own?.seriesId || !record) return true;
   const marks = marksOnlyIn(own, confidentialItems(record.days), seriesIn(all, own.seriesId));
-  if (marks.length === 0 || isReadOnly((await readMemory(services.library, own.seriesId)).room)) return;
+  if (marks.length === 0) return true;
+  if (isReadOnly((await readMemory(services.library, own.seriesId)).room)) return false;
   await editDocument(services, own.seriesId, (doc) =>
     marks.every((id) => editItem(doc, id as ItemId, { confidential: true })),
   );
+  return true;
 }

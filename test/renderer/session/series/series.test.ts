@@ -6,6 +6,7 @@ import { makeMeeting } from '../../../../renderer/features/import/make-meeting.t
 import { editStored } from '../../../../renderer/session/library/edit-stored.ts';
 import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { registerStoreOf } from '../../../../renderer/session/library/register-store.ts';
+import { updateMemory } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
 import {
   addTopic,
@@ -251,6 +252,22 @@ test.each(['deleted', 'taken out'])('D130: a mark outlasts its meeting when that
   if (how === 'deleted') await keepMarks(services, FIRST).then(() => services.library.remove(FIRST));
   else await leaveSeries(services, id, await open(FIRST));
   expect(locked((await on('2026-11-03')).doc)).toEqual(['budget']);
+});
+
+test('a viewer cannot pass a mark on, and is told', async () => {
+  const { id, edit, services, library } = await team();
+  await edit(FIRST, (doc) => editItem(doc, BUDGET, { confidential: true }));
+  const key = new Uint8Array(32).fill(7);
+  const invite = {
+    secret: key,
+    writeKey: key,
+    owner: key,
+    meeting: id,
+    title: '',
+    relays: ['ws://relay.test/signal'],
+  };
+  await updateMemory(library, id, () => ({ room: { invite, joinedAt: services.now(), offline: true } }));
+  expect(await keepMarks(services, FIRST)).toBe(false);
 });
 
 test('a task of the series does not have the number of a meeting’s own', async () => {
