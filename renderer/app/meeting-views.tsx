@@ -7,7 +7,7 @@ import { ReviewContext } from '../session/meeting/review-slot.tsx';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import { Busy } from './busy.tsx';
 import { VIEWS } from './meeting-code.ts';
-import { historyPath, lineHref, type MeetingPlace, meetingPath, REPORT } from './paths.ts';
+import { asksToSend, historyPath, lineHref, type MeetingPlace, meetingPath, REPORT } from './paths.ts';
 import { useRecord } from './use-record.ts';
 
 const REVIEW = lazyCode(async () => (await import('../features/actions/review-tasks.tsx')).ReviewTasks);
@@ -22,6 +22,7 @@ export interface MeetingViewProps {
 
 /** The view that the address names. */
 export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewProps) {
+  const [, go] = useLocation();
   const itemPath = (item: ItemId) => `#${meetingPath(place.id, 'run', item)}`;
   switch (place.view) {
     case 'plan':
@@ -41,7 +42,9 @@ export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewPr
         <Publish
           itemPath={itemPath}
           changesHref={(version) => `#${historyPath(place.id, `now-${version}`)}`}
-          sendsMinutes={place.item === 'send'}
+          sendsMinutes={asksToSend(place, location.search)}
+          // The empty query clears `send=1`, so that a reload does not open the dialog again.
+          onSendClosed={() => go(`${meetingPath(place.id, 'publish')}?`, { replace: true })}
           pdfWished={pdfWished}
           onPdfAnswered={onPdfAnswered}
         />
@@ -66,6 +69,7 @@ function Publish(
   props: RecordViewProps & {
     readonly changesHref: (version: string) => string;
     readonly sendsMinutes: boolean;
+    readonly onSendClosed: () => void;
   } & Pick<MeetingViewProps, 'pdfWished' | 'onPdfAnswered'>,
 ) {
   const record = useRecord();

@@ -60,6 +60,16 @@ export function meetingPath(id: MeetingId, view: MeetingView, item?: ItemId): st
   return item ? `/m/${id}/${view}/${item}` : `/m/${id}/${view}`;
 }
 
+/** Publish, with its Send dialog open. */
+export function sendPath(id: MeetingId): string {
+  return `/m/${id}/publish/send`;
+}
+
+/** By `sendPath`, or by `send=1` in the query, which the router moves from a path into `search`. */
+export function asksToSend({ item }: MeetingPlace, search: string): boolean {
+  return item === 'send' || new URLSearchParams(search).get('send') === '1';
+}
+
 /** `shown` is what history is to show (features/history/selection.ts). */
 export function historyPath(id: MeetingId, shown = ''): string {
   return shown === '' ? `/m/${id}/history` : `/m/${id}/history/${shown}`;
@@ -98,7 +108,8 @@ const MEETING_PATH =
 
 /** The meeting an address names, `null` for all other places. */
 export function readMeetingPath(path: string): MeetingPlace | null {
-  const [, id, view, item, words, line] = MEETING_PATH.exec(path) ?? [];
+  const [, id, view, item, words, line] =
+    MEETING_PATH.exec(path.replace(/\/publish\?send=1$/, '/publish/send')) ?? [];
   if (!id) return null;
   if (!view) return { id: id as MeetingId, view: 'plan', item: null, ofDay: true };
   if (view === 'history') return { id: id as MeetingId, view, item: null, shown: item ?? '' };

@@ -45,6 +45,7 @@ export interface PublishViewProps {
   readonly onPdfAnswered: () => void;
   /** Opens with the Send dialog for the minutes, as offered at the end of a meeting. */
   readonly sendsMinutes: boolean;
+  readonly onSendClosed: () => void;
 }
 
 export function PublishView(props: PublishViewProps) {
@@ -179,6 +180,7 @@ function Publish(
           options={sending === 'minutes' ? minutesOptions : pdfOptions}
           onClose={(madeCopy) => {
             setSending(null);
+            if (sending === 'minutes') props.onSendClosed();
             if (madeCopy) withdrawConfidential();
           }}
         />

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
+  asksToSend,
   dayPath,
   historyPath,
   meetingPath,
@@ -7,6 +8,7 @@ import {
   readSearchPath,
   readSeriesPath,
   searchPath,
+  sendPath,
   seriesPath,
   wordsPath,
 } from '../../../renderer/app/paths.ts';
@@ -27,6 +29,17 @@ describe('addresses', () => {
     expect(wordsPath(id, item, '🦊'.slice(0, 1))).toBe(meetingPath(id, 'run', item));
     expect(readSearchPath(searchPath('q=a%2Fb'))).toBe('q=a%2Fb');
     expect(readSearchPath('/searches')).toBeNull();
+  });
+
+  test('ask Publish to send by their path or their query', () => {
+    const sends = (path: string, search = '') => {
+      const place = readMeetingPath(path);
+      return place?.view === 'publish' && asksToSend(place, search);
+    };
+    expect(sends(sendPath('abc' as MeetingId))).toBe(true);
+    expect(sends('/m/abc/publish?send=1')).toBe(true);
+    expect(sends('/m/abc/publish', '?send=1')).toBe(true);
+    expect(sends('/m/abc/publish', '?send=0')).toBe(false);
   });
 
   test('of a version lead back to it', () => {
