@@ -1,5 +1,5 @@
 // The backup folder, as the shell offers it to the page. The page decides what goes in; the shell checksums, verifies
-// and rotates. The layout is described in docs/desktop.md.
+// and rotates. The layout is described in docs/desktop-internals.md.
 import * as v from 'valibot';
 
 export const MAX_BACKUP_BYTES = 256 * 1024 * 1024;
