@@ -3,6 +3,7 @@
 
 import { type Chrono, de, en, es, fr, it, nl, pt, sv } from 'chrono-node';
 import { currentRegion, displayLanguage } from '../../../shared/domain/calendar/region.ts';
+import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { readPeriodEnd } from './period-end.ts';
 
@@ -88,6 +89,10 @@ function readDay(typed: string, today: CalendarDate, languages: readonly string[
   return date;
 }
 
+/** "This Friday" in the languages that are read, and the weekend, which chrono takes for a weekday. */
+const THIS_WEEK =
+  /(?<!\p{L})(?:this|weekend|diese[mnrs]?|ce|cette|est[ae]|quest[ao]|deze|nest[ae]|denna)(?!\p{L})/iu;
+
 function read(parser: Parser, text: string, today: CalendarDate): CalendarDate | null {
   const [year = 0, month = 1, day = 1] = today.split('-').map(Number);
   const [found, ...more] = parser.parse(text, new Date(year, month - 1, day, 12), { forwardDate: true });
@@ -97,5 +102,7 @@ function read(parser: Parser, text: string, today: CalendarDate): CalendarDate |
   if (!['day', 'weekday', 'month'].some((part) => start.isCertain(part as 'day'))) return null;
   const two = (value: number | null) => String(value ?? 1).padStart(2, '0');
   const date = `${String(start.get('year')).padStart(4, '0')}-${two(start.get('month'))}-${two(start.get('day'))}`;
-  return date as CalendarDate;
+  // Whoever means today says so: "by Friday", said on a Friday, is a week away.
+  const isWeekday = start.isCertain('weekday') && !start.isCertain('day') && !THIS_WEEK.test(text);
+  return isWeekday && date === today ? addDays(today, 7) : (date as CalendarDate);
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, test } from 'vitest';
-import { readDateWords } from '../../../../renderer/editor/typed/date-words.ts';
+import { findDeadline, readDateWords } from '../../../../renderer/editor/typed/date-words.ts';
 import { setRegion } from '../../../../shared/domain/calendar/region.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { isCalendarDate } from '../../../../shared/text/rich-text-attrs.ts';
@@ -115,5 +115,32 @@ describe('deadlines', () => {
   ])('in %s, "%s" is %s', (locale, typed, date) => {
     setRegion(locale);
     expect(readDateWords(typed, TODAY, locale)).toBe(date);
+  });
+});
+
+describe('on a Friday', () => {
+  const [FRIDAY, NEXT] = ['2026-12-18' as CalendarDate, '2026-12-25'];
+
+  test.each([
+    ['en', ['by Friday', 'fri', 'on Friday', 'by Friday 5pm', 'by Friday morning', 'next Friday']],
+    ['de', ['bis Freitag', 'am Freitag', 'spätestens Freitag', 'bis nächsten Freitag']],
+    ['fr', ['pour vendredi', 'd’ici vendredi', 'vendredi', 'vendredi prochain']],
+    ['es', ['para el viernes', 'viernes', 'antes del viernes', 'el próximo viernes']],
+  ])('its name means next week in %s', (language, phrases) => {
+    for (const typed of phrases) expect(readDateWords(typed, FRIDAY, language), typed).toBe(NEXT);
+  });
+
+  test.each([
+    ['en', ['by this Friday', 'Friday this week', 'by today', 'EOD', 'by EOW', 'Friday 18 December']],
+    ['de', ['bis diesen Freitag', 'bis heute', 'bis Ende der Woche']],
+    ['fr', ['pour ce vendredi', 'pour aujourd’hui', 'fin de semaine']],
+    ['es', ['para este viernes', 'para hoy']],
+  ])('"this Friday", "today" and the end of the week are today in %s', (language, phrases) => {
+    for (const typed of phrases) expect(readDateWords(typed, FRIDAY, language), typed).toBe(FRIDAY);
+  });
+
+  test('a deadline at the end of a line is read the same way', () => {
+    expect(findDeadline('book the room by Friday', FRIDAY)).toEqual({ date: NEXT, to: 13 });
+    expect(findDeadline('book the room by Monday', FRIDAY)?.date).toBe('2026-12-21');
   });
 });
