@@ -1,6 +1,7 @@
 // Where a timer window opens. Pure: displays and what was remembered come in, a place goes out. A place is remembered for
 // each arrangement of displays: what was right with the projector is right again when the projector is back.
 
+import { isDeepStrictEqual } from 'node:util';
 import type { Display, Rectangle } from 'electron';
 import type { TimerKind } from '../../shared/ipc/timer-window.ts';
 import type { Settings, TimerPlace } from '../services/settings-file.ts';
@@ -10,26 +11,22 @@ type Screen = Pick<Display, 'id' | 'bounds' | 'workArea'>;
 
 export const MINI = { width: 220, height: 64 };
 const IN_A_WINDOW = { width: 960, height: 600 };
-const FROM_EDGE = 24;
+/** Where releases put the small timer, over Share, and remembered that as if it had been chosen. */
+const OLD_MARGIN = 24;
 
-/** `beside` is the display that the app's own window is on: the timer takes another one where there is one. */
+/** `beside` is the display that the app's `main` window is on: the timer takes another one where there is one. */
 export function placeTimer(
   kind: TimerKind,
   settings: Pick<Settings, 'timers'>,
   displays: readonly Screen[],
   beside: Screen,
+  main: Rectangle,
 ): TimerPlace {
   const kept = settings.timers[keyOf(kind, displays)];
-  if (kept) return { ...fitInto(kept, areaOf(kept, displays) ?? beside.workArea, smallest(kind)) };
   const { workArea } = beside;
-  if (kind === 'mini') {
-    return {
-      ...MINI,
-      x: workArea.x + workArea.width - MINI.width - FROM_EDGE,
-      y: workArea.y + FROM_EDGE,
-      fullScreen: false,
-    };
-  }
+  if (kept && !displays.some((display) => kind === 'mini' && isOldDefault(kept, display.workArea)))
+    return fitInto(kept, areaOf(kept, displays) ?? workArea, smallest(kind));
+  if (kind === 'mini') return { ...clearOf(main, workArea), fullScreen: false };
   const other = displays.find(({ id }) => id !== beside.id);
   if (other) return { ...other.bounds, fullScreen: true };
   return {
@@ -38,6 +35,24 @@ export function placeTimer(
     y: workArea.y + Math.round((workArea.height - IN_A_WINDOW.height) / 2),
     fullScreen: false,
   };
+}
+
+/** Next to the main window where there is room; else in its bottom right corner, where Run has no control. */
+function clearOf(main: Rectangle, area: Rectangle): Rectangle {
+  const [right, bottom] = [main.x + main.width, main.y + main.height];
+  const corner = { ...MINI, x: right - MINI.width, y: bottom - MINI.height };
+  const outside = [
+    { ...corner, x: right },
+    { ...corner, y: bottom },
+    { ...corner, x: main.x - MINI.width },
+    { ...corner, y: main.y - MINI.height },
+  ];
+  const isWhole = (place: Rectangle) => isDeepStrictEqual(fitInto(place, area, MINI), place);
+  return outside.find(isWhole) ?? fitInto(corner, area, MINI);
+}
+
+function isOldDefault({ x, y }: Rectangle, area: Rectangle): boolean {
+  return x === area.x + area.width - MINI.width - OLD_MARGIN && y === area.y + OLD_MARGIN;
 }
 
 /** What to remember of a timer that closes there. */

@@ -41,8 +41,15 @@ export function createOpenTimer({ screen, settings, preload, icon, report }: Tim
   const open = new Map<TimerKind, BrowserWindow>();
 
   function make(kind: TimerKind, asker: BrowserWindow): BrowserWindow {
-    const beside = screen.getDisplayMatching(asker.getNormalBounds());
-    const { fullScreen, ...bounds } = placeTimer(kind, settings.current, screen.getAllDisplays(), beside);
+    const main = asker.isMinimized() ? asker.getNormalBounds() : asker.getBounds();
+    const beside = screen.getDisplayMatching(main);
+    const { fullScreen, ...bounds } = placeTimer(
+      kind,
+      settings.current,
+      screen.getAllDisplays(),
+      beside,
+      main,
+    );
     const window = new BrowserWindow({
       ...bounds,
       ...(kind === 'mini' ? SMALL : { fullscreen: fullScreen }),
@@ -69,7 +76,9 @@ export function createOpenTimer({ screen, settings, preload, icon, report }: Tim
     asker.once('closed', closeToo);
     window.once('closed', () => {
       open.delete(kind);
-      void settings.change(rememberTimer(kind, settings.current, screen.getAllDisplays(), place));
+      // Until somebody moves it, the small one opens by the main window, wherever that is then.
+      if (kind !== 'mini' || place.x !== bounds.x || place.y !== bounds.y)
+        void settings.change(rememberTimer(kind, settings.current, screen.getAllDisplays(), place));
       asker.removeListener('closed', closeToo);
     });
     // It holds nothing that could be lost.

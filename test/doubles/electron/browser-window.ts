@@ -19,6 +19,7 @@ type Implemented = Pick<
   | 'restore'
   | 'maximize'
   | 'isMaximized'
+  | 'getBounds'
   | 'getNormalBounds'
   | 'isFullScreen'
   | 'setAlwaysOnTop'
@@ -112,6 +113,10 @@ export class BrowserWindow extends EventEmitter implements Implemented {
 
   isMaximized(): boolean {
     return this.#maximized;
+  }
+
+  getBounds(): Electron.Rectangle {
+    return this.getNormalBounds();
   }
 
   getNormalBounds(): Electron.Rectangle {
