@@ -28,7 +28,7 @@ export function lineAt($pos: ResolvedPos): Line | null {
   return null;
 }
 
-function kindOf(node: Node): LineKind | null {
+export function kindOf(node: Node): LineKind | null {
   const { name } = node.type;
   if (name === 'remark') return readRemark(node).kind;
   return name === 'actionItem' || name === 'decision' ? name : null;

@@ -1,12 +1,12 @@
 // Decisions, action items and remarks as lines of the text: made by shortcut, toolbar or typing at the start of a line, turned
-// into each other and back without losing a word, left by Enter as a bullet.
+// into each other and back without losing a word, left by Enter.
 
 import { Extension } from '@tiptap/core';
-import { Fragment, type Node, type ResolvedPos } from '@tiptap/pm/model';
+import type { Node, ResolvedPos } from '@tiptap/pm/model';
 import { type EditorState, TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { NewId } from '../../shared/domain/ids.ts';
-import { buildLine, type LineKind, lineAt } from './line-nodes.ts';
-import { takeOut } from './take-out.ts';
+import { buildLine, kindOf, type LineKind, lineAt } from './line-nodes.ts';
+import { isList, takeOut } from './take-out.ts';
 
 declare module '@tiptap/core' {
   interface Commands<ReturnType> {
@@ -15,7 +15,7 @@ declare module '@tiptap/core' {
       convertLine: (kind: LineKind, status?: 'open' | 'done') => ReturnType;
       /** A new line of `kind` after a finished one; otherwise (selection, empty line, caret inside) `convertLine`. */
       makeLine: (kind: LineKind) => ReturnType;
-      /** Goes on below such a line with a bullet. */
+      /** Goes on below such a line: with the list that it stands in, or as plain text. */
       leaveLine: () => ReturnType;
       /** At the start of such a line: makes it plain text. */
       unmakeLine: () => ReturnType;
@@ -120,13 +120,12 @@ function openLineAfter(tr: Transaction, $from: ResolvedPos): void {
   tr.setSelection(TextSelection.create(tr.doc, pos + (inList ? 2 : 1)));
 }
 
-/** Enter in a decision, an action item or a remark: what is after the caret becomes a bullet below it. */
+/** Enter in a decision, an action item or a remark: what is after the caret becomes a line below it. */
 function leave(state: EditorState, tr: Transaction, write: boolean): boolean {
   const { $from, $to } = state.selection;
   const line = lineAt($from);
-  const { paragraph, listItem, bulletList } = state.schema.nodes;
-  if (!line || !paragraph || !listItem || !bulletList || $to.pos > line.pos + line.node.nodeSize)
-    return false;
+  const { paragraph, listItem } = state.schema.nodes;
+  if (!line || !paragraph || !listItem || $to.pos > line.pos + line.node.nodeSize) return false;
   if (!write) return true;
   if (line.node.textContent === '') {
     const { nodes } = buildLine(state.schema, line.node, 'paragraph', { id: '', status: 'open' });
@@ -137,9 +136,25 @@ function leave(state: EditorState, tr: Transaction, write: boolean): boolean {
   const rest = $to.parent.content.cut($to.parentOffset);
   tr.delete($from.pos, $to.end());
   const after = tr.mapping.map(line.pos + line.node.nodeSize, -1);
-  const item = listItem.create(null, paragraph.create(null, rest));
-  const joins = tr.doc.resolve(after).nodeAfter?.type === bulletList;
-  tr.insert(joins ? after + 1 : after, joins ? item : bulletList.create(null, Fragment.from(item)));
-  tr.setSelection(TextSelection.create(tr.doc, after + 3)).scrollIntoView();
+  const text = paragraph.create(null, rest);
+  const item = listItem.create(null, text);
+  const $after = tr.doc.resolve(after);
+  const joins = $after.nodeAfter !== null && isList($after.nodeAfter);
+  const below = joins ? item : (listGoingOn($after, item) ?? text);
+  tr.insert(joins ? after + 1 : after, below);
+  tr.setSelection(TextSelection.create(tr.doc, after + (below === text ? 1 : 3))).scrollIntoView();
   return true;
+}
+
+/**
+ * A list of `item` that goes on from the one at `$at`; `null` outside of lists. A bullet that becomes a decision is taken
+ * out of its list, so such lines do not end one.
+ */
+function listGoingOn($at: ResolvedPos, item: Node): Node | null {
+  const above = $at.parent.children.slice(0, $at.index()).findLast((node) => kindOf(node) === null);
+  if (above && isList(above)) {
+    const attrs = 'start' in above.attrs ? { start: Number(above.attrs.start) + above.childCount } : null;
+    return above.type.create(attrs, item);
+  }
+  return $at.parent.type === item.type ? item.type.schema.node('bulletList', null, item) : null;
 }

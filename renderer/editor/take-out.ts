@@ -37,6 +37,6 @@ function follow(below: readonly Node[], list: Node, index: number): readonly Nod
   return [...below, list.type.create(attrs, items)];
 }
 
-function isList(node: Node): boolean {
+export function isList(node: Node): boolean {
   return node.type.name === 'bulletList' || node.type.name === 'orderedList';
 }

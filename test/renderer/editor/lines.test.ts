@@ -165,16 +165,16 @@ describe('making a new line', () => {
 });
 
 describe('leaving a line', () => {
-  test('Enter at its end goes on as a bullet', () => {
+  test('Enter at its end goes on as plain text', () => {
     const editor = open(decision('Keep it|'), p('after'));
     editor.commands.leaveLine();
-    expect(shown(editor)).toBe('decision"Keep it" ul(li(p"|")) p"after"');
+    expect(shown(editor)).toBe('decision"Keep it" p"|" p"after"');
   });
 
-  test('Enter after a question goes on as a bullet, Backspace at its start makes it plain', () => {
+  test('Enter after a question goes on as plain text, Backspace at its start makes it plain', () => {
     const editor = open(remark('question', 'Who pays?|'));
     editor.commands.leaveLine();
-    expect(shown(editor)).toBe('remark"Who pays?" ul(li(p"|"))');
+    expect(shown(editor)).toBe('remark"Who pays?" p"|"');
     const other = open(remark('topic', '|Disks'));
     other.commands.unmakeLine();
     expect(shown(other)).toBe('p"|Disks"');
@@ -183,7 +183,29 @@ describe('leaving a line', () => {
   test('Enter within takes the rest along', () => {
     const editor = open(action('Book it|and pay', note('asked')));
     editor.commands.leaveLine();
-    expect(shown(editor)).toBe('actionItem(p"Book it" progressNote"asked") ul(li(p"|and pay"))');
+    expect(shown(editor)).toBe('actionItem(p"Book it" progressNote"asked") p"|and pay"');
+  });
+
+  test('Enter goes on with a list that only such lines have interrupted', () => {
+    const editor = open(ul(li(p('one'))), decision('Keep it'), action('Book it|'));
+    editor.commands.leaveLine();
+    expect(shown(editor)).toBe('ul(li(p"one")) decision"Keep it" actionItem(p"Book it") ul(li(p"|"))');
+    const apart = open(ul(li(p('one'))), p('So:'), action('Book it|'));
+    apart.commands.leaveLine();
+    expect(shown(apart)).toBe('ul(li(p"one")) p"So:" actionItem(p"Book it") p"|"');
+  });
+
+  test('Enter below a bullet goes on with a sub-bullet', () => {
+    const editor = open(ul(li(p('one'), decision('Keep it|'))));
+    editor.commands.leaveLine();
+    expect(shown(editor)).toBe('ul(li(p"one" decision"Keep it" ul(li(p"|"))))');
+  });
+
+  test('Enter in a numbered list goes on with the next number', () => {
+    const editor = open({ type: 'orderedList', content: [li(p('one')), li(p('two'))] }, decision('Keep|'));
+    editor.commands.leaveLine();
+    expect(editor.state.doc.lastChild?.toJSON()).toMatchObject({ type: 'orderedList', attrs: { start: 3 } });
+    expect(editor.state.selection.$from.depth).toBe(3);
   });
 
   test('Enter joins the list below', () => {
