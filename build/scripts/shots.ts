@@ -72,7 +72,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
 
   await place('#/');
   await page.getByRole('button', { name: 'New meeting' }).click();
-  await page.getByText('No agenda items yet').waitFor();
+  await page.getByPlaceholder('Type the first item').waitFor();
   await shoot('plan-empty');
   await place('#/settings');
   await shoot('settings');

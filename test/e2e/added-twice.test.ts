@@ -10,7 +10,14 @@ import type { MeetingRecord } from '../../shared/domain/meeting.ts';
 import { collectRegisters } from '../../shared/domain/registers/registers.ts';
 import { startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
-import { appendToMinutes, exportAs, inviteLink, minutesOf, openView } from './support/meeting.ts';
+import {
+  appendToMinutes,
+  exportAs,
+  inviteLink,
+  minutesOf,
+  openDetails,
+  openView,
+} from './support/meeting.ts';
 
 const LOOPBACK = ['--allow-loopback-in-peer-connection', disableFeatures('WebRtcHideLocalIpsWithMdns')];
 const NAME = 'Xenia Quill';
@@ -81,6 +88,7 @@ async function addAll(page: Page, person: string, title: string): Promise<{ url:
   await page.getByRole('button', { name: 'Edit people' }).click();
   await enter('Add people', person);
   await page.keyboard.press('Escape');
+  await openDetails(page);
   await page.getByRole('button', { name: 'Announce…' }).click();
   await enter('Dates', '7 April 2031');
   await page.getByRole('button', { name: 'Add a day' }).click();

@@ -8,7 +8,7 @@ import { pagesOf, poppler } from '../cli/pdf-reading.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
 import { importPage } from './support/import-page.ts';
-import { appendToMinutes, minutesOf, openView } from './support/meeting.ts';
+import { appendToMinutes, minutesOf, openDetails, openProposals, openView } from './support/meeting.ts';
 
 const numbered = (word: string, count: number) => Array.from({ length: count }, (_, i) => `${word}${i + 1}x`);
 const [NOTES, LATER, TASKS] = [numbered('Note', 120), numbered('Later', 30), numbered('Task', 60)];
@@ -96,6 +96,7 @@ test.for([
   ['Moderator', 'Add to Moderator'],
 ] as const)('text in the dialog of "%s" is not called saved, and reloading asks', async ([button, label]) => {
   const open = async () => {
+    await openDetails(page);
     await page.getByRole('button', { name: button }).first().click();
     return page.getByRole('dialog').getByLabel(label, { exact: true });
   };
@@ -112,6 +113,7 @@ test.for([
 });
 
 test('a dialog that is closed leaves nothing to ask about', async () => {
+  await openDetails(page);
   await page.getByRole('button', { name: 'Announce…' }).click();
   await page.getByRole('textbox', { name: 'Note' }).fill('Half');
   await page.getByText('Editing…').waitFor();
@@ -122,11 +124,10 @@ test('a dialog that is closed leaves nothing to ask about', async () => {
 test('a half-typed item and proposal are still there after a look at another view and a reload', async () => {
   const field = page.getByRole('textbox', { name: 'Add an item' });
   const topic = page.getByRole('textbox', { name: 'Topic', exact: true });
-  const propose = () =>
-    page
-      .getByRole('button', { name: /^Propose/ })
-      .first()
-      .click();
+  const propose = async () => {
+    await openProposals(page);
+    await page.getByRole('button', { name: 'Propose', exact: true }).click();
+  };
   await field.fill('Office mo');
   await propose();
   await topic.fill('Canteen pri');

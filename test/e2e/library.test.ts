@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { openDetails } from './support/meeting.ts';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
@@ -105,6 +106,7 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
   await minutes.click();
   await page.keyboard.type('a: Order the lunch\nt: The new house');
   await page.getByRole('link', { name: 'Plan', exact: true }).click();
+  await openDetails(page);
   await page.getByRole('button', { name: 'Announce…' }).click();
   await dialog('Announce a meeting').getByLabel('Dates').fill('4–5 October 2027');
   await dialog('Announce a meeting').getByText('Monday 4 October to Tuesday 5 October').waitFor();
@@ -117,7 +119,7 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
   await plan.getByLabel('Series').fill('House days');
   expect(await axeFinds()).toEqual([]);
   await plan.getByRole('button', { name: 'Create meeting' }).click();
-  await heading(2, 'Monday 4 October').waitFor();
+  await page.getByRole('button', { name: /^Dates: Mon 4/ }).waitFor();
   expect((await titles()).map((title) => title.trim())).toEqual(['Review of action items', 'Break', 'Close']);
   const inbox = page.getByRole('region', { name: 'Topic inbox' });
   await inbox.getByText('Parked on Wed 2 Jun').waitFor();
@@ -125,7 +127,10 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
   await inbox.getByRole('button', { name: 'Add to agenda: The new house' }).click();
   await inbox.waitFor({ state: 'detached' });
   expect((await titles()).map((title) => title.trim())).toContain('The new house');
+  await openDetails(page);
   await page.getByRole('link', { name: '2–4 Jun 2027' }).click();
+  await page.getByRole('button', { name: /^Dates: Wed 2/ }).waitFor();
+  await openDetails(page);
   await page.getByRole('link', { name: 'Planned: Summer days' }).waitFor();
 
   // What waits in the next meeting is not offered to another.

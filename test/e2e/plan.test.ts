@@ -1,10 +1,15 @@
 // Planning through the app's own window: what is typed, moved, dragged and taken back, by keyboard and by pointer.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
-import { exportAs } from './support/meeting.ts';
+import { importPage } from './support/import-page.ts';
+import { addDate, exportAs, openDetails, openProposals } from './support/meeting.ts';
+
+const REAL = join(ROOT, '..', 'shared', 'samples', 'virtual-f2f-page.md');
 
 let app: App;
 let page: Page;
@@ -88,11 +93,32 @@ test('a new meeting takes its first item at once, and mentions days only when it
     .first()
     .click();
   await plan().waitFor();
-  await add('9:00 10m Welcome');
+  await page.getByRole('textbox', { name: 'Meeting title' }).press('Enter');
+  await page.keyboard.type('9:00 10m Welcome\n');
   await shows('09:00–09:10 10 Welcome');
   expect(await plan().ariaSnapshot()).not.toMatch(/\b(days?|blocks?)\b/i);
-  await page.getByRole('button', { name: 'Add another date' }).click();
+  await addDate(page);
   await page.getByRole('radio', { name: /^Day 2/ }).waitFor();
+});
+
+test('a page of three days opens on its first five rows, and shows its details in full', async () => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await importPage(
+    page,
+    existsSync(REAL) ? REAL : join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md'),
+  );
+  const fifth = await page.locator('[data-item]').nth(4).boundingBox();
+  expect(fifth && fifth.y + fifth.height).toBeLessThan(768);
+  expect(await plan().evaluate((main) => main.scrollTop)).toBe(0);
+  await openDetails(page);
+  await page.setViewportSize({ width: 390, height: 844 });
+  const cut = await page
+    .getByRole('region', { name: 'Meeting details' })
+    .locator('li, li > span, li button')
+    .evaluateAll((all) =>
+      all.filter((each) => each.scrollWidth > each.clientWidth + 6).map((each) => each.textContent),
+    );
+  expect(cut).toEqual([]);
 });
 
 describe('an agenda', () => {
@@ -287,8 +313,8 @@ describe('an agenda', () => {
     await page.keyboard.press('Enter');
     await expect.poll(focused).toBe('Actions for Lunch');
 
-    await page.getByRole('button', { name: 'Add another date' }).click();
-    await page.getByText('No agenda items yet').waitFor();
+    await addDate(page);
+    await page.getByPlaceholder('Type the first item').waitFor();
     await page.getByRole('radio', { name: /^Day 1/ }).click();
     await open('Move to…');
     await page.getByRole('button', { name: /Day$/ }).click();
@@ -383,8 +409,8 @@ describe('an agenda', () => {
   );
 
   test('an item is dragged over another day, which opens, and dropped there or given up', async () => {
-    await page.getByRole('button', { name: 'Add another date' }).click();
-    await page.getByText('No agenda items yet').waitFor();
+    await addDate(page);
+    await page.getByPlaceholder('Type the first item').waitFor();
     await add('11:00 10m Review');
     const day = (number: number) => page.getByRole('radio', { name: new RegExp(`^Day ${number}`) });
     const dragTo = async (number: number) => {
@@ -525,6 +551,7 @@ describe('an agenda', () => {
   });
 
   test('shows both zones once the meeting has one, and says so to screen readers', async () => {
+    await openDetails(page);
     await plan()
       .getByRole('button', { name: /^Meeting time zone/ })
       .click();
@@ -544,6 +571,7 @@ describe('an agenda', () => {
   });
 
   test('has a language, which its exports use', async () => {
+    await openDetails(page);
     await plan().getByRole('button', { name: 'Meeting language: Automatic' }).click();
     await page.getByRole('button', { name: 'English Meeting language' }).click();
     await page.getByRole('option', { name: 'Deutsch' }).click();
@@ -553,6 +581,7 @@ describe('an agenda', () => {
   });
 
   test('a zone is found by the letters that a page has for it', async () => {
+    await openDetails(page);
     await plan()
       .getByRole('button', { name: /^Meeting time zone/ })
       .click();
@@ -608,6 +637,7 @@ describe('an agenda', () => {
   });
 
   test('a proposal is made, added to the day, linked both ways, and another is declined', async () => {
+    await openProposals(page);
     const column = page.getByRole('complementary', { name: 'Proposals' });
     for (const title of ['Recovery rehearsals', 'Lending robots']) {
       await column.getByRole('button', { name: 'Propose', exact: true }).first().click();

@@ -7,7 +7,7 @@ import type { ServedApp } from '../../build/scripts/serve.ts';
 import { attach, keptChecksum, makeFile } from '../net/app/files.ts';
 import type { App } from './support/app.ts';
 import { blockTransport } from './support/block-transport.ts';
-import { exportAs, minutesOf, openView } from './support/meeting.ts';
+import { exportAs, minutesOf, openDetails, openView } from './support/meeting.ts';
 import {
   button,
   go,
@@ -179,6 +179,7 @@ describe('a distributed team', { timeout: 120_000 }, () => {
     await write(ben, '\na: book the larger room\n');
     await toggleOffline(ben);
     await go(ben, item.replace(/run.*/, 'plan'));
+    await openDetails(ben);
     await button(ben, 'Plan the next one…').click();
     const dialog = ben.getByRole('dialog');
     await dialog.getByRole('textbox', { name: 'Title' }).fill('Summer review');

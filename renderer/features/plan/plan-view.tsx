@@ -6,10 +6,10 @@ import { type FocusEvent, useCallback, useEffect, useState } from 'react';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { canonicalId } from '../../../shared/doc/duplicates/copies.ts';
 import type { DayId, ItemId, ProposalId } from '../../../shared/domain/ids.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { Chip } from '../../ui/chip.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
 import { DayBar } from './days/day-bar.tsx';
 import { DayTable, type TimesShown } from './days/day-table.tsx';
@@ -39,7 +39,10 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
   const dayIds = useMeeting((meeting) => meeting.days.map(({ id }) => id));
   const [wanted, setWanted] = useState<DayId | null>(null);
   const [times, setTimes] = useState<TimesShown>('both');
-  const drawer = useDrawer();
+  // A series may have topics waiting in its inbox.
+  const drawer = useDrawer(
+    useMeeting(({ proposals, meta }) => proposals.length > 0 || Boolean(meta.seriesId)),
+  );
   const tellRow = useRowTold();
   const [goal, setGoal] = useState<ProposalGoal | null>(null);
   const { open: openDrawer } = drawer;
@@ -71,7 +74,7 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
                 {isSeries ? t('plan.standing.hint') : t('plan.templateHint', { days: dayIds.length || 1 })}
               </p>
             )}
-            <Facts />
+            <Facts onDay={setWanted} />
             {day === null ? (
               <FirstDay onDay={setWanted} />
             ) : (
@@ -99,17 +102,15 @@ function useRowTold(): (event: FocusEvent) => void {
   };
 }
 
+/** After the title's field has closed and given the focus back. */
+function focusQuickEntry(): void {
+  queueMicrotask(() => document.querySelector<HTMLElement>('[data-cell="quick"]')?.focus());
+}
+
 function PlanHead(props: { readonly onProposals: (() => void) | null; readonly isOpen: boolean }) {
   const { doc, readOnly } = usePlan();
   const title = useMeeting((meeting) => meeting.meta.title);
-  const isTemplate = useMeeting((meeting) => meeting.meta.template);
-  // Counted as the library does: neither breaks nor what is cancelled.
-  const items = useMeeting(
-    (meeting) =>
-      meeting.days
-        .flatMap((day) => day.blocks.flatMap((block) => block.items))
-        .filter(({ kind, cancelled }) => (kind === 'topic' || kind === 'round') && cancelled === null).length,
-  );
+  const isEmpty = useMeeting(({ days }) => agendaItems(days).length === 0);
   const open = useMeeting(
     (meeting) => meeting.proposals.filter((proposal) => proposal.state === 'open').length,
   );
@@ -123,12 +124,13 @@ function PlanHead(props: { readonly onProposals: (() => void) | null; readonly i
         onCommit={(text) => editMeta(doc, { title: text })}
         readOnly={readOnly}
         startEditing={title === ''}
+        onKeyExit={isEmpty ? focusQuickEntry : undefined}
         className={styles.title}
       />
-      <Chip>{t(isTemplate ? 'plan.templateItems' : 'common.itemCount', { count: items })}</Chip>
       {props.onProposals && (
         <Button
           size="sm"
+          variant="quiet"
           icon={<Lightbulb size={14} />}
           className={styles.proposalsButton}
           onPress={props.onProposals}

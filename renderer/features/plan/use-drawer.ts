@@ -1,5 +1,5 @@
-// Whether the right column is shown. In a wide window it is; in a narrow one it is a drawer that Escape closes. A
-// shortcut takes it away and brings it back in both.
+// Whether the right column is shown. A wide window opens with it if it has content; in a narrow one it is a drawer
+// that Escape closes. A shortcut takes it away and brings it back in both.
 
 import { useCallback, useEffect, useState } from 'react';
 import { bindKeys } from '../../ui/bind-keys.ts';
@@ -14,14 +14,16 @@ export interface Drawer {
   readonly close: () => void;
 }
 
-export function useDrawer(): Drawer {
-  const [isOpen, setOpen] = useState(() => !window.matchMedia(NARROW).matches);
+export function useDrawer(hasContent: boolean): Drawer {
+  // As it was on opening: the agenda does not move because somebody else proposes a topic.
+  const [isWanted] = useState(hasContent);
+  const [isOpen, setOpen] = useState(() => isWanted && !window.matchMedia(NARROW).matches);
   const toggle = useCallback(() => setOpen((isOpen) => !isOpen), []);
   const open = useCallback(() => setOpen(true), []);
   const close = useCallback(() => setOpen(false), []);
   useEffect(() => {
     const narrow = window.matchMedia(NARROW);
-    const onWidth = () => setOpen(!narrow.matches);
+    const onWidth = () => setOpen(isWanted && !narrow.matches);
     const onKey = (event: KeyboardEvent) => {
       if (event.key === 'Escape' && !event.defaultPrevented && narrow.matches) close();
     };
@@ -38,6 +40,6 @@ export function useDrawer(): Drawer {
       narrow.removeEventListener('change', onWidth);
       window.removeEventListener('keydown', onKey);
     };
-  }, [close, toggle]);
+  }, [close, toggle, isWanted]);
   return { isOpen, open, toggle, close };
 }

@@ -61,6 +61,8 @@ async function newMeeting(): Promise<void> {
 test('the details of a new meeting', async () => {
   await newMeeting();
   await check('empty');
+  await click('plan.details');
+  await check('details');
   for (const [name, key] of [
     ['date', 'common.date'],
     ['zone', 'plan.zone.meeting'],
@@ -127,6 +129,7 @@ test('writing an agenda', async () => {
 
 test('proposals', async () => {
   await newMeeting();
+  await click('common.proposals');
   await click('proposals.propose');
   await fill('proposals.estimate.label', own('a while'));
   await check('propose');
@@ -166,6 +169,8 @@ test('a meeting of three days', async () => {
   await start();
   await tourSample(page);
   await check('sample');
+  await click('plan.details');
+  await check('sample-details');
   await click('plan.next.open');
   await dialog().getByRole('radiogroup').waitFor({ state: 'attached' });
   await checkAndClose('next');

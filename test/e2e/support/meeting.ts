@@ -10,6 +10,23 @@ export async function openView(page: Page, name: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Meeting views' }).getByRole('link', { name }).click();
 }
 
+/** In Plan. They may be open already. */
+export async function openDetails(page: Page): Promise<void> {
+  const button = page.getByRole('button', { name: 'Meeting details' });
+  if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+}
+
+/** In Plan, which opens without the column while there are no proposals. */
+export async function openProposals(page: Page): Promise<void> {
+  await page.getByRole('button', { name: /^Proposals/ }).click();
+}
+
+export async function addDate(page: Page): Promise<void> {
+  await page.getByRole('button', { name: /^Dates?: / }).click();
+  await page.getByRole('button', { name: 'Add another date' }).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
 export async function appendToMinutes(page: Page, text: string): Promise<void> {
   await minutesOf(page).click();
   await page.keyboard.press('ControlOrMeta+End');

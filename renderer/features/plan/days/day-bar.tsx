@@ -4,7 +4,7 @@ import { formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts'
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Button, IconButton } from '../../../ui/button.tsx';
+import { IconButton } from '../../../ui/button.tsx';
 import { Segmented } from '../../../ui/segmented.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from '../plan-view.module.css';
@@ -39,6 +39,8 @@ export function DayBar(props: {
       if (drag.current && day !== undefined && day !== props.day) props.onDay(day);
     },
   };
+  const hasTwoZones = zone !== null && zone !== ownZone;
+  if (ids.length === 1 && !hasTwoZones) return null;
   return (
     <div className={styles.dayBar}>
       {ids.length > 1 && (
@@ -52,16 +54,6 @@ export function DayBar(props: {
           />
         </span>
       )}
-      {!readOnly && ids.length === 1 && (
-        <Button
-          size="sm"
-          variant="quiet"
-          icon={<Plus size={14} />}
-          onPress={() => props.onDay(addFrom(next, 1))}
-        >
-          {t('plan.day.addDate')}
-        </Button>
-      )}
       {!readOnly && ids.length > 1 && (
         <IconButton
           size="sm"
@@ -71,7 +63,7 @@ export function DayBar(props: {
         />
       )}
       <span className={styles.grow} />
-      {zone !== null && zone !== ownZone && (
+      {hasTwoZones && (
         <>
           <span className={styles.quiet} aria-hidden>
             {t('plan.times.label')}

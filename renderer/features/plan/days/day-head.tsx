@@ -56,6 +56,8 @@ export function DayHead(props: DayHeadProps) {
   const { day, plan, zone, toOwn, tooLong } = props;
   const { doc, readOnly, ownZone } = usePlan();
   const before = useMeeting((meeting) => meeting.days[meeting.days.findIndex(({ id }) => id === day.id) - 1]);
+  const isOnlyDay = useMeeting(({ days }) => days.length === 1);
+  const count = day.blocks.reduce((sum, block) => sum + block.items.length, 0);
   const notes = zone === null ? [] : clockNotes(day, before, zone, ownZone);
   const [naming, setNaming] = useState(false);
   const { date } = day;
@@ -66,7 +68,7 @@ export function DayHead(props: DayHeadProps) {
   );
   return (
     <div className={styles.dayHead}>
-      <h2>{formatDate(day.date, 'weekday')}</h2>
+      <h2>{isOnlyDay ? t('plan.table.title') : formatDate(day.date, 'weekday')}</h2>
       {(day.title !== '' || naming) && (
         <EditCell
           key={String(naming)}
@@ -87,7 +89,9 @@ export function DayHead(props: DayHeadProps) {
           {day.title}
         </EditCell>
       )}
-      <span className={styles.dayTimes}>{dayTimes(plan, letters, toOwn)}</span>
+      <span className={styles.dayTimes}>
+        {dayTimes(plan, letters, toOwn) ?? (count > 0 && !readOnly && t('plan.day.noStart'))}
+      </span>
       {tooLong > 0 && (
         <Chip tone="warn" icon={<TriangleAlert />}>
           {t('plan.day.tooLong', { minutes: tooLong })}
@@ -96,12 +100,7 @@ export function DayHead(props: DayHeadProps) {
       {!readOnly && (
         <>
           <AddButtons day={day.id} />
-          <DayMenu
-            day={day.id}
-            date={day.date}
-            count={day.blocks.reduce((sum, block) => sum + block.items.length, 0)}
-            onNaming={setNaming}
-          />
+          <DayMenu day={day.id} date={day.date} count={count} onNaming={setNaming} />
         </>
       )}
       {notes.length > 0 && (
@@ -212,9 +211,9 @@ const DayMenu = memo(function DayMenu(props: {
 });
 
 /** "09:00–14:30 MST · 17:00–22:30 your time". */
-function dayTimes(plan: DayPlan, letters: string | null, toOwn: DayHeadProps['toOwn']): string {
+function dayTimes(plan: DayPlan, letters: string | null, toOwn: DayHeadProps['toOwn']): string | null {
   const { from, to } = plan;
-  if (from === null || to === null) return t('plan.day.noStart');
+  if (from === null || to === null) return null;
   const here = `${formatSlot(plan.start, plan.end)}${letters === null ? '' : ` ${letters}`}`;
   return toOwn ? t('plan.day.times', { meeting: here, own: formatSlot(toOwn(from), toOwn(to)) }) : here;
 }

@@ -42,7 +42,9 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
   const startOf = (stretch: PlannedStretch | null | undefined) =>
     (mine ? ownAt(stretch?.from) : null) ?? stretch?.start ?? null;
 
+  const isBlank = isBlankDay(props.day);
   const headOf = (block: Block, index: number) => {
+    if (isBlank) return null;
     const budget = blockBudget(day, index, plan);
     return (
       <BlockRow
@@ -110,6 +112,7 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
         key={`add to ${round ?? block.id}`}
         block={block.id}
         round={round}
+        isFirst={isBlank}
         date={day.date}
         zone={zone}
         to={endOf(items, plan) ?? (round && plan.slots.get(round)?.from) ?? null}
@@ -123,6 +126,14 @@ export const DayRows = memo(function DayRows(props: DayRowsProps) {
     </tbody>
   );
 });
+
+/** Nothing is planned yet, so the line for the first item stands alone. */
+function isBlankDay({ blocks }: Day): boolean {
+  return (
+    blocks.length === 1 &&
+    blocks.every(({ title, moderators, items }) => title === '' && moderators.length + items.length === 0)
+  );
+}
 
 /** When the last of some items that take time ends. */
 function endOf(items: readonly AgendaItem[], plan: DayPlan): number | null {

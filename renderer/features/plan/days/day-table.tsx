@@ -11,7 +11,6 @@ import { DAY_MINUTES, type TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Empty } from '../../../ui/empty.tsx';
 import { dayWarnings } from '../logic/day-warnings.ts';
 import { minutesTooLong } from '../logic/warning.ts';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
@@ -103,9 +102,11 @@ export function DayTable(props: {
           onKeyDown={(event) => handleRowKey(event, readOnly ? null : { select, step: moves.step, remove })}
           {...(readOnly ? {} : { ...drag.handlers, ...shiftClicks(select) })}
         >
-          <thead>
-            <TableHead zone={zone} own={ownZone} shown={shown} />
-          </thead>
+          {!isEmpty && (
+            <thead>
+              <TableHead zone={zone} own={ownZone} shown={shown} />
+            </thead>
+          )}
           <PickedContext value={picking}>
             <DayRows
               day={day}
@@ -122,7 +123,7 @@ export function DayTable(props: {
           </PickedContext>
         </table>
         {isEmpty && drag.preview === null && (
-          <Empty title={t('plan.table.empty')} text={readOnly ? undefined : t('plan.table.emptyHint')} />
+          <p className={styles.emptyHint}>{t(readOnly ? 'plan.table.empty' : 'plan.table.emptyHint')}</p>
         )}
         {/* It would lie over the rows that something is dragged to. */}
         {drag.preview === null && selected.length > 0 && <BulkBar items={selected} />}

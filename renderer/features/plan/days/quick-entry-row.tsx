@@ -32,6 +32,8 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   readonly block: BlockId;
   /** The round that gets a slot; `null` adds an item to the block. */
   readonly round: ItemId | null;
+  /** It stands alone, and asks for the first item. */
+  readonly isFirst: boolean;
   readonly date: CalendarDate;
   readonly zone: TimeZone | null;
   /** Real minutes of the day until the block ends so far: where an entry without a start would begin. */
@@ -49,7 +51,8 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   const hintId = useId();
   const isSlot = round !== null;
   const hint = isSlot ? t('plan.entry.slotExample') : t('plan.entry.itemExample');
-  const placeholder = focused ? hint : isSlot ? t('plan.entry.addSlot') : t('plan.entry.addItem');
+  const label = t(isSlot ? 'plan.entry.addSlot' : 'plan.entry.addItem');
+  const placeholder = props.isFirst ? t('plan.entry.firstItem') : focused ? hint : label;
   const entry = text.trim() === '' ? null : parseQuickEntry(text, list);
 
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
@@ -84,7 +87,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
   };
   return (
     <tr
-      className={cx(styles.row, round !== null && styles.slot)}
+      className={cx(styles.row, isSlot && styles.slot, props.isFirst && styles.first)}
       data-block={props.block}
       data-round={round ?? undefined}
     >
@@ -94,7 +97,7 @@ export const QuickEntryRow = memo(function QuickEntryRow(props: {
           type="text"
           data-cell="quick"
           className={styles.input}
-          aria-label={round === null ? t('plan.entry.addItem') : t('plan.entry.addSlot')}
+          aria-label={label}
           aria-describedby={hintId}
           placeholder={placeholder}
           value={text}

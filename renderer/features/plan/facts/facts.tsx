@@ -1,19 +1,93 @@
+import { ChevronDown, ChevronUp, ExternalLink, Globe, Layers, MapPin, Paperclip } from 'lucide-react';
+import { type ReactNode, useId, useState } from 'react';
+import { Link } from 'wouter';
+import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
+import { isImportSource } from '../../../../shared/domain/files/import-source.ts';
+import type { DayId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useFileDesk } from '../../../session/meeting/files/file-desk.tsx';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useSeriesOf } from '../../../session/series/use-series.ts';
+import { useServices } from '../../../session/services.tsx';
+import { cx } from '../../../ui/cx.ts';
+import { joinSummary } from '../logic/join-summary.ts';
+import { usePlan } from '../plan-context.tsx';
+import { DatesFact } from './dates-fact.tsx';
+import { Details } from './details.tsx';
+import { LineButton, LineText } from './fact.tsx';
 import styles from './facts.module.css';
-import { JoinPanel } from './join-panel.tsx';
-import { NextPanel } from './next-panel.tsx';
-import { PeoplePanel } from './people-panel.tsx';
-import { SlidesPanel } from './slides-panel.tsx';
-import { WhenPanel } from './when-panel.tsx';
+import { PeopleFact } from './people-fact.tsx';
+import { RepeatFact } from './repeat-fact.tsx';
 
-/** The quiet panels over the days, read at a glance, edited where they stand. */
-export function Facts() {
+/** One line over the agenda: date, repeat and people, then whatever else is set. The rest is in the details. */
+export function Facts({ onDay }: { readonly onDay: (day: DayId) => void }): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  const id = useId();
+  const { ownZone } = usePlan();
+  const first = useMeeting(({ days }) => days[0]?.date);
+  const zone = useMeeting(({ meta }) => meta.timeZone);
   return (
     <div className={styles.facts}>
-      <WhenPanel />
-      <JoinPanel />
-      <PeoplePanel />
-      <SlidesPanel />
-      <NextPanel />
+      <div className={styles.line}>
+        <DatesFact onDay={onDay} />
+        {zone !== null && zone !== ownZone && (
+          <LineText icon={<Globe />}>{t('plan.zone.named', { city: zoneCity(zone) })}</LineText>
+        )}
+        {first && <RepeatFact date={first} />}
+        <SeriesLink />
+        <PeopleFact />
+        <Where />
+        <Files />
+        <LineButton
+          aria-expanded={isOpen}
+          {...(isOpen && { 'aria-controls': id })}
+          onPress={() => setOpen(!isOpen)}
+        >
+          {t('plan.details')}
+          {isOpen ? <ChevronUp /> : <ChevronDown />}
+        </LineButton>
+      </div>
+      {isOpen && <Details id={id} />}
     </div>
+  );
+}
+
+function SeriesLink(): ReactNode {
+  const meta = useMeeting((meeting) => meeting.meta);
+  const series = useSeriesOf(useOpenMeeting().id, meta.seriesId);
+  if (!series?.document || meta.template)
+    return meta.series && <LineText icon={<Layers />}>{meta.series}</LineText>;
+  return (
+    <Link href={`/series/${series.id}`} className={cx(styles.item, styles.link)}>
+      <Layers aria-hidden />
+      {series.document.series || t('common.untitledMeeting')}
+    </Link>
+  );
+}
+
+function Where(): ReactNode {
+  const { host } = useServices();
+  const { href, place } = joinSummary(useMeeting((meeting) => meeting.logistics));
+  return (
+    <>
+      {place && <LineText icon={<MapPin />}>{place}</LineText>}
+      {href && (
+        <LineButton icon={<ExternalLink />} onPress={() => host.openExternal(href)}>
+          {t('plan.join.call')}
+        </LineButton>
+      )}
+    </>
+  );
+}
+
+function Files(): ReactNode {
+  const { showAll } = useFileDesk();
+  const count = useMeeting(({ attachments }) => attachments.filter((file) => !isImportSource(file)).length);
+  return (
+    count > 0 && (
+      <LineButton icon={<Paperclip />} onPress={showAll}>
+        {t('plan.slides.files', { count })}
+      </LineButton>
+    )
   );
 }

@@ -1,20 +1,19 @@
-import { Copy, ExternalLink, Plus, Video } from 'lucide-react';
+import { Copy, ExternalLink, Plus } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { addJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
 import type { JoinWayId } from '../../../../shared/domain/ids.ts';
 import type { JoinWay } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { safeHref } from '../../../../shared/text/safe-href.ts';
 import { copyText } from '../../../platform/copy-text.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { Button, IconButton } from '../../../ui/button.tsx';
 import { announce } from '../../../ui/live-region.tsx';
-import { Panel } from '../../../ui/panel.tsx';
 import { Popover } from '../../../ui/popover.tsx';
 import { useToasts } from '../../../ui/toast.tsx';
+import { joinHref } from '../logic/join-summary.ts';
 import { usePlan } from '../plan-context.tsx';
-import { Fact } from './fact.tsx';
+import { Fact, Section } from './fact.tsx';
 import styles from './facts.module.css';
 import { JoinWayForm } from './join-way-form.tsx';
 
@@ -35,34 +34,10 @@ export function JoinPanel() {
     const focus = () => document.activeElement === document.body && plus.current?.focus();
     requestAnimationFrame(() => requestAnimationFrame(focus));
   };
+  if (readOnly && ways.length === 0) return null;
   return (
-    <Panel
-      level={2}
-      title={t('plan.join.title')}
-      icon={<Video />}
-      count={ways.length}
-      actions={
-        !readOnly && (
-          <IconButton
-            ref={plus}
-            size="sm"
-            label={t('plan.join.add')}
-            icon={<Plus size={14} />}
-            onPress={add}
-          />
-        )
-      }
-    >
-      {ways.length === 0 ? (
-        <>
-          <p className={styles.hint}>{t('plan.join.empty')}</p>
-          {!readOnly && (
-            <Button size="sm" className={styles.first} onPress={add}>
-              {t('plan.join.addFirst')}
-            </Button>
-          )}
-        </>
-      ) : (
+    <Section title={t('plan.join.title')}>
+      {ways.length > 0 && (
         <ul className={styles.list}>
           {ways.map((way) => (
             <WayLine
@@ -74,7 +49,14 @@ export function JoinPanel() {
           ))}
         </ul>
       )}
-    </Panel>
+      {!readOnly && (
+        <div className={styles.adding}>
+          <Button ref={plus} size="sm" variant="quiet" icon={<Plus size={14} />} onPress={add}>
+            {t('plan.join.addFirst')}
+          </Button>
+        </div>
+      )}
+    </Section>
   );
 }
 
@@ -88,7 +70,7 @@ function WayLine(props: {
   const { host } = useServices();
   const toasts = useToasts();
   const name = way.label || t(`plan.join.kind.${way.kind}`);
-  const href = way.kind === 'link' ? safeHref(withScheme(way.value)) : null;
+  const href = joinHref(way);
   const shown = [way.kind === 'link' ? way.value.replace(/^https?:\/\//, '') : way.value, way.details]
     .filter((part) => part !== '')
     .join(', ');
@@ -145,8 +127,4 @@ function WayLine(props: {
       </span>
     </Fact>
   );
-}
-
-function withScheme(text: string): string {
-  return /^[a-z][a-z0-9+.-]*:/i.test(text) ? text : `https://${text}`;
 }

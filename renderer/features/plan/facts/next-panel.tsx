@@ -1,7 +1,7 @@
 // How this meeting goes on: the next ones as announced, each planned with one press, and the way to those of the series
 // that are on this computer.
 
-import { CalendarPlus, Pencil, Plus, Repeat, Trash2 } from 'lucide-react';
+import { CalendarPlus, Pencil, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
@@ -25,8 +25,9 @@ import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
 import { MenuButton } from '../../../ui/menu.tsx';
-import { Panel } from '../../../ui/panel.tsx';
 import { usePlan } from '../plan-context.tsx';
+import { Section } from './fact.tsx';
+import facts from './facts.module.css';
 import styles from './next-panel.module.css';
 import { modeLabel, NextMeetingDialog } from './next-panel-form.tsx';
 import { PlanNextDialog } from './next-panel-plan.tsx';
@@ -59,37 +60,8 @@ export function NextPanel() {
   const mayPlan = !readOnly && !isGuest;
   if (meta.template || (readOnly && next.length === 0 && !before)) return null;
   return (
-    <Panel
-      level={2}
-      title={t('plan.next.title')}
-      icon={<Repeat />}
-      className={styles.panel}
-      actions={
-        !readOnly && (
-          <>
-            <Button
-              size="sm"
-              variant="quiet"
-              icon={<Plus size={14} />}
-              onPress={() => setAsked({ kind: 'edit', entry: null })}
-            >
-              {t('plan.announce.open')}
-            </Button>
-            {firstDay !== null && mayPlan && !coming && (
-              <Button
-                size="sm"
-                variant="quiet"
-                icon={<CalendarPlus size={14} />}
-                onPress={() => setAsked({ kind: 'plan', entry: null })}
-              >
-                {t('plan.next.open')}
-              </Button>
-            )}
-          </>
-        )
-      }
-    >
-      <ul className={styles.list}>
+    <Section title={t('plan.next.title')}>
+      <ul>
         {next.map((entry) => (
           <Entry
             key={entry.announced?.id ?? entry.planned?.id}
@@ -103,13 +75,34 @@ export function NextPanel() {
             <span className={styles.quiet}>{t('plan.next.previous')}</span> <MeetingLink meeting={before} />
           </li>
         )}
-        {!before && next.length === 0 && <li className={styles.quiet}>{t('plan.next.none')}</li>}
       </ul>
+      {!readOnly && (
+        <div className={facts.adding}>
+          <Button
+            size="sm"
+            variant="quiet"
+            icon={<Plus size={14} />}
+            onPress={() => setAsked({ kind: 'edit', entry: null })}
+          >
+            {t('plan.announce.open')}
+          </Button>
+          {firstDay !== null && mayPlan && !coming && (
+            <Button
+              size="sm"
+              variant="quiet"
+              icon={<CalendarPlus size={14} />}
+              onPress={() => setAsked({ kind: 'plan', entry: null })}
+            >
+              {t('plan.next.open')}
+            </Button>
+          )}
+        </div>
+      )}
       {asked?.kind === 'edit' && <NextMeetingDialog entry={asked.entry} onClose={close} />}
       {asked?.kind === 'plan' && (
         <PlanNextDialog entry={asked.entry} others={othersInSeries(own, meetings)} onClose={close} />
       )}
-    </Panel>
+    </Section>
   );
 }
 

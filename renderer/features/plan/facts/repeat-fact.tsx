@@ -1,3 +1,4 @@
+import { Repeat } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { dateLocale } from '../../../../shared/domain/calendar/display.ts';
@@ -7,11 +8,9 @@ import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t, translate } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
-import { Button } from '../../../ui/button.tsx';
 import { Popover } from '../../../ui/popover.tsx';
 import { usePlan } from '../plan-context.tsx';
-import { Fact } from './fact.tsx';
-import styles from './facts.module.css';
+import { LineButton, LineText } from './fact.tsx';
 import { RepeatForm } from './repeat-form.tsx';
 
 export function RepeatFact({ date }: { readonly date: CalendarDate }): ReactNode {
@@ -23,31 +22,23 @@ export function RepeatFact({ date }: { readonly date: CalendarDate }): ReactNode
   const room = useStore(sync.room, (state) => state.room);
   if (meta.template) return null;
   const rule = series?.document ? currentRule(series.plan) : parseRecurrence(meta.repeat);
-  // Whoever was invited to this meeting alone, or still waits for its series, cannot know the rule.
-  const isUnknown = room?.guest && series && !series.document && !rule;
-  const never = isUnknown ? t('plan.repeat.unknown') : t('plan.repeat.never');
-  const text = rule ? translate(describeRecurrence(rule, dateLocale())) : never;
+  const text = rule && translate(describeRecurrence(rule, dateLocale()));
   const mayChange = series?.document ? document !== null : !room?.guest || (room.invite.series && !series);
+  if (readOnly || !mayChange) return text && <LineText icon={<Repeat />}>{text}</LineText>;
+  const label = t('plan.repeat.label');
   return (
-    <Fact name={t('plan.repeat.label')}>
-      {readOnly || !mayChange ? (
-        <span className={styles.value}>{text}</span>
-      ) : (
-        <Popover
-          label={t('plan.repeat.label')}
-          trigger={
-            <Button
-              variant="quiet"
-              className={styles.edit}
-              aria-label={t('plan.labelled', { label: t('plan.repeat.label'), value: text })}
-            >
-              {text}
-            </Button>
-          }
+    <Popover
+      label={label}
+      trigger={
+        <LineButton
+          icon={<Repeat />}
+          aria-label={t('plan.labelled', { label, value: text ?? t('plan.repeat.never') })}
         >
-          {(close) => <RepeatForm date={date} current={rule} series={series ?? null} onDone={close} />}
-        </Popover>
-      )}
-    </Fact>
+          {text ?? label}
+        </LineButton>
+      }
+    >
+      {(close) => <RepeatForm date={date} current={rule} series={series ?? null} onDone={close} />}
+    </Popover>
   );
 }

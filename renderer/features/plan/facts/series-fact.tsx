@@ -1,20 +1,18 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Link } from 'wouter';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { leaveSeries, nameSeries } from '../../../session/series/repeat.ts';
 import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
 import { useServices } from '../../../session/services.tsx';
 import { IconButton } from '../../../ui/button.tsx';
-import { cx } from '../../../ui/cx.ts';
 import { InlineText } from '../../../ui/inline-text.tsx';
 import { useToasts } from '../../../ui/toast.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
 import styles from './facts.module.css';
 
-/** The way to the meeting's series. A meeting that has none can be given a name to join one by. */
+/** The meeting's series. A meeting that has none can be given a name to join one by. */
 export function SeriesFact(): ReactNode {
   const { readOnly } = usePlan();
   const open = useOpenMeeting();
@@ -24,6 +22,7 @@ export function SeriesFact(): ReactNode {
   const series = useSeriesOf(open.id, meta.seriesId);
   const document = useEditableDocument(series);
   const warn = (error: unknown): void => show({ text: errorText(error), tone: 'warn' });
+  if (readOnly && !series?.document && meta.series === '') return null;
   if (!series?.document || meta.template)
     return (
       <Fact name={t('common.series')}>
@@ -31,7 +30,7 @@ export function SeriesFact(): ReactNode {
           label={t('common.series')}
           value={meta.series}
           onCommit={(text) => void nameSeries(services, open, text).catch(warn)}
-          placeholder={t('plan.noSeries')}
+          placeholder={t('plan.series.add')}
           readOnly={readOnly}
           className={styles.value}
         />
@@ -45,9 +44,7 @@ export function SeriesFact(): ReactNode {
   return (
     <Fact name={t('common.series')}>
       <span className={styles.rest}>
-        <Link href={`/series/${series.id}`} className={cx(styles.value, styles.link)}>
-          {name}
-        </Link>
+        <span className={styles.value}>{name}</span>
         {document && !readOnly && (
           <IconButton
             size="sm"

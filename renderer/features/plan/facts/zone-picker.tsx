@@ -24,7 +24,7 @@ interface ZonePickerProps {
 /** The zone of a meeting or of somebody. There may be none yet: it is named, never guessed. */
 export function ZonePicker(props: ZonePickerProps) {
   const { label, none, zone, at, onZone } = props;
-  const words = zone === null ? none : zoneLabel(zone, at);
+  const words = zone !== null ? zoneLabel(zone, at) : props.readOnly ? none : t('plan.zone.choose');
   if (props.readOnly) return <span className={styles.value}>{words}</span>;
   return (
     <Popover

@@ -67,7 +67,6 @@ export function ProposalsColumn(props: {
         )}
         <IconButton
           size="sm"
-          className={styles.close}
           label={t('proposals.close')}
           hideTooltip
           icon={<X size={14} />}

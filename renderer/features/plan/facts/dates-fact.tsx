@@ -1,0 +1,97 @@
+import { CalendarDays, Plus } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { editDay } from '../../../../shared/doc/commands/days.ts';
+import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { dateLocale, formatDate, formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
+import { addDays, daysBetween } from '../../../../shared/domain/calendar/zones.ts';
+import type { DayId } from '../../../../shared/domain/ids.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { Button } from '../../../ui/button.tsx';
+import { announce } from '../../../ui/live-region.tsx';
+import { Popover } from '../../../ui/popover.tsx';
+import { TextField } from '../../../ui/text-field.tsx';
+import { useAddDays } from '../days/use-add-days.ts';
+import { asCalendarDate } from '../logic/calendar-date.ts';
+import { usePlan } from '../plan-context.tsx';
+import { LineButton, LineText } from './fact.tsx';
+import styles from './facts.module.css';
+
+/** Nothing while the meeting has no day: the page then asks for one. */
+export function DatesFact({ onDay }: { readonly onDay: (day: DayId) => void }): ReactNode {
+  const { readOnly } = usePlan();
+  const [first, last] = useMeeting(({ days }) => [days[0]?.date, days.at(-1)?.date]);
+  if (!first || !last) return null;
+  const label = t(first === last ? 'common.date' : 'plan.dates.label');
+  const value = first === last ? formatDate(first, 'weekday') : spell(first, last);
+  if (readOnly) return <LineText icon={<CalendarDays />}>{value}</LineText>;
+  return (
+    <Popover
+      label={label}
+      trigger={
+        <LineButton icon={<CalendarDays />} aria-label={t('plan.labelled', { label, value })}>
+          {value}
+        </LineButton>
+      }
+    >
+      {(close) => <DatesForm onDay={onDay} onDone={close} />}
+    </Popover>
+  );
+}
+
+/** "Tue 10 – Thu 12 March". */
+function spell(first: CalendarDate, last: CalendarDate): string {
+  const omitsMonth = dateLocale() === 'en-GB' && first.slice(0, 7) === last.slice(0, 7);
+  const start = omitsMonth ? formatDayOfMonth(first) : formatDate(first, 'short');
+  return `${start} – ${formatDate(last, 'short')}`;
+}
+
+/** Moves the whole meeting: every day by as much as the first. */
+function DatesForm(props: { readonly onDay: (day: DayId) => void; readonly onDone: () => void }) {
+  const { onDay, onDone } = props;
+  const { addFrom, next } = useAddDays();
+  const { doc } = usePlan();
+  const days = useMeeting((meeting) => meeting.days);
+  const repeats = useMeeting(({ meta }) => meta.repeat !== undefined || meta.occurrence !== undefined);
+  const first = days[0]?.date ?? null;
+  const [text, setText] = useState<string>(first ?? '');
+  const date = asCalendarDate(text);
+  const shift = first && date ? daysBetween(first, date) : 0;
+  return (
+    <form
+      className={styles.form}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!date) return;
+        doc.transact(() => {
+          for (const day of days) editDay(doc, day.id, { date: addDays(day.date, shift) });
+        }, LOCAL);
+        announce(t('plan.move.toDate', { date: formatDate(date, 'weekday') }));
+        onDone();
+      }}
+    >
+      <TextField
+        label={days.length > 1 ? t('plan.dates.firstDay') : t('common.date')}
+        type="date"
+        value={text}
+        onChange={setText}
+        autoFocus
+        description={days.length > 1 ? t('plan.dates.moveHint', { count: days.length }) : undefined}
+      />
+      <Button type="submit" variant="primary" isDisabled={shift === 0}>
+        {repeats ? t('plan.dates.moveOne') : t('plan.dates.move')}
+      </Button>
+      <Button
+        variant="quiet"
+        icon={<Plus />}
+        onPress={() => {
+          onDay(addFrom(next, 1));
+          onDone();
+        }}
+      >
+        {t('plan.day.addDate')}
+      </Button>
+    </form>
+  );
+}
