@@ -1,7 +1,6 @@
 // The list of meetings: a live view of it, and the caches beside the documents. `summaries` holds what lists show; here it
 // is joined with the truth about deletion, found to be stale with the others, and rebuilt from the documents.
 
-import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
@@ -10,6 +9,7 @@ import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
 import { loadMeeting } from './load-meeting.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
 import { membershipIn } from './membership.ts';
+import { type IndexRows, watchIndex } from './watch-index.ts';
 
 /** Latest change first. Deleted meetings are in it, with `deletedAt`, and so are series documents and task lists. */
 export function watchMeetings(
@@ -17,34 +17,29 @@ export function watchMeetings(
   onChange: (list: readonly MeetingSummary[]) => void,
   onError: (error: unknown) => void,
 ): Dispose {
-  const subscription = liveQuery(() => readList(db)).subscribe({ next: onChange, error: onError });
-  return () => subscription.unsubscribe();
+  return watchIndex(db, listOf, onChange, onError);
 }
 
-function readList(db: LibraryDb): Promise<readonly MeetingSummary[]> {
-  return db.transaction('r', db.meetings, db.summaries, async () => {
-    // All of them, not one by one: a live query remembers every key that it asks for, and compares them with each change.
-    const [meetings, rows] = await Promise.all([db.meetings.toArray(), db.summaries.toArray()]);
-    const summaries = new Map(rows.map((row) => [row.id, row]));
-    const membershipOf = membershipIn(meetings, rows);
-    return meetings
-      .flatMap(({ id, deletedAt, invitedAs }) => {
-        const row = summaries.get(id);
-        if (!row) return [];
-        const { summary, through } = row;
-        // A summary may be kept a moment before the rows that it is of.
-        const waiting =
-          invitedAs !== undefined && through === 0 && summary.title === '' && summary.dayCount === 0;
-        // Of a list entry that was kept before there were templates.
-        const template = summary.template ?? false;
-        const title = summary.title || (invitedAs ?? '');
-        return [{ ...summary, ...membershipOf(summary), template, title, deletedAt, waiting }];
-      })
-      .sort((a, b) => b.updatedAt - a.updatedAt);
-  });
+function listOf({ meetings, summaries: rows }: IndexRows): readonly MeetingSummary[] {
+  const summaries = new Map(rows.map((row) => [row.id, row]));
+  const membershipOf = membershipIn(meetings, rows);
+  return meetings
+    .flatMap(({ id, deletedAt, invitedAs }) => {
+      const row = summaries.get(id);
+      if (!row) return [];
+      const { summary, through } = row;
+      // A summary may be kept a moment before the rows that it is of.
+      const waiting =
+        invitedAs !== undefined && through === 0 && summary.title === '' && summary.dayCount === 0;
+      // Of a list entry that was kept before there were templates.
+      const template = summary.template ?? false;
+      const title = summary.title || (invitedAs ?? '');
+      return [{ ...summary, ...membershipOf(summary), template, title, deletedAt, waiting }];
+    })
+    .sort((a, b) => b.updatedAt - a.updatedAt);
 }
 
-/** Meetings whose caches are written as one: each write makes every window read its list anew. */
+/** Meetings whose caches are written as one: each write makes every window draw its list anew. */
 const AT_ONCE = 20;
 
 /** Brings the caches up to the documents where a crash left them behind, or an older app did not make them. */

@@ -1,7 +1,6 @@
 // The registers of all meetings, live: what is kept beside the documents, without those that were deleted. A change of one
 // meeting reads its register alone; those of the others stay the same objects, for screens to tell by.
 
-import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import { withCurrentNames } from '../../shared/domain/people/current-names.ts';
@@ -10,6 +9,7 @@ import type { Registers } from '../../shared/domain/series/series-registers.ts';
 import { stampOf } from './derived.ts';
 import type { LibraryDb } from './library-db.ts';
 import { membershipIn } from './membership.ts';
+import { type IndexRows, watchIndex } from './watch-index.ts';
 
 export interface AllRegisters extends Registers {
   /** Meetings that are still to be read, after an update of Quorum or a crash. */
@@ -32,8 +32,10 @@ export function watchRegisters(
 ): Dispose {
   let held: ReadonlyMap<MeetingId, Held> | undefined;
   let told: AllRegisters | null = null;
-  const subscription = liveQuery(() => readRegisters(db, held ?? lastRead.get(db) ?? new Map())).subscribe({
-    next: ({ read, missing }) => {
+  return watchIndex(
+    db,
+    (rows) => readRegisters(db, rows, held ?? lastRead.get(db) ?? new Map()),
+    ({ read, missing }) => {
       held = read;
       lastRead.set(db, read);
       const all = { ...listed(read), missing };
@@ -41,40 +43,34 @@ export function watchRegisters(
       told = all;
       onChange(all);
     },
-    error: onError,
-  });
-  return () => subscription.unsubscribe();
+    onError,
+  );
 }
 
-function readRegisters(db: LibraryDb, held: ReadonlyMap<MeetingId, Held>) {
-  return db.transaction('r', db.meetings, db.summaries, db.registers, async () => {
-    const [meetings, summaries] = await Promise.all([db.meetings.toArray(), db.summaries.toArray()]);
-    const membershipOf = membershipIn(meetings, summaries);
-    const states = new Map(
-      summaries.map((row) => {
-        const membership = membershipOf(row.summary);
-        return [row.id, { membership, stamp: stampOf(row)?.concat(JSON.stringify(membership)) }];
-      }),
-    );
-    const here = meetings.filter(({ deletedAt }) => deletedAt === null);
-    const due = here.filter(
-      ({ id }) => states.get(id)?.stamp && states.get(id)?.stamp !== held.get(id)?.stamp,
-    );
-    const rows = await db.registers.bulkGet(due.map(({ id }) => id));
-    const lines = new Map(rows.flatMap((row) => (row ? [[row.id, row.register]] : [])));
-    const read = new Map<MeetingId, Held>();
-    for (const { id, invitedAs = '' } of here) {
-      const [{ stamp, membership } = {}, before, now] = [
-        states.get(id),
-        held.get(id)?.register,
-        lines.get(id),
-      ];
-      const register = now ? { ...now, ...membership, title: now.title || invitedAs, meeting: id } : before;
-      if (stamp && register)
-        read.set(id, { stamp, register: before && says(before, register) ? before : register });
-    }
-    return { read, missing: here.length - read.size };
-  });
+async function readRegisters(
+  db: LibraryDb,
+  { meetings, summaries }: IndexRows,
+  held: ReadonlyMap<MeetingId, Held>,
+): Promise<{ readonly read: ReadonlyMap<MeetingId, Held>; readonly missing: number }> {
+  const membershipOf = membershipIn(meetings, summaries);
+  const states = new Map(
+    summaries.map((row) => {
+      const membership = membershipOf(row.summary);
+      return [row.id, { membership, stamp: stampOf(row)?.concat(JSON.stringify(membership)) }];
+    }),
+  );
+  const here = meetings.filter(({ deletedAt }) => deletedAt === null);
+  const due = here.filter(({ id }) => states.get(id)?.stamp && states.get(id)?.stamp !== held.get(id)?.stamp);
+  const rows = await db.registers.bulkGet(due.map(({ id }) => id));
+  const lines = new Map(rows.flatMap((row) => (row ? [[row.id, row.register]] : [])));
+  const read = new Map<MeetingId, Held>();
+  for (const { id, invitedAs = '' } of here) {
+    const [{ stamp, membership } = {}, before, now] = [states.get(id), held.get(id)?.register, lines.get(id)];
+    const register = now ? { ...now, ...membership, title: now.title || invitedAs, meeting: id } : before;
+    if (stamp && register)
+      read.set(id, { stamp, register: before && says(before, register) ? before : register });
+  }
+  return { read, missing: here.length - read.size };
 }
 
 /** Most changes of a meeting are words that its register has not. */

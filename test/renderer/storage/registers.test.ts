@@ -1,5 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { listMeetings } from '../../../renderer/session/library/read-library.ts';
 import { putDerived } from '../../../renderer/storage/derived.ts';
+import { watchMeetings } from '../../../renderer/storage/meeting-index.ts';
 import type { MeetingFacts } from '../../../renderer/storage/meeting-summary.ts';
 import { type AllRegisters, watchRegisters } from '../../../renderer/storage/registers.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -45,4 +47,33 @@ test('nothing is told where a meeting was saved and its register says the same',
   await vi.waitUntil(() => told.length > 1);
   expect([told.length, texts()]).toEqual([2, ['May 1']]);
   expect(may()[1]).toBe(may()[0]);
+});
+
+test('a list reads only the rows that have changed, and always ends up as a fresh one', async () => {
+  const { db, save } = await watched();
+  const lists: (readonly unknown[])[] = [];
+  const fresh = () => listMeetings({ watch: (onChange) => watchMeetings(db, onChange, console.error) });
+  const settle = async () => {
+    const now = await fresh();
+    await vi.waitFor(() => expect(lists.at(-1)).toEqual(now));
+    return now.length;
+  };
+  onTestFinished(watchMeetings(db, (list) => lists.push(list), console.error));
+  expect(await settle()).toBe(2);
+  const ids = Array.from({ length: 60 }, (_, at) => `m${at}` as MeetingId);
+  await db.meetings.bulkAdd(ids.map((id) => ({ id, createdAt: 0 as never, deletedAt: null })));
+  await Promise.all(ids.map((id) => save(id)));
+  expect(await settle()).toBe(62);
+
+  const read = vi.fn((row) => row);
+  db.summaries.hook('reading', read);
+  const count = lists.length;
+  await save('May', 'May 2');
+  await vi.waitUntil(() => lists.length > count);
+  expect(new Set(read.mock.calls.map(([row]) => row.id))).toEqual(new Set(['May']));
+
+  await db.meetings.bulkDelete(ids.slice(0, 3));
+  expect(await settle()).toBe(59);
+  await db.summaries.clear();
+  expect(await settle()).toBe(0);
 });
