@@ -2,6 +2,7 @@ import type { Region } from '../domain/calendar/region.ts';
 import type { AttachmentId, DayId, PersonId } from '../domain/ids.ts';
 import type { Language } from '../domain/language.ts';
 import type { Instant, TimeZone } from '../domain/time.ts';
+import type { SentEvent } from './calendar/cancellations.ts';
 
 /** `pack` is the agenda followed by its attached PDFs. */
 export const PUBLISH_WHATS = ['minutes', 'agenda', 'actions', 'decisions', 'pack'] as const;
@@ -62,6 +63,8 @@ export interface PublishOptions {
   readonly embed?: boolean;
   /** `false`: the calendar entry of a repeating meeting covers this date only. */
   readonly recurring?: boolean;
+  /** Events of earlier calendar files that no longer exist. */
+  readonly cancelled?: readonly SentEvent[];
   readonly mail?: MailEdits;
   readonly now: Instant;
   /** The images of the texts as `data:` addresses, by file; one that is not here is named in its place. */

@@ -4,6 +4,7 @@ import { CalendarArrowDown } from 'lucide-react';
 import { type ReactNode, useCallback } from 'react';
 import type { Task } from '../../../shared/domain/registers/tasks.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { openSentEvents } from '../../session/library/exports/sent-events.ts';
 import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
 import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { useServices } from '../../session/services.tsx';
@@ -55,15 +56,19 @@ function describe(task: Task): string {
 }
 
 function SaveCalendar({ tasks }: { readonly tasks: readonly Task[] }): ReactNode {
-  const { host, now } = useServices();
+  const services = useServices();
+  const { host, now } = services;
   const { show } = useToasts();
   const fixNumbers = useFixNumbers(show);
   const save = async (): Promise<void> => {
     const { writeTasksIcs } = await import('../../../shared/publish/calendar/write-tasks-ics.ts');
-    const { ics, confidential, undated } = writeTasksIcs(tasks, describe, now());
+    const { before, remember } = await openSentEvents(services, 'tasks');
+    const earlier = { sent: before, summary: t('actions.calendar.removed') };
+    const { ics, confidential, undated, sent } = writeTasksIcs(tasks, describe, now(), earlier);
     const name = `${t('actions.mine.title')}.ics`;
     const bytes = new TextEncoder().encode(ics ?? '');
     if (ics && (await host.saveFile({ name, type: 'text/calendar', bytes })) !== 'saved') return;
+    remember(sent);
     fixNumbers(tasks.flatMap(({ origin, due, confidential }) => (due && !confidential ? origin.of : [])));
     const sentences = [
       ics ? t('actions.calendar.saved', { name }) : t('actions.calendar.empty'),

@@ -4,6 +4,7 @@ import { errorText, t, translate } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
+import { prepareCalendar } from '../../session/library/exports/sent-events.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
@@ -21,7 +22,8 @@ export interface Saving {
 }
 
 export function useSave(series: Series | null, isDeletedLeftOut = false): Saving {
-  const { host, now } = useServices();
+  const services = useServices();
+  const { host, now } = services;
   const { id, doc, versions, files } = useOpenMeeting();
   // Deleted text is not for a viewer to take away.
   const omitDeleted = useReadOnly() || isDeletedLeftOut;
@@ -43,14 +45,18 @@ export function useSave(series: Series | null, isDeletedLeftOut = false): Saving
     setProblem('');
     try {
       const { record, stored } = handOut(series);
+      const calendar =
+        format === 'ics' &&
+        (await prepareCalendar(services, { meeting: id, series: series?.id }, record, options));
       const progress = { signal, onStage: setStage };
       const { outcome, warnings } = await saveAs(
         format,
         record,
-        { ...options, now: now() },
+        { ...options, now: now(), ...(calendar && { cancelled: calendar.cancelled }) },
         { host, files, progress, history: { id, doc, omitDeleted, stored } },
       );
       if (outcome === 'cancelled') return false;
+      if (calendar) calendar.onSaved();
       // What was handed out can be found again in history. Nobody waits for that.
       versions.keep('saved', EXPORT_FORMATS[format].name).catch(console.warn);
       const notes = describeWarnings(warnings, translate).join(' ');

@@ -54,8 +54,12 @@ export async function readPages(bytes: Uint8Array, options: ImportOptions): Prom
   const repeating = new Set(
     events.filter((event) => event.hasProperty('rrule')).map((event) => text(event, 'uid')),
   );
+  // A cancelled event without notes only takes back one of an earlier file.
+  const live = events.filter(
+    (event) => text(event, 'status') !== 'CANCELLED' || text(event, 'description') !== '',
+  );
   return (
-    events
+    (live.length > 0 ? live : events)
       // A changed occurrence without notes of its own is only a date of its series.
       .filter(
         (event) =>

@@ -7,13 +7,13 @@ import type { DayHours, Schedule } from '../../domain/series/from-series.ts';
 import { LAST_WEEK, type Recurrence } from '../../domain/series/recurrence.ts';
 import { regularDates } from '../../domain/series/series-plan.ts';
 import { periodsOf } from '../../domain/series/series-schedule.ts';
-import type { CalendarDate } from '../../domain/time.ts';
+import { type CalendarDate, DAY_MINUTES } from '../../domain/time.ts';
 
 export const WEEKDAYS: readonly string[] = ['MO', 'TU', 'WE', 'TH', 'FR', 'SA', 'SU'];
 
 export interface CalendarEvent extends DayHours {
-  /** Which day of its meeting, from 0 on. */
-  readonly index: number;
+  /** Which day of its meeting, from 0 on; `null` for one event over all its days. */
+  readonly index: number | null;
   /** It shows the exported meeting's agenda. */
   readonly isOwn: boolean;
   /** Without its end. */
@@ -25,7 +25,38 @@ export interface CalendarEvent extends DayHours {
   readonly replaces?: DayHours;
 }
 
+/** "The day after the second Tuesday" is no rule that calendars take, so such a meeting is one long event. */
+function spansDays(schedule: Schedule): boolean {
+  return schedule.days.length > 1 && periodsOf(schedule).some(({ rule }) => rule?.kind === 'monthly');
+}
+
+/** Some days of a meeting that spans them cannot repeat. */
+export function isRecurring(
+  schedule: Schedule,
+  { recurring, days }: { readonly recurring?: boolean; readonly days: readonly DayId[] | null },
+): boolean {
+  return recurring !== false && (days === null || !spansDays(schedule));
+}
+
 export function calendarEvents(schedule: Schedule, recurring: boolean): readonly CalendarEvent[] {
+  if (!recurring || !spansDays(schedule)) return dailyEvents(schedule, recurring);
+  const days = joined(schedule.days);
+  const meetings = schedule.meetings.map((each) => ({
+    ...each,
+    days: each.days === schedule.days ? days : joined(each.days),
+  }));
+  return dailyEvents({ ...schedule, days, meetings }, true).map((event) => ({ ...event, index: null }));
+}
+
+/** From the start of the first to the end of the last. */
+function joined(days: readonly DayHours[]): readonly DayHours[] {
+  const [first, last] = [days[0], days.at(-1)];
+  if (!first || !last) return [];
+  const end = (first.start === null ? null : last.end) ?? DAY_MINUTES;
+  return [{ ...first, end: daysBetween(first.date, last.date) * DAY_MINUTES + end }];
+}
+
+function dailyEvents(schedule: Schedule, recurring: boolean): readonly CalendarEvent[] {
   const { days: standing, skipped, meetings } = schedule;
   // Where no series is known, the meeting is its own pattern.
   const isLone = meetings[0]?.days === standing;
@@ -34,9 +65,7 @@ export function calendarEvents(schedule: Schedule, recurring: boolean): readonly
     const [first] = regularDates({ rules: [period] }, period.from);
     return period.rule && first && (!until || first < until) ? [{ rule: period.rule, first, until }] : [];
   });
-  // "The day after the second Tuesday" is no rule that calendars take.
-  const isOdd = standing.length > 1 && periods.some(({ rule }) => rule.kind === 'monthly');
-  const repeating = recurring && !isOdd ? periods : [];
+  const repeating = recurring ? periods : [];
   const placed = new Set<DayHours>();
   const series = repeating.flatMap(({ rule, first, until }, count) =>
     standing.flatMap((day, index): CalendarEvent[] => {

@@ -14,7 +14,8 @@ import { type Context, createContext } from '../layout/context.ts';
 import { agendaList } from '../layout/days.ts';
 import { joinFacts } from '../layout/head.ts';
 import type { Copy } from '../redact.ts';
-import { type CalendarEvent, calendarEvents } from './recurrence.ts';
+import type { SentEvent } from './cancellations.ts';
+import { type CalendarEvent, calendarEvents, isRecurring } from './recurrence.ts';
 import { compact, timeZoneLines } from './time-zone.ts';
 
 /** How far ahead clock changes are looked up. In twelve years a date falls on every weekday. */
@@ -27,8 +28,8 @@ export function writeIcs(copy: Copy): string {
   const { record, options, schedule } = copy;
   if (record.days.length === 0) throw new ExportError(message('publish.error.noDate'));
   const chosen = new Set(record.days.map(({ id }) => (copy.days.get(id)?.number ?? 0) - 1));
-  const events = calendarEvents(schedule, options.recurring !== false).filter(
-    ({ index }) => options.days === null || chosen.has(index),
+  const events = calendarEvents(schedule, isRecurring(schedule, options)).filter(
+    ({ index }) => options.days === null || chosen.has(index ?? 0),
   );
   const dates = events.map(({ date }) => date).sort();
   const [first, last] = [dates[0], dates.at(-1)];
@@ -40,9 +41,25 @@ export function writeIcs(copy: Copy): string {
     'PRODID:-//Quorum//Quorum//EN',
     ...[...zones].flatMap((zone) => timeZoneLines(zone, first, addDays(last, DAYS_AHEAD))),
     ...events.flatMap((event) => eventLines(event, context)),
+    ...(options.cancelled ?? []).flatMap((event) =>
+      cancelledLines(event, schedule.title.trim() || context.title, options.now),
+    ),
     'END:VCALENDAR',
   ];
   return lines.map(fold).join('');
+}
+
+export function cancelledLines({ uid, date }: SentEvent, summary: string, now: number): readonly string[] {
+  return [
+    'BEGIN:VEVENT',
+    `UID:${text(uid)}@quorum`,
+    ...revisionLines(now),
+    `DTSTART;VALUE=DATE:${compact(date)}`,
+    `SUMMARY:${text(summary)}`,
+    'STATUS:CANCELLED',
+    'TRANSP:TRANSPARENT',
+    'END:VEVENT',
+  ];
 }
 
 /** A property's parameters and value. Without `minutes` it is the whole day. */
@@ -62,17 +79,26 @@ function untilText({ start, timeZone }: DayHours, until: CalendarDate): string {
 function eventLines(event: CalendarEvent, context: Context): readonly string[] {
   const { record, options, days, schedule, t } = context;
   const { start, end, rule, until, replaces, except = [], index, isOwn } = event;
-  const day = isOwn && record.days.find(({ id }) => days.get(id)?.number === index + 1);
+  const shown = record.days.filter(
+    ({ id }) => isOwn && (index === null || days.get(id)?.number === index + 1),
+  );
+  const [day] = shown;
   const link = safeHref(record.logistics.find(({ kind }) => kind === 'link')?.value ?? '');
   const place = record.logistics.find(({ kind }) => kind === 'place');
   const location = place?.value || place?.label || link;
-  const agenda = day ? agendaList(day, context).map(textOfSpans).join('\n') : '';
+  const agenda = shown
+    .map((each, at) =>
+      words('\n', shown.length > 1 ? t('day', at + 1) : '', ...agendaList(each, context).map(textOfSpans)),
+    )
+    .join('\n\n');
   const description = words(
     '\n\n',
     agenda && `${t('agenda')}\n${agenda}`,
     ...joinFacts(context).map(([, value]) => textOfSpans(value)),
   );
-  const dayName = index > 0 || (day ? days.size : schedule.days.length) > 1 ? t('day', index + 1) : '';
+  const isNamed = index !== null && (index > 0 || (day ? days.size : schedule.days.length) > 1);
+  const dayName = isNamed ? t('day', index + 1) : '';
+  const length = index === null && end !== null ? Math.ceil(end / DAY_MINUTES) : 1;
   const title = (!day && schedule.title.trim()) || context.title;
   return [
     'BEGIN:VEVENT',
@@ -81,11 +107,11 @@ function eventLines(event: CalendarEvent, context: Context): readonly string[] {
     replaces && `RECURRENCE-ID${when(replaces, replaces.start)}`,
     `DTSTART${when(event, start)}`,
     start === null
-      ? `DTEND${when({ ...event, date: addDays(event.date, 1) }, null)}`
+      ? `DTEND${when({ ...event, date: addDays(event.date, length) }, null)}`
       : end !== null && end > start && `DTEND${when(event, end)}`,
     rule && `RRULE:${rule}${until ? `;UNTIL=${untilText(event, until)}` : ''}`,
     ...except.map((each) => `EXDATE${when(each, each.start)}`),
-    `SUMMARY:${text(words(' · ', title, dayName, day ? day.title : ''))}`,
+    `SUMMARY:${text(words(' · ', title, dayName, day && index !== null ? day.title : ''))}`,
     context.isConfidential && 'CLASS:CONFIDENTIAL',
     location && `LOCATION:${text(location)}`,
     link && `URL:${link}`,

@@ -4,8 +4,9 @@ import { addDays } from '../../domain/calendar/zones.ts';
 import type { Task } from '../../domain/registers/tasks.ts';
 import type { CalendarDate, Instant } from '../../domain/time.ts';
 import { redactLines } from '../redact-rows.ts';
+import { type Cancellations, cancellations, type SentEvent } from './cancellations.ts';
 import { compact } from './time-zone.ts';
-import { fold, revisionLines, text } from './write-ics.ts';
+import { cancelledLines, fold, revisionLines, text } from './write-ics.ts';
 
 /** A shorter id was written by hand, and other meetings may have it too. */
 const RANDOM_ID_LENGTH = 16;
@@ -19,19 +20,20 @@ interface TaskEvent {
   readonly description: string;
 }
 
-export interface TaskCalendar {
-  /** `null` where no task is left: a calendar without an event is invalid. */
+export interface TaskCalendar extends Cancellations {
+  /** `null` where there is nothing to add or cancel: a calendar without an event is invalid. */
   readonly ics: string | null;
   /** How many tasks were left out, and why. */
   readonly confidential: number;
   readonly undated: number;
 }
 
-/** `describe` says where a task is from. */
+/** `describe` says where a task is from. Those `before` that are gone are cancelled, under a `summary` that tells nothing of them. */
 export function writeTasksIcs(
   tasks: readonly Task[],
   describe: (task: Task) => string,
   now: Instant,
+  before: { readonly sent: readonly SentEvent[]; readonly summary: string } = { sent: [], summary: '' },
 ): TaskCalendar {
   const open = redactLines(
     tasks.map((task) => ({
@@ -49,17 +51,24 @@ export function writeTasksIcs(
   const events = open.flatMap(({ due, uid, ...words }): TaskEvent[] => {
     const count = uids.get(uid) ?? 0;
     uids.set(uid, count + 1);
-    return due === null ? [] : [{ ...words, due, uid: count === 0 ? uid : `${uid}-${count}` }];
+    return due === null ? [] : [{ ...words, due, uid: count === 0 ? `task-${uid}` : `task-${uid}-${count}` }];
   });
+  const { cancelled, sent } = cancellations(
+    before.sent,
+    events.map(({ uid, due }) => ({ uid, date: due, repeats: false, meeting: '' })),
+  );
   const lines = [
     'BEGIN:VCALENDAR',
     'VERSION:2.0',
     'PRODID:-//Quorum//Quorum//EN',
     ...events.flatMap((event) => eventLines(event, now)),
+    ...cancelled.flatMap((event) => cancelledLines(event, before.summary, now)),
     'END:VCALENDAR',
   ];
   return {
-    ics: events.length === 0 ? null : lines.map(fold).join(''),
+    cancelled,
+    sent,
+    ics: events.length + cancelled.length === 0 ? null : lines.map(fold).join(''),
     confidential: tasks.length - open.length,
     undated: open.length - events.length,
   };
@@ -68,7 +77,7 @@ export function writeTasksIcs(
 function eventLines({ uid, due, summary, description }: TaskEvent, now: Instant): readonly string[] {
   return [
     'BEGIN:VEVENT',
-    `UID:task-${text(uid)}@quorum`,
+    `UID:${text(uid)}@quorum`,
     ...revisionLines(now),
     `DTSTART;VALUE=DATE:${compact(due)}`,
     `DTEND;VALUE=DATE:${compact(addDays(due, 1))}`,

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { ActionLine } from '../../../shared/domain/registers/register-lines.ts';
 import { tasksOf } from '../../../shared/domain/registers/tasks.ts';
 import { type Instant, MINUTE } from '../../../shared/domain/time.ts';
+import { readSentEvents } from '../../../shared/publish/calendar/cancellations.ts';
 import { type TaskCalendar, writeTasksIcs } from '../../../shared/publish/calendar/write-tasks-ics.ts';
 import { date, line, register } from '../../renderer/features/actions/action-rows.ts';
 
@@ -59,5 +60,26 @@ test('confidential and undated tasks are left out and counted', () => {
   const calendar = write([...left, line('pay', { due })]);
   expect(eventsOf(calendar).map(({ summary }) => summary)).toEqual(['pay']);
   expect(calendar.ics).not.toContain('Marco');
-  expect(write(left)).toEqual({ ics: null, confidential: 1, undated: 2 });
+  expect(write(left)).toMatchObject({ ics: null, confidential: 1, undated: 2 });
+});
+
+test('a task that was exported and is gone or confidential since is cancelled, without its words, until its date has passed', () => {
+  const [pay, call] = [line('pay', { due }), line('call', { due })];
+  const again = (stored: unknown, today: string) =>
+    writeTasksIcs(
+      tasksOf([register('Leads', { actions: [{ ...pay, confidential: true }] })]),
+      () => '',
+      NOW,
+      {
+        sent: readSentEvents(stored, date(today)),
+        summary: 'Gone',
+      },
+    );
+  const first = write([pay, call]);
+  const second = again(first.sent, '2026-03-31');
+  expect(
+    eventsOf(second).map((each) => [each.uid, each.summary, each.component.getFirstPropertyValue('status')]),
+  ).toEqual(eventsOf(first).map(({ uid }) => [uid, 'Gone', 'CANCELLED']));
+  expect(again(second.sent, '2026-04-01').ics).toBeNull();
+  expect(again([null, { uid: 3 }], '2026-03-01').ics).toBeNull();
 });
