@@ -43,6 +43,8 @@ export interface Copy {
   readonly status: string;
   /** What the options removed, in words. Confidential items are not mentioned; confidential tasks of the review are counted. */
   readonly leftOut: readonly string[];
+  /** How many confidential tasks the review lacks. */
+  readonly withheldTasks: number;
   /** False where items or days were removed. */
   readonly hasAllItems: boolean;
   /** The files that the remaining texts show, whether or not attachments are listed. */
@@ -113,6 +115,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
       ...(whole === labelled ? [] : [t('omitDialIn')]),
       ...(labelled === disputed && withoutInvites(typed) === typed ? [] : [t('omitInvites')]),
     ],
+    withheldTasks: withheld,
     hasAllItems: open === whole && record.days.length === whole.days.length,
     pictures: open.attachments.filter(({ id }) => shown.has(id)),
     recipients: record.people.filter(isAddressed).map(({ name, email }) => ({ name, email })),

@@ -33,6 +33,14 @@ export function missingWords({ record, t }: Context): string {
   return record.review?.missing ? t('missingTasks', record.review.missing) : '';
 }
 
+/** For the formats that do not end with all that was left out. */
+export function unlistedWords(context: Context): readonly string[] {
+  const { withheldTasks, t } = context;
+  return [missingWords(context), withheldTasks > 0 ? t('leftOut', t('omitTasks', withheldTasks)) : ''].filter(
+    Boolean,
+  );
+}
+
 /** Adds the tasks to `lines`, where the open ones count for the list of action items. */
 export function reviewBlocks(item: ItemId, context: Context, lines: PlacedLines): readonly Block[] {
   const { record, options, t } = context;

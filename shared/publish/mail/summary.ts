@@ -8,7 +8,7 @@ import { agendaList, dayHeading, minutesOfDay } from '../layout/days.ts';
 import { joinFacts, peopleFacts, subtitleOf } from '../layout/head.ts';
 import type { Span } from '../layout/model.ts';
 import { registersOf } from '../layout/registers.ts';
-import { missingWords, reviewBlocks } from '../layout/review.ts';
+import { reviewBlocks, unlistedWords } from '../layout/review.ts';
 import type { PlacedLines } from '../layout/rich-text.ts';
 import { meetingDates } from '../layout/times.ts';
 import { hasMinutes, isExtract } from '../publish-options.ts';
@@ -36,7 +36,7 @@ export function summarize(copy: Copy): Summary {
   const head = [
     joined(' · ', [status, subtitleOf(context)]),
     ...facts.filter(([, value]) => value.length > 0).map(([label, value]) => spans(`${t(label)}: `, value)),
-    ...(options.what !== 'decisions' && missingWords(context) ? [spans(missingWords(context))] : []),
+    ...(options.what === 'decisions' ? [] : unlistedWords(context).map((line) => spans(line))),
   ];
   const lists = listsOf(context).map((list) =>
     list.lines.length > 0 ? list : { ...list, lines: [spans(t('none'))] },

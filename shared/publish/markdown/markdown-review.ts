@@ -2,7 +2,7 @@
 
 import { words } from '../layout/blocks.ts';
 import type { Context } from '../layout/context.ts';
-import { missingWords, namesIn, referenceIn } from '../layout/review.ts';
+import { namesIn, referenceIn, unlistedWords } from '../layout/review.ts';
 import { joinParts } from './markdown-days.ts';
 import { escapeLineStart, fieldText } from './markdown-text.ts';
 
@@ -18,6 +18,6 @@ export function renderReview(context: Context): string {
     const head = words(' ', referenceIn(task, context), namesIn(task.assignees));
     return `- [${task.status === 'done' ? 'x' : ' '}] ${escapeLineStart(fieldText(head))} — ${fieldText(task.text)} (${fieldText(facts)})`;
   });
-  const body = joinParts([lines.join('\n'), missingWords(context)]);
+  const body = joinParts([lines.join('\n'), ...unlistedWords(context)]);
   return body && `##### Review\n\n${body}`;
 }
