@@ -44,6 +44,7 @@ import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
 import { NotOpened } from './not-opened.tsx';
 import { PdfOffer } from './offline/pdf-offer.tsx';
 import { HOME, historyPath, type MeetingPlace, meetingPath } from './paths.ts';
+import { MeetingNotice } from './series-notices.tsx';
 import { TopBar } from './top-bar.tsx';
 import { useLineShown } from './use-line-shown.ts';
 import { useMarksTold } from './use-marks-told.ts';
@@ -167,7 +168,11 @@ function OpenFrame(props: MeetingFrameProps) {
             <SyncStrips
               onShowMerge={(id) => beside.show({ kind: 'merge', id })}
               onShowConnection={() => beside.show({ kind: 'connection' })}
-              otherwise={<PdfOffer />}
+              otherwise={
+                <MeetingNotice>
+                  <PdfOffer />
+                </MeetingNotice>
+              }
             />
           </MovedOnStrip>
         </MeetingStrips>

@@ -35,6 +35,7 @@ import {
   TEMPLATES,
 } from './paths.ts';
 import { PlaceNav } from './place-nav.tsx';
+import { HomeNotices } from './series-notices.tsx';
 import { useBackupOffer } from './use-backup-offer.tsx';
 import type { GivenInvite } from './use-given-invite.ts';
 import { usePageTitle } from './use-page-title.ts';
@@ -189,6 +190,7 @@ function LibraryPlaces(props: PlacesProps) {
           allHref={`#${MEETINGS}`}
           deletedHref={`#${DELETED}`}
           offer={restore.offer}
+          notices={place.kind === 'home' && <HomeNotices all={kept.all} />}
           tasks={place.kind === 'home' && <HomeTasks />}
         />
       ) : (

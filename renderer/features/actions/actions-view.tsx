@@ -51,7 +51,7 @@ export interface ActionsViewProps {
 }
 
 export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
-  const { now, ownZone } = useServices();
+  const { now, ownZone, me: user } = useServices();
   const { id, doc } = useOpenMeeting();
   const readOnly = useReadOnly();
   const today = wallTime(now(), ownZone).date;
@@ -71,7 +71,7 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
     order: BY_DUE,
   }));
   const [look, setLook] = useLook(id, start);
-  const state = useActions({ registers, others, write, look, people, me, today });
+  const state = useActions({ registers, others, write, look, people, me, ownName: user.name, today });
   const { edit, found, chosen } = state;
   const review = useReview();
   const remarks = useMemo(() => remarkEntries(registers), [registers]);

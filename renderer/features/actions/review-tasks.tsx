@@ -7,6 +7,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { type OpenReview, useReview } from '../../session/meeting/use-review.ts';
+import { useToday } from '../../session/series/use-today.ts';
 import { useServices } from '../../session/services.tsx';
 import { entryOf } from './action-entry.ts';
 import type { ActionChange } from './change-action.ts';
@@ -16,7 +17,6 @@ import styles from './task-list.module.css';
 import { TaskList, TaskSection } from './task-list.tsx';
 import { type Edit, useEditing } from './use-editing.ts';
 import { useMe } from './use-me.ts';
-import { useToday } from './use-today.ts';
 import { useWriteOpen } from './use-write.ts';
 
 const FIRST = 100;

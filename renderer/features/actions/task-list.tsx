@@ -6,12 +6,12 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { isReadOnly } from '../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
+import { useToday } from '../../session/series/use-today.ts';
 import { Button } from '../../ui/button.tsx';
 import type { ActionEntry } from './action-entry.ts';
 import { RegisterContext, type RegisterScreen } from './register-context.ts';
 import styles from './task-list.module.css';
 import { TaskRow } from './task-row.tsx';
-import { useToday } from './use-today.ts';
 
 /** Rows that one press adds; thousands at once would freeze the window. */
 const STEP = 200;

@@ -7,11 +7,11 @@ import { shownName } from '../../../shared/i18n/display-names.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import { addTask } from '../../session/series/task-list.ts';
+import { useToday } from '../../session/series/use-today.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { saidDue } from './due-cell.tsx';
 import { peopleOf, teamRegisters } from './team.ts';
-import { useToday } from './use-today.ts';
 
 export const MAX_TASK = 2_000;
 

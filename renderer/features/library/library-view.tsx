@@ -49,6 +49,8 @@ export interface LibraryViewProps {
   readonly deletedHref: string;
   /** Shown while the library is empty. */
   readonly offer?: ReactNode;
+  /** Shown above the lists. */
+  readonly notices?: ReactNode;
   /** Shown between the upcoming and the past meetings. */
   readonly tasks?: ReactNode;
 }
@@ -92,6 +94,7 @@ export function LibraryView(props: LibraryViewProps) {
           </div>
         </div>
         {place.kind === 'home' && <BroughtBackStrip />}
+        {props.notices}
         {place.kind === 'templates' ? (
           <TemplateLists templates={arranged.templates} acts={acts} hrefOf={hrefOf} />
         ) : place.kind === 'deleted' ? (

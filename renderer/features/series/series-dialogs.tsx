@@ -43,7 +43,11 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
   const { id, today } = useSeriesPage();
   const services = useServices();
   const [suggested] = useState(() => {
-    const [first] = regularDates(plan, today);
+    // A series that has ended goes on as it last did.
+    const [first] = [plan.rules, plan.rules.filter(({ rule }) => rule).slice(-1)].flatMap((rules) => {
+      const [date] = regularDates({ rules }, today);
+      return date ?? [];
+    });
     return first ?? likelyDate(listed, today);
   });
   const [text, setText] = useState<string>(suggested);

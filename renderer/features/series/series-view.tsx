@@ -10,11 +10,12 @@ import { isReadOnly } from '../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
-import { useToday } from '../../session/series/use-inbox.ts';
+import { useToday } from '../../session/series/use-today.ts';
 import { Empty } from '../../ui/empty.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { Decisions } from './decisions.tsx';
 import { PastNotes } from './past-notes.tsx';
+import { RuleConflict } from './rule-conflict.tsx';
 import styles from './series.module.css';
 import { SeriesContext, type SeriesLinks } from './series-context.ts';
 import { SeriesHead } from './series-head.tsx';
@@ -76,6 +77,7 @@ export function SeriesView({ listed, all, links, tasks, sharing }: SeriesViewPro
                   )}
                 </Strip>
               )}
+              {document?.plan && <RuleConflict plan={document.plan} />}
               <div className={styles.pair}>
                 <UpcomingMeetings listed={listed} all={all} />
                 {series?.document && <StandingItems series={series} />}

@@ -1,7 +1,8 @@
 import { Lock } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { formatDuration, formatEstimate, parseEstimate } from '../../../shared/domain/plan/estimate.ts';
 import { standingItems, usualDuration } from '../../../shared/domain/series/inbox.ts';
+import { confidentialStanding } from '../../../shared/domain/series/late-marks.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { type Duration, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -14,6 +15,7 @@ import { useSeriesPage } from './series-context.ts';
 export function StandingItems({ series }: { readonly series: Series }): ReactNode {
   const { id, mayEdit, meetingHref } = useSeriesPage();
   const items = standingItems(series);
+  const secret = useMemo(() => confidentialStanding(series), [series]);
   return (
     <Section
       title={t('series.standing')}
@@ -37,7 +39,9 @@ export function StandingItems({ series }: { readonly series: Series }): ReactNod
             <li key={item.id} className={styles.row}>
               <span className={styles.text}>
                 {item.title || t('common.untitledItem')}{' '}
-                {item.confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
+                {secret.has(item.id) && (
+                  <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>
+                )}
               </span>
               <span className={styles.quiet}>{times.filter(Boolean).join(' · ')}</span>
             </li>

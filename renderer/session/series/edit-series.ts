@@ -4,11 +4,13 @@ import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { addProposal, editProposal } from '../../../shared/doc/commands/proposals.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
-import { setHandled, setMembership, setRule, setSkipped } from '../../../shared/doc/series/plan.ts';
+import { setHandled, setMembership, setSkipped } from '../../../shared/doc/series/plan.ts';
+import { setRule, setRules } from '../../../shared/doc/series/rules.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { DayId, MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
 import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
 import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
+import type { RulePeriod } from '../../../shared/domain/series/series-plan.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import type { EditMeeting } from '../library/edit-stored.ts';
 import { listMeetings } from '../library/read-library.ts';
@@ -32,6 +34,15 @@ export function changeRule(
   rule: Recurrence | null,
 ): Promise<void> {
   return editDocument(services, series, (doc) => setRule(doc, from, rule));
+}
+
+/** Settles changes of the rule that were made apart. */
+export function chooseRules(
+  services: SeriesServices,
+  series: MeetingId,
+  rules: readonly RulePeriod[],
+): Promise<void> {
+  return editDocument(services, series, (doc) => setRules(doc, rules));
 }
 
 /** `date` is the meeting's regular date. Its topics go to the inbox for as long as it is skipped. */

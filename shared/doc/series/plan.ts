@@ -1,10 +1,9 @@
-// The rule, skipped dates, members and handled topics of a series document. Each is a map of plain values, so changes
-// that are made apart add up.
+// The skipped dates, members and handled topics of a series document. Each is a map of plain values, so changes that are
+// made apart add up.
 
 import * as Y from 'yjs';
 import type { MeetingId } from '../../domain/ids.ts';
-import { formatRecurrence, parseRecurrence, type Recurrence } from '../../domain/series/recurrence.ts';
-import type { RulePeriod, SeriesPlan } from '../../domain/series/series-plan.ts';
+import type { SeriesPlan } from '../../domain/series/series-plan.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import { MAX_ENTRIES, MAX_FIELD } from '../check-document.ts';
 import { hashedUpdate } from '../derived-writes.ts';
@@ -12,10 +11,9 @@ import { command, compare, patchEntity } from '../entity.ts';
 import { IMPORTED } from '../origins.ts';
 import { calendarDate } from '../read-fields.ts';
 import { isEntityId, metaOf } from '../schema.ts';
+import { readRules, setRules } from './rules.ts';
 
-type PlanRoot = 'rules' | 'skipped' | 'members' | 'handled';
-
-const NEVER = 'never';
+type PlanRoot = 'skipped' | 'members' | 'handled';
 
 function entriesOf(doc: Y.Doc, root: PlanRoot): readonly (readonly [string, unknown])[] {
   return [...doc.getMap(root)]
@@ -33,10 +31,7 @@ export function readPlan(doc: Y.Doc): SeriesPlan {
     >;
   const recipients = metaOf(doc).get('recipients');
   return {
-    rules: entriesOf(doc, 'rules').flatMap(([key, value]): RulePeriod[] => {
-      const [from, rule] = [calendarDate(key), parseRecurrence(value)];
-      return from && (rule || value === NEVER) ? [{ from, rule }] : [];
-    }),
+    ...readRules(doc),
     skipped: entriesOf(doc, 'skipped').flatMap(([key, value]) => (value === true && calendarDate(key)) || []),
     members: valuesOf<boolean>('members', 'boolean'),
     handled: valuesOf<string>('handled', 'string'),
@@ -48,18 +43,8 @@ export function readPlan(doc: Y.Doc): SeriesPlan {
 /** The plan of a new series, as derived writes. */
 export function seedPlan(doc: Y.Doc, { rules, since }: Pick<SeriesPlan, 'rules' | 'since'>): void {
   const seed = (edit: (to: Y.Doc) => unknown): void => Y.applyUpdate(doc, hashedUpdate([], edit), IMPORTED);
-  for (const { from, rule } of rules) seed((to) => setRule(to, from, rule));
+  if (rules.length > 0) seed((to) => setRules(to, rules));
   if (since) seed((to) => setInboxSince(to, since));
-}
-
-/** From this date on, in place of whatever was to come. */
-export function setRule(doc: Y.Doc, from: CalendarDate, rule: Recurrence | null): true {
-  const rules = doc.getMap('rules');
-  command(doc, () => {
-    for (const later of [...rules.keys()]) if (later > from) rules.delete(later);
-    patchEntity(rules, { [from]: rule ? formatRecurrence(rule) : NEVER });
-  });
-  return true;
 }
 
 export function setSkipped(doc: Y.Doc, date: CalendarDate, isSkipped: boolean): true {

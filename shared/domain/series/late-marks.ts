@@ -29,6 +29,16 @@ export function lateMarks(own: MeetingRegister, series: Series, today: CalendarD
     .flatMap(({ entity, confidential, wasUnmarked }) => (confidential || wasUnmarked ? [] : entity));
 }
 
+/** The standing items that the meetings to come will have as confidential. */
+export function confidentialStanding(series: Series): ReadonlySet<string> {
+  const own = new Map(standingItems(series).map(({ id, confidential }) => [id, confidential]));
+  const secret = new Set<string>();
+  for (const { id, confidential, wasUnmarked } of series.all.flatMap(({ topics = [] }) => topics))
+    if (confidential && own.has(id)) secret.add(id);
+    else if (wasUnmarked && !own.get(id)) secret.delete(id);
+  return secret;
+}
+
 /** Of the items that are `marked` in `own`, the standing ones that later meetings would lose the mark of without it. */
 export function marksOnlyIn(
   own: MeetingRegister,

@@ -15,6 +15,8 @@ export interface RulePeriod {
 export interface SeriesPlan {
   /** By date. */
   readonly rules: readonly RulePeriod[];
+  /** What other people made of `rules` while they were apart. */
+  readonly otherRules?: readonly (readonly RulePeriod[])[];
   /** Regular dates. */
   readonly skipped: readonly CalendarDate[];
   /** Overrides what documents say of themselves. Another series that is a member has been merged into this one. */

@@ -1,16 +1,22 @@
 // Calendar files, expanded by ical.js.
 
+import fc from 'fast-check';
+import { strToU8 } from 'fflate';
 import ICAL from 'ical.js';
 import { expect, test } from 'vitest';
 import { editDay } from '../../../shared/doc/commands/days.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
-import { setRule, setSkipped } from '../../../shared/doc/series/plan.ts';
-import { instantOf } from '../../../shared/domain/calendar/zones.ts';
+import { setSkipped } from '../../../shared/doc/series/plan.ts';
+import { setRule } from '../../../shared/doc/series/rules.ts';
+import { addDays, instantOf } from '../../../shared/domain/calendar/zones.ts';
 import type { DayId, ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { occurrences } from '../../../shared/domain/series/schedule.ts';
+import { scheduleOf } from '../../../shared/domain/series/series-schedule.ts';
 import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
+import { readPages } from '../../../shared/import/formats/calendar.ts';
+import { meetingCancellations, readSentEvents } from '../../../shared/publish/calendar/cancellations.ts';
 import { date } from '../doc/peers.ts';
 import { exportedText, withMeta } from './export-samples.ts';
 import { at, day, emptyRecord, item, NOW } from './sample-record.ts';
@@ -102,4 +108,76 @@ test('a lone meeting that was moved off its rule is an exception to it, in a zon
     'RRULE:FREQ=YEARLY;BYMONTH=11;BYDAY=1SU',
   ]);
   expect(text.match(/BEGIN:(STANDARD|DAYLIGHT)/g)).toHaveLength(2);
+});
+
+/** A device that exports, and a calendar that imports each file: a UID is replaced, or removed if it is cancelled. */
+function exporter() {
+  let stored: unknown;
+  const calendar = new Map<unknown, string>();
+  return async (meeting: MeetingId, record: MeetingRecord, recurring = true) => {
+    const before = readSentEvents(stored, date('2026-02-01'));
+    const { cancelled, sent } = meetingCancellations(before, scheduleOf(record), { meeting, recurring });
+    stored = sent;
+    const text = await exportedText('ics', record, { cancelled, recurring });
+    const events = eventsIn(text);
+    for (const event of events) {
+      const uid = event.getFirstPropertyValue('uid');
+      const same = events.filter((each) => each.getFirstPropertyValue('uid') === uid);
+      if (event.getFirstPropertyValue('status') === 'CANCELLED') calendar.delete(uid);
+      else calendar.set(uid, `${same.join('\r\n')}\r\n`);
+    }
+    const head = text.slice(0, text.indexOf('BEGIN:VEVENT'));
+    return { text, shown: expand(`${head}${[...calendar.values()].join('')}END:VCALENDAR\r\n`) };
+  };
+}
+
+test('after any changes, a calendar that took every file shows what the last one alone would', async () => {
+  const step = fc.tuple(fc.constantFrom('extra', 'drop', 'rule', 'end', 'skip', 'single'), fc.nat(3));
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { minLength: 2, maxLength: 6 }), async (steps) => {
+      const series = weeklySeries(docOf(meeting('2026-02-03')));
+      const send = exporter();
+      for (const [kind, n] of steps) {
+        const [tuesday, thursday] = [addDays(date('2026-03-03'), 7 * n), addDays(date('2026-03-05'), 7 * n)];
+        const extra = `extra-${n}` as MeetingId;
+        if (kind === 'extra') series.meetings.set(extra, docOf(meeting(thursday)));
+        if (kind === 'drop') series.meetings.delete(extra);
+        if (kind === 'rule') setRule(series.document, thursday, { anchor: thursday, kind: 'weekly', n: 2 });
+        if (kind === 'end') setRule(series.document, tuesday, null);
+        if (kind === 'skip') setSkipped(series.document, tuesday, true);
+        if (kind === 'single') await send(FIRST, series.exported(FIRST), false);
+        const { shown } = await send(FIRST, series.exported(FIRST));
+        expect(shown).toEqual(expand(await exportedText('ics', series.exported(FIRST))));
+      }
+    }),
+    { seed: Number(process.env.QUORUM_SEED ?? 1), numRuns: 15 },
+  );
+});
+
+test('a removed day is cancelled; exporting one meeting cancels nothing of its series', async () => {
+  const record = meeting('2026-02-03');
+  const send = exporter();
+  await send(FIRST, {
+    ...record,
+    days: [...record.days, day('second', '2026-02-04', [item('x', { start: at(9), duration: '30' })])],
+  });
+  const { text, shown } = await send(FIRST, record);
+  expect(shown).toEqual(['2026-02-03T15:00:00.000Z 30']);
+  expect(await readPages(strToU8(text), { newId: () => '', now: NOW, timeZone: null })).toHaveLength(1);
+
+  const series = weeklySeries(docOf(record));
+  const [other] = series.open('2026-02-10');
+  const again = exporter();
+  await again(FIRST, series.exported(FIRST));
+  expect((await again(other, series.exported(other), false)).text).not.toContain('CANCELLED');
+});
+
+test('a monthly meeting of two days is one long event that repeats', async () => {
+  const talk = (id: string) => item(id, { title: `Talk ${id}`, start: at(10), duration: '30' });
+  const days = [day(DAY, '2026-11-10', [talk('a')]), day('second', '2026-11-11', [talk('b')])];
+  const record = withMeta(emptyRecord({ days }), { timeZone: ZONE, repeat: '2026-11-10/monthly/2' });
+  const text = await exportedText('ics', record);
+  expect(expand(text)).toEqual(['2026-11-10T15:00:00.000Z 1470', '2026-12-08T15:00:00.000Z 1470']);
+  expect(eventsIn(text)[0]?.getFirstPropertyValue('description')).toMatch(/Day 1.*Talk a.*Day 2.*Talk b/s);
+  expect(expand(await exportedText('ics', record, { days: [DAY] }))).toEqual(['2026-11-10T15:00:00.000Z 30']);
 });

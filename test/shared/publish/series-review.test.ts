@@ -5,9 +5,10 @@ import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { fixNumbers } from '../../../shared/doc/sent-numbers.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
-import { readPlan, setRecipients, setRule, setSkipped } from '../../../shared/doc/series/plan.ts';
+import { readPlan, setRecipients, setSkipped } from '../../../shared/doc/series/plan.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { recordReview } from '../../../shared/doc/series/review-entries.ts';
+import { setRule } from '../../../shared/doc/series/rules.ts';
 import { itemText } from '../../../shared/doc/texts.ts';
 import type { BlockId, ItemId } from '../../../shared/domain/ids.ts';
 import { collectRegisters, numbersOfLines } from '../../../shared/domain/registers/registers.ts';
@@ -17,6 +18,7 @@ import { summarize } from '../../../shared/publish/mail/summary.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { latestPublished, publicationOf, sealRecord } from '../../../shared/publish/published.ts';
 import { embeddedRecord, redact } from '../../../shared/publish/redact.ts';
+import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import { date, newId } from '../doc/peers.ts';
 import { importDocument } from '../import/documents.ts';
@@ -89,6 +91,8 @@ test('the summary lists what was still open then, and a copy says what it lacks'
   expect(text).toContain('2 Feb A2 Marco: Pay the rent');
   expect(text).not.toContain('Call the bank');
   expect(redact(record(), minutes).leftOut).toEqual(['confidential tasks (1)']);
+  for (const copy of [text, renderMarkdown(record(), minutes)])
+    expect(copy).toContain('confidential tasks (1)');
   expect(summarize(redact(record(), { ...minutes, now: instant('2027-01-04T12:00Z') })).text).toContain(
     '2 Feb 2026 A2',
   );

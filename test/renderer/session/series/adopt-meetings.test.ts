@@ -5,6 +5,7 @@ import { listMeetings } from '../../../../renderer/session/library/read-library.
 import { updateMemory } from '../../../../renderer/session/library/rooms/shared-meetings.ts';
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
 import { findLaterIn } from '../../../../renderer/session/series/later-action.ts';
+import { leaveSeries } from '../../../../renderer/session/series/repeat.ts';
 import { listSeries } from '../../../../renderer/session/series/series-list.ts';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
@@ -13,11 +14,12 @@ import { seedRecord } from '../../../../shared/doc/seed-record.ts';
 import type { ActionId, MeetingId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
-import { nextMeetingId } from '../../../../shared/domain/series/next-id.ts';
+import { duplicateOf } from '../../../../shared/domain/series/conflicts.ts';
+import { nextMeetingId, occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { action, ids } from '../../../shared/publish/sample-record.ts';
 import { testPage } from '../test-session.ts';
-import { NEWS, retype, startDesk, weekly } from './desk.ts';
+import { date, NEWS, retype, startDesk, weekly } from './desk.ts';
 
 const FIRST = 'first' as MeetingId;
 const SECOND = nextMeetingId(FIRST);
@@ -82,6 +84,27 @@ test('they become one series without being written to, and a planned meeting is 
   );
   await adopt();
   expect(await next(id, '2026-11-04')).toMatchObject({ id: THIRD });
+});
+
+test('an older app that plans a date which somebody has written in makes a duplicate, and both meetings say so', async () => {
+  const { adopt, library, open, services } = await released(1);
+  const id = (await adopt())[0]?.key as MeetingId;
+  const occurrence = occurrenceId(id, date('2026-11-03'));
+  const duplicates = async () => {
+    const all = await listMeetings(library);
+    return all.flatMap((each) => duplicateOf(each, all)?.id ?? []).sort();
+  };
+  const meeting = await open(occurrence);
+  editItem(meeting.doc, NEWS, { title: 'Prepared' });
+  await meeting.dispose();
+  expect(await duplicates()).toEqual([]);
+  const planned = weekly('2026-11-03', { series: 'Weekly', repeat: '2026-11-03/weekly/1' });
+  await library.create((doc) => seedRecord(doc, planned), { id: SECOND });
+  await adopt();
+  expect(await duplicates()).toEqual([occurrence, SECOND].sort());
+  await leaveSeries(services, id, await open(SECOND));
+  await adopt();
+  expect(await duplicates()).toEqual([]);
 });
 
 test('a series that was ended by deleting its next meeting stays ended', async () => {

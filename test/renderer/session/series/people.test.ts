@@ -134,6 +134,17 @@ test('three people who join apart attend, also next week, whether or not that me
   expect(await dana.visit(third, ({ doc }) => isUntouched(doc))).toBe(true);
 });
 
+test('who joins offline while the minutes are published is listed, and the minutes say that they have changed', async () => {
+  const { dana, hold } = await team();
+  const ana = await device('u-ana', 'Ana');
+  await send(dana, ana);
+  await hold();
+  await ana.enter(FIRST);
+  await send(ana, dana);
+  expect(await dana.attendees(FIRST)).toContain('Ana');
+  expect((await listMeetings(dana.library)).find(({ id }) => id === FIRST)?.minutes).toBe('amended');
+});
+
 test('a meeting that is neither shared nor repeats lists nobody', async () => {
   const ines = await device('u-ines', 'Ines', null);
   await ines.library.create((doc) => writeRecord(doc, weekly('2026-10-27')), { id: FIRST });

@@ -41,6 +41,7 @@ import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import { referenceOf } from '../../../../shared/domain/registers/references.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import { usualDuration } from '../../../../shared/domain/series/inbox.ts';
+import { confidentialStanding } from '../../../../shared/domain/series/late-marks.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
@@ -231,6 +232,17 @@ test('D130: a mark reaches the later meetings, also from an item that was then d
     await expect.poll(() => locked(later.doc)).toEqual(['news']);
     await later.dispose();
   }
+});
+
+test('the series page shows a standing item as confidential for as long as the next meeting would', async () => {
+  const { id, on, edit, series } = await team();
+  await edit(FIRST, (doc) => editItem(doc, BUDGET, { confidential: true }));
+  expect([...confidentialStanding(await series(id))]).toEqual([BUDGET]);
+  const second = await on('2026-11-03');
+  await expect.poll(() => locked(second.doc)).toEqual(['budget']);
+  editItem(second.doc, BUDGET, { confidential: false });
+  await second.dispose();
+  expect([...confidentialStanding(await series(id))]).toEqual([]);
 });
 
 test('D130: a meeting that is written up late takes the marks; one that was held before the mark does not', async () => {
