@@ -29,7 +29,9 @@ export const CORE_TESTS: readonly string[] = [
  */
 export const PARALLEL_TESTS: readonly string[] = [
   'test/cli/{import,pdf,pdf-samples,pdf-scripts,redaction}.test.ts',
-  'test/e2e/{frame,history,import,library,lines-at-random,plan,proposals,zoom-and-contrast}.test.ts',
+  'test/e2e/{attachments,attendance,copying,editor,editor-tools,everyday,export,frame,history,import}.test.ts',
+  'test/e2e/{library,lines-at-random,pasting,plan,proposals,publish,run,search,small-screens}.test.ts',
+  'test/e2e/{tasks,typing,zoom-and-contrast}.test.ts',
   'test/e2e/languages/{attachments,checks,history,home,language-setting,storage-errors}.test.ts',
 ];
 
