@@ -12,6 +12,7 @@ import { WhoAreYou } from '../features/join/who-are-you.tsx';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { FollowProvider } from '../features/presence/follow-provider.tsx';
 import { MovedOnStrip } from '../features/presence/moved-on.tsx';
+import { PresentColoursProvider } from '../features/presence/present-colours.tsx';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { SyncStrips } from '../features/share/sync-strips.tsx';
 import { useNotices } from '../features/timer/use-notices.ts';
@@ -118,7 +119,9 @@ function Entrance(props: MeetingFrameProps) {
       <FollowProvider>
         <EarlierTalkProvider>
           <FilesProvider>
-            <OpenFrame {...props} />
+            <PresentColoursProvider>
+              <OpenFrame {...props} />
+            </PresentColoursProvider>
           </FilesProvider>
         </EarlierTalkProvider>
       </FollowProvider>

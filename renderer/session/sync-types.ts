@@ -4,6 +4,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Replaced } from '../../shared/doc/replaced-values.ts';
 import type { ItemId } from '../../shared/domain/ids.ts';
+import type { PeerColour } from '../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import type { Invite, MemberRole, RoomAccess } from '../../shared/invite/invite.ts';
 import type { Member } from '../sync/relay/records.ts';
@@ -106,6 +107,7 @@ export interface PersonHere {
   readonly user: string;
   /** '' for who gave none; on screen `shownName` of it. */
   readonly name: string;
+  readonly colour?: PeerColour | undefined;
   readonly liveness: Liveness;
   /** Shared time when last heard, for "last seen 8 s ago". Exact for who is not live; a live person's stands still. */
   readonly lastSeen: Instant;
@@ -120,6 +122,12 @@ export interface PersonHere {
   readonly upToDate: boolean;
   /** Their app is older (can only read) or newer (we can only read). */
   readonly version: 'same' | 'older' | 'newer';
+}
+
+export interface People {
+  readonly people: readonly PersonHere[];
+  /** The colour that the others see this person in; none while nobody else is present. */
+  readonly ownColour?: PeerColour | undefined;
 }
 
 export interface MergedChange {
@@ -173,7 +181,7 @@ export interface SyncDetails {
 export interface MeetingSync {
   readonly room: StoreApi<{ readonly room: Room | null }>;
   readonly status: StoreApi<SyncStatus>;
-  readonly people: StoreApi<{ readonly people: readonly PersonHere[] }>;
+  readonly people: StoreApi<People>;
   readonly merges: StoreApi<{ readonly merges: readonly Merge[] }>;
   readonly log: StoreApi<{ readonly lines: readonly LogLine[] }>;
   readonly clock: SharedClock;

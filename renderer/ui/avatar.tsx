@@ -1,15 +1,24 @@
 import { Pencil, UserRound } from 'lucide-react';
-import { initials, type PeerMark, peerColour } from '../../shared/domain/people/peer-colour.ts';
+import { createContext, useContext } from 'react';
+import {
+  initials,
+  type PeerColour,
+  type PeerMark,
+  peerColour,
+} from '../../shared/domain/people/peer-colour.ts';
 import { shownName } from '../../shared/i18n/display-names.ts';
 import styles from './avatar.module.css';
 import { cx } from './cx.ts';
+
+/** The colours of the people who are present, by name. */
+export const PresentColours = createContext<ReadonlyMap<string, PeerColour>>(new Map());
 
 export interface AvatarProps {
   /** '' for who gave none. */
   readonly name: string;
   readonly size?: 'sm' | 'md' | 'lg' | undefined;
   readonly labelled?: boolean | undefined;
-  /** Among people who are here together; alone, the name gives the colour. */
+  /** Among people who are here together; without it, the name gives the colour. */
   readonly mark?: PeerMark | undefined;
   /** Not surely here: without the colour. */
   readonly faded?: boolean | undefined;
@@ -21,13 +30,14 @@ export interface AvatarProps {
 /** Initials on the person's colour, or the sign of a person. Decoration beside a written name; alone, `labelled` gives it the name. */
 export function Avatar(props: AvatarProps) {
   const { name, size = 'md', mark } = props;
+  const present = useContext(PresentColours).get(name);
   return (
     <span
       {...(props.labelled ? { role: 'img', 'aria-label': shownName(name) } : { 'aria-hidden': true })}
       title={shownName(name)}
       className={cx(
         styles.avatar,
-        props.faded ? styles.faded : styles[`peer${mark?.colour ?? peerColour(name)}`],
+        props.faded ? styles.faded : styles[`peer${mark?.colour ?? present ?? peerColour(name)}`],
         mark?.ringed && !props.faded && styles.ringed,
         size !== 'md' && styles[size],
         props.className,

@@ -30,19 +30,45 @@ export interface PeerMark {
   readonly ringed: boolean;
 }
 
+export interface Peer {
+  readonly user: string;
+  readonly name: string;
+  /** The one they picked; none before they have, or in an older app. */
+  readonly colour?: PeerColour | undefined;
+}
+
+export function isPeerColour(value: unknown): value is PeerColour {
+  return COLOURS.some((colour) => colour === value);
+}
+
 /**
- * Marks of people who are here together, by user. The colour is that of the name, so that a caret has the colour that
- * the person has in lists and tables; who gets the ring follows the ids, so that all see the same.
+ * The colour that `me` announces to the `others` who are present. Everybody picks their own and keeps it, so all devices
+ * show the same and nobody changes when others come or go. Of two who picked one colour at once, the lower id keeps it.
  */
-export function peerMarks(
-  people: readonly { readonly user: string; readonly name: string }[],
-): ReadonlyMap<string, PeerMark> {
+export function pickColour(me: Peer, others: readonly Peer[]): PeerColour {
+  const wanted = me.colour ?? peerColour(me.name);
+  const wearers = (colour: PeerColour) => others.filter((other) => colourOf(other) === colour);
+  const isRival = ({ user, colour }: Peer) =>
+    (colour === undefined) === (me.colour === undefined) ? user < me.user : colour !== undefined;
+  if (!wearers(wanted).some(isRival)) return wanted;
+  // The least worn, from the wanted one on. Whoever has a colour gives it up only for a free one.
+  const inTurn = [...COLOURS.slice(wanted - 1), ...COLOURS.slice(0, wanted - 1)];
+  const least = inTurn.reduce((best, each) => (wearers(each).length < wearers(best).length ? each : best));
+  return wearers(least).length === 0 ? least : (me.colour ?? least);
+}
+
+/** Marks of people who are here together, by user. Who gets the ring follows the ids. */
+export function peerMarks(people: readonly Peer[]): ReadonlyMap<string, PeerMark> {
   const taken = new Set<PeerColour>();
   const marks = new Map<string, PeerMark>();
-  for (const { user, name } of [...people].sort((a, b) => (a.user < b.user ? -1 : 1))) {
-    const colour = peerColour(name);
-    marks.set(user, { colour, ringed: taken.has(colour) });
+  for (const person of [...people].sort((a, b) => (a.user < b.user ? -1 : 1))) {
+    const colour = colourOf(person);
+    marks.set(person.user, { colour, ringed: taken.has(colour) });
     taken.add(colour);
   }
   return marks;
+}
+
+function colourOf({ name, colour }: Peer): PeerColour {
+  return colour ?? peerColour(name);
 }

@@ -18,6 +18,7 @@ function looksSame(before: PersonHere | undefined, next: PersonHere): boolean {
     before !== undefined &&
     before.user === next.user &&
     before.name === next.name &&
+    before.colour === next.colour &&
     before.liveness === next.liveness &&
     before.lastSeen === next.lastSeen &&
     before.view === next.view &&

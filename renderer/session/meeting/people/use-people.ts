@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { type PeerMark, peerMarks } from '../../../../shared/domain/people/peer-colour.ts';
+import { type PeerMark, peerColour, peerMarks } from '../../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { PersonHere } from '../../sync-types.ts';
 import { useSync } from '../meeting-context.tsx';
@@ -16,7 +16,6 @@ export function isPresent({ liveness }: PersonHere): boolean {
 
 type Marks = ReadonlyMap<string, PeerMark>;
 const known = new WeakMap<readonly PersonHere[], Marks>();
-const PLAIN: PeerMark = { colour: 1, ringed: false };
 
 /** The colours of the people who are present. */
 function marksOf(people: readonly PersonHere[]): Marks {
@@ -26,7 +25,8 @@ function marksOf(people: readonly PersonHere[]): Marks {
 }
 
 export function markOf(people: readonly PersonHere[], user: string): PeerMark {
-  return marksOf(people).get(user) ?? PLAIN;
+  const nameOf = () => people.find((person) => person.user === user)?.name ?? '';
+  return marksOf(people).get(user) ?? { colour: peerColour(nameOf()), ringed: false };
 }
 
 export interface PersonMark extends PeerMark {

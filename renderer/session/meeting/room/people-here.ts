@@ -2,9 +2,10 @@
 // lost.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { type PeerColour, pickColour } from '../../../../shared/domain/people/peer-colour.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { SeenPerson } from '../../library/rooms/room-memory.ts';
-import type { PersonHere } from '../../sync-types.ts';
+import type { People, PersonHere } from '../../sync-types.ts';
 import { nextPeople, type PeopleBook, type PeopleFacts, recallPeople } from './people.ts';
 
 /** How this computer and a person came to hear nothing of each other. */
@@ -16,7 +17,7 @@ export interface Apart {
 }
 
 export interface PeopleHere {
-  readonly store: StoreApi<{ readonly people: readonly PersonHere[] }>;
+  readonly store: StoreApi<People>;
   update(facts: PeopleFacts): void;
   /** The room was left: nobody is known any more. */
   clear(): void;
@@ -27,21 +28,29 @@ export interface PeopleHere {
 
 export function followPeople(known: readonly SeenPerson[], now: Instant): PeopleHere {
   let book: PeopleBook = recallPeople(known, now);
-  const store = createStore<{ readonly people: readonly PersonHere[] }>(() => ({ people: book.people }));
+  const store = createStore<People>(() => ({ people: book.people }));
   let awayAt = now;
   const lost = new Map(known.map(({ user, lastSeen }) => [user, lastSeen]));
 
-  function set(next: PeopleBook): void {
-    const changed = next.people !== book.people;
+  function set(next: PeopleBook, ownColour?: PeerColour): void {
+    const changed = next.people !== book.people || ownColour !== store.getState().ownColour;
     book = next;
-    if (changed) store.setState({ people: next.people });
+    if (changed) store.setState({ people: next.people, ownColour });
   }
 
   return {
     store,
     update: (facts) => {
       const before = new Map(book.people.map((person) => [person.user, person]));
-      set(nextPeople(book, facts));
+      const next = nextPeople(book, facts);
+      const { user, name, sessions } = facts;
+      const others = next.people.filter(({ liveness }) => liveness !== 'away');
+      // A second window takes the colour of the first.
+      const twin = sessions.find(({ state }) => state?.user === user && state.colour);
+      const colour = store.getState().ownColour ?? twin?.state?.colour;
+      // Not before somebody is heard: a newcomer would claim a colour that is taken.
+      const isHeard = colour !== undefined || sessions.some(({ state }) => state !== null);
+      set(next, isHeard && others.length > 0 ? pickColour({ user, name, colour }, others) : undefined);
       if (!facts.hearing) awayAt = facts.now;
       for (const { user, liveness, lastSeen } of book.people) {
         if (liveness !== 'live') lost.set(user, lastSeen);

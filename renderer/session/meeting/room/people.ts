@@ -22,6 +22,7 @@ export interface PeopleFacts {
   /** Somebody or a relay is heard: who is silent is gone, not this computer. */
   readonly hearing: boolean;
   readonly user: string;
+  readonly name: string;
   readonly schema: number;
   readonly at: number;
   readonly now: Instant;
@@ -102,6 +103,7 @@ function describe(
   const next: PersonHere = {
     user: hello.user,
     name: state?.name || cleanName(hello.name) || before?.name || '',
+    colour: state?.colour,
     liveness,
     lastSeen: steadySeen(before, liveness, instantAt(lastHeard, at, now)),
     view: state?.view ?? '',

@@ -2,6 +2,7 @@
 // which what others say comes in: whoever knows the secret may say anything.
 
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { isPeerColour, type PeerColour } from '../../../../shared/domain/people/peer-colour.ts';
 import { fromBase64Url, toBase64Url } from '../../../../shared/invite/base64url.ts';
 import { cleanName, isId, MAX_NAME } from '../../identity.ts';
 import type { Caret } from '../../sync-types.ts';
@@ -10,6 +11,7 @@ export interface PresenceState {
   readonly user: string;
   readonly device: string;
   readonly name: string;
+  readonly colour?: PeerColour | undefined;
   /** The view they look at. */
   readonly view: string;
   readonly item: ItemId | null;
@@ -22,6 +24,7 @@ export interface PresenceWire {
   readonly u: string;
   readonly d: string;
   readonly n: string;
+  readonly k?: PeerColour;
   readonly v?: string;
   readonly i?: string;
   readonly t?: 1;
@@ -33,11 +36,12 @@ const MAX_ITEM = 128;
 const MAX_CARET = 200;
 
 export function writePresence(state: PresenceState): PresenceWire {
-  const { user, device, name, view, item, typing, caret } = state;
+  const { user, device, name, colour, view, item, typing, caret } = state;
   return {
     u: user,
     d: device,
     n: name.slice(0, MAX_NAME),
+    ...(colour && { k: colour }),
     ...(view && { v: view }),
     ...(item && { i: item }),
     ...(typing && { t: 1 as const }),
@@ -54,12 +58,13 @@ function writeCaret({ item, field, anchor, head }: Caret): NonNullable<PresenceW
 /** `null` for what no Quorum says. A caret that cannot be read is left out, the rest counts. */
 export function readPresence(wire: unknown): PresenceState | null {
   if (typeof wire !== 'object' || wire === null) return null;
-  const { u, d, n, v, i, t, c }: Partial<Record<keyof PresenceWire, unknown>> = { ...wire };
+  const { u, d, n, k, v, i, t, c }: Partial<Record<keyof PresenceWire, unknown>> = { ...wire };
   if (!isId(u) || !isId(d) || typeof n !== 'string') return null;
   return {
     user: u,
     device: d,
     name: cleanName(n),
+    ...(isPeerColour(k) && { colour: k }),
     view: typeof v === 'string' && /^[a-z-]{1,20}$/.test(v) ? v : '',
     item: isItem(i) ? i : null,
     typing: t === 1,

@@ -3,6 +3,7 @@
 
 import type { Awareness } from 'y-protocols/awareness';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import type { PeerColour } from '../../../../shared/domain/people/peer-colour.ts';
 import type { Identity } from '../../identity.ts';
 import type { Caret } from '../../sync-types.ts';
 import { sameBytes } from './people.ts';
@@ -15,6 +16,7 @@ export interface Place {
 
 export interface Presence {
   setName(name: string): void;
+  setColour(colour: PeerColour | undefined): void;
   setPlace(place: Place): void;
   setCaret(caret: Caret | null): void;
   noteTyping(): void;
@@ -66,6 +68,9 @@ export function createPresence(
   return {
     setName: (next) => {
       if (next !== state.name) change({ name: next });
+    },
+    setColour: (colour) => {
+      if (colour !== state.colour) change({ colour });
     },
     setPlace: (next) => {
       if (next.view !== state.view || next.item !== state.item) change(next);

@@ -10,7 +10,7 @@ import type { MemoryKeeper } from '../../library/rooms/memory-keeper.ts';
 import { isReadOnly, type RoomMemory, rememberPeople, unsentIn } from '../../library/rooms/room-memory.ts';
 import { countUnsent, type Unsent } from '../../library/rooms/unsent.ts';
 import type { Me } from '../../services.tsx';
-import type { PersonHere, Room, SyncDetails, SyncStatus } from '../../sync-types.ts';
+import type { People, Room, SyncDetails, SyncStatus } from '../../sync-types.ts';
 import type { Connection } from './connection.ts';
 import { type Apart, followPeople, samePeople } from './people-here.ts';
 import type { RoomClock } from './room-clock.ts';
@@ -20,7 +20,7 @@ import { meshWords, peopleWords, type SyncLog, statusWords } from './sync-log.ts
 
 export interface StatusMonitor {
   readonly status: StoreApi<SyncStatus>;
-  readonly people: StoreApi<{ readonly people: readonly PersonHere[] }>;
+  readonly people: StoreApi<People>;
   /** The connection that speaks from now on. */
   connected(connection: Connection | null): void;
   /** Stays out of the room because the document is spoilt. */
@@ -175,11 +175,13 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
         state.status.state !== 'offline' &&
         (state.status.relayUp || sessions.some(({ peer }) => isHeard(peer, at))),
       user: me.user,
+      name: me.name,
       schema: SCHEMA_VERSION,
       at,
       now: now(),
     });
-    const after = people.store.getState().people;
+    const { people: after, ownColour } = people.store.getState();
+    connection?.presence.setColour(ownColour);
     if (after === before) return;
     log.add(...peopleWords(before, after));
     if (!samePeople(before, after)) keepSeen();

@@ -14,6 +14,7 @@ import { repairDocument } from '../../../../../shared/doc/repair-document.ts';
 import { metaOf, SCHEMA_VERSION } from '../../../../../shared/doc/schema.ts';
 import { noteWriter, readWriters } from '../../../../../shared/doc/writers.ts';
 import type { MeetingId } from '../../../../../shared/domain/ids.ts';
+import { peerColour } from '../../../../../shared/domain/people/peer-colour.ts';
 import type { Invite } from '../../../../../shared/invite/invite.ts';
 import { refuseWrites } from '../../../storage/test-db.ts';
 import { ME, newId, startTestSession, testPage } from '../../test-session.ts';
@@ -224,6 +225,20 @@ describe('people', () => {
       { user: 'ines', name: 'Ines M.', view: 'plan' },
     ]);
     expect(lines(open)).toContain('Ines is here');
+  });
+
+  test('wear the colour that they announce, and a newcomer announces another', async () => {
+    const { openShared } = await start();
+    const { open, mesh } = await openShared();
+    const { awareness } = mesh.options;
+    const [zoe, taken] = [here('zoe'), peerColour(ME.name)];
+    mesh.set({ peers: [zoe] });
+    awareness.states.set(zoe.hello.client, { u: 'zoe', d: 'zoe-desk', n: 'Zoe', k: taken });
+    awareness.emit('change', [{ added: [zoe.hello.client], updated: [], removed: [] }, 'peer']);
+    const { people, ownColour } = open.sync.people.getState();
+    expect(people).toMatchObject([{ colour: taken }]);
+    expect(ownColour).toBe((taken % 6) + 1);
+    expect(awareness.getLocalState()).toMatchObject({ k: ownColour });
   });
 
   test('cannot be played by somebody else', async () => {

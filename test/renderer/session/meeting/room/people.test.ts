@@ -35,6 +35,7 @@ function room(known: Parameters<typeof recallPeople>[0] = []) {
     const facts = {
       sessions,
       hearing: true,
+      name: 'Mara',
       user: 'mara',
       schema: 1,
       at,
@@ -56,7 +57,15 @@ const caret = {
 test('who comes back is told from this computer coming back', () => {
   const here = followPeople([], START as Instant);
   const look = (at: number, sessions: readonly SessionHere[], hearing = true) =>
-    here.update({ sessions, hearing, user: 'mara', schema: 1, at, now: (START + at) as Instant });
+    here.update({
+      sessions,
+      hearing,
+      user: 'mara',
+      name: 'Mara',
+      schema: 1,
+      at,
+      now: (START + at) as Instant,
+    });
   look(1_000, [session('ines', {}, { lastHeard: 1_000 })]);
   look(2_000, []);
   look(90_000, [session('ines', {}, { lastHeard: 90_000 })]);
