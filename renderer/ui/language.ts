@@ -22,7 +22,7 @@ let wanted: InterfaceLanguage = 'en';
 export async function switchLanguage(choice: Language | null): Promise<void> {
   const language = choice ?? matchLanguage(navigator.languages);
   wanted = language;
-  const translator = await loadTranslator(language).catch(console.warn);
+  const translator = await loadTranslator(language, navigator.language).catch(console.warn);
   if (wanted !== language) return;
   if (!translator) return languageStore.setState({ failed: true });
   setTranslator(translator);

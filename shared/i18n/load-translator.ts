@@ -1,5 +1,7 @@
 import { isLanguage, type Language } from '../domain/language.ts';
 import { type Catalog, createTranslator, ENGLISH, type Translator } from './message.ts';
+import { MESSAGES } from './messages/en.ts';
+import { AMERICAN_TERMS } from './messages/en-us.ts';
 
 /** The customary tag of accented, lengthened English. */
 const PSEUDO_LOCALE = 'en-XA';
@@ -19,6 +21,10 @@ export function matchLanguage(locales: readonly string[]): InterfaceLanguage {
   return locales.map((locale) => locale.toLowerCase().split(/[-_]/)[0]).find(isLanguage) ?? 'en';
 }
 
-export async function loadTranslator(language: InterfaceLanguage): Promise<Translator> {
-  return language === 'en' ? ENGLISH : createTranslator(language, (await CATALOGS[language]()).MESSAGES);
+/** `locale` is the user's own, which decides between British and American terms. */
+export async function loadTranslator(language: InterfaceLanguage, locale = ''): Promise<Translator> {
+  if (language !== 'en') return createTranslator(language, (await CATALOGS[language]()).MESSAGES);
+  return /^en(?:[-_]US)?$/i.test(locale)
+    ? createTranslator('en', { ...MESSAGES, ...AMERICAN_TERMS })
+    : ENGLISH;
 }

@@ -74,7 +74,9 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   };
   const options = { ...chosen, ...withoutInvites(typed) };
   const language = meetingLanguage(meeting, options.fallbackLanguage);
-  const t = translator(language);
+  const locale =
+    language === 'en' && options.region?.dateOrder === 'month-first' ? 'en-US' : LOCALES[language];
+  const t = translator(language, locale);
   const disputed = labelDisputes(meeting, language);
   const labelled = withoutInvites(disputed);
   const isConfidential = options.confidential && countConfidential(meeting) > 0;
@@ -103,7 +105,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     record: { ...record, people: record.people.map((person) => ({ ...person, email: '' })) },
     options,
     language,
-    locale: language === 'en' && options.region?.dateOrder === 'month-first' ? 'en-US' : LOCALES[language],
+    locale,
     hours: options.region?.clock ?? '24',
     t,
     zone,

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { MESSAGES as de } from '../../shared/i18n/messages/de.ts';
 import { MESSAGES as en } from '../../shared/i18n/messages/en.ts';
+import { AMERICAN_TERMS } from '../../shared/i18n/messages/en-us.ts';
 import { MESSAGES as es } from '../../shared/i18n/messages/es.ts';
 import { MESSAGES as fr } from '../../shared/i18n/messages/fr.ts';
 import { MESSAGES as pseudo } from '../../shared/i18n/pseudo-locale.ts';
@@ -11,7 +12,7 @@ import { readTextUse } from './interface-text.ts';
 const INTERFACE = /^(renderer\/(?!storage|sync)|electron\/(menu|windows)\/)/;
 const uses = readTextUses();
 
-test.each(Object.entries({ de, fr, es, pseudo }))(
+test.each(Object.entries({ de, fr, es, pseudo, 'en-US': { ...en, ...AMERICAN_TERMS } }))(
   '%s has every message, with the same arguments',
   (_, catalog) => {
     expect(mismatchedKeys(en, catalog)).toEqual([]);

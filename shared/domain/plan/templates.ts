@@ -32,7 +32,7 @@ interface PatternItem {
 }
 
 const pause = (minutes: string): PatternItem => ({ title: 'common.kind.break', minutes, kind: 'break' });
-const close = (): PatternItem => ({ title: 'common.kind.close', minutes: '', kind: 'close' });
+const close = (): PatternItem => ({ title: 'library.builtIn.close', minutes: '', kind: 'close' });
 
 const virtualDay = (first: PatternItem, last: PatternItem): readonly PatternBlock[] => [
   {

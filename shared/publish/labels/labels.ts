@@ -14,9 +14,12 @@ export const LOCALES: Readonly<Record<Language, string>> = {
   es: 'es-ES',
 };
 
-export function translator(language: Language): Translate {
+const AMERICAN: Partial<Record<Label, string>> = { apologies: 'Excused' };
+
+export function translator(language: Language, locale: string = LOCALES[language]): Translate {
+  const local = locale === 'en-US' ? AMERICAN : {};
   return (label, ...values) =>
-    TRANSLATIONS[label][COLUMNS[language]].replace(/\{(\d)\}/g, (_, index) =>
+    (local[label] ?? TRANSLATIONS[label][COLUMNS[language]]).replace(/\{(\d)\}/g, (_, index) =>
       String(values[Number(index)] ?? ''),
     );
 }

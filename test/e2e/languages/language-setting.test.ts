@@ -74,7 +74,7 @@ test('an English page loads another catalog only when it is chosen', async () =>
     scripts.push(await response.text());
     await route.fulfill({ response });
   });
-  const translators = await Promise.all(LANGUAGES.map(loadTranslator));
+  const translators = await Promise.all(LANGUAGES.map((language) => loadTranslator(language)));
   const loaded = (): string[] =>
     translators
       .filter(({ format }) => scripts.some((script) => script.includes(format('library.first.title'))))

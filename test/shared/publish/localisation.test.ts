@@ -57,6 +57,12 @@ function wordless(record: MeetingRecord): MeetingRecord {
 }
 
 describe('language', () => {
+  test('American minutes list who is excused, and British ones the apologies', () => {
+    const headings = (options: typeof MINUTES) =>
+      JSON.stringify(buildPrintable(sampleRecord(), options).blocks).match(/Apologies|Excused/g);
+    expect([headings({ ...MINUTES, ...US }), headings(MINUTES)]).toEqual([['Excused'], ['Apologies']]);
+  });
+
   test('a Spanish export shares no word with an English one', () => {
     const wordsIn = (language: 'en' | 'es'): string[] =>
       [sampleRecord(), attendedRecord()].flatMap((source) =>

@@ -25,36 +25,39 @@ const example = (hint: string): string => hint.slice(hint.indexOf(': ') + 2);
 const table = (hint: string, row: string): string =>
   `${/\((.*)\)/.exec(hint)?.[1]}\n${row}`.replaceAll(', ', '\t');
 
-describe.each(await Promise.all(LANGUAGES.map(loadTranslator)))('$locale', ({ format: t }) => {
-  test('an item, a break, a round and the close', () => {
-    for (const line of [t('plan.entry.itemExample'), example(t('plan.table.emptyHint'))])
-      expect(parseQuickEntry(line, [])).toMatchObject({
-        start: 630,
-        duration: '45m',
-        newPeople: [expect.any(String)],
-      });
-    const lines = [`${t('common.kind.break')} 15`, `${t('plan.round')}: News`, t('common.kind.close')];
-    expect(lines.map((line) => parseQuickEntry(line, []).kind)).toEqual(['break', 'round', 'close']);
-  });
+describe.each(await Promise.all(LANGUAGES.map((language) => loadTranslator(language))))(
+  '$locale',
+  ({ format: t }) => {
+    test('an item, a break, a round and the close', () => {
+      for (const line of [t('plan.entry.itemExample'), example(t('plan.table.emptyHint'))])
+        expect(parseQuickEntry(line, [])).toMatchObject({
+          start: 630,
+          duration: '45m',
+          newPeople: [expect.any(String)],
+        });
+      const lines = [`${t('common.kind.break')} 15`, `${t('plan.round')}: News`, t('common.kind.close')];
+      expect(lines.map((line) => parseQuickEntry(line, []).kind)).toEqual(['break', 'round', 'close']);
+    });
 
-  test('a date, an estimate and a person', () => {
-    expect(spanOf(t('plan.announce.datesExample'))?.first).toBe('2026-05-12');
-    expect(parseEstimate(t('proposals.estimate.example'))).toMatchObject({ low: 30 * MINUTE, sure: false });
-    expect(parsePastedPeople(example(t('plan.people.example')))).toMatchObject([
-      { name: 'Sam Lee', email: 'sam@example.org', organisation: expect.stringMatching(/^\w+$/) },
-    ]);
-  });
+    test('a date, an estimate and a person', () => {
+      expect(spanOf(t('plan.announce.datesExample'))?.first).toBe('2026-05-12');
+      expect(parseEstimate(t('proposals.estimate.example'))).toMatchObject({ low: 30 * MINUTE, sure: false });
+      expect(parsePastedPeople(example(t('plan.people.example')))).toMatchObject([
+        { name: 'Sam Lee', email: 'sam@example.org', organisation: expect.stringMatching(/^\w+$/) },
+      ]);
+    });
 
-  test('the columns of an agenda', () => {
-    const items = [{ start: 540, duration: '20', title: 'Budget', presenters: ['ann'] }];
-    expect(
-      readPaste(table(t('plan.paste.hint'), '9:00, 20, Budget, Ann Lee, Ben Osei'), context),
-    ).toMatchObject({ value: { days: [{ blocks: [{ moderators: ['ben'], items }] }] } });
-  });
+    test('the columns of an agenda', () => {
+      const items = [{ start: 540, duration: '20', title: 'Budget', presenters: ['ann'] }];
+      expect(
+        readPaste(table(t('plan.paste.hint'), '9:00, 20, Budget, Ann Lee, Ben Osei'), context),
+      ).toMatchObject({ value: { days: [{ blocks: [{ moderators: ['ben'], items }] }] } });
+    });
 
-  test('the columns of proposals', () => {
-    expect(
-      readProposalPaste(table(t('proposals.paste.hint'), 'Budget, Ann Lee, 20, Urgent'), context),
-    ).toMatchObject({ value: { proposals: [{ title: 'Budget', requestedBy: ['ann'], estimate: '20' }] } });
-  });
-});
+    test('the columns of proposals', () => {
+      expect(
+        readProposalPaste(table(t('proposals.paste.hint'), 'Budget, Ann Lee, 20, Urgent'), context),
+      ).toMatchObject({ value: { proposals: [{ title: 'Budget', requestedBy: ['ann'], estimate: '20' }] } });
+    });
+  },
+);

@@ -60,3 +60,19 @@ describe.each(BUILT_IN_TEMPLATES)('the template $id', (template) => {
     expect(lengths).toEqual(LENGTHS[template.id]);
   });
 });
+
+test.each([
+  ['en-GB', ['Any other business', 'Apologies', 'Matters arising']],
+  ['en-US', []],
+])('the templates have these British terms in %s: %j', async (locale, terms) => {
+  const { format } = await loadTranslator('en', locale);
+  const use = { title: '', timeZone: null, dates: [first], template: false, createdAt: 0 as Instant };
+  const words = BUILT_IN_TEMPLATES.map((template) => [
+    format(template.about),
+    buildFromTemplate(template, use, () => 'id', format),
+  ]);
+  const found = JSON.stringify(words).match(/any other business|apologies|matters arising/gi) ?? [];
+  expect([...new Set(found.map((term) => term.toLowerCase()))].sort()).toEqual(
+    terms.map((term) => term.toLowerCase()),
+  );
+});
