@@ -43,8 +43,8 @@ const stateOf = (words: string) =>
 
 test('the register of a meeting is edited in place, with notes, reasons and the way back', async () => {
   await page.keyboard.press(shortcut('actions'));
-  await find('load test');
-  await page.getByRole('button', { name: /^A\d+ ?book a two-day load test/, expanded: false }).click();
+  await find('staff training');
+  await page.getByRole('button', { name: /^A\d+ ?book a two-day staff training/, expanded: false }).click();
   await details().getByRole('textbox', { name: 'Add a note' }).fill('Lyon offers 19 May');
   await page.keyboard.press('Enter');
   await details()
@@ -68,7 +68,7 @@ test('the register of a meeting is edited in place, with notes, reasons and the 
   await bar.getByRole('button', { name: 'Done' }).click();
   await page.getByText('No open action items').waitFor();
   await undo();
-  await row('book the rooms in Lyon').first().waitFor();
+  await row('book a room at Riverside').first().waitFor();
   expect(await axeFinds()).toEqual([]);
 });
 

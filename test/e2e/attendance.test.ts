@@ -65,7 +65,7 @@ test('who was in the room, from the roll to the published page', async () => {
       .waitFor();
 
     await press('ControlOrMeta+Enter');
-    await page.getByRole('heading', { level: 1, name: 'Programme news' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'News from the branches' }).waitFor();
     await present('17 present');
     await press('ControlOrMeta+Shift+D');
     await page.keyboard.type('Nothing is moved this year');

@@ -150,7 +150,7 @@ describe('keys', () => {
     await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('dialog', { name: 'Command palette' }).waitFor();
     await page.keyboard.type('kiosk');
-    await page.getByRole('menuitem', { name: /^Kiosk displays/ }).waitFor();
+    await page.getByRole('menuitem', { name: /^New checkout kiosks/ }).waitFor();
   });
 
   test('with Ctrl work while one writes, bare ones do not', async () => {

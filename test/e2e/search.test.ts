@@ -36,22 +36,22 @@ test('a slip of the pen leads to the line, marked in its text, and Back to what 
   await openSample(page);
   await page.keyboard.press(shortcut('search'));
   await page.getByRole('searchbox', { name: 'Search everything' }).waitFor();
-  await page.keyboard.type('nobody wtaches');
-  const hit = page.getByRole('link', { name: /^Minutes.*nobody watches/ });
+  await page.keyboard.type('nobody chekced');
+  const hit = page.getByRole('link', { name: /^Minutes.*nobody checked/ });
   await hit.waitFor();
   await page.getByText('1 result with similar spelling').waitFor();
-  expect(await page.locator('mark').allTextContents()).toEqual(['nobody', 'watches', 'nobody']);
+  expect(await page.locator('mark').allTextContents()).toEqual(['nobody', 'checked', 'nobody']);
   expect(await axeFinds()).toEqual([]);
-  await page.waitForURL(/#\/search\/q=nobody\+wtaches$/);
+  await page.waitForURL(/#\/search\/q=nobody\+chekced$/);
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
-  const line = page.getByRole('textbox', { name: /^Minutes/ }).getByText('nobody watches');
+  const line = page.getByRole('textbox', { name: /^Minutes/ }).getByText('nobody checked');
   await line.waitFor();
   await page.waitForFunction(() =>
     document.getAnimations().some(({ effect }) => {
       const target = effect instanceof KeyframeEffect ? effect.target : null;
-      return target?.closest('[contenteditable]') && target.textContent?.includes('nobody watches');
+      return target?.closest('[contenteditable]') && target.textContent?.includes('nobody checked');
     }),
   );
   await page.goBack();
@@ -59,7 +59,7 @@ test('a slip of the pen leads to the line, marked in its text, and Back to what 
   await page.getByRole('searchbox').fill('');
   await page.getByRole('button', { name: 'All types Type' }).click();
   await page.getByRole('option', { name: 'Decision' }).click();
-  await page.getByRole('link', { name: /^Decision.*two formats/ }).waitFor();
+  await page.getByRole('link', { name: /^Decision.*oldest newspapers/ }).waitFor();
   await page.waitForURL(/#\/search\/kind=decision$/);
 });
 
@@ -85,6 +85,6 @@ test('an item says where the same was discussed before, also one that is named l
     await page.getByRole('link', { name: new RegExp(`^${title}.*spring review`) }).waitFor();
     await page.goto(plan);
   };
-  await talkedOf('Archive formats');
-  await talkedOf('Search index trial');
+  await talkedOf('Old newspapers');
+  await talkedOf('The new website');
 });

@@ -52,10 +52,10 @@ test('in forced colours a switch that is on is filled, and the chosen item of th
   await page.keyboard.press(shortcut('run'));
   const item = (name: RegExp) => page.getByRole('navigation', { name: 'Agenda' }).getByRole('link', { name });
   const outline = (part: Locator) => part.evaluate((element) => getComputedStyle(element).outlineStyle);
-  await item(/Programme news/).click();
-  await page.getByRole('heading', { level: 1, name: 'Programme news' }).waitFor();
-  expect(await outline(item(/Programme news/))).not.toBe('none');
-  expect(await outline(item(/Import pipeline/))).toBe('none');
+  await item(/News from the branches/).click();
+  await page.getByRole('heading', { level: 1, name: 'News from the branches' }).waitFor();
+  expect(await outline(item(/News from the branches/))).not.toBe('none');
+  expect(await outline(item(/Should we end late fees/))).toBe('none');
 
   await page.goto(`${app.url}#/settings`);
   const ground = (name: string) =>

@@ -14,7 +14,7 @@ import { readMeetingJson } from '../../../shared/import/meeting-json.ts';
 import type { Services } from '../../session/services.tsx';
 
 // i18n-ignore: the sample meeting is in English
-const NEW = { title: 'Platform leads, spring review', series: 'Platform leads' } as const;
+const NEW = { title: 'Library managers, spring review', series: 'Library managers' } as const;
 
 /** Makes a meeting with everything in it, to look at; it begins today, or on Monday. Like any other: edit it, delete it. */
 export async function createSample({ library, now, ownZone }: Services): Promise<MeetingId> {

@@ -88,7 +88,7 @@ test('meetings and search', async () => {
   await byRole(page, 'link', 'common.home').click();
   await byRole(page, 'region', 'library.live.now').waitFor();
   await checkBothWidths(page, 'home');
-  await byRole(page, 'button', 'library.options', { title: own('Platform') }).click();
+  await byRole(page, 'button', 'library.options', { title: own('Library') }).click();
   await byRole(page, 'menuitem', 'library.duplicate').click();
   await byRole(page, 'radio', 'library.create.scope.everything').waitFor();
   await checkPopup(page, 'dialog', 'duplicate');
@@ -96,7 +96,7 @@ test('meetings and search', async () => {
   await page.clock.setFixedTime(Date.now() + 14 * 24 * 3_600_000);
   await page
     .getByRole('navigation')
-    .getByRole('link', { name: own('Platform leads') })
+    .getByRole('link', { name: own('Library managers') })
     .click();
   await page.reload();
   await page.locator('article').scrollIntoViewIfNeeded();
@@ -108,13 +108,13 @@ test('meetings and search', async () => {
   await byRole(page.getByRole('dialog'), 'button', 'common.save').click();
   await page
     .getByRole('main')
-    .getByRole('link', { name: own('Platform leads'), exact: true })
+    .getByRole('link', { name: own('Library managers'), exact: true })
     .click();
   await byRole(page, 'textbox', 'series.inbox.add').fill(`${own('Budget')} 10m`);
   await page.keyboard.press('Enter');
   await byRole(page, 'button', 'series.inbox.dismiss', { title: own('Budget') }).waitFor();
   await checkBothWidths(page, 'series', STORED);
-  await byRole(page, 'button', 'library.options', { title: own('Platform leads') }).click();
+  await byRole(page, 'button', 'library.options', { title: own('Library managers') }).click();
   await byRole(page, 'menuitem', 'series.merge.open').click();
   await checkPopup(page, 'dialog', 'series-merge', STORED);
   await byRole(page, 'button', 'plan.repeat.label').click();
@@ -126,7 +126,7 @@ test('meetings and search', async () => {
   await byRole(page, 'button', 'search.title').click();
   await byRole(page, 'menuitem', 'library.newMeeting').waitFor();
   await checkScreen(page, 'palette', ['Alt']);
-  const query = own('archive');
+  const query = own('newspapers');
   await page.keyboard.insertText(query);
   await page.locator('mark').first().waitFor();
   await checkScreen(page, 'palette-results');

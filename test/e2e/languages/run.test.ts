@@ -192,7 +192,7 @@ test('an item that was discussed before, started on the wrong date and removed',
   await page.clock.fastForward(7 * 24 * 60 * MINUTE);
   await page.goBack();
   await press('library.newMeeting');
-  const title = own('Search index trial');
+  const title = own('The new website');
   await byRole(page, 'textbox', 'plan.entry.addItem').pressSequentially(`${title}\n`);
   await tourView(page, 'run');
   await press('run.discussedBefore');

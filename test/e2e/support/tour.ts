@@ -42,7 +42,7 @@ export async function startTour(options: AppOptions = {}): Promise<{ app: App; p
     const response = await route.fetch();
     const body = (await response.text())
       .replace(SAMPLE_TEXTS, (_, key, text) => key + own(text))
-      .replace(/Platform leads(, spring review)?/g, own);
+      .replace(/Library managers(, spring review)?/g, own);
     await route.fulfill({ response, body });
   });
   return { app, page: await app.open() };

@@ -26,7 +26,7 @@ describe('the sample meeting of the library', () => {
     expect(readMeetingJson(text)).toMatchObject({
       ok: true,
       value: {
-        meta: { title: 'Platform leads, spring review', timeZone: 'America/Phoenix' },
+        meta: { title: 'Library managers, spring review', timeZone: 'America/Phoenix' },
       },
     });
   });

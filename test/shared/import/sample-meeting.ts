@@ -1,4 +1,4 @@
-// The meeting that an empty library offers is what the importer makes of spring-review.md. Run this file once after either
+// The meeting that an empty library offers is what the importer makes of sample-meeting.md. Run this file once after either
 // changed: node test/shared/import/sample-meeting.ts && npm run format
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -13,8 +13,8 @@ export const SAMPLE_MEETING = fileURLToPath(
 
 export function makeSampleMeeting(): MeetingRecord {
   const options = { newId: countingIds('sample'), now: NOW, timeZone: 'America/Phoenix' as TimeZone };
-  const { record } = importFixture('spring-review.md', options);
-  return { ...record, meta: { ...record.meta, series: 'Platform leads' } };
+  const { record } = importFixture('sample-meeting.md', options);
+  return { ...record, meta: { ...record.meta, series: 'Library managers' } };
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
