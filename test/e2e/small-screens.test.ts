@@ -71,3 +71,20 @@ test.each([
     expect.soft(await page.evaluate(misfits), `${width} px`).toEqual([]);
   }
 });
+
+test.each(['actions', '#/actions'])(
+  'on a phone, the filters of %s leave the screen to the tasks',
+  async (view) => {
+    await page.setViewportSize({ width: 390, height: 800 });
+    await page.evaluate((hash) => location.assign(hash), view.startsWith('#') ? view : meeting + view);
+    await page
+      .getByRole('heading', { level: 1, name: view === 'actions' ? 'Action items' : 'Task report' })
+      .waitFor();
+    expect((await page.getByRole('table').boundingBox())?.y).toBeLessThan(view === 'actions' ? 230 : 200);
+    await page.getByRole('button', { name: 'Filters', exact: true, expanded: false }).click();
+    await page.getByRole('button', { name: /^Any due date/ }).click();
+    await page.getByRole('option', { name: 'No date' }).click();
+    await page.getByRole('button', { name: 'Filters (1)' }).click();
+    await page.getByRole('button', { name: /^No date Due/ }).waitFor({ state: 'hidden' });
+  },
+);

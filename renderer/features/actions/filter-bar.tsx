@@ -1,12 +1,13 @@
 // Filters that combine, groups, and the ways out of the table, in a line above it.
 
-import { Search } from 'lucide-react';
-import { type ReactNode, useMemo } from 'react';
+import { ListFilter, Search } from 'lucide-react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
+import { cx } from '../../ui/cx.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 import { type Choice, Select } from '../../ui/select.tsx';
 import { TextField, type TextFieldProps } from '../../ui/text-field.tsx';
@@ -58,10 +59,24 @@ export function FilterBar(props: {
       ...[...people.names].map(([id, label]) => ({ id, label })),
     ];
   }, [people, me, isReport]);
-  const isFiltered = look.text !== '' || look.who !== '' || look.place !== '' || look.due !== 'any';
+  const [isOpen, setOpen] = useState(false);
+  const count = [look.who !== '', look.place !== '', look.due !== 'any'].filter(Boolean).length;
+  const isFiltered = look.text !== '' || count > 0;
   return (
-    <div className={styles.bar} role="toolbar" aria-label={t('actions.filter.toolbar')}>
+    <div
+      className={cx(styles.bar, !isOpen && styles.folded)}
+      role="toolbar"
+      aria-label={t('actions.filter.toolbar')}
+    >
       <FindField label={t('actions.filter.find')} value={look.text} onChange={(text) => onChange({ text })} />
+      <Button
+        className={styles.toggle}
+        icon={<ListFilter size={14} />}
+        aria-expanded={isOpen}
+        onPress={() => setOpen(!isOpen)}
+      >
+        {count === 0 ? t('actions.filters') : t('actions.filtersOn', { count })}
+      </Button>
       {isReport && (
         <Segmented<Whose>
           label={t('actions.assignee')}
