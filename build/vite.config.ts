@@ -5,9 +5,11 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { BROWSER_TARGETS, browserCheck } from './browser-check.ts';
 import { compiledAhead } from './compiled-ahead.ts';
+import { readManual } from './manual.ts';
 import { offlineFiles } from './offline-files.ts';
 import { pdfData } from './pdf-data.ts';
 import { pdfFonts } from './pdf-fonts.ts';
+import { webManifest } from './web-manifest.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -18,7 +20,10 @@ export default defineConfig({
   root: `${root}renderer`,
   base: './',
   publicDir: false,
-  define: { 'import.meta.env.QUORUM_VERSION': JSON.stringify(version) },
+  define: {
+    'import.meta.env.QUORUM_VERSION': JSON.stringify(version),
+    QUORUM_MANUAL: JSON.stringify(readManual()),
+  },
   cacheDir: `${root}node_modules/.vite`,
   plugins: [
     yWebrtcTransport(),
@@ -33,6 +38,7 @@ export default defineConfig({
       apply: (config) => config.root === `${root}renderer` && !config.build?.rolldownOptions?.input,
     },
     browserCheck(),
+    webManifest(),
   ],
   // Bundled ahead of time it would not pass through the plugin above.
   optimizeDeps: { exclude: ['y-webrtc'] },

@@ -10,6 +10,7 @@ ENV ELECTRON_SKIP_BINARY_DOWNLOAD=1
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY tsconfig.json ./
 COPY build build
+COPY docs docs
 COPY shared shared
 COPY electron electron
 COPY renderer renderer

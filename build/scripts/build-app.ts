@@ -14,6 +14,8 @@ const SOURCES = [
   'shared/**/*',
   'electron/**/*',
   'build/*.ts',
+  'build/icons/*',
+  'docs/*.md',
   'package-lock.json',
   'tsconfig.json',
 ];

@@ -58,6 +58,10 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
 
   await heading();
   await shoot('library-empty');
+  await page.keyboard.press('F1');
+  await page.getByRole('heading', { name: 'Getting started' }).waitFor();
+  await shoot('help');
+  await page.keyboard.press('Escape');
   await importPage(page, PAGE, { review: () => shoot('import-review') });
   await shoot('plan');
   await view('Run');
@@ -112,7 +116,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   await view('Actions');
   await page.getByRole('table').waitFor();
   await shoot('sample-actions');
-  await page.getByRole('button', { name: /^A\d+ ?book a two-day load test/ }).click();
+  await page.getByRole('button', { name: /^A\d+ ?book a two-day staff training/ }).click();
   await page.getByRole('complementary', { name: /^Action item/ }).waitFor();
   await shoot('sample-action');
   await page.getByRole('button', { name: /^Decisions/ }).click();
@@ -127,7 +131,7 @@ async function shootAll(app: App, page: Page, kind: string): Promise<void> {
   await place('#/');
   await page.getByText('Live now').waitFor();
   await shoot('library');
-  await place('#/search/q=rehersal');
+  await place('#/search/q=branhces');
   await page
     .getByRole('link', { name: /^Minutes/ })
     .first()
@@ -147,7 +151,7 @@ function inviteTo(app: App): string {
   const relays = [`${app.url.replace('http', 'ws')}signal`];
   const secret = new Uint8Array(32).fill(7);
   return inviteLink(
-    { secret, meeting: 'nowhere' as MeetingId, title: 'Platform leads, spring review', relays },
+    { secret, meeting: 'nowhere' as MeetingId, title: 'Library managers, spring review', relays },
     app.url,
   );
 }

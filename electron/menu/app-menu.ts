@@ -121,6 +121,7 @@ export function appMenu(options: MenuOptions): Item[] {
     ...role('help'),
     submenu: [
       ...updateItems(options),
+      command('help', t('desktop.command.help'), 'F1'),
       command('shortcuts', t('desktop.command.shortcuts'), 'CmdOrCtrl+/'),
       ...(options.isMac ? [] : [SEPARATOR, role('about')]),
     ],

@@ -10,6 +10,7 @@ export function contentSecurityPolicy(nonce?: string): string {
     `style-src ${styles}`,
     "img-src 'self' blob: data:",
     "font-src 'self'",
+    "manifest-src 'self'",
     // Any relay's WebSocket, because only the invite knows which: in the desktop app requests.ts narrows it to those.
     "connect-src 'self' ws: wss:",
     "worker-src 'self'",

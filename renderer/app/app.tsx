@@ -25,6 +25,7 @@ import { CurrentMeetingProvider } from './current-meeting.tsx';
 import { DesktopShell } from './desktop/desktop-shell.tsx';
 import { DropImport } from './drop-import.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
+import { Help } from './help.tsx';
 import { PrepareForOffline } from './offline/prepare-for-offline.tsx';
 import { dayPath, HOME, IMPORT, JOIN, MEETINGS, meetingPath, readMeetingPath, TEMPLATES } from './paths.ts';
 import { Places, preloadMeeting } from './places.tsx';
@@ -218,6 +219,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
         />
       )}
       {isAdding && <LazyView code={ADD_TASK} props={{ onClose: () => setAdding(false) }} waiting={null} />}
+      <Help />
       {over === 'palette' && (
         <LazyView code={PALETTE} props={{ commands, onGo: go, onClose: close }} waiting={null} />
       )}

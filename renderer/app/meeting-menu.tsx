@@ -1,6 +1,7 @@
-import { Copy, History, LayoutTemplate, Link2, Redo2, Trash, Undo2 } from 'lucide-react';
+import { CircleQuestionMark, Copy, History, LayoutTemplate, Link2, Redo2, Trash, Undo2 } from 'lucide-react';
 import { useLocation } from 'wouter';
 import { t } from '../../shared/i18n/translate.ts';
+import { openHelp } from '../features/help/help-store.ts';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { copyText } from '../platform/copy-text.ts';
 import {
@@ -90,6 +91,14 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
                 onAction: () => acts.saveAsTemplate(place.id),
               },
             ]),
+        {
+          id: 'help',
+          label: t('app.help'),
+          icon: <CircleQuestionMark />,
+          shortcut: 'F1',
+          separated: true,
+          onAction: openHelp,
+        },
         {
           id: 'delete',
           label: t('common.delete'),

@@ -1,6 +1,16 @@
-import { Calendar, House, LayoutTemplate, Search, Settings, SquareCheck, TextSearch } from 'lucide-react';
+import {
+  Calendar,
+  CircleQuestionMark,
+  House,
+  LayoutTemplate,
+  Search,
+  Settings,
+  SquareCheck,
+  TextSearch,
+} from 'lucide-react';
 import { Link } from 'wouter';
 import { t } from '../../shared/i18n/translate.ts';
+import { openHelp } from '../features/help/help-store.ts';
 import type { MeetingSummary } from '../features/library/meeting-summary.ts';
 import type { ListedSeries } from '../session/series/series-list.ts';
 import { Avatar } from '../ui/avatar.tsx';
@@ -68,6 +78,10 @@ export function PlaceNav(props: {
         {meetings.length > 0 && (
           <p className={styles.kept}>{t('app.nav.meetingCount', { count: meetings.length })}</p>
         )}
+        <button type="button" className={styles.place} onClick={openHelp}>
+          <CircleQuestionMark />
+          <span className={styles.name}>{t('app.help')}</span>
+        </button>
         <Place
           path={SETTINGS}
           at={path}

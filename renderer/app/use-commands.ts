@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { t } from '../../shared/i18n/translate.ts';
 import type { TimerKind } from '../../shared/ipc/timer-window.ts';
+import { openHelp } from '../features/help/help-store.ts';
 import { KEYS } from '../ui/shortcuts.ts';
 import type { Command } from './commands.ts';
 import {
@@ -93,11 +94,12 @@ export function useCommands(deps: CommandDeps): readonly Command[] {
         keys: [KEYS.settings],
         run: () => go(SETTINGS),
       },
+      { id: 'help', label: t('app.command.help'), group: 'action', keys: ['F1'], run: openHelp },
       {
         id: 'shortcuts',
         label: t('app.keys.title'),
         group: 'action',
-        keys: [KEYS.help, 'F1'],
+        keys: [KEYS.help],
         bareKeys: ['?'],
         run: showShortcuts,
       },

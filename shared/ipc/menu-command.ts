@@ -15,6 +15,7 @@ export const MENU_COMMANDS = [
   'connection',
   'timer',
   'mini-timer',
+  'help',
   'shortcuts',
   'quick-action',
   'run-start',

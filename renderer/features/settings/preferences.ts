@@ -131,6 +131,13 @@ export function applyLook(root: HTMLElement, preferences: Preferences): void {
   root.dataset.clock = currentRegion().clock;
   if (theme === 'system') delete root.dataset.theme;
   else root.dataset.theme = theme;
+  // The bar of an installed app, or of a phone's browser.
+  for (const meta of root.querySelectorAll<HTMLMetaElement>('meta[name=theme-color]')) {
+    const { scheme } = meta.dataset;
+    // i18n-ignore: media queries
+    meta.media =
+      theme === 'system' ? `(prefers-color-scheme: ${scheme})` : theme === scheme ? 'all' : 'not all';
+  }
   if (density === 'normal') delete root.dataset.density;
   else root.dataset.density = density;
 }
