@@ -21,6 +21,7 @@ import type {
 import { isLineName } from '../domain/registers/line-numbers.ts';
 import type { RunEvent } from '../domain/run/run-event.ts';
 import { parseRecurrence } from '../domain/series/recurrence.ts';
+import { trackerLine } from '../domain/tickets/tracker.ts';
 import type { CalendarDate, Instant } from '../domain/time.ts';
 import { membersOf } from './entity.ts';
 import * as read from './read-fields.ts';
@@ -216,6 +217,7 @@ export function readMeta(doc: Y.Doc): MeetingMeta {
     ...(isLanguage(language) && { language }),
     ...(parseRecurrence(meta.get('repeat')) && { repeat: read.text(meta.get('repeat')) }),
     ...(typeof seriesId === 'string' && isEntityId(seriesId) && { seriesId: seriesId as MeetingId }),
+    ...(meta.has('tracker') && { tracker: trackerLine(meta.get('tracker')) }),
     ...(occurrence && { occurrence }),
     ...((kind === 'series' || kind === 'tasks') && { kind }),
   };

@@ -68,6 +68,8 @@ export interface MeetingMeta {
   readonly language?: Language;
   /** How it repeats (series/recurrence.ts), in a file and in a meeting that has no series document yet. */
   readonly repeat?: string;
+  /** Where its tickets are (tickets/tracker.ts); '' once that was removed. The series' one comes first. */
+  readonly tracker?: string;
   /** The document of its series. */
   readonly seriesId?: MeetingId;
   /** Its regular date in that series, also after a move. */

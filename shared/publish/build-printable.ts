@@ -11,6 +11,7 @@ import type { Block, Printable } from './layout/model.ts';
 import { cancelledTable, registersOf, registerTable } from './layout/registers.ts';
 import type { PlacedLines } from './layout/rich-text.ts';
 import { holdersOf } from './layout/roles.ts';
+import { linkBlocks } from './layout/tickets.ts';
 import { meetingDates, stampWords } from './layout/times.ts';
 import { hasMinutes, isExtract, MAX_FOOTER, type PublishOptions } from './publish-options.ts';
 import { type Copy, redact } from './redact.ts';
@@ -60,7 +61,7 @@ export function layOut(copy: Copy): Printable {
     blocks: [
       { type: 'heading', level: 1, spans: spans(title) },
       ...paragraph(subtitle, 'subtitle'),
-      ...bodyOf(context),
+      ...linkBlocks(bodyOf(context), context.tracker),
     ],
   };
 }

@@ -15,6 +15,7 @@ import { type Act, timeline } from '../domain/run/run-log.ts';
 import { deriveRun, type RunState } from '../domain/run/run-state.ts';
 import type { Schedule } from '../domain/series/from-series.ts';
 import { scheduleOf } from '../domain/series/series-schedule.ts';
+import { parseTracker, type Tracker } from '../domain/tickets/tracker.ts';
 import type { TimeZone } from '../domain/time.ts';
 import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
@@ -65,6 +66,7 @@ export interface Copy {
   decisionNumber(id: DecisionId): string | null;
   /** Dates and hours only. */
   readonly schedule: Schedule;
+  readonly tracker: Tracker | null;
 }
 
 export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
@@ -130,6 +132,7 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
       meeting.days.map((day, index) => [day.id, { number: index + 1, plan: planDay(day, zone) }]),
     ),
     schedule: scheduleOf(whole),
+    tracker: parseTracker(record.meta.tracker),
     itemNumbers: itemNumbers(whole),
     lineNumber: (line) => lineNumbers.get(line) ?? '0',
     decisionNumber: (id) => decisionNumbers.get(id) ?? null,

@@ -31,7 +31,7 @@ import {
 } from './markdown/markdown-days.ts';
 import { renderReview } from './markdown/markdown-review.ts';
 import { renderRichMarkdown } from './markdown/markdown-rich.ts';
-import { escapeLineStart, fieldText } from './markdown/markdown-text.ts';
+import { escapeLineStart, fieldText, linkedText } from './markdown/markdown-text.ts';
 import { hasMinutes, type PublishOptions } from './publish-options.ts';
 import { type Copy, redact } from './redact.ts';
 
@@ -54,6 +54,7 @@ export function writeMarkdown(copy: Copy): string {
   const scene: Scene = {
     nameOf: (id) => names.get(id) ?? '',
     zone: record.meta.timeZone,
+    tracker: context.tracker,
     attendanceOf: context.attendanceOf,
     lineNumber: copy.lineNumber,
     decisionNumberOf: copy.decisionNumber,
@@ -108,6 +109,7 @@ function renderFacts(context: Context, { isOneDay, dateOf }: Scene): string {
     ['Minutes by', hasMinutes(context.options.what) ? roleText('note-taker') : ''],
     ['Time zone', meta.timeZone ?? ''],
     ['Language', meta.language ?? ''],
+    ['Tracker', fieldText(meta.tracker ?? '')],
   ]);
 }
 
@@ -172,7 +174,7 @@ function dotted(name: string, fields: readonly (readonly [key: string, value: st
 function renderProposal(proposal: RecordProposal, record: MeetingRecord, scene: Scene): string {
   const comments = record.comments.filter((comment) => comment.proposal === proposal.id);
   return joinParts([
-    `### ${fieldText(proposal.title) || 'Untitled proposal'}`,
+    `### ${linkedText(proposal.title, scene.tracker) || 'Untitled proposal'}`,
     fieldList([
       ['State', proposal.state],
       ['Confidential', confidentialWord(proposal)],

@@ -12,6 +12,7 @@ import { agendaItems } from '../plan/find-item.ts';
 import { deriveRun } from '../run/run-state.ts';
 import type { DayHours } from '../series/from-series.ts';
 import type { SeriesFacts } from '../series/series-plan.ts';
+import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, Duration, TimeZone } from '../time.ts';
 import type { LineNumber } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
@@ -72,6 +73,8 @@ export interface RegisterLines {
   readonly title: string;
   readonly series: string;
   readonly template: boolean;
+  /** As in `meta`. */
+  readonly tracker?: string;
   readonly firstDay: CalendarDate | null;
   readonly people: readonly PersonLine[];
   readonly actions: readonly ActionLine[];
@@ -120,6 +123,7 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts {
   /** It is over or published: its review is what it has recorded. */
   readonly isFinal?: boolean;
   readonly claims?: Claims;
+  readonly ticketCache?: readonly TicketDetails[];
   readonly topics?: readonly TopicLine[];
   /** By the task's id. */
   readonly review?: Readonly<Record<string, ReviewEntry>>;
@@ -135,6 +139,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
     title: meta.title,
     series: meta.series,
     template: meta.template,
+    ...(meta.tracker !== undefined && { tracker: meta.tracker }),
     firstDay: days[0]?.date ?? null,
     people: people.map(({ id, name, email }) => ({ id, name, email })),
     actions: actions.flatMap(({ action, item, text, ...number }) => {

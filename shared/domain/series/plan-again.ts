@@ -44,6 +44,7 @@ export function planAgain(source: MeetingRecord, how: PlanAgain, newId: NewId): 
       template: how.template,
       createdAt: how.createdAt,
       ...(record.meta.language && { language: record.meta.language }),
+      ...(record.meta.tracker && { tracker: record.meta.tracker }),
     },
     logistics: record.logistics,
     people: record.people,

@@ -31,9 +31,10 @@ export function withSeries(
   const { tasks, missing } = reviewOf(own, series);
   const schedule = scheduleOfSeries(own, series);
   const repeat = repeatOf(series, schedule?.meetings.find(({ isOwn }) => isOwn)?.date ?? own.occurrence);
+  const tracker = series.document?.tracker;
   return {
     ...result,
-    ...(repeat && { meta: { ...record.meta, repeat } }),
+    meta: { ...record.meta, ...(repeat && { repeat }), ...(tracker !== undefined && { tracker }) },
     ...(item &&
       tasks.length + missing > 0 && { review: { item: item.id, tasks: tasks.map(exported), missing } }),
     ...(schedule && { schedule }),

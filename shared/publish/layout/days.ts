@@ -23,6 +23,7 @@ import type { Block, HeadingBlock, Row, Span } from './model.ts';
 import { reviewBlocks } from './review.ts';
 import { createTextLayout, type PlacedLines } from './rich-text.ts';
 import { moderatorsOf } from './roles.ts';
+import { ticketSpans } from './tickets.ts';
 import { dayName, dayTimes, formatSpan, itemTimes } from './times.ts';
 
 export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: PlacedLines): readonly Block[] {
@@ -54,13 +55,12 @@ export function minutesOfDay(day: Day<RecordItem>, context: Context, lines: Plac
       return [...paragraph(isPlainClose ? '' : line, 'break'), ...texts];
     }
     const isMissed = mayBeMissed && item.cancelled === null && !wasReached(item);
-    const facts = dim(
-      words(' · ', isMissed ? '' : times, presentersOf(item, context), item.tickets.join(', ')),
-    );
+    const facts = dim(words(' · ', isMissed ? '' : times, presentersOf(item, context)));
     const aside = joined(' · ', [
       bold(item.confidential ? t('confidential') : ''),
       bold(isMissed ? t('notReached') : cancellation(item, context)),
       facts,
+      ticketSpans(item.tickets, context.tracker),
     ]);
     return [
       {
@@ -121,7 +121,7 @@ export function agendaOfDay(day: Day<RecordItem>, context: Context): readonly Bl
       cells: cells(
         plannedTime(item, day, context),
         reference?.number ?? '',
-        joined(' ', [title, bold(cancellation(item, context)), dim(item.tickets.join(', '))]),
+        joined(' ', [title, bold(cancellation(item, context)), ticketSpans(item.tickets, context.tracker)]),
         presentersOf(item, context),
         lengthOf(item),
       ),

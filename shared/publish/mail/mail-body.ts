@@ -1,10 +1,12 @@
 // The lines of a summary as plain text, HTML and Markdown, and those lines again after somebody has edited the text.
 
+import type { Tracker } from '../../domain/tickets/tracker.ts';
 import { STYLE_MARKS, withStyleTags } from '../../text/marks.ts';
 import type { RichInline, RichMark } from '../../text/rich-text.ts';
 import { cleanText, escapeHtml } from '../html-text.ts';
 import { isRtl, joined, spans, textOfSpan, textOfSpans } from '../layout/blocks.ts';
 import type { Span } from '../layout/model.ts';
+import { linkSpans } from '../layout/tickets.ts';
 import { renderInlineMarkdown } from '../markdown/markdown-inline.ts';
 import { fieldText } from '../markdown/markdown-text.ts';
 
@@ -27,8 +29,11 @@ export const GAP: BodyLine = { kind: 'gap', spans: [] };
 
 const bullet = (text: string): string => `- ${text.replaceAll('\n', '\n  ')}`;
 
-export function writeBody(lines: readonly BodyLine[]): Body {
-  const groups = groupsOf(lines);
+/** In the plain text, tickets stay keys. */
+export function writeBody(lines: readonly BodyLine[], tracker: Tracker | null = null): Body {
+  const groups = groupsOf(
+    lines.map((line) => (line.kind === 'bullet' ? { ...line, spans: linkSpans(line.spans, tracker) } : line)),
+  );
   // The other lines are mostly labels and dates, which are never in a right-to-left language.
   const own = lines.filter(({ kind }) => kind === 'title' || kind === 'bullet');
   const isRightToLeft = isRtl(wordsOf(own.length > 0 ? own : lines));

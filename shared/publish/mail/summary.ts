@@ -58,7 +58,7 @@ export function summarize(copy: Copy): Summary {
   const lacksMark = copy.isConfidential && !subject.toLowerCase().startsWith(mark.toLowerCase());
   return {
     subject: cleanText(lacksMark ? `${mark} · ${subject}` : subject).replace(/\s+/gu, ' '),
-    ...writeBody(edits.text === undefined ? lines : editedLines(lines, edits.text)),
+    ...writeBody(edits.text === undefined ? lines : editedLines(lines, edits.text), copy.tracker),
   };
 }
 

@@ -3,12 +3,13 @@
 import type { PersonId } from '../../domain/ids.ts';
 import type { Block, Day, ItemKind, Markable, RecordItem } from '../../domain/meeting.ts';
 import { formatClock, planDay } from '../../domain/plan/plan-times.ts';
+import { hrefOfTicket } from '../../domain/tickets/mentions.ts';
 import type { CalendarDate, TimeZone } from '../../domain/time.ts';
 import type { RichDoc } from '../../text/rich-text.ts';
 import { isEmptyText } from '../cut-record.ts';
 import { formatSpan } from '../layout/times.ts';
 import { type MarkdownNames, renderRichMarkdown } from './markdown-rich.ts';
-import { fieldText } from './markdown-text.ts';
+import { fieldText, linkedText, ticketLink } from './markdown-text.ts';
 
 export interface MarkdownScene extends MarkdownNames {
   readonly isOneDay: boolean;
@@ -70,7 +71,7 @@ const KIND_WORDS: Readonly<Record<ItemKind, string>> = {
 function renderItem(item: RecordItem, { planned, actual }: ItemTimes, scene: MarkdownScene): string {
   const number = scene.numberOf(item);
   // A title that begins like the prefix of a kind must not be read as one.
-  const title = fieldText(item.title).replace(/^(Round|Break|Close):/u, '$1\\:');
+  const title = linkedText(item.title, scene.tracker).replace(/^(Round|Break|Close):/u, '$1\\:');
   const struck = item.cancelled === null || title === '' ? title : `~~${title}~~`;
   const facts = fieldList([
     ['Confidential', confidentialWord(item)],
@@ -80,7 +81,12 @@ function renderItem(item: RecordItem, { planned, actual }: ItemTimes, scene: Mar
     ['Duration', fieldText(item.duration)],
     ['Presenters', people(item.presenters, scene)],
     ['Presenter note', fieldText(item.presenterNote)],
-    ['Tickets', item.tickets.map((ticket) => fieldText(ticket, ',')).join(', ')],
+    [
+      'Tickets',
+      item.tickets
+        .map((ticket) => ticketLink(fieldText(ticket, ','), hrefOfTicket(ticket, scene.tracker ?? null)))
+        .join(', '),
+    ],
   ]);
   // Earlier readers take a list without a key that they know for preparation notes.
   const known = facts === `- Actual: ${actual}` ? `${facts}\n- Duration:` : facts;

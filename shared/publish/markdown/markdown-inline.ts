@@ -1,10 +1,19 @@
 // Runs of text with marks as Markdown. Delimiters are used only where every reader of CommonMark takes them for marks;
 // elsewhere (inside a word, next to another mark) HTML tags say the same.
 
+import { type LinkedText, withMentions } from '../../domain/tickets/mentions.ts';
+import type { Tracker } from '../../domain/tickets/tracker.ts';
 import { STYLE_MARKS, STYLE_TAGS } from '../../text/marks.ts';
 import type { RichInline, StyleMark, TextNode } from '../../text/rich-text.ts';
 import { safeHref } from '../../text/safe-href.ts';
-import { codeSpan, escapeLineStart, escapeMarkdown, linkTarget } from './markdown-text.ts';
+import {
+  append,
+  codeSpan,
+  escapeLineStart,
+  escapeMarkdown,
+  linkTarget,
+  ticketLink,
+} from './markdown-text.ts';
 
 type MarkType = StyleMark | 'link';
 
@@ -18,7 +27,12 @@ const TAGS = { ...STYLE_TAGS, bold: 'strong', italic: 'em', strike: 'del' } as c
  */
 export type MarkdownPlace = 'paragraph' | 'line' | 'action' | 'cell';
 
-export function renderInlineMarkdown(nodes: readonly RichInline[], place: MarkdownPlace): string {
+export function renderInlineMarkdown(
+  content: readonly RichInline[],
+  place: MarkdownPlace,
+  tracker: Tracker | null = null,
+): string {
+  const nodes = withMentions(content, tracker);
   let result = '';
   let run: TextNode[] = [];
   const flush = (): void => {
@@ -56,19 +70,24 @@ function renderRun(
   after: string,
 ): string {
   const [mark, ...rest] = marks;
-  if (mark === undefined) return renderWords(nodes, place);
+  if (mark === undefined)
+    return groupBy(nodes, ({ ticket }) => ticket ?? null)
+      .map(({ key, members }) => ticketLink(renderWords(members, place), key))
+      .reduce(append, '');
   const groups = groupBy(nodes, (node) => keyOf(node, mark));
   let result = '';
   for (const [index, { key, members }] of groups.entries()) {
     const left = result.at(-1) ?? before;
     const right = groups[index + 1]?.members[0]?.text.at(0) ?? after;
     if (key === null) {
-      result += renderRun(members, rest, place, left, right);
+      result = append(result, renderRun(members, rest, place, left, right));
     } else if (mark === 'link') {
       const href = safeHref(key);
       const inner = renderRun(members, rest, place, '[', ']');
-      result +=
-        href === null ? renderRun(members, rest, place, left, right) : `[${inner}](${linkTarget(href)})`;
+      result = append(
+        result,
+        href === null ? renderRun(members, rest, place, left, right) : `[${inner}](${linkTarget(href)})`,
+      );
     } else {
       result += wrap(mark, renderRun(members, rest, place, '*', '*'), left, right);
     }
@@ -111,7 +130,7 @@ interface Group {
   readonly members: TextNode[];
 }
 
-function groupBy(nodes: readonly TextNode[], key: (node: TextNode) => string | null): readonly Group[] {
+function groupBy(nodes: readonly TextNode[], key: (node: LinkedText) => string | null): readonly Group[] {
   const groups: Group[] = [];
   for (const node of nodes) {
     const own = key(node);

@@ -4,7 +4,7 @@ import { words } from '../layout/blocks.ts';
 import type { Context } from '../layout/context.ts';
 import { namesIn, referenceIn, unlistedWords } from '../layout/review.ts';
 import { joinParts } from './markdown-days.ts';
-import { escapeLineStart, fieldText } from './markdown-text.ts';
+import { escapeLineStart, fieldText, linkedText } from './markdown-text.ts';
 
 export function renderReview(context: Context): string {
   const lines = (context.record.review?.tasks ?? []).map((task) => {
@@ -16,7 +16,7 @@ export function renderReview(context: Context): string {
       task.confidential ? 'confidential' : '',
     );
     const head = words(' ', referenceIn(task, context), namesIn(task.assignees));
-    return `- [${task.status === 'done' ? 'x' : ' '}] ${escapeLineStart(fieldText(head))} — ${fieldText(task.text)} (${fieldText(facts)})`;
+    return `- [${task.status === 'done' ? 'x' : ' '}] ${escapeLineStart(fieldText(head))} — ${linkedText(task.text, context.tracker)} (${fieldText(facts)})`;
   });
   const body = joinParts([lines.join('\n'), ...unlistedWords(context)]);
   return body && `##### Review\n\n${body}`;

@@ -1,6 +1,7 @@
 // Texts of items as Markdown in the flavour of docs/formats.md.
 
 import type { AttachmentId, DecisionId, PersonId } from '../../domain/ids.ts';
+import type { Tracker } from '../../domain/tickets/tracker.ts';
 import { LINE_KINDS, remarkState } from '../../text/line-kinds.ts';
 import type {
   ActionItemNode,
@@ -16,6 +17,7 @@ import { renderTableMarkdown } from './markdown-table.ts';
 import { codeFence, fieldText } from './markdown-text.ts';
 
 export interface MarkdownNames {
+  readonly tracker?: Tracker | null;
   readonly nameOf: (id: PersonId) => string;
   readonly lineNumber: (node: RichBlock) => number | string;
   readonly decisionNumberOf: (id: DecisionId) => number | string | null;
@@ -46,10 +48,10 @@ function separator(before: RichBlock['type'], after: RichBlock['type']): string 
 function renderBlock(block: RichBlock, names: MarkdownNames): string {
   switch (block.type) {
     case 'paragraph':
-      return renderInlineMarkdown(block.content ?? [], 'paragraph');
+      return renderInlineMarkdown(block.content ?? [], 'paragraph', names.tracker);
     case 'heading': {
       const level = block.attrs.level === 1 ? '' : ` <!-- ${block.attrs.level} -->`;
-      return `###### ${renderInlineMarkdown(block.content ?? [], 'line')}${level}`;
+      return `###### ${renderInlineMarkdown(block.content ?? [], 'line', names.tracker)}${level}`;
     }
     case 'bulletList':
       return block.content.map((item) => listItem('- ', item, names)).join('\n');
@@ -65,7 +67,7 @@ function renderBlock(block: RichBlock, names: MarkdownNames): string {
       return `${fence}${(block.attrs.language ?? '').replace(/[^\w+.#-]/gu, '')}\n${text}\n${fence}`;
     }
     case 'table':
-      return renderTableMarkdown(block, (blocks) => renderRichMarkdown(blocks, names));
+      return renderTableMarkdown(block, (blocks) => renderRichMarkdown(blocks, names), names.tracker);
     case 'horizontalRule':
       return '---';
     case 'image':
@@ -107,7 +109,7 @@ function renderAction(node: ActionItemNode, names: MarkdownNames): string {
       .filter((name) => name !== '')
       .join(', ');
   const paragraph = node.content.find((part) => part.type === 'paragraph');
-  const words = renderInlineMarkdown(paragraph?.content ?? [], 'action');
+  const words = renderInlineMarkdown(paragraph?.content ?? [], 'action', names.tracker);
   const facts = [
     due === null ? '' : `due ${due}`,
     status === 'open' ? '' : status.replace('-', ' '),
@@ -129,7 +131,7 @@ function factText(text: string): string {
 function renderNote({ attrs, content }: ProgressNote, names: MarkdownNames): string {
   const by = attrs.by === null ? '' : fieldText(names.nameOf(attrs.by), ',').replaceAll(':', '&#58;');
   const head = [attrs.date ?? '', by].filter((part) => part !== '').join(', ');
-  return `  - ${head}: ${renderInlineMarkdown(content ?? [], 'line')}`;
+  return `  - ${head}: ${renderInlineMarkdown(content ?? [], 'line', names.tracker)}`;
 }
 
 function renderDecision(node: DecisionNode, names: MarkdownNames): string {
@@ -137,7 +139,7 @@ function renderDecision(node: DecisionNode, names: MarkdownNames): string {
   const number = replaces === null ? null : names.decisionNumberOf(replaces);
   const tail =
     replaces === null ? '' : ` (replaces ${number === null ? 'an earlier decision' : `D${number}`})`;
-  const words = renderInlineMarkdown(node.content ?? [], 'action');
+  const words = renderInlineMarkdown(node.content ?? [], 'action', names.tracker);
   return `**Decision D${names.lineNumber(node)}:** ${words}${tail}`;
 }
 
@@ -151,7 +153,7 @@ function renderImage({ attrs }: ImageNode, names: MarkdownNames): string {
 
 function renderRemark(node: RemarkNode, names: MarkdownNames): string {
   const { name, letter } = LINE_KINDS[node.attrs.kind];
-  const words = renderInlineMarkdown(node.content ?? [], 'action');
+  const words = renderInlineMarkdown(node.content ?? [], 'action', names.tracker);
   const state = remarkState(node.attrs);
   return `**${name} ${letter}${names.lineNumber(node)}:** ${words}${state === '' ? '' : ` (${state})`}`;
 }

@@ -1,21 +1,26 @@
 // Tables in Markdown: with pipes where every cell is one line, else as HTML around cells that are Markdown themselves.
 
+import type { Tracker } from '../../domain/tickets/tracker.ts';
 import type { RichBlock, Table } from '../../text/rich-text.ts';
 import { renderInlineMarkdown } from './markdown-inline.ts';
 
-export function renderTableMarkdown(table: Table, render: (blocks: readonly RichBlock[]) => string): string {
-  return pipeTable(table) ?? htmlTable(table, render);
+export function renderTableMarkdown(
+  table: Table,
+  render: (blocks: readonly RichBlock[]) => string,
+  tracker: Tracker | null = null,
+): string {
+  return pipeTable(table, tracker) ?? htmlTable(table, render);
 }
 
 /** `null` where a cell holds more than a line. A table without a header gets an empty one, since GFM has no other. */
-function pipeTable({ attrs, content }: Table): string | null {
+function pipeTable({ attrs, content }: Table, tracker: Tracker | null): string | null {
   const rows: string[] = [];
   for (const row of content) {
     const cells: string[] = [];
     for (const { content: blocks } of row.content) {
       const [line, more] = blocks;
       if (line?.type !== 'paragraph' || more) return null;
-      cells.push(renderInlineMarkdown(line.content ?? [], 'cell'));
+      cells.push(renderInlineMarkdown(line.content ?? [], 'cell', tracker));
     }
     rows.push(`| ${cells.join(' | ')} |`);
   }

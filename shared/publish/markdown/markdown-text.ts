@@ -1,5 +1,8 @@
 // Text on its way into Markdown: whatever a meeting says, it comes out as words and never as structure.
 
+import { splitAtMentions, TICKET_TITLE } from '../../domain/tickets/mentions.ts';
+import type { Tracker } from '../../domain/tickets/tracker.ts';
+
 const SYNTAX = /[\\`*_[\]<>~|#]|&(?=#?\w+;)/gu;
 /** Tab and line end are handled apart; the other controls have no meaning in a text and break readers. */
 const CONTROL = /(?![\t\n])\p{Cc}|\p{Surrogate}/gu;
@@ -20,6 +23,23 @@ export function escapeLineStart(escaped: string): string {
 export function fieldText(text: string, ...separators: readonly (',' | '—' | '·')[]): string {
   const escaped = escapeMarkdown(text.replace(/\s+/gu, ' ').trim());
   return separators.reduce((line, separator) => line.replaceAll(separator, ENTITIES[separator]), escaped);
+}
+
+/** As `fieldText`, with its tickets as links. */
+export function linkedText(text: string, tracker: Tracker | null = null): string {
+  return splitAtMentions([{ text: text.replace(/\s+/gu, ' ').trim() }], tracker)
+    .map(({ text, ticket }) => ticketLink(escapeMarkdown(text), ticket))
+    .reduce(append, '');
+}
+
+/** `words` are escaped already. */
+export function ticketLink(words: string, href: string | null | undefined): string {
+  return href ? `[${words}](${linkTarget(href)} "${TICKET_TITLE}")` : words;
+}
+
+/** An exclamation mark before a link would make it an image. */
+export function append(before: string, next: string): string {
+  return next.startsWith('[') && before.endsWith('!') ? `${before.slice(0, -1)}\\!${next}` : before + next;
 }
 
 const ENTITIES = { ',': '&#44;', '—': '&mdash;', '·': '&middot;' } as const;

@@ -2,6 +2,7 @@
 // escaped: only plain separators separate. Knows the syntax, not the meeting.
 
 import createMarkdownIt, { type Token } from 'markdown-it';
+import { TICKET_TITLE } from '../../../domain/tickets/mentions.ts';
 import { markOfTag } from '../../../text/marks.ts';
 import type { RichInline, RichMark } from '../../../text/rich-text.ts';
 import { joinTexts, MAX_RICH_DEPTH } from '../../../text/rich-text-check.ts';
@@ -167,7 +168,7 @@ function readLine(tokens: readonly Token[]): Line {
     if (mark !== undefined) side === 'open' ? open({ type: mark }) : close(mark);
     else if (name === 'link') {
       const href = side === 'open' ? safeHref(String(token.attrGet('href') ?? '')) : null;
-      if (href !== null) open({ type: 'link', attrs: { href } });
+      if (href !== null && token.attrGet('title') !== TICKET_TITLE) open({ type: 'link', attrs: { href } });
       if (side === 'close') close('link');
     } else if (token.type === 'text_special') push(mask(token.content));
     else if (token.type === 'code_inline') push(mask(token.content), [{ type: 'code' }]);

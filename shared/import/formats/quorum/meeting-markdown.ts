@@ -11,6 +11,7 @@ import type {
   MeetingRecord,
   NextMeeting,
 } from '../../../domain/meeting.ts';
+import { trackerLine } from '../../../domain/tickets/tracker.ts';
 import type { CalendarDate, TimeZone } from '../../../domain/time.ts';
 import { message } from '../../../i18n/message.ts';
 import { isCalendarDate } from '../../../text/rich-text-attrs.ts';
@@ -65,6 +66,8 @@ export function readMeetingMarkdown(
   const { title, fields } = readHead(intro, lost);
   const zone = field(fields, 'time zone');
   const language = field(fields, 'language');
+  const tracker = trackerLine(field(fields, 'tracker'));
+  if (!tracker) lost(1, field(fields, 'tracker'));
   // A one-day meeting has its date at the top, and no heading for its day.
   const date = field(fields, 'date');
   const onlyDay = isCalendarDate(date)
@@ -93,6 +96,7 @@ export function readMeetingMarkdown(
       template: false,
       createdAt: options.now,
       ...(isLanguage(language) && { language }),
+      ...(tracker && { tracker }),
     },
     logistics: linesIn(named('Ways to join'), lost).map(
       (line): JoinWay => ({ id: newId() as JoinWayId, ...readWay(line) }),

@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import { LANGUAGES } from '../../../domain/language.ts';
 import { isLineName, NUMBER_TEXT } from '../../../domain/registers/line-numbers.ts';
+import { trackerLine } from '../../../domain/tickets/tracker.ts';
 import { checkRichDoc } from '../../../text/rich-text-check.ts';
 import { date, id, MOST_ENTRIES, repeat, text, zone } from './field-schemas.ts';
 import { seriesFields } from './series-schema.ts';
@@ -43,6 +44,12 @@ const meta = v.object({
   createdAt: whole,
   repeat: v.exactOptional(repeat),
   language: v.exactOptional(v.picklist(LANGUAGES)),
+  tracker: v.exactOptional(
+    v.pipe(
+      v.string(),
+      v.transform((line) => trackerLine(line)),
+    ),
+  ),
 });
 
 const joinWay = v.object({
