@@ -10,6 +10,7 @@ export const MANUAL_PAGES: readonly string[] = [
   'meetings',
   'minutes',
   'recurring',
+  'tickets',
   'sharing',
   'publishing',
   'importing',

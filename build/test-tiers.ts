@@ -44,7 +44,7 @@ export const OPT_IN_TESTS: readonly string[] = [
 /** Slow tests that prove nothing on the Electron stand-in that they do not prove on a real Electron. */
 export const SHELL_TESTS: readonly string[] = [
   'test/electron/{backups,closing,crashes,door,files,integration,ipc-fuzz}.test.ts',
-  'test/electron/{network,package,system,timer,updates}.test.ts',
+  'test/electron/{network,package,system,tickets,timer,updates}.test.ts',
   'test/net/hosting.test.ts',
 ];
 

@@ -10,9 +10,11 @@ import {
   ipcMain,
   Menu,
   nativeTheme,
+  net,
   powerMonitor,
   powerSaveBlocker,
   protocol,
+  safeStorage,
   screen,
   session,
   shell,
@@ -23,6 +25,7 @@ import { MEETING_EXTENSIONS } from './ipc/file-filters.ts';
 import { type FileHost, fileHandlers } from './ipc/file-handlers.ts';
 import { handleRequests } from './ipc/handle.ts';
 import { networkHandlers } from './ipc/network-handlers.ts';
+import { ticketHandlers } from './ipc/ticket-handlers.ts';
 import { windowHandlers } from './ipc/window-handlers.ts';
 import { offerTextMenu } from './menu/text-menu.ts';
 import { registerAppScheme, serveApp } from './security/app-protocol.ts';
@@ -38,6 +41,7 @@ import { createKeepAwake } from './services/keep-awake.ts';
 import { createLargeSaves } from './services/large-saves.ts';
 import { openLog } from './services/local-log.ts';
 import { createMarkOrigin, SYSTEM } from './services/mark-origin.ts';
+import { createNetGet } from './services/net-get.ts';
 import { openFile as readFile } from './services/open-file.ts';
 import { saveFile as writeFile } from './services/save-file.ts';
 import { createSaveForeign } from './services/save-foreign.ts';
@@ -185,6 +189,12 @@ async function boot(): Promise<void> {
         }),
       }),
       ...networkHandlers(relays, lan),
+      ...ticketHandlers({
+        settings,
+        keychain: safeStorage,
+        get: createNetGet(net, () => session.fromPartition('tickets')),
+        now: Date.now,
+      }),
     },
     log.writeError,
   );

@@ -38,6 +38,8 @@ const settingsCheck = v.object({
   trayExplained: v.exactOptional(v.boolean()),
   /** The username and password, encrypted by the system's keychain. */
   proxyLogin: v.exactOptional(v.nullable(v.object({ address: v.string(), encrypted: v.string() }))),
+  /** The issue trackers that may be asked, by the root of their API: the encrypted token, or '' without one. */
+  trackers: v.exactOptional(v.record(v.string(), v.string())),
   /** The port of this computer's own relay: invites name it. */
   lanPort: v.optional(v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))), null),
   /** What to resume at launch. */
@@ -57,6 +59,7 @@ export interface Settings {
   readonly preferences?: ShellPreferences;
   readonly trayExplained?: boolean;
   readonly proxyLogin?: { readonly address: string; readonly encrypted: string } | null;
+  readonly trackers?: Readonly<Record<string, string>>;
   readonly lanPort: number | null;
   readonly hostsLan: boolean;
   readonly peerMode: PeerMode;

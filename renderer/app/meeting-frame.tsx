@@ -15,6 +15,7 @@ import { MovedOnStrip } from '../features/presence/moved-on.tsx';
 import { PresentColoursProvider } from '../features/presence/present-colours.tsx';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { SyncStrips } from '../features/share/sync-strips.tsx';
+import { MeetingTickets } from '../features/tickets/meeting-tickets.tsx';
 import { useNotices } from '../features/timer/use-notices.ts';
 import { useTaskbar } from '../features/timer/use-taskbar.ts';
 import { useTimersAnswered } from '../features/timer/use-timers-answered.ts';
@@ -120,7 +121,9 @@ function Entrance(props: MeetingFrameProps) {
         <EarlierTalkProvider>
           <FilesProvider>
             <PresentColoursProvider>
-              <OpenFrame {...props} />
+              <MeetingTickets>
+                <OpenFrame {...props} />
+              </MeetingTickets>
             </PresentColoursProvider>
           </FilesProvider>
         </EarlierTalkProvider>

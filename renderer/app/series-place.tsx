@@ -1,9 +1,11 @@
 import { type ReactNode, useMemo } from 'react';
 import { useLocation } from 'wouter';
+import type { MeetingId } from '../../shared/domain/ids.ts';
 import { SeriesTasks } from '../features/actions/series-tasks.tsx';
 import type { SeriesLinks } from '../features/series/series-context.ts';
 import { SeriesView, type SeriesViewProps } from '../features/series/series-view.tsx';
 import { SeriesArchive } from '../features/share/series-archive.tsx';
+import { SeriesTickets } from '../features/tickets/series-tickets.tsx';
 import { dayPath, HOME, lineHref, meetingPath } from './paths.ts';
 
 export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'all'>): ReactNode {
@@ -20,6 +22,8 @@ export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'a
   const tasks = useMemo(() => <SeriesTasks seriesId={listed.key} lineHref={lineHref} />, [listed.key]);
   const sharing = listed.document && <SeriesArchive seriesId={listed.document.id} />;
   return (
-    <SeriesView key={listed.key} listed={listed} all={all} links={links} tasks={tasks} sharing={sharing} />
+    <SeriesTickets key={listed.key} id={listed.key as MeetingId}>
+      <SeriesView listed={listed} all={all} links={links} tasks={tasks} sharing={sharing} />
+    </SeriesTickets>
   );
 }

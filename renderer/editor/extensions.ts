@@ -20,6 +20,7 @@ import { schemaExtensions } from './schema.ts';
 import { Speakers } from './speakers/speakers.ts';
 import { Suggestions } from './suggest/suggestions.ts';
 import { Tables } from './table/tables.ts';
+import { TicketLinks } from './ticket-links.ts';
 import { Tidy } from './tidy.ts';
 import { Correction } from './typed/correction.ts';
 import { TypedChoices, type TypedHost } from './typed/typed-choices.ts';
@@ -70,6 +71,7 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
       },
     }),
     Speakers.configure({ people: host.people }),
+    TicketLinks,
     Carets.configure({ source: host.carets }),
     Composing,
     KeepLine,

@@ -16,7 +16,7 @@ import { useTitle } from './use-title.ts';
 const REST = 350;
 
 interface ShownLink {
-  readonly element: HTMLAnchorElement;
+  readonly element: HTMLElement;
   readonly href: string;
   readonly left: number;
   readonly top: number;
@@ -44,6 +44,8 @@ export function LinkCard(props: {
   if (editing) return <LinkField editor={editor} onClose={() => setEditing(false)} />;
   if (!link) return null;
   const { host, rest } = partsOf(link.href);
+  // The link of a ticket is derived, so there is nothing to edit.
+  const isStored = link.element.dataset.ticket === undefined;
   /** With the caret in the link, which is what the editor's commands go by. */
   const atLink = () => editor.chain().setTextSelection(editor.view.posAtDOM(link.element, 0) + 1);
   const copy = () => {
@@ -59,9 +61,9 @@ export function LinkCard(props: {
       className={styles.card}
       style={{ left: link.left, top: link.top }}
     >
-      <span className={styles.address} title={link.href}>
+      <span className={styles.address} title={link.element.title || link.href}>
         <b>{host}</b>
-        {rest}
+        {link.element.title ? ` ${link.element.title}` : rest}
       </span>
       {lookup.problem?.link === link.element && (
         <span role="alert" className={styles.problem}>
@@ -76,7 +78,7 @@ export function LinkCard(props: {
         onPress={() => props.openLink(link.href)}
       />
       <IconButton size="sm" label={t('editor.link.copy')} icon={<Copy size={14} />} onPress={copy} />
-      {readTitle && /^https?:/i.test(link.href) && (
+      {isStored && readTitle && /^https?:/i.test(link.href) && (
         <IconButton
           size="sm"
           label={t('editor.link.useTitle')}
@@ -85,26 +87,30 @@ export function LinkCard(props: {
           onPress={() => void lookup.name(link).then((named) => named && setLink(null))}
         />
       )}
-      <IconButton
-        size="sm"
-        label={t('editor.link.edit')}
-        shortcut="Ctrl Shift K"
-        icon={<Pencil size={14} />}
-        onPress={() => {
-          atLink().run();
-          setLink(null);
-          setEditing(true);
-        }}
-      />
-      <IconButton
-        size="sm"
-        label={t('editor.link.remove')}
-        icon={<Unlink size={14} />}
-        onPress={() => {
-          atLink().extendMarkRange('link').unsetLink().focus().run();
-          setLink(null);
-        }}
-      />
+      {isStored && (
+        <>
+          <IconButton
+            size="sm"
+            label={t('editor.link.edit')}
+            shortcut="Ctrl Shift K"
+            icon={<Pencil size={14} />}
+            onPress={() => {
+              atLink().run();
+              setLink(null);
+              setEditing(true);
+            }}
+          />
+          <IconButton
+            size="sm"
+            label={t('editor.link.remove')}
+            icon={<Unlink size={14} />}
+            onPress={() => {
+              atLink().extendMarkRange('link').unsetLink().focus().run();
+              setLink(null);
+            }}
+          />
+        </>
+      )}
     </section>
   );
 }
@@ -124,7 +130,7 @@ function watchLinks(
   show: (link: ShownLink | null) => void,
 ): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const soon = (element: HTMLAnchorElement | null) => {
+  const soon = (element: HTMLElement | null) => {
     clearTimeout(timer);
     timer = setTimeout(() => show(element && shownLink(element, frame)), REST);
   };
@@ -132,7 +138,7 @@ function watchLinks(
     const { target } = event;
     if (!(target instanceof Element)) return;
     if (card.current?.contains(target)) clearTimeout(timer);
-    else soon(target.closest<HTMLAnchorElement>('.ProseMirror a') ?? linkAtCaret(editor));
+    else soon(target.closest<HTMLElement>('.ProseMirror :is(a, [data-ticket])') ?? linkAtCaret(editor));
   };
   const rest = () => {
     if (!card.current?.contains(document.activeElement)) soon(linkAtCaret(editor));
@@ -161,16 +167,17 @@ function watchLinks(
   };
 }
 
-function linkAtCaret(editor: Editor): HTMLAnchorElement | null {
+function linkAtCaret(editor: Editor): HTMLElement | null {
   if (editor.isDestroyed) return null;
   const { view, state } = editor;
-  if (!view.hasFocus() || !state.selection.empty || !editor.isActive('link')) return null;
+  if (!view.hasFocus() || !state.selection.empty) return null;
   const { node } = view.domAtPos(state.selection.head);
-  return (node instanceof Element ? node : node.parentElement)?.closest('a') ?? null;
+  const element = node instanceof Element ? node : node.parentElement;
+  return element?.closest<HTMLElement>(editor.isActive('link') ? 'a' : '[data-ticket]') ?? null;
 }
 
-function shownLink(element: HTMLAnchorElement, frame: HTMLElement): ShownLink | null {
-  const href = safeHref(element.getAttribute('href') ?? '');
+function shownLink(element: HTMLElement, frame: HTMLElement): ShownLink | null {
+  const href = safeHref(element.getAttribute('href') ?? element.dataset.ticket ?? '');
   if (!href || !element.isConnected) return null;
   const origin = frame.getBoundingClientRect();
   const last = [...element.getClientRects()].at(-1) ?? element.getBoundingClientRect();

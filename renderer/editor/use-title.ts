@@ -4,7 +4,7 @@ import { errorText, t } from '../../shared/i18n/translate.ts';
 import { announce } from '../ui/live-region.tsx';
 
 interface ShownLink {
-  readonly element: HTMLAnchorElement;
+  readonly element: HTMLElement;
   readonly href: string;
 }
 

@@ -82,6 +82,12 @@ export function createDesktopHost(desktop: DesktopApi): Host {
         return () => lastTasks.delete(task);
       },
     },
+    trackers: {
+      connections: async () => unwrap(await desktop.trackerConnections()),
+      connect: async (payload) => unwrap(await desktop.connectTracker(payload)),
+      disconnect: async (payload) => unwrap(await desktop.disconnectTracker(payload)),
+      fetch: async (payload) => unwrap(await desktop.fetchTickets(payload)),
+    },
     lan: {
       start: async () => unwrap(await desktop.startLan()),
       stop: async () => unwrap(await desktop.stopLan()),

@@ -20,6 +20,7 @@ import type {
   ShellPreferences,
   ShellStatus,
 } from '../../shared/ipc/shell.ts';
+import type { Trackers } from '../../shared/ipc/tickets.ts';
 import type { TimerWindow } from '../../shared/ipc/timer-window.ts';
 
 /** Bytes may be a Blob: of any size, and never in memory whole. */
@@ -63,6 +64,8 @@ export interface Host {
   readonly backupFolder?: BackupFolder;
   /** Only the desktop app has one. */
   readonly shell?: Shell;
+  /** Only the desktop app can ask an issue tracker. */
+  readonly trackers?: Trackers;
 }
 
 /** The menu, the tray, updates, the keychain and the proxy (shared/ipc/shell.ts). All reject with a HostError. */

@@ -6,6 +6,7 @@ import { Fragment, type ReactNode } from 'react';
 import { formatDate } from '../../shared/domain/calendar/display.ts';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { findPerson } from '../../shared/domain/people/aliases.ts';
+import { type LinkedText, withMentions } from '../../shared/domain/tickets/mentions.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { remarkState } from '../../shared/text/line-kinds.ts';
 import { STYLE_TAGS } from '../../shared/text/marks.ts';
@@ -17,7 +18,6 @@ import type {
   RichInline,
   RichMark,
   Table,
-  TextNode,
 } from '../../shared/text/rich-text.ts';
 import { safeHref } from '../../shared/text/safe-href.ts';
 import { Chip, type Tone } from './chip.tsx';
@@ -26,6 +26,7 @@ import { REMARK_ICONS } from './line-icons.ts';
 import { remarkLabel } from './line-labels.ts';
 import styles from './rich-text-view.module.css';
 import { TextImageView } from './text-images.tsx';
+import { TicketLink, useTickets } from './tickets.tsx';
 
 export function RichTextView(props: {
   readonly doc: RichDoc;
@@ -71,7 +72,7 @@ function BlockView({ block, people }: { readonly block: RichBlock; readonly peop
     case 'codeBlock':
       return (
         <pre>
-          <code>{inline(block.content)}</code>
+          <code>{block.content?.map(({ text }) => text).join('')}</code>
         </pre>
       );
     case 'table':
@@ -195,14 +196,18 @@ function listItems(items: readonly { readonly content: readonly RichBlock[] }[],
 }
 
 function inline(content: readonly RichInline[] | undefined): ReactNode {
-  return content?.map((node, index) =>
+  return content && <Inline content={content} />;
+}
+
+function Inline({ content }: { readonly content: readonly RichInline[] }): ReactNode {
+  return withMentions(content, useTickets().tracker).map((node, index) =>
     // biome-ignore lint/suspicious/noArrayIndexKey: read-only text, see Blocks
     node.type === 'hardBreak' ? <br key={index} /> : <Fragment key={index}>{marked(node)}</Fragment>,
   );
 }
 
-function marked(node: TextNode): ReactNode {
-  let text: ReactNode = node.text;
+function marked(node: LinkedText): ReactNode {
+  let text: ReactNode = node.ticket ? <TicketLink href={node.ticket}>{node.text}</TicketLink> : node.text;
   for (const mark of (node.marks ?? []).toReversed()) text = withMark(mark, text);
   return text;
 }

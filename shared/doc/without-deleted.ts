@@ -22,6 +22,7 @@ import {
   TEXT_FIELDS,
 } from './schema.ts';
 import { allTexts, fragment, writeRichText } from './texts.ts';
+import { clearTicketCache } from './ticket-cache.ts';
 import { checkVersion } from './upgrade.ts';
 
 /** What a deleted entity keeps: where it stood and what it belonged to. None of it is typed by a user. */
@@ -47,6 +48,7 @@ export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null
   const copy = decode(Y.encodeStateAsUpdate(doc));
   purgeDeletedText(copy, () => true, true);
   claimsOf(copy).clear();
+  clearTicketCache(copy);
   const isClean = copy.transact((transaction) =>
     entitiesOf(copy).every(({ root, id, entity }) => {
       const isGone = (isRemoved(entity) || DEPENDENT.includes(root)) && !ids.has(id);
@@ -69,6 +71,16 @@ export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null
   return isClean && JSON.stringify(readRecord(read)) === json && rivalsIn(read, ids) === rivalsIn(doc, ids)
     ? state
     : null;
+}
+
+/**
+ * The document as one update, without the fetched titles of tickets; whoever has those keeps them. A fresh document
+ * garbage-collects the deleted text that the open one keeps for undo.
+ */
+export function encodeWhole(doc: Y.Doc): Uint8Array<ArrayBuffer> {
+  const copy = decode(Y.encodeStateAsUpdate(doc));
+  clearTicketCache(copy);
+  return withDeletions(copy, deletionsOf(doc));
 }
 
 /** The versions of all open conflicts in the entities that are shown. */

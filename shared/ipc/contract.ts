@@ -7,10 +7,11 @@ import type { BackupRequests } from './backups.ts';
 import type { IpcError } from './errors.ts';
 import type { MenuCommand } from './menu-command.ts';
 import type { ShellRequests, ShellStatus } from './shell.ts';
+import type { TicketRequests } from './tickets.ts';
 import type { TimerWindow } from './timer-window.ts';
 
 /** A window asks, the main process answers. `null` stands for nothing. */
-export interface Requests extends BackupRequests, ShellRequests {
+export interface Requests extends BackupRequests, ShellRequests, TicketRequests {
   /** Shows the open dialog; `null` when the user cancels. */
   'file:open': { payload: null; answer: OpenedFile | null };
   /** Gives the next file that the system handed over (double click, second start); `null` when there is none. */

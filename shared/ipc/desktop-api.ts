@@ -43,6 +43,10 @@ export interface DesktopApi {
   createKey(): Promise<Answer<'key:create'>>;
   unwrapKey(payload: Payload<'key:unwrap'>): Promise<Answer<'key:unwrap'>>;
   answerProxy(payload: Payload<'proxy:answer'>): Promise<Answer<'proxy:answer'>>;
+  trackerConnections(): Promise<Answer<'tickets:connections'>>;
+  connectTracker(payload: Payload<'tickets:connect'>): Promise<Answer<'tickets:connect'>>;
+  disconnectTracker(payload: Payload<'tickets:disconnect'>): Promise<Answer<'tickets:disconnect'>>;
+  fetchTickets(payload: Payload<'tickets:fetch'>): Promise<Answer<'tickets:fetch'>>;
   onStatus(listener: (status: Events['shell:changed']) => void): Dispose;
   onLanChanged(listener: (state: Events['lan:changed']) => void): Dispose;
   onMenuChosen(listener: (command: Events['menu:chosen']) => void): Dispose;

@@ -5,6 +5,7 @@ import { BACKUP_CHECKS } from './backups.ts';
 import { type Payload, PEER_MODES, type RequestChannel } from './contract.ts';
 import { MAX_FILE_BYTES, MAX_LINK_LENGTH, MAX_NAME_LENGTH, MAX_RELAYS } from './limits.ts';
 import { SHELL_CHECKS } from './shell.ts';
+import { TICKET_CHECKS } from './tickets.ts';
 import { TIMER_KINDS } from './timer-window.ts';
 
 const nothing = v.null();
@@ -35,6 +36,7 @@ const relay = v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH), v.regex(/^wss?:\/
 export const PAYLOAD_CHECKS = {
   ...BACKUP_CHECKS,
   ...SHELL_CHECKS,
+  ...TICKET_CHECKS,
   'file:open': nothing,
   'file:take': nothing,
   'file:save': fileToSave,

@@ -75,6 +75,6 @@ function clicks(open: (url: string) => void): Plugin {
 }
 
 function linkAt(event: MouseEvent): string | null {
-  const anchor = event.target instanceof Element ? event.target.closest('a') : null;
-  return anchor ? safeHref(anchor.getAttribute('href') ?? '') : null;
+  const anchor = event.target instanceof Element ? event.target.closest('a, [data-ticket]') : null;
+  return anchor ? safeHref(anchor.getAttribute('href') ?? anchor.getAttribute('data-ticket') ?? '') : null;
 }

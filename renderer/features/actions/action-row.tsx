@@ -1,6 +1,5 @@
 import { memo } from 'react';
 import { numberText } from '../../../shared/domain/registers/line-numbers.ts';
-import { type Ticket, ticketsOf } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { type ActionEntry, taskReference } from './action-entry.ts';
@@ -11,6 +10,7 @@ import { useRegister } from './register-context.ts';
 import styles from './register-table.module.css';
 import { StatusCell } from './status-cell.tsx';
 import { TaskTick } from './task-controls.tsx';
+import { TaskTickets } from './task-tickets.tsx';
 
 export interface ActionRowProps {
   readonly entry: ActionEntry;
@@ -27,9 +27,8 @@ export interface ActionRowProps {
 /** The cells of a row. */
 export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
   const { entry, selected, chosen, onChoose } = props;
-  const { isReport, addressOf, today } = useRegister();
+  const { isReport, today } = useRegister();
   const { key, text } = entry;
-  const tickets = ticketsOf(entry, addressOf).filter(({ href, title }) => href !== null || title !== '');
   return (
     <>
       <td>
@@ -56,9 +55,7 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
           </span>
           <span className={styles.words}>{text || t('actions.untitled')}</span>
         </button>
-        {tickets.map((ticket) => (
-          <TicketLink key={ticket.name} ticket={ticket} />
-        ))}
+        <TaskTickets entry={entry} />
       </td>
       <td>
         <PeopleCell entry={entry} />
@@ -78,13 +75,3 @@ export const ActionRow = memo(function ActionRow(props: ActionRowProps) {
     </>
   );
 });
-
-function TicketLink({ ticket: { name, href, title, state } }: { readonly ticket: Ticket }) {
-  const words = `${name}${title && ` ${title}`}${state && ` (${state})`}`;
-  if (href === null) return <div className={styles.ticket}>{words}</div>;
-  return (
-    <a href={href} target="_blank" rel="noopener noreferrer" className={styles.ticket}>
-      {words}
-    </a>
-  );
-}

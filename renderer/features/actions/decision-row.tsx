@@ -18,6 +18,7 @@ import {
 import { FromLink } from './from-link.tsx';
 import { useRegister } from './register-context.ts';
 import styles from './register-table.module.css';
+import { LineText } from './task-tickets.tsx';
 
 export function DecisionRow(props: {
   readonly entry: DecisionEntry;
@@ -36,7 +37,9 @@ export function DecisionRow(props: {
       </td>
       <td>
         <div className={styles.text}>
-          <span className={styles.words}>{entry.text || t('actions.untitled')}</span>
+          <span className={styles.words}>
+            <LineText of={entry.of} text={entry.text || t('actions.untitled')} />
+          </span>
         </div>
         {by && (
           <span className={styles.aside}>

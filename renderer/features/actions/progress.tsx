@@ -11,6 +11,7 @@ import { useUnsubmitted } from '../../ui/use-draft.ts';
 import styles from './action-details.module.css';
 import { type ActionEntry, namesOf } from './action-entry.ts';
 import { useRegister } from './register-context.ts';
+import { LineText } from './task-tickets.tsx';
 
 export function Progress({ entry }: { readonly entry: ActionEntry }) {
   const question = missingReason(entry);
@@ -43,7 +44,7 @@ export function Progress({ entry }: { readonly entry: ActionEntry }) {
                     {when}
                     {name && `, ${name}`}
                   </span>
-                  {note.text}
+                  <LineText of={entry.of} text={note.text} />
                 </div>
               </li>
             );

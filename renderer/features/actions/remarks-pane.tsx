@@ -20,6 +20,7 @@ import { FromLink } from './from-link.tsx';
 import { useRegister } from './register-context.ts';
 import table from './register-table.module.css';
 import { RegisterTable } from './register-table.tsx';
+import { LineText } from './task-tickets.tsx';
 import { useLineEdit } from './use-line-edit.ts';
 import { useSentRows } from './use-sent-rows.ts';
 
@@ -114,7 +115,9 @@ function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (set
             {letter}
             {numberText(entry)}
           </span>
-          <span className={table.words}>{text || t('actions.untitled')}</span>
+          <span className={table.words}>
+            <LineText of={entry.of} text={text || t('actions.untitled')} />
+          </span>
         </div>
       </td>
       <td>

@@ -14,6 +14,7 @@ import { StatusCell } from './status-cell.tsx';
 import { DeleteTask, TaskTick, TaskWords } from './task-controls.tsx';
 import styles from './task-list.module.css';
 import { TaskNotes } from './task-notes.tsx';
+import { TaskTickets } from './task-tickets.tsx';
 
 export const TaskRow = memo(function TaskRow(props: {
   readonly entry: ActionEntry;
@@ -31,6 +32,7 @@ export const TaskRow = memo(function TaskRow(props: {
       <div className={cx(styles.words, isClosed(entry) && styles.closed)}>
         <TaskWords entry={entry} />
         {entry.confidential && <Lock size={13} role="img" aria-label={t('run.confidential')} />}
+        <TaskTickets entry={entry} />
       </div>
       <Button
         variant="quiet"

@@ -1,5 +1,5 @@
-// The tickets that an action item speaks of. What they are called and how they stand is noted with its date, as a progress
-// note of the action, so that everybody has it and the minutes say it. The desktop app can look up what one is called.
+// The tickets that an action item speaks of. Title and status can also be noted by hand, as a dated progress
+// note of the action, so that the minutes say it. The desktop app can look up what one is called.
 
 import { ExternalLink } from 'lucide-react';
 import { useId, useState } from 'react';
@@ -14,11 +14,12 @@ import { TextField } from '../../ui/text-field.tsx';
 import styles from './action-details.module.css';
 import type { ActionEntry } from './action-entry.ts';
 import { useRegister } from './register-context.ts';
+import { useTicketsOf } from './task-tickets.tsx';
 
 export function Tickets({ entry }: { readonly entry: ActionEntry }) {
   const { addressOf } = useRegister();
   const title = useId();
-  const tickets = ticketsOf(entry, addressOf);
+  const tickets = ticketsOf(entry, addressOf, useTicketsOf(entry.of));
   if (tickets.length === 0) return null;
   return (
     <section aria-labelledby={title} className={styles.part}>

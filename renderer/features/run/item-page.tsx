@@ -21,6 +21,7 @@ import { useTextServices } from '../../session/meeting/text/use-text-services.ts
 import { Avatar } from '../../ui/avatar.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
+import { TicketName, useTicketsIn } from '../../ui/tickets.tsx';
 import { useOffered, type ViewCommand } from '../../ui/view-commands.tsx';
 import { DiscussedBefore } from './discussed-before.tsx';
 import { FromProposals } from './from-proposals.tsx';
@@ -97,6 +98,7 @@ function useItemCommands({ item, block }: FoundItem): readonly ViewCommand[] {
 
 function Facts({ found, people }: { readonly found: FoundItem; readonly people: readonly Person[] }) {
   const { item, day } = found;
+  const named = useTicketsIn(item.title);
   const { state, plans, zone, floating, ownZone } = useRun();
   const slot = plans.get(day.id)?.slots.get(item.id);
   const planned = slot && plannedWord(slot, day.date, floating ? null : zone, ownZone);
@@ -133,9 +135,11 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
       )}
       {item.confidential && <Fact icon={<Lock {...ICON} />}>{t('run.confidential')}</Fact>}
       <RoomFact item={item} />
-      {item.tickets.map((ticket) => (
+      {[...new Set([...item.tickets, ...named])].map((ticket) => (
         <li key={ticket}>
-          <Chip icon={<Ticket aria-label={t('run.ticket')} />}>{ticket}</Chip>
+          <Chip icon={<Ticket aria-label={t('run.ticket')} />}>
+            <TicketName name={ticket} />
+          </Chip>
         </li>
       ))}
       <FromProposals item={item.id} people={people} />

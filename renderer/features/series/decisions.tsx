@@ -1,11 +1,12 @@
 import { Diamond, Lock } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { Fragment, type ReactNode, useState } from 'react';
 import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
+import { TicketName, useTicketsIn } from '../../ui/tickets.tsx';
 import { Section } from './section.tsx';
 import styles from './series.module.css';
 import { useSeriesPage } from './series-context.ts';
@@ -34,6 +35,7 @@ export function Decisions({ series }: { readonly series: Series }): ReactNode {
               >
                 {line.text || t('common.decision')}
               </a>{' '}
+              <NamedTickets text={line.text} />
               {isReplaced && <Chip>{t('series.decisions.replaced')}</Chip>}{' '}
               {line.confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
             </div>
@@ -48,4 +50,12 @@ export function Decisions({ series }: { readonly series: Series }): ReactNode {
       )}
     </Section>
   );
+}
+
+function NamedTickets({ text }: { readonly text: string }): ReactNode {
+  return useTicketsIn(text).map((name) => (
+    <Fragment key={name}>
+      (<TicketName name={name} />){' '}
+    </Fragment>
+  ));
 }

@@ -11,6 +11,7 @@ import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { RichTextView } from '../../ui/rich-text-view.tsx';
+import { TicketText } from '../../ui/tickets.tsx';
 import styles from './series.module.css';
 import { useSeriesPage } from './series-context.ts';
 import { useInView } from './use-in-view.ts';
@@ -73,7 +74,7 @@ const Minutes = memo(function Minutes({ record }: { readonly record: MeetingReco
     .map(({ id, title, minutes }) => (
       <div key={id}>
         <h5 dir="auto">
-          {title || t('common.untitledItem')}{' '}
+          <TicketText text={title || t('common.untitledItem')} />{' '}
           {hidden.has(id) && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
         </h5>
         <RichTextView doc={minutes} people={record.people} />

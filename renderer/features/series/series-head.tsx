@@ -1,5 +1,5 @@
-import { CalendarPlus, ListOrdered, Merge, Repeat, Trash } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { CalendarPlus, ListOrdered, Merge, Repeat, Ticket, Trash } from 'lucide-react';
+import { type ReactNode, use, useState } from 'react';
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { unsentIn } from '../../session/library/rooms/room-memory.ts';
@@ -11,6 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx';
+import { TrackerDialogContext } from '../../ui/tickets.tsx';
 import styles from './series.module.css';
 import { useReport, useSeriesPage } from './series-context.ts';
 import { AddMeetingDialog, MergeDialog, RuleDialog } from './series-dialogs.tsx';
@@ -28,6 +29,7 @@ export function SeriesHead({
   const { id, today, mayEdit, onPlan, onDeleted } = useSeriesPage();
   const services = useServices();
   const report = useReport();
+  const openTracker = use(TrackerDialogContext);
   const [dialog, setDialog] = useState<keyof typeof DIALOGS | null>(null);
   const { name, meetings } = listed;
   const plan = listed.document?.plan;
@@ -47,6 +49,7 @@ export function SeriesHead({
   const edits: readonly MenuEntry[] = [
     { id: 'add', label: t('series.add.open'), icon: <CalendarPlus />, onAction: () => setDialog('add') },
     { id: 'merge', label: t('series.merge.open'), icon: <Merge />, onAction: () => setDialog('merge') },
+    { id: 'tickets', label: t('tickets.open'), icon: <Ticket />, onAction: openTracker },
   ];
   return (
     <div className={styles.head}>

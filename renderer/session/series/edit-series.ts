@@ -26,6 +26,14 @@ export function renameSeries(services: SeriesServices, series: MeetingId, name: 
   });
 }
 
+/** For all its meetings, past ones too; '' removes it. */
+export function setTracker(services: SeriesServices, series: MeetingId, tracker: string): Promise<void> {
+  return editDocument(services, series, (doc) => {
+    editMeta(doc, { tracker });
+    return true;
+  });
+}
+
 /** Meetings that somebody has changed stay where they are. */
 export function changeRule(
   services: SeriesServices,

@@ -20,7 +20,8 @@ export function followsSeries(doc: Y.Doc): boolean {
   return metaOf(doc).has('standing') && isUntouched(doc);
 }
 
-function write(doc: Y.Doc, edit: (doc: Y.Doc) => void): void {
+/** For what the app writes by itself: it is no step to undo, and leaves an untouched occurrence untouched. */
+export function writeUnattended(doc: Y.Doc, edit: (doc: Y.Doc) => void): void {
   if (followsSeries(doc)) writeDerived(doc, edit);
   else doc.transact(() => edit(doc), WRITER);
 }
@@ -36,7 +37,7 @@ export function addAttendee(doc: Y.Doc, { ids, name }: Pick<Listing, 'ids' | 'na
 /** Stores the claim alone: the meeting reads as before. Whether it was news. */
 export function storeClaim(doc: Y.Doc, { user, claim }: Pick<Listing, 'user' | 'claim'>): boolean {
   if (!isNews(doc, user, claim)) return false;
-  write(doc, (to) => claimsOf(to).set(user, claim));
+  writeUnattended(doc, (to) => claimsOf(to).set(user, claim));
   return true;
 }
 
@@ -53,7 +54,7 @@ export function applyClaim(doc: Y.Doc, listing: Listing): boolean {
   const ownEntry = entityOf(doc, 'people', own);
   // Answering the question is no way back onto the list.
   if (!listing.isRemoved && !(ownEntry && isRemoved(ownEntry))) addAttendee(doc, listing);
-  write(doc, (to) => {
+  writeUnattended(doc, (to) => {
     const isNew = !before || !ids.includes(before.person);
     if (before && isNew) release(to, user, before);
     const id = ids.find((each) => entityOf(to, 'people', each)) ?? claim.person;

@@ -22,6 +22,7 @@ import { isDerivedClient } from '../derived-writes.ts';
 import { readRoster } from '../people/read-claims.ts';
 import { readRecord } from '../record.ts';
 import { type Entity, entityOf, metaOf, rootOf } from '../schema.ts';
+import { readTicketCache } from '../ticket-cache.ts';
 import { uneditedCopies } from './old-copies.ts';
 import { readPlan } from './plan.ts';
 import { readReview } from './review-entries.ts';
@@ -56,6 +57,7 @@ export function readRegister(
   const lines = registerLines(labelDisputes(record));
   const run = deriveRun(record.run);
   const isOver = isMeetingOver(record.days, run);
+  const ticketCache = readTicketCache(doc);
   const unedited = uneditedCopies(doc, lines.actions);
   return {
     ...lines,
@@ -70,6 +72,7 @@ export function readRegister(
     isFinal: isOver || record.publications.length > 0,
     topics: readTopics(doc, record, run),
     review: readReview(doc),
+    ...(ticketCache.length > 0 && { ticketCache }),
   };
 }
 

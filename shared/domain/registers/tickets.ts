@@ -1,7 +1,9 @@
-// Tickets of other systems that an action item speaks of: their keys ("PLT-204") and addresses in its text, and what
-// somebody noted of them. Nothing is fetched: title and state are as old as the note, and say so.
+// Tickets of other systems that an action item speaks of: their keys ("PLT-204") and addresses in its text. Title and
+// state are those that were fetched or that somebody noted, whichever is later, and say how old they are.
 
 import { safeHref } from '../../text/safe-href.ts';
+import { findMentions } from '../tickets/mentions.ts';
+import { type KnownTickets, NO_TICKETS } from '../tickets/ticket-details.ts';
 import type { CalendarDate } from '../time.ts';
 import type { ActionLine } from './register-lines.ts';
 
@@ -9,7 +11,7 @@ export interface Ticket {
   /** "PLT-204"; for an address without a key its last parts. */
   readonly name: string;
   readonly href: string | null;
-  /** As noted last; '' where nobody did. */
+  /** '' where it is not known. */
   readonly title: string;
   readonly state: string;
   readonly asOf: CalendarDate | null;
@@ -22,7 +24,7 @@ const KEY = /(?<![\w-])([A-Z][A-Z0-9]{1,9})-(\d{1,7})(?![\w-])/g;
 /** What is written like a ticket and is none: standards, quarters and halves of a year, calendar weeks. */
 const NO_PROJECT = /^(?:UTF|ISO|SHA|RFC|DIN|COVID|FY|CW|KW|[QH][1-4])$/;
 
-/** Learns from every address that names a ticket where the others of its project are. */
+/** For meetings without a tracker: learns from every address that names a ticket where the others of its project are. */
 export function ticketAddresses(lines: readonly Pick<ActionLine, 'links'>[]): TicketAddresses {
   const projects = new Map<string, string>();
   for (const href of new Set(lines.flatMap(({ links }) => links))) {
@@ -36,16 +38,23 @@ export function ticketAddresses(lines: readonly Pick<ActionLine, 'links'>[]): Ti
 export function ticketsOf(
   { text, links, progress }: Pick<ActionLine, 'text' | 'links' | 'progress'>,
   addressOf: TicketAddresses,
+  { tracker, details }: KnownTickets = NO_TICKETS,
 ): readonly Ticket[] {
   const tickets = new Map<string, string | null>();
-  for (const key of keysIn(text)) tickets.set(key, addressOf(key));
+  const noteOf = (name: string) => progress.findLast((each) => each.text.startsWith(`${name}: `));
+  for (const key of keysIn(text))
+    if (!tracker || noteOf(key)) tickets.set(key, tracker ? null : addressOf(key));
+  for (const { name, href } of findMentions(text, tracker)) tickets.set(name, href);
   for (const href of links) {
     const address = safeHref(href);
     const [, host, path] = /^https?:\/\/([^/?#]+)([^?#]*)/i.exec(address ?? '') ?? [];
-    if (host) tickets.set(keysIn(href)[0] ?? nameOf(host, path ?? ''), address);
+    if (host && ![...tickets.values()].includes(address))
+      tickets.set(keysIn(href)[0] ?? nameOf(host, path ?? ''), address);
   }
   return [...tickets].map(([name, href]) => {
-    const note = progress.findLast((each) => each.text.startsWith(`${name}: `));
+    const [note, fetched] = [noteOf(name), details.get(href ?? '')];
+    if (fetched && fetched.asOf > (note?.date ?? ''))
+      return { name, href, title: fetched.title, state: fetched.status, asOf: fetched.asOf };
     const [, title = '', state = ''] =
       /^(.*?)(?:\s*\(([^()]*)\))?$/.exec(note?.text.slice(name.length + 2) ?? '') ?? [];
     return { name, href, title, state, asOf: note?.date ?? null };

@@ -17,6 +17,7 @@ import search from './de/search.json' with { type: 'json' };
 import series from './de/series.json' with { type: 'json' };
 import settings from './de/settings.json' with { type: 'json' };
 import share from './de/share.json' with { type: 'json' };
+import tickets from './de/tickets.json' with { type: 'json' };
 import timer from './de/timer.json' with { type: 'json' };
 
 export const MESSAGES: Catalog = {
@@ -38,5 +39,6 @@ export const MESSAGES: Catalog = {
   ...series,
   ...settings,
   ...share,
+  ...tickets,
   ...timer,
 };

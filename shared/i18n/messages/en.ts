@@ -16,6 +16,7 @@ import search from './en/search.json' with { type: 'json' };
 import series from './en/series.json' with { type: 'json' };
 import settings from './en/settings.json' with { type: 'json' };
 import share from './en/share.json' with { type: 'json' };
+import tickets from './en/tickets.json' with { type: 'json' };
 import timer from './en/timer.json' with { type: 'json' };
 
 export const MESSAGES = {
@@ -37,5 +38,6 @@ export const MESSAGES = {
   ...series,
   ...settings,
   ...share,
+  ...tickets,
   ...timer,
 };

@@ -17,6 +17,7 @@ import search from './es/search.json' with { type: 'json' };
 import series from './es/series.json' with { type: 'json' };
 import settings from './es/settings.json' with { type: 'json' };
 import share from './es/share.json' with { type: 'json' };
+import tickets from './es/tickets.json' with { type: 'json' };
 import timer from './es/timer.json' with { type: 'json' };
 
 export const MESSAGES: Catalog = {
@@ -38,5 +39,6 @@ export const MESSAGES: Catalog = {
   ...series,
   ...settings,
   ...share,
+  ...tickets,
   ...timer,
 };

@@ -17,6 +17,7 @@ import search from './fr/search.json' with { type: 'json' };
 import series from './fr/series.json' with { type: 'json' };
 import settings from './fr/settings.json' with { type: 'json' };
 import share from './fr/share.json' with { type: 'json' };
+import tickets from './fr/tickets.json' with { type: 'json' };
 import timer from './fr/timer.json' with { type: 'json' };
 
 export const MESSAGES: Catalog = {
@@ -38,5 +39,6 @@ export const MESSAGES: Catalog = {
   ...series,
   ...settings,
   ...share,
+  ...tickets,
   ...timer,
 };

@@ -5,6 +5,7 @@ import { app } from './app.ts';
 import { BrowserWindow } from './browser-window.ts';
 import { ipcMain } from './ipc-main.ts';
 import { Menu } from './menu.ts';
+import { net } from './net.ts';
 import { answerRemoteCalls } from './remote.ts';
 import { defaultSession, session } from './session.ts';
 import {
@@ -40,6 +41,7 @@ const electron = {
   ipcMain,
   Menu,
   nativeTheme,
+  net,
   powerMonitor,
   powerSaveBlocker,
   protocol,
@@ -63,6 +65,7 @@ export {
   Notification,
   nativeImage,
   nativeTheme,
+  net,
   powerMonitor,
   powerSaveBlocker,
   protocol,

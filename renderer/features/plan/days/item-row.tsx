@@ -15,6 +15,7 @@ import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
 import { Chip } from '../../../ui/chip.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { PeerDots } from '../../../ui/peer-dots.tsx';
+import { TicketName } from '../../../ui/tickets.tsx';
 import { EditCell } from '../edit-cell.tsx';
 import { formatSlot, type RowTimes, shortMinutes } from '../logic/slot-words.ts';
 import { usePlan } from '../plan-context.tsx';
@@ -134,7 +135,7 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
         )}
         {item.tickets.map((ticket) => (
           <span key={ticket} className={styles.ticket}>
-            {ticket}
+            <TicketName name={ticket} />
           </span>
         ))}
       </Cell>

@@ -6,6 +6,7 @@ import { LanguageFact } from './language-fact.tsx';
 import { NextPanel } from './next-panel.tsx';
 import { SeriesFact } from './series-fact.tsx';
 import { SlidesFacts } from './slides-fact.tsx';
+import { TicketsFact } from './tickets-fact.tsx';
 import { ZoneFacts } from './zone-fact.tsx';
 
 /** What is set once and seldom read. A row that is not set offers to set it, and is left out for a viewer. */
@@ -16,6 +17,7 @@ export function Details({ id }: { readonly id: string }): ReactNode {
         <ZoneFacts />
         <SeriesFact />
         <LanguageFact />
+        <TicketsFact />
         <SlidesFacts />
       </ul>
       <JoinPanel />

@@ -1,7 +1,7 @@
-import * as Y from 'yjs';
+import type * as Y from 'yjs';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { entityOf, rootOf } from '../../../../shared/doc/schema.ts';
-import { encodeWithoutDeleted } from '../../../../shared/doc/without-deleted.ts';
+import { encodeWhole, encodeWithoutDeleted } from '../../../../shared/doc/without-deleted.ts';
 import { historyEntry } from '../../../../shared/domain/files/bundle-history.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
@@ -37,13 +37,4 @@ export function historyEntries(
   if (state === null) return [];
   const path = historyEntry({ meeting: id, state }, new TextEncoder().encode(json));
   return [{ path, bytes: new Blob([state]), date: ENTRY_DATE }];
-}
-
-/** A fresh document garbage-collects the deleted text that the open one keeps for undo. */
-function encodeWhole(doc: Y.Doc): Uint8Array<ArrayBuffer> {
-  const collected = new Y.Doc();
-  Y.applyUpdate(collected, Y.encodeStateAsUpdate(doc));
-  const state = new Uint8Array(Y.encodeStateAsUpdate(collected));
-  collected.destroy();
-  return state;
 }

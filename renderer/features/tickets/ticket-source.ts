@@ -1,0 +1,26 @@
+import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { TicketDetails } from '../../../shared/domain/tickets/ticket-details.ts';
+import type { TicketCache } from './ticket-fetcher.ts';
+
+/** The tickets of the open meeting, or of a series page. */
+export interface TicketSource extends Omit<TicketCache, 'read'> {
+  /** The meeting or series that the tracker is set for. */
+  readonly scope: MeetingId;
+  readonly isSeries: boolean;
+  /** As in `meta.tracker`. */
+  readonly line: string;
+  /** `null` where the user may not change it. Rejects with a reason for the user. */
+  readonly save: ((line: string) => Promise<void>) | null;
+  readonly mayCache: boolean;
+  /** In the document that `write` writes to. */
+  readonly cached: readonly TicketDetails[];
+  /** Those, and any of other documents. */
+  readonly shown: readonly TicketDetails[];
+  onEdit?(listener: () => void): Dispose;
+}
+
+/** The setting of this device that holds the tracker line for which the user has turned fetching on. */
+export function optInKey(scope: MeetingId): string {
+  return `fetch-tickets/${scope}`;
+}

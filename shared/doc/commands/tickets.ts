@@ -1,0 +1,17 @@
+// What the app writes about tickets by itself. It is no step to undo and nobody's edit, and an untouched occurrence stays so.
+
+import type * as Y from 'yjs';
+import type { TicketDetails } from '../../domain/tickets/ticket-details.ts';
+import { writeUnattended } from '../people/write-claims.ts';
+import { readMeta } from '../rows.ts';
+import { metaOf } from '../schema.ts';
+import { updateTicketCache } from '../ticket-cache.ts';
+
+/** Copies the series' tracker into its meeting, for guests who have only that. */
+export function followTracker(doc: Y.Doc, line: string): void {
+  if ((readMeta(doc).tracker ?? '') !== line) writeUnattended(doc, (to) => metaOf(to).set('tracker', line));
+}
+
+export function cacheTickets(doc: Y.Doc, fetched: readonly TicketDetails[], named: readonly string[]): void {
+  writeUnattended(doc, (to) => updateTicketCache(to, fetched, named));
+}
