@@ -98,11 +98,11 @@ function partsOf(root: EntityRoot, from: Entity): readonly ((to: Entity) => unkn
 }
 
 /** An entity with empty sets and texts. Its bytes must be the same in every release that shares a document schema. */
-function shellOf(root: EntityRoot, id: string): Uint8Array {
+export function shellOf(root: EntityRoot, id: string): Uint8Array {
   return hashedUpdate([], (to) => addEntity(to, root, id, {}));
 }
 
-function entityIn(doc: Y.Doc, root: EntityRoot, id: string): Entity {
+export function entityIn(doc: Y.Doc, root: EntityRoot, id: string): Entity {
   const entity = entityOf(doc, root, id);
   if (!entity) throw new Error(`No entity "${id}" in ${root}`);
   return entity;

@@ -6,9 +6,10 @@ import { type FocusEvent, useCallback, useEffect, useState } from 'react';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { canonicalId } from '../../../shared/doc/duplicates/copies.ts';
 import type { DayId, ItemId, ProposalId } from '../../../shared/domain/ids.ts';
-import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
+import { askedRound } from '../../session/meeting/agenda/to-round.ts';
+import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
 import { DayBar } from './days/day-bar.tsx';
@@ -37,7 +38,11 @@ export function PlanView({ target }: { readonly target?: string }) {
 
 function PlanLayout({ target }: { readonly target: string | undefined }) {
   const dayIds = useMeeting((meeting) => meeting.days.map(({ id }) => id));
-  const [wanted, setWanted] = useState<DayId | null>(null);
+  const { doc, read } = usePlan();
+  const [wanted, setWanted] = useState<DayId | null>(() => {
+    const item = askedRound();
+    return item && (findItem(read().days, item)?.day.id ?? null);
+  });
   const [times, setTimes] = useState<TimesShown>('both');
   // A series may have topics waiting in its inbox.
   const drawer = useDrawer(
@@ -59,7 +64,6 @@ function PlanLayout({ target }: { readonly target: string | undefined }) {
   }, [addressed, showProposal]);
   const isTemplate = useMeeting((meeting) => meeting.meta.template);
   const isSeries = useMeeting((meeting) => meeting.meta.kind === 'series');
-  const { doc } = useOpenMeeting();
   // A day that somebody else added too may have their id by now.
   const canonical = wanted && canonicalId(doc, 'days', wanted);
   const day = dayIds.find((id) => id === canonical) ?? dayIds[0] ?? null;

@@ -29,6 +29,7 @@ import styles from './item-page.module.css';
 import { ItemTitle } from './item-title.tsx';
 import { RoomFact } from './people/room-fact.tsx';
 import { Preparation } from './preparation.tsx';
+import { RoundOffer } from './round-offer.tsx';
 import { useRun } from './run-context.tsx';
 import { useCaretKept } from './use-caret-kept.ts';
 import { useCaretSource } from './use-caret-source.ts';
@@ -145,6 +146,7 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
       <FromProposals item={item.id} people={people} />
       <DiscussedBefore item={item.id} />
       <StartThis found={found} />
+      <RoundOffer found={found} />
     </ul>
   );
 }

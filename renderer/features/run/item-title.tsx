@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react';
-import { editItem } from '../../../shared/doc/commands/items.ts';
 import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { nameItem } from '../../session/meeting/agenda/name-item.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useServices } from '../../session/services.tsx';
 import { InlineText } from '../../ui/inline-text.tsx';
 import { useIsFinding } from './find-in-run.tsx';
 
@@ -15,6 +16,7 @@ export function ItemTitle(props: {
 }): ReactNode {
   const { item, as: Heading = 'h1' } = props;
   const { doc } = useOpenMeeting();
+  const { newId } = useServices();
   const readOnly = useReadOnly();
   const isFinding = useIsFinding();
   const title = shownTitle(item);
@@ -28,7 +30,8 @@ export function ItemTitle(props: {
       label={t('run.itemTitle')}
       value={item.title}
       placeholder={shownTitle({ ...item, title: '' })}
-      onCommit={(text) => editItem(doc, item.id, { title: text })}
+      autosave={item.title !== ''}
+      onCommit={(text) => nameItem(doc, newId, item, text)}
       onKeyExit={props.onRenamed}
     />
   );

@@ -8,7 +8,7 @@ import type { UndoStep } from '../../../session/meeting/undo.ts';
 import type { ItemMoves } from './use-item-moves.ts';
 import type { Select } from './use-selection.ts';
 
-export type ItemDialogKind = 'move' | 'shift' | 'cancel' | 'details';
+export type ItemDialogKind = 'move' | 'shift' | 'cancel' | 'details' | 'list' | 'people';
 
 export interface DayActs {
   readonly moves: ItemMoves;

@@ -1,7 +1,7 @@
 // One day: its head, then a table of blocks and items whose times are computed as you type. Knows how the parts fit
 // together; each row edits its own item.
 
-import { memo, useCallback, useMemo, useRef, useState } from 'react';
+import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { clockElsewhere, dayClock } from '../../../../shared/domain/calendar/day-clock.ts';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
@@ -10,6 +10,7 @@ import type { Day } from '../../../../shared/domain/meeting.ts';
 import { DAY_MINUTES, type TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../../session/meeting/agenda/day-plan.ts';
+import { askedRound, forgetAskedRound } from '../../../session/meeting/agenda/to-round.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { dayWarnings } from '../logic/day-warnings.ts';
 import { minutesTooLong } from '../logic/warning.ts';
@@ -46,7 +47,11 @@ export function DayTable(props: {
   const { byId } = usePlanPeople();
   const day = useMeeting((meeting) => meeting.days.find(({ id }) => id === dayId) ?? null);
   const zone = useMeeting((meeting) => meeting.meta.timeZone);
-  const [dialog, setDialog] = useState<{ kind: ItemDialogKind; items: readonly ItemId[] } | null>(null);
+  const [dialog, setDialog] = useState<{ kind: ItemDialogKind; items: readonly ItemId[] } | null>(() => {
+    const item = askedRound();
+    return item && { kind: 'list', items: [item] };
+  });
+  useEffect(forgetAskedRound, []);
   const closeDialog = useCallback(() => {
     setDialog(null);
     const [first] = dialog?.items ?? [];

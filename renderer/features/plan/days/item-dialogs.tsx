@@ -1,5 +1,5 @@
-// The dialogs a row can open: move to a place, cancel with a reason, and the details that have no column. One of each for
-// the whole table, not one a row.
+// The dialogs a row can open: move to a place, cancel with a reason, add slots, and the details that have no column. One
+// of each for the whole table, not one a row.
 
 import { memo, useState } from 'react';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
@@ -20,6 +20,7 @@ import { ReasonForm } from '../reason-form.tsx';
 import type { ItemDialogKind } from './day-acts.tsx';
 import { KIND_NAMES } from './item-row.tsx';
 import { MoveForm } from './move-form.tsx';
+import { RoundForm } from './round-form.tsx';
 import { ShiftForm } from './shift-form.tsx';
 import { useItemActs } from './use-item-acts.ts';
 
@@ -57,6 +58,9 @@ export const ItemDialogs = memo(function ItemDialogs(props: {
             onClose();
           }}
         />
+      )}
+      {(open?.kind === 'list' || open?.kind === 'people') && item && (
+        <RoundForm item={item} from={open.kind} onDone={onClose} />
       )}
       {open?.kind === 'details' && item && <DetailsForm item={item} onDone={onClose} />}
     </Dialog>

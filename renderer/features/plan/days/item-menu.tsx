@@ -7,7 +7,6 @@ import {
   History,
   IndentDecrease,
   IndentIncrease,
-  ListPlus,
   Lock,
   LockOpen,
   MoveVertical,
@@ -20,8 +19,7 @@ import {
 } from 'lucide-react';
 import { memo, useContext } from 'react';
 import { useLocation } from 'wouter';
-import { addSlot, editItem } from '../../../../shared/doc/commands/items.ts';
-import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { timeOfDay } from '../../../../shared/domain/time.ts';
@@ -35,6 +33,7 @@ import { usePlan } from '../plan-context.tsx';
 import { DayActsContext } from './day-acts.tsx';
 import { focusMenu } from './row-keys.ts';
 import { useItemActs } from './use-item-acts.ts';
+import { useRoundEntries } from './use-round-entries.tsx';
 import { useStandingEntry } from './use-standing-entry.tsx';
 
 interface ItemMenuProps {
@@ -84,9 +83,10 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
   readonly own: readonly MenuEntry[];
   readonly shared: readonly MenuEntry[];
 } {
-  const { doc, newId, read } = usePlan();
-  const { moves, select, openDialog, startTitle } = useContext(DayActsContext);
+  const { doc, read } = usePlan();
+  const { moves, select, openDialog } = useContext(DayActsContext);
   const acts = useItemActs();
+  const round = useRoundEntries();
   const standing = useStandingEntry();
   const group = () => select.groupOf(item.id);
   const step = (to: Step) => {
@@ -113,16 +113,6 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
             icon: <PinOff />,
             onAction: () => editItem(doc, item.id, { start: null }),
           };
-    const slot: MenuEntry = {
-      id: 'slot',
-      label: item.kind === 'round' ? t('plan.entry.addSlot') : t('plan.item.toRound'),
-      icon: <ListPlus />,
-      onAction: () =>
-        doc.transact(() => {
-          editItem(doc, item.id, { kind: 'round' });
-          startTitle(addSlot(doc, newId, item.id, {}));
-        }, LOCAL),
-    };
     const confidential: MenuEntry = {
       id: 'confidential',
       label: item.confidential ? t('plan.item.unmarkConfidential') : t('plan.item.markConfidential'),
@@ -153,7 +143,7 @@ function useEntries({ item, isSlot, together: count }: ItemMenuProps): () => {
           onAction: () => openDialog('details', [item.id]),
         },
         pin,
-        ...(isTalk ? [slot, confidential] : []),
+        ...(isTalk ? [...round(item), confidential] : []),
         ...(isSlot ? [] : standing(item)),
       ],
       shared: [

@@ -11,6 +11,7 @@ import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { isReviewItem } from '../../../../shared/domain/series/standing.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
+import { nameItem } from '../../../session/meeting/agenda/name-item.ts';
 import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
 import { Chip } from '../../../ui/chip.tsx';
 import { cx } from '../../../ui/cx.ts';
@@ -56,7 +57,7 @@ export const KIND_NAMES = {
 export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
   const { item, mine, round, together, isNew } = props;
   const isSlot = round !== null;
-  const { doc, readOnly } = usePlan();
+  const { doc, newId, readOnly } = usePlan();
   const { startTitle } = useContext(DayActsContext);
   // Once: a row that comes back from another day is made anew, and would take the caret from wherever it is then.
   useEffect(() => {
@@ -110,8 +111,9 @@ export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
             spoken={isCut ? t('plan.item.cancelledName', { name }) : name}
             value={item.title}
             startEditing={isNew}
+            autosave={item.title !== ''}
             onCommit={(title) => {
-              editItem(doc, item.id, { title });
+              nameItem(doc, newId, item, title);
               return null;
             }}
             readOnly={readOnly}
