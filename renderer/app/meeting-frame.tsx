@@ -45,7 +45,7 @@ import { MeetingStrips } from './meeting-strips.tsx';
 import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
 import { NotOpened } from './not-opened.tsx';
 import { PdfOffer } from './offline/pdf-offer.tsx';
-import { HOME, historyPath, type MeetingPlace, meetingPath } from './paths.ts';
+import { HOME, historyPath, type MeetingPlace, meetingPath, openingPath } from './paths.ts';
 import { MeetingNotice } from './series-notices.tsx';
 import { TopBar } from './top-bar.tsx';
 import { useLineShown } from './use-line-shown.ts';
@@ -112,7 +112,7 @@ function Entrance(props: MeetingFrameProps) {
     if (isWaiting) setHasWaited(true);
     else if (hasWaited || ofDay) {
       setHasWaited(false);
-      go(meetingPath(id, viewOfDay(meeting.getState(), now(), ownZone)), { replace: true });
+      go(openingPath(id, viewOfDay(meeting.getState(), now(), ownZone)), { replace: true });
     }
   }, [isWaiting, hasWaited, ofDay, id, meeting, now, ownZone, go]);
   if (!isWaiting && !hasWaited) {

@@ -60,6 +60,13 @@ export function meetingPath(id: MeetingId, view: MeetingView, item?: ItemId): st
   return item ? `/m/${id}/${view}/${item}` : `/m/${id}/${view}`;
 }
 
+/** Where a meeting opens. `notes` is Run with all notes on one page. */
+export type OpeningView = 'plan' | 'run' | 'notes';
+
+export function openingPath(id: MeetingId, view: OpeningView): string {
+  return view === 'notes' ? `/m/${id}/run/notes` : meetingPath(id, view);
+}
+
 /** Publish, with its Send dialog open. */
 export function sendPath(id: MeetingId): string {
   return `/m/${id}/publish/send`;

@@ -25,7 +25,7 @@ import {
   lineHref,
   MEETINGS,
   type MeetingPlace,
-  meetingPath,
+  openingPath,
   REPORT,
   readJoinPath,
   readSearchPath,
@@ -186,7 +186,7 @@ function LibraryPlaces(props: PlacesProps) {
           {...kept}
           place={place}
           acts={props.acts}
-          meetingHref={(meeting, view) => `#${meetingPath(meeting.id, view)}`}
+          meetingHref={(meeting, view) => `#${openingPath(meeting.id, view)}`}
           allHref={`#${MEETINGS}`}
           deletedHref={`#${DELETED}`}
           offer={restore.offer}

@@ -8,7 +8,7 @@ import type { HitPaths } from '../features/search/results.tsx';
 import { SearchView } from '../features/search/search-view.tsx';
 import { useServices } from '../session/services.tsx';
 import { hitPath } from './hit-path.ts';
-import { meetingPath, searchPath } from './paths.ts';
+import { openingPath, searchPath } from './paths.ts';
 
 /** The search page with the addresses of this app. */
 export function SearchPlace(props: { readonly asked: string; readonly meetings: readonly MeetingSummary[] }) {
@@ -21,7 +21,7 @@ export function SearchPlace(props: { readonly asked: string; readonly meetings: 
     return {
       meeting: ({ meeting: id }) => {
         const summary = meetings.find((meeting) => meeting.id === id);
-        return `#${meetingPath(id, summary ? viewForDay(summary, today) : 'plan')}`;
+        return `#${openingPath(id, summary ? viewForDay(summary, today) : 'plan')}`;
       },
       hit: (hit) => `#${hitPath(hit)}`,
     };

@@ -1,15 +1,17 @@
 import { ChevronLeft, Link2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
+import { editMeta } from '../../shared/doc/commands/meeting.ts';
 import { formatDateRange } from '../../shared/domain/calendar/display.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
 import { PeopleBar } from '../features/presence/people-bar.tsx';
 import { StatusChip } from '../features/share/status-chip.tsx';
-import { useMeeting } from '../session/meeting/meeting-context.tsx';
+import { useMeeting, useOpenMeeting, useReadOnly } from '../session/meeting/meeting-context.tsx';
 import { BarPlace } from '../ui/bar-slot.tsx';
 import { Button } from '../ui/button.tsx';
 import { Chip } from '../ui/chip.tsx';
+import { InlineText } from '../ui/inline-text.tsx';
 import segmented from '../ui/segmented.module.css';
 import type { BesideMeeting } from './beside.ts';
 import { MeetingMenu } from './meeting-menu.tsx';
@@ -25,7 +27,6 @@ export function TopBar(props: {
 }) {
   const { place, acts } = props;
   const { beside, show, toggle } = props.beside;
-  const title = useMeeting((meeting) => meeting.meta.title);
   const isTemplate = useMeeting((meeting) => meeting.meta.template);
   const series = useMeeting(({ meta }) => (meta.kind && meta.seriesId === place.id ? place.id : null));
   return (
@@ -40,7 +41,7 @@ export function TopBar(props: {
       <span className={styles.logo} aria-hidden>
         Q
       </span>
-      <span className={styles.title}>{title || t('common.untitledMeeting')}</span>
+      <Title />
       {isTemplate ? (
         <Chip tone="accent">{t(series ? 'plan.standing.title' : 'library.template')}</Chip>
       ) : (
@@ -82,6 +83,20 @@ export function TopBar(props: {
       <BarPlace className={styles.slot} />
       <MeetingMenu place={place} acts={acts} />
     </header>
+  );
+}
+
+function Title(): ReactNode {
+  const { doc } = useOpenMeeting();
+  return (
+    <InlineText
+      label={t('plan.meetingTitle')}
+      value={useMeeting(({ meta }) => meta.title)}
+      placeholder={t('common.untitledMeeting')}
+      onCommit={(title) => editMeta(doc, { title })}
+      readOnly={useReadOnly()}
+      className={styles.title}
+    />
   );
 }
 

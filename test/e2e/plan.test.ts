@@ -9,6 +9,7 @@ import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
 import { addDate, exportAs, openDetails, openProposals } from './support/meeting.ts';
 
+const OWN = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
 const REAL = join(ROOT, '..', 'shared', 'samples', 'virtual-f2f-page.md');
 
 let app: App;
@@ -103,10 +104,7 @@ test('a new meeting takes its first item at once, and mentions days only when it
 
 test('a page of three days opens on its first five rows, and shows its details in full', async () => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await importPage(
-    page,
-    existsSync(REAL) ? REAL : join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md'),
-  );
+  await importPage(page, existsSync(REAL) ? REAL : OWN);
   const fifth = await page.locator('[data-item]').nth(4).boundingBox();
   expect(fifth && fifth.y + fifth.height).toBeLessThan(768);
   expect(await plan().evaluate((main) => main.scrollTop)).toBe(0);
@@ -119,6 +117,38 @@ test('a page of three days opens on its first five rows, and shows its details i
       all.filter((each) => each.scrollWidth > each.clientWidth + 6).map((each) => each.textContent),
     );
   expect(cut).toEqual([]);
+});
+
+test('a past meeting opens on its notes, is renamed in the top bar, and has its list of teams made a round', async () => {
+  await importPage(page, OWN);
+  const id = /\/m\/[^/]+/.exec(page.url())?.[0];
+  await page.getByRole('link', { name: 'Home' }).click();
+  await page.locator(`a[href*="${id}/"]`).first().click();
+  await page.getByRole('radio', { name: 'All notes', checked: true }).waitFor();
+  const rename = async (text: string, key: string): Promise<void> => {
+    await page
+      .getByRole('banner')
+      .getByRole('button', { name: /^Meeting title/ })
+      .press('Enter');
+    await page.getByRole('textbox', { name: 'Meeting title' }).fill(text);
+    await page.keyboard.press(key);
+  };
+  await rename('', 'Enter');
+  await page.getByRole('heading', { level: 1, name: 'Untitled meeting' }).waitFor();
+  await rename('Leads', 'Enter');
+  await rename('Wrong', 'Escape');
+  await page.getByRole('heading', { level: 1, name: 'Leads', exact: true }).waitFor();
+
+  await page.getByRole('radio', { name: 'One item' }).click();
+  await page.getByRole('radio', { name: /^Thu/ }).click();
+  await page.getByRole('link', { name: /Plans for the next quarter/ }).click();
+  await page.getByRole('button', { name: 'Turn this list into a round' }).click();
+  await page.getByRole('checkbox', { name: /^Houses/ }).press('Space');
+  await page.getByRole('button', { name: 'Add 3 slots' }).click();
+  const slots = page.locator('[data-slot] [data-cell=title]');
+  await expect.poll(() => slots.allTextContents()).toEqual(['Collections', 'Platform', 'Reading rooms']);
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(() => slots.count()).toBe(0);
 });
 
 describe('an agenda', () => {
@@ -530,13 +560,13 @@ describe('an agenda', () => {
   test('a round gets slots by typing; items go into it and out of it by key', async () => {
     await page.getByRole('button', { name: 'Actions for Kiosk displays' }).click();
     await page.getByRole('menuitem', { name: 'Convert to round' }).click();
-    await page.keyboard.type('Archive');
+    await page.keyboard.type('5m Archive');
     await page.keyboard.press('Enter');
     await page.getByRole('textbox', { name: 'Add a slot' }).fill('10m Loans @tomo');
     await page.keyboard.press('Enter');
     await expect
       .poll(async () => (await rows()).slice(2, 5))
-      .toEqual(['09:30–10:30 60? Kiosk displays', '09:30 – Archive', '09:30–09:40 10 Loans']);
+      .toEqual(['09:30–10:30 60? Kiosk displays', '09:30–09:35 5 Archive', '09:35–09:45 10 Loans']);
     await cell('title', 1).focus();
     await page.keyboard.press('Alt+Shift+ArrowRight');
     await says(/Slot 1 of 3 in Kiosk displays/);

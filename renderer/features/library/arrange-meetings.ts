@@ -59,12 +59,12 @@ function byStart(a: MeetingSummary, b: MeetingSummary): number {
   return dates || (a.startMinutes ?? 0) - (b.startMinutes ?? 0) || a.title.localeCompare(b.title);
 }
 
-/** The view a meeting opens in: Plan before it, Run on its days, Actions after the last one. */
-export function viewForDay(meeting: MeetingSummary, today: CalendarDate): 'plan' | 'run' | 'actions' {
+/** The view a meeting opens in: Plan before it, Run on its days, its notes after the last one. */
+export function viewForDay(meeting: MeetingSummary, today: CalendarDate): 'plan' | 'run' | 'notes' {
   if (isTemplate(meeting)) return 'plan';
   if (meeting.live) return 'run';
   if (meeting.firstDay === null || today < meeting.firstDay) return 'plan';
-  return isPast(meeting, today) ? 'actions' : 'run';
+  return isPast(meeting, today) ? 'notes' : 'run';
 }
 
 /** Time a running meeting is behind its plan (negative: ahead) once the live item has had all its time. */

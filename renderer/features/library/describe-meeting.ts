@@ -9,20 +9,34 @@ export interface StateWords {
   readonly tone: Tone;
 }
 
-/** What state the agenda is in, or after the meeting the minutes. */
-export function stateOf(meeting: MeetingSummary, past: boolean): StateWords {
+/** What state the agenda is in, or after the meeting the minutes; `null` where that is no news. `listed` are its neighbours. */
+export function stateOf(
+  meeting: MeetingSummary,
+  past: boolean,
+  listed: readonly MeetingSummary[] = [],
+): StateWords | null {
   if (meeting.waiting) return { text: t('library.state.waiting'), tone: 'neutral' };
   if (meeting.live) return { text: t('library.state.live'), tone: 'over' };
-  if (past) return { text: t(`library.minutes.${meeting.minutes}`), tone: MINUTES_TONES[meeting.minutes] };
-  return {
-    text: meeting.itemCount === 0 ? t('library.state.noAgenda') : t('library.state.planned'),
-    tone: 'neutral',
-  };
+  if (!past)
+    return {
+      text: t(meeting.itemCount === 0 ? 'library.state.noAgenda' : 'library.state.planned'),
+      tone: 'neutral',
+    };
+  if (meeting.minutes === 'draft' && !isPublishingDue(meeting, listed)) return null;
+  return { text: t(`library.minutes.${meeting.minutes}`), tone: MINUTES_TONES[meeting.minutes] };
+}
+
+/** It was held here, in a series that publishes its minutes. Imported meetings, and teams that never publish, owe nothing. */
+function isPublishingDue({ isOver, seriesId }: MeetingSummary, listed: readonly MeetingSummary[]): boolean {
+  if (!isOver || !seriesId) return false;
+  return listed.some(
+    (other) => other.seriesId === seriesId && (other.minutes === 'published' || other.minutes === 'amended'),
+  );
 }
 
 const MINUTES_TONES: Readonly<Record<MeetingSummary['minutes'], Tone>> = {
   none: 'neutral',
-  draft: 'warn',
+  draft: 'neutral',
   published: 'ok',
   amended: 'warn',
 };

@@ -44,7 +44,7 @@ export interface LibraryViewProps {
   readonly deleted: readonly MeetingSummary[];
   readonly place: LibraryPlace;
   readonly acts: LibraryActs;
-  readonly meetingHref: (meeting: MeetingSummary, view: 'plan' | 'run' | 'actions') => string;
+  readonly meetingHref: (meeting: MeetingSummary, view: 'plan' | 'run' | 'notes') => string;
   readonly allHref: string;
   readonly deletedHref: string;
   /** Shown while the library is empty. */

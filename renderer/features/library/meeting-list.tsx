@@ -10,7 +10,7 @@ import { Chip } from '../../ui/chip.tsx';
 import { Ellipsis } from '../../ui/dots-icons.tsx';
 import { MenuButton } from '../../ui/menu.tsx';
 import { Meter } from '../../ui/meter.tsx';
-import { contentsOf, stateOf } from './describe-meeting.ts';
+import { contentsOf, type StateWords, stateOf } from './describe-meeting.ts';
 import styles from './meeting-list.module.css';
 import type { MeetingSummary } from './meeting-summary.ts';
 import { SyncBadge } from './sync-badge.tsx';
@@ -46,6 +46,7 @@ export function MeetingList(props: MeetingListProps) {
             key={meeting.id}
             meeting={meeting}
             past={props.past}
+            state={stateOf(meeting, props.past, props.meetings)}
             sharing={sharingOf(meeting.id)}
             isWaiting={!meeting.isUntouched && isWaiting(sharingOf(meeting.id))}
             acts={props.acts}
@@ -65,16 +66,16 @@ export function MeetingList(props: MeetingListProps) {
 function MeetingLine(props: {
   readonly meeting: MeetingSummary;
   readonly past: boolean;
+  readonly state: StateWords | null;
   readonly acts: LibraryActs;
   readonly sharing: RoomMemory;
   readonly isWaiting: boolean;
   readonly href: string | null;
 }) {
-  const { meeting, past, acts } = props;
+  const { meeting, past, state, acts } = props;
   const { ownZone } = useServices();
   const row = useFocusBeside<HTMLLIElement>();
   const mark = dateMark(meeting, ownZone);
-  const state = stateOf(meeting, past);
   const title = meeting.title || t('common.untitledMeeting');
   const when = past && meeting.dayCount < 2 ? '' : `${whenOf(meeting, ownZone)} · `;
   return (
@@ -115,7 +116,7 @@ function MeetingLine(props: {
             </span>
           </>
         )}
-        <Chip tone={state.tone}>{state.text}</Chip>
+        {state && <Chip tone={state.tone}>{state.text}</Chip>}
       </div>
       <span className={styles.menu}>
         <MenuButton

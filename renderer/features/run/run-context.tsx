@@ -14,6 +14,7 @@ import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-fa
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useServices } from '../../session/services.tsx';
+import { NOTES, useReading } from './notes/use-reading.ts';
 import { useFollowLive } from './use-follow-live.ts';
 import { type Presses, type RunQuestion, usePresses } from './use-presses.ts';
 import { type FocusMinutes, useTypingFocus } from './use-typing-focus.ts';
@@ -28,6 +29,9 @@ export interface Run extends RunFacts {
   /** Set when the item that was asked for is no longer on the agenda: then nothing else is shown in its place. */
   readonly gone: ItemFate | null;
   readonly readOnly: boolean;
+  /** The meeting was opened on its notes. */
+  readonly isReading: boolean;
+  readonly stopReading: () => void;
   readonly presses: Presses;
   /** Preparation notes that this person folded or unfolded while the view is open. */
   readonly folds: Map<ItemId, boolean>;
@@ -71,7 +75,9 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     return fate?.removed ? fate : null;
   }, [days, props.item, state.item, doc]);
   const first = findItem(days, state.item)?.item.id ?? next?.item.id ?? order.at(-1)?.item.id ?? null;
-  const shownId = gone ? null : (asked?.item.id ?? first);
+  const top = props.item === NOTES ? order[0] : null;
+  const shownId = gone ? null : ((asked ?? top)?.item.id ?? first);
+  const [isReading, stopReading] = useReading(props.item);
   // Still the same when the address has come to hold it: nothing is rendered again.
   const shown = useMemo(() => findItem(days, shownId), [days, shownId]);
   const show = useMemo(() => (item: ItemId) => navigate(`/m/${id}/run/${item}`), [id, navigate]);
@@ -94,6 +100,8 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
       shown,
       gone,
       readOnly,
+      isReading,
+      stopReading,
       presses,
       folds,
       show,
@@ -101,7 +109,21 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
       ask,
       focusMinutes,
     }),
-    [facts, passed, previous, shown, gone, readOnly, presses, folds, show, question, focusMinutes],
+    [
+      facts,
+      passed,
+      previous,
+      shown,
+      gone,
+      readOnly,
+      isReading,
+      stopReading,
+      presses,
+      folds,
+      show,
+      question,
+      focusMinutes,
+    ],
   );
   return (
     <TickerContext value={ticker}>

@@ -4,6 +4,7 @@ import type * as Y from 'yjs';
 import type { ActionLine } from '../../domain/registers/register-lines.ts';
 import { linesWithId, notesOf, removeLine, type TextLineRef } from '../../text/crdt/lines.ts';
 import { isDerivedClient, writeDerived } from '../derived-writes.ts';
+import { entityOf } from '../schema.ts';
 import { itemText } from '../texts.ts';
 
 type Copy = Pick<ActionLine, 'id' | 'item' | 'carriedFrom'>;
@@ -20,7 +21,10 @@ function linesOf(doc: Y.Doc, copies: readonly Copy[]): readonly (TextLineRef & {
 export function uneditedCopies(doc: Y.Doc, actions: readonly Copy[]): ReadonlySet<string> {
   const lines = linesOf(
     doc,
-    actions.filter(({ carriedFrom }) => carriedFrom !== null),
+    // A slot's notes may be a derived write of what people wrote (commands/make-round.ts).
+    actions.filter(
+      ({ carriedFrom, item }) => carriedFrom !== null && !entityOf(doc, 'items', item)?.get('parent'),
+    ),
   );
   return new Set(lines.filter(isUnedited).map(({ id }) => id));
 }

@@ -19,14 +19,14 @@ describe('a meeting that was joined opens', () => {
     expect(on('2026-03-09', days)).toBe('plan');
     expect(on('2026-03-10', days)).toBe('run');
     expect(on('2026-03-11', days)).toBe('run');
-    expect(on('2026-03-12', days)).toBe('actions');
+    expect(on('2026-03-12', days)).toBe('notes');
   });
 
   test('in the plan while it has no day, and in the run once it was started, until the last day is ended', () => {
     expect(on('2026-03-10', meeting([]))).toBe('plan');
     expect(on('2026-03-09', meeting(['2026-03-10'], [started]))).toBe('run');
     const ended = { ...started, id: 'b', type: 'end', at: 2, from: '2026-03-10' };
-    expect(on('2026-03-10', meeting(['2026-03-10'], [started, ended]))).toBe('actions');
+    expect(on('2026-03-10', meeting(['2026-03-10'], [started, ended]))).toBe('notes');
     expect(on('2026-03-10', meeting(['2026-03-10', '2026-03-11'], [started, ended]))).toBe('run');
   });
 });

@@ -19,11 +19,13 @@ export function MinutesPage(props: {
   readonly scroller: RefObject<HTMLElement | null>;
 }): ReactNode {
   const { settings } = useServices().library;
-  const { focusMinutes } = useRun();
-  const [layout, setLayout] = useState<Layout>('item');
+  const { focusMinutes, isReading, stopReading } = useRun();
+  const [chosen, setLayout] = useState<Layout>('item');
+  const layout = isReading ? 'all' : chosen;
   useEffect(() => settings.watch(SETTING, (kept) => setLayout(kept === 'all' ? 'all' : 'item')), [settings]);
   const choose = (next: Layout): void => {
     setLayout(next);
+    stopReading();
     focusMinutes(false);
     settings.put(SETTING, next).catch(console.error);
   };

@@ -86,9 +86,9 @@ describe('a meeting opens in', () => {
     expect(viewForDay(on('a', null), today)).toBe('plan');
   });
 
-  test('Run on its days, Actions after the last one', () => {
+  test('Run on its days, its notes after the last one', () => {
     expect(viewForDay(on('a', '2026-03-11'), today)).toBe('run');
-    expect(viewForDay(on('a', '2026-03-10'), today)).toBe('actions');
+    expect(viewForDay(on('a', '2026-03-10'), today)).toBe('notes');
   });
 });
 

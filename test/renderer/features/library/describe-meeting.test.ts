@@ -6,6 +6,7 @@ import {
 } from '../../../../renderer/features/library/describe-meeting.ts';
 import type { MeetingSummary } from '../../../../renderer/features/library/meeting-summary.ts';
 import { dateMark, whenOf } from '../../../../renderer/session/library/meeting-times.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { aSummary, date } from './a-summary.ts';
 
@@ -49,7 +50,7 @@ describe('a meeting that was joined and has not come', () => {
     const joined = aSummary({ waiting: true, firstDay: null, lastDay: null, itemCount: 0 });
     expect(whenOf(joined, berlin)).toBe('Joined with an invite');
     expect(contentsOf(joined, false)).toBe('No content yet');
-    expect(stateOf(joined, false).text).toBe('Waiting to sync');
+    expect(stateOf(joined, false)?.text).toBe('Waiting to sync');
   });
 });
 
@@ -81,14 +82,27 @@ describe('a template', () => {
 
 describe('the state of a meeting', () => {
   test('is about the agenda before it', () => {
-    expect(stateOf(aSummary({ itemCount: 0 }), false).text).toBe('No agenda yet');
-    expect(stateOf(aSummary(), false).text).toBe('Planned');
+    expect(stateOf(aSummary({ itemCount: 0 }), false)?.text).toBe('No agenda yet');
+    expect(stateOf(aSummary(), false)?.text).toBe('Planned');
+  });
+
+  test('recalls unpublished minutes only of a meeting that was held in a series that publishes', () => {
+    const held = aSummary({ minutes: 'draft', isOver: true, seriesId: 'board' as MeetingId });
+    const published = { ...held, minutes: 'published' } as const;
+    expect(stateOf(held, true, [held, published])).toEqual({
+      text: 'Minutes not published',
+      tone: 'neutral',
+    });
+    expect(stateOf({ ...held, isOver: false }, true, [published])).toBeNull();
+    expect(stateOf(held, true, [held, { ...published, seriesId: 'other' as MeetingId }])).toBeNull();
+    expect(
+      stateOf(aSummary({ minutes: 'draft', isOver: true }), true, [aSummary({ minutes: 'published' })]),
+    ).toBeNull();
   });
 
   test('is about the minutes after it', () => {
-    const words = (minutes: MeetingSummary['minutes']) => stateOf(aSummary({ minutes }), true).text;
+    const words = (minutes: MeetingSummary['minutes']) => stateOf(aSummary({ minutes }), true)?.text;
     expect(words('none')).toBe('Agenda only');
-    expect(words('draft')).toBe('Minutes not published');
     expect(words('published')).toBe('Published');
     expect(words('amended')).toBe('Edited since publishing');
   });

@@ -131,7 +131,12 @@ describe('a list that is turned into a round', () => {
     expect(checkDocument(doc)).toEqual([]);
   });
 
-  test.each([0, 1])('D45 loses nothing when one of the two undoes it (%i)', (who) => {
+  test.each([
+    [0, 'before'],
+    [1, 'before'],
+    [0, 'after'],
+    [1, 'after'],
+  ] as const)('D45 loses nothing when person %i undoes it %s they meet', (who, when) => {
     const { doc, id } = scene();
     const docs = [fork(doc), fork(doc)];
     const undos = docs.map((each, index) => {
@@ -139,7 +144,7 @@ describe('a list that is turned into a round', () => {
       return createUndoManager(each);
     });
     for (const each of docs) convert(each, id);
-    meet(...docs);
+    if (when === 'after') meet(...docs);
     undos[who]?.undo();
     meet(...docs);
     for (const each of docs)

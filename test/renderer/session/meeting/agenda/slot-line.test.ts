@@ -5,6 +5,7 @@ import { BLANK_PERSON } from '../../../../../shared/domain/people/blank-person.t
 
 const people = ['Ada Lee', 'Ben Osei', 'Ben Cruz'].map((name) => ({
   ...BLANK_PERSON,
+  kind: 'attendee' as const,
   id: name as PersonId,
   name,
 }));
