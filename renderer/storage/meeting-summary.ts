@@ -5,7 +5,6 @@ import type { AgendaItem, Day, ItemKind, MeetingRecord } from '../../shared/doma
 import { agendaItems, findItem } from '../../shared/domain/plan/find-item.ts';
 import { itemEstimate, planDay } from '../../shared/domain/plan/plan-times.ts';
 import { collectRegisters, plainText } from '../../shared/domain/registers/registers.ts';
-import { announcedPlan } from '../../shared/domain/run/announced-plan.ts';
 import { isMeetingOver } from '../../shared/domain/run/meeting-over.ts';
 import { deriveRun, type RunState } from '../../shared/domain/run/run-state.ts';
 import type { SeriesFacts } from '../../shared/domain/series/series-plan.ts';
@@ -56,8 +55,6 @@ export interface LiveItem {
   readonly kind: ItemKind;
   /** Planned length; `null` without one. */
   readonly planned: Duration | null;
-  /** Planned start in minutes since midnight of `date`. */
-  readonly plannedStart: number | null;
   readonly date: CalendarDate;
   readonly run: RunState;
   /** The live day, cancelled items left out. */
@@ -113,32 +110,25 @@ function isTopic({ kind, cancelled }: AgendaItem): boolean {
   return (kind === 'topic' || kind === 'round') && cancelled === null;
 }
 
-function findLive({ days, meta }: MeetingRecord, run: RunState): LiveItem | null {
+function findLive({ days }: MeetingRecord, run: RunState): LiveItem | null {
   if (run.item === null || run.phase === 'ended') return null;
   for (const day of days) {
     const items = day.blocks.flatMap((block) => block.items);
     const item = items.flatMap(withSlots).find(({ id }) => id === run.item);
-    if (item) return describeLive(day, item, items, run, meta.timeZone);
+    if (item) return describeLive(day, item, items, run);
   }
   // The item was deleted while it ran, and the meeting goes on.
   const day = run.stays.flatMap(({ item }) => findItem(days, item)?.day ?? []).at(-1) ?? days[0];
-  const untimed = { item: '', kind: 'topic', planned: null, plannedStart: null, line: [] } as const;
+  const untimed = { item: '', kind: 'topic', planned: null, line: [] } as const;
   return day ? { ...untimed, itemId: run.item, date: day.date, run } : null;
 }
 
-function describeLive(
-  day: Day,
-  item: AgendaItem,
-  items: readonly AgendaItem[],
-  run: RunState,
-  zone: TimeZone | null,
-): LiveItem {
+function describeLive(day: Day, item: AgendaItem, items: readonly AgendaItem[], run: RunState): LiveItem {
   return {
     item: item.title,
     itemId: item.id,
     kind: item.kind,
     planned: itemEstimate(item)?.low ?? null,
-    plannedStart: announcedPlan(day, run, zone).slots.get(item.id)?.start ?? null,
     date: day.date,
     run,
     line: items

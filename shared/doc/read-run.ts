@@ -40,6 +40,7 @@ const KINDS: { readonly [T in RunEvent['type']]: Readonly<Record<string, Check>>
   skip: { item: isReference },
   extend: { item: isReference, minutes: isMinutes },
   replan: { after: isReferenceOrNull, changes: areChanges },
+  shift: { day: isReference, minutes: isMinutes },
   'hand-over': { role: isRole, person: isReference },
   backdate: { event: isReference, to: isInstant },
   undo: { event: isReference, reset: (value) => value === undefined || value === true },

@@ -30,14 +30,14 @@ export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
 
 /**
  * JSON also holds the run log. Readers of version 1 take a reset for an undo, ignore a correction to a later time, and know
- * the confidential mark on items and proposals only. They know neither the review nor stored numbers.
+ * the confidential mark on items and proposals only. They know no review, stored numbers or moved agenda.
  */
 export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
   const pressedAt = new Map(record.run.map(({ id, at }) => [id, at]));
   const hasNewEvent = record.run.some((event) =>
     event.type === 'backdate'
       ? event.to > (pressedAt.get(event.event) ?? event.to)
-      : event.type === 'undo' && event.reset,
+      : event.type === 'shift' || (event.type === 'undo' && event.reset),
   );
   const parts = markableSince2(record);
   const isNew = hasNewEvent || record.review !== undefined || hasOwnNumbers(record);

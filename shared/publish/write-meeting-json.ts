@@ -139,6 +139,7 @@ const RUN_EVENT: FieldOrder<RunEvent> = {
   at: 1,
   by: 1,
   type: 1,
+  day: 1,
   item: 1,
   from: 1,
   to: 1,

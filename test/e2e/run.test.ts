@@ -121,12 +121,7 @@ describe('the clock', () => {
       new MutationObserver((list) => {
         for (const { target } of list) {
           const element = target instanceof Element ? target : target.parentElement;
-          const row = element?.closest('li a');
-          touched.add(
-            row
-              ? `row ${row.textContent?.slice(5, 24)}`
-              : (element?.closest('nav, main, aside')?.tagName ?? 'page'),
-          );
+          touched.add(element?.closest('nav, main, aside')?.tagName ?? 'page');
         }
       }).observe(document.body, { subtree: true, childList: true, characterData: true, attributes: true });
     });
@@ -134,7 +129,7 @@ describe('the clock', () => {
     const touched = await page.evaluate(() =>
       [...(window as unknown as { touched: Set<string> }).touched].sort(),
     );
-    expect(touched).toEqual(['ASIDE', 'row Search index trial4']);
+    expect(touched).toEqual(['ASIDE']);
   });
 
   test('stands while paused, and says for how long', async () => {
@@ -253,8 +248,9 @@ describe('moving on', () => {
     expect(await page.getByLabel('Ended at').inputValue()).toBe('11:34');
     await button('Save and continue').click();
     await button(/^Next: Early loans/).waitFor();
-    await page.getByText('0:00 elapsed', { exact: true }).waitFor();
-    await page.getByRole('link', { name: /Search index trial.*as planned/ }).waitFor();
+    await timer().getByText('30:00').waitFor();
+    await page.getByRole('link', { name: 'Planned vs. actual' }).click();
+    await page.getByRole('row', { name: /Search index trial 30 30 0/ }).waitFor();
   });
 
   test('the clock of a meeting that is over says so, and not that it has yet to start', async () => {
@@ -262,7 +258,10 @@ describe('moving on', () => {
     ({ context, problems } = app);
     page = await app.open();
     await button('Start now').first().click();
-    await page.getByText(/^0:(0[2-9]|[1-5]\d) elapsed$/).waitFor();
+    await timer()
+      .getByText(/^0:(0[2-9]|[1-5]\d)$/)
+      .waitFor();
+    expect(await page.getByText(/^0:\d\d/).count(), 'the elapsed time').toBe(1);
     await button(/^End meeting/).click();
     await page.getByRole('timer', { name: 'Ended' }).waitFor();
     expect(await page.getByRole('complementary').getByText('Planned', { exact: true }).count()).toBe(0);
@@ -389,7 +388,7 @@ describe('late', () => {
 
   test('the rest is shortened until the break can be kept, or nothing is changed', async () => {
     await open({ now: LATE });
-    await page.getByText('16 min short', { exact: true }).waitFor();
+    await page.getByRole('region', { name: 'Pace' }).getByText('16 min behind').waitFor();
     await button('Adjust schedule…').click();
     await page.getByRole('row', { name: /Early loans data 12:00 12:08, 22 min/ }).waitFor();
     await page.getByText('Let them know').waitFor();
@@ -407,6 +406,20 @@ describe('late', () => {
       .getByRole('link', { name: /Early loans data ?30/ })
       .waitFor();
     expect((await log()).slice(-2)).toEqual(['replan', 'undo']);
+  });
+
+  test('started hours off its plan, the agenda is moved to now, and back', async () => {
+    await open({ query: '?run=before', now: '2026-03-11T02:27:10Z' });
+    await button(/^Start: Welcome/).click();
+    const pace = page.getByRole('region', { name: 'Pace' });
+    await pace.getByText('Started 10 h 27 later than planned.').waitFor();
+    expect(await violations('aside')).toEqual([]);
+    await button('Move agenda to now').click();
+    await pace.waitFor({ state: 'detached' });
+    await button('Undo').last().click();
+    await button('Keep times').click();
+    await pace.getByText('10 h 27 behind').waitFor();
+    expect(await log()).toEqual(['start', 'shift', 'undo', 'shift']);
   });
 
   test('an item goes to another day while the live one gets more time, and one undo takes back both', async () => {
@@ -469,14 +482,13 @@ describe('looking at another item', () => {
 });
 
 describe('the agenda', () => {
-  test('says how it went and where it goes', async () => {
+  test('has one time in each row, and a small delay is no warning', async () => {
     await open();
     const rail = page.getByRole('navigation', { name: 'Agenda' });
-    await rail.getByRole('link', { name: /One naming rule.*4 minutes under/ }).waitFor();
-    await rail.getByRole('link', { name: /Archive formats.*12 minutes over/ }).waitFor();
-    await rail.getByRole('link', { name: /Recovery rehearsals.*about 11:34/ }).waitFor();
+    await rail.getByRole('link', { name: /One naming rule.*Done/i }).waitFor();
+    await rail.getByRole('link', { name: /^11:34 ?Recovery rehearsals ?30$/ }).waitFor();
     await rail.getByRole('link', { name: /Night lights.*Cancelled: presenter unavailable/ }).waitFor();
-    await page.getByText('4 min behind').waitFor();
+    expect(await page.getByRole('region', { name: 'Pace' }).count()).toBe(0);
   });
 
   test('leads to what was planned against what it took', async () => {
@@ -496,7 +508,8 @@ describe('the agenda', () => {
 
   test('without a zone says that there is none', async () => {
     await open({ query: '?zone=none' });
-    await page.getByText('11:00–11:30, no time zone').waitFor();
+    await page.getByRole('link', { name: /Recovery rehearsals/ }).click();
+    await page.getByText('11:30–12:00, no time zone').waitFor();
   });
 });
 
@@ -569,7 +582,7 @@ describe('accessibility', () => {
     await moveOnTo(/Break/);
     await look(/^Break until/);
     await moveOnTo(/Close/);
-    await look('No time limit');
+    await look('Elapsed');
     await page.clock.setFixedTime('2026-03-11T18:40:00Z');
     // What was jumped over is still to come: the day ends before it.
     await button(/^Next: Recovery rehearsals/).waitFor();
@@ -616,14 +629,14 @@ describe('in the app', () => {
     await page.clock.fastForward('01:00');
     await page.locator('[data-saving="saved"]').waitFor();
     await page.reload();
-    await page.getByText(/^3:\d\d elapsed$/).waitFor();
+    await page.getByRole('timer', { name: /^7 minutes left of 10/ }).waitFor();
 
     await go('Plan');
     await button(/^Actions for Welcome/).click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
     await go('Run');
     await button('Restore item').waitFor();
-    await page.getByText(/^3:\d\d elapsed$/).waitFor();
+    await page.getByRole('timer', { name: '3 minutes elapsed' }).waitFor();
     await button(/^Next:/).click();
     await go('Planned vs. actual');
     await page.getByRole('row', { name: /^Deleted or cancelled items 0 [34]/ }).waitFor();

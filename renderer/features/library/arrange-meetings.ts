@@ -1,7 +1,7 @@
 // Puts the meetings of this computer in the order Home shows them. Pure: day and zone are passed in. It does not know
 // what a line of it looks like.
 
-import type { CalendarDate, Duration, Instant, TimeZone } from '../../../shared/domain/time.ts';
+import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
 
 export interface ArrangedMeetings {
@@ -65,14 +65,4 @@ export function viewForDay(meeting: MeetingSummary, today: CalendarDate): 'plan'
   if (meeting.live) return 'run';
   if (meeting.firstDay === null || today < meeting.firstDay) return 'plan';
   return isPast(meeting, today) ? 'notes' : 'run';
-}
-
-/** Time a running meeting is behind its plan (negative: ahead) once the live item has had all its time. */
-export function behindPlan(
-  plannedStart: Instant,
-  planned: Duration | null,
-  remaining: Duration | null,
-  now: Instant,
-): Duration {
-  return (now + Math.max(0, remaining ?? 0) - (plannedStart + (planned ?? 0))) as Duration;
 }

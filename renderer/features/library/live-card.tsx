@@ -1,23 +1,18 @@
-// A meeting that runs now: what is on, how long it has, how far behind, and the day as a line. Reads only the summary
+// A meeting that runs now: what is on, how long it has, and the day as a line. Reads only the summary
 // that the storage keeps; the meeting itself is not opened for it.
 
 import { ArrowRight } from 'lucide-react';
-import { daysBetween, instantOf } from '../../../shared/domain/calendar/zones.ts';
+import { daysBetween } from '../../../shared/domain/calendar/zones.ts';
 import { type ClockPhase, clockAt, formatTimer } from '../../../shared/domain/run/run-clock.ts';
 import { elapsedAt } from '../../../shared/domain/run/run-state.ts';
 import { type Duration, type Instant, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
-import { paceWord } from '../../session/meeting/run/pace-words.ts';
-import { useServices } from '../../session/services.tsx';
 import { cx } from '../../ui/cx.ts';
-import { behindPlan } from './arrange-meetings.ts';
 import styles from './live-card.module.css';
 import type { LiveItem, MeetingSummary } from './meeting-summary.ts';
 import { SyncBadge } from './sync-badge.tsx';
 import { useTimerTime } from './use-clock.ts';
-
-const ANOTHER_DAY = 12 * 60 * MINUTE;
 
 export function LiveCard(props: {
   readonly meeting: MeetingSummary;
@@ -25,20 +20,9 @@ export function LiveCard(props: {
   readonly href: string;
 }) {
   const { meeting, live } = props;
-  const { ownZone } = useServices();
   const now = useTimerTime(meeting.id, live.run);
   const clock = clockAt(live.run, live.planned, live.kind, now);
   const day = meeting.firstDay ? daysBetween(meeting.firstDay, live.date) + 1 : 1;
-  const planned = live.plannedStart;
-  const behind =
-    planned === null
-      ? null
-      : behindPlan(
-          instantOf(live.date, planned, meeting.timeZone ?? ownZone),
-          live.planned,
-          clock.remaining,
-          now,
-        );
   const sharing = useSharingStates()(meeting.id);
   return (
     <section
@@ -61,10 +45,7 @@ export function LiveCard(props: {
           {clock.phase === 'over' && '+'}
           {formatTimer(clock.remaining ?? clock.elapsed)}
         </div>
-        <p className={styles.word}>
-          {clockWord(clock.phase)}
-          {behind !== null && <Behind by={behind} />}
-        </p>
+        <p className={styles.word}>{clockWord(clock.phase)}</p>
       </div>
       <DayLine live={live} now={now} />
       <div className={styles.foot}>
@@ -89,18 +70,6 @@ function clockWord(phase: ClockPhase): string {
     default:
       return t('library.live.left');
   }
-}
-
-function Behind({ by }: { readonly by: Duration }) {
-  // Started on another day than planned: the plan says nothing about now.
-  if (Math.abs(by) > ANOTHER_DAY) return null;
-  const { text, tone } = paceWord(by);
-  return (
-    <>
-      {' · '}
-      <span className={cx(tone === 'over' && styles.behind)}>{text}</span>
-    </>
-  );
 }
 
 function DayLine({ live, now }: { readonly live: LiveItem; readonly now: Instant }) {

@@ -24,7 +24,7 @@ export function ClockColumn(props: { readonly withClock: boolean }) {
           </div>
         )}
         <ClockControls />
-        <Pace />
+        <Pace only={props.withClock ? undefined : 'late'} />
         <Roles />
         <PeopleHere />
         <NextToSpeak />

@@ -1,4 +1,4 @@
-import { Pause, Play, Square, StepForward } from 'lucide-react';
+import { Pause, Play, Send, Square, StepForward } from 'lucide-react';
 import { Link } from 'wouter';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { isMeetingOver } from '../../../shared/domain/run/meeting-over.ts';
@@ -21,41 +21,44 @@ const ICON = { size: 16, strokeWidth: 1.75 } as const;
 
 /** The presses: the largest names what it will do, the rarer ones are in the menu. */
 export function ClockControls() {
-  const { id } = useOpenMeeting();
-  const { state, days, live, readOnly, presses } = useRun();
+  const { state, days, live, next, readOnly, presses } = useRun();
   const acts = useRunActs();
   const paused = state.phase === 'paused';
   const isTimed = live !== null && itemEstimate(live.item) !== null;
   return (
     <div className={styles.controls}>
       <MainPress />
-      {isMeetingOver(days, state) && (
-        <Link href={`/m/${id}/publish`} className={cx(button.button, styles.publish)}>
-          {t('run.publish')}
-        </Link>
-      )}
-      {isMeetingOver(days, state) && (
-        <Link href={`/m/${id}/publish/send`} className={cx(button.button, styles.publish)}>
-          {t('run.send')}
-        </Link>
+      {isMeetingOver(days, state) && next && (
+        <Button
+          variant="quiet"
+          isDisabled={readOnly}
+          className={styles.wide}
+          icon={<Play {...ICON} />}
+          onPress={presses.next}
+        >
+          <span className={styles.mainName}>{t('run.startNamed', { title: shownTitle(next.item) })}</span>
+        </Button>
       )}
       {state.item !== null && (
+        <Button
+          isDisabled={readOnly}
+          icon={paused ? <Play {...ICON} /> : <Pause {...ICON} />}
+          className={isTimed ? undefined : styles.wide}
+          onPress={presses.pauseOrResume}
+        >
+          {paused ? t('run.resume') : t('run.pause')}
+        </Button>
+      )}
+      {isTimed && (
         <>
           <Button
             isDisabled={readOnly}
-            icon={paused ? <Play {...ICON} /> : <Pause {...ICON} />}
-            onPress={presses.pauseOrResume}
-          >
-            {paused ? t('run.resume') : t('run.pause')}
-          </Button>
-          <Button
-            isDisabled={readOnly || !isTimed}
             aria-label={t('run.minutes', { count: '+1' })}
             onPress={() => presses.extend(1)}
           >
             +1
           </Button>
-          <Button isDisabled={readOnly || !isTimed} onPress={() => presses.extend(5)}>
+          <Button isDisabled={readOnly} onPress={() => presses.extend(5)}>
             {t('run.minutes', { count: '+5' })}
           </Button>
         </>
@@ -78,10 +81,20 @@ export function ClockControls() {
   );
 }
 
-/** Start, Next or End day: whatever moves the meeting on from here. */
+/** Start, Next, End or Send minutes: whatever moves the meeting on from here. */
 export function MainPress(props: { readonly short?: boolean }) {
   const { state, days, next, readOnly, presses } = useRun();
+  const { id } = useOpenMeeting();
   const leads = useLeadsMeeting();
+  if (isMeetingOver(days, state)) {
+    const look = leads && cx(button.primary, !props.short && button.lg);
+    return (
+      <Link href={`/m/${id}/publish/send`} className={cx(button.button, look, !props.short && styles.main)}>
+        <Send {...ICON} />
+        {t('run.send')}
+      </Link>
+    );
+  }
   const isLive = state.item !== null;
   if (!isLive && !next) return null;
   const [icon, verb] = !isLive

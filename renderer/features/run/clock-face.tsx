@@ -15,7 +15,6 @@ import {
 } from '../../session/meeting/run/clock-words.ts';
 import { isOver, startWord, untilWord } from '../../session/meeting/run/moment-words.ts';
 import { type LiveClock, useClock } from '../../session/meeting/run/use-clock.ts';
-import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useTick } from '../../session/meeting/run/use-tick.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
@@ -35,13 +34,14 @@ export function ClockFace() {
   useSpokenPhases(clock);
   const tone = clockTone(clock);
   const other = counting === 'remaining' ? 'elapsed' : 'remaining';
+  if (isOver(run)) return <Ended className={styles.ended} />;
   return (
     <div className={cx(styles.face, styles[clock.phase])}>
       <div className={styles.faceHead}>
-        <span>{isOver(run) ? '' : countingWord(clock, counting)}</span>
+        <span>{countingWord(clock, counting)}</span>
         {chip && <Chip tone={tone}>{chip}</Chip>}
       </div>
-      <div role="timer" aria-label={nameOf(run, clock)}>
+      <div role="timer" aria-label={timerName(clock)}>
         <button
           type="button"
           className={cx(styles.big, numerals(clock, counting).length > MAX_LARGE_DIGITS && styles.long)}
@@ -52,21 +52,20 @@ export function ClockFace() {
         </button>
       </div>
       <ClockBar clock={clock} />
-      <div className={styles.faceFoot}>
-        <span>
-          {clock.phase === 'before' ? '' : t('timer.timeElapsed', { time: formatTimer(clock.elapsed) })}
-        </span>
-        {clock.length !== null && <LengthWord length={clock.length} />}
-      </div>
+      {clock.length !== null && clock.phase !== 'before' && (
+        <div className={styles.faceFoot}>
+          <LengthWord length={clock.length} />
+        </div>
+      )}
     </div>
   );
 }
 
 /** The length of the live item is changed where it stands. */
 function LengthWord({ length }: { readonly length: Duration }) {
-  const { state, readOnly, ask } = useRun();
+  const { readOnly, ask } = useRun();
   const words = t('timer.ofTotal', { time: formatTimer(length) });
-  if (state.item === null || readOnly) return <span>{words}</span>;
+  if (readOnly) return <span>{words}</span>;
   return (
     <button
       type="button"
@@ -85,9 +84,10 @@ export function ClockLine() {
   const clock = useClock(run);
   const chip = useChip(clock);
   const [counting] = useCounting();
+  if (isOver(run)) return <Ended className={styles.small} />;
   return (
     <>
-      <div role="timer" aria-label={nameOf(run, clock)} className={cx(styles.small, styles[clock.phase])}>
+      <div role="timer" aria-label={timerName(clock)} className={cx(styles.small, styles[clock.phase])}>
         <span aria-hidden>{numerals(clock, counting)}</span>
       </div>
       {chip && <Chip tone={clockTone(clock)}>{chip}</Chip>}
@@ -96,12 +96,17 @@ export function ClockLine() {
   );
 }
 
-function nameOf(run: RunFacts, clock: Clock): string {
-  return isOver(run) ? t('timer.ended') : timerName(clock);
+function Ended({ className }: { readonly className: string | undefined }) {
+  return (
+    <div role="timer" aria-label={t('timer.ended')} className={className}>
+      {t('timer.ended')}
+    </div>
+  );
 }
 
 function ClockBar({ clock }: { readonly clock: Clock }) {
   const { isOver: isOverrun, filled, marks, end } = clockBar(clock);
+  if (clock.length === null) return null;
   return (
     <div
       aria-hidden

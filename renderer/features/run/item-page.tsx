@@ -124,7 +124,7 @@ function Facts({ found, people }: { readonly found: FoundItem; readonly people: 
           {item.cancelled ? t('run.cancelledBecause', { reason: item.cancelled }) : t('run.cancelled')}
         </Fact>
       )}
-      {planned && (
+      {planned && start === null && (
         <Fact icon={<Clock {...ICON} />}>{floating ? t('run.noTimeZone', { time: planned }) : planned}</Fact>
       )}
       {start !== null && (

@@ -1,103 +1,72 @@
-// How the day is doing: behind or ahead, when to stop for the break, what will not be reached at this pace. Read to the
-// minute, so it changes seldom.
+// The one warning about the day's pace, with what can be done about it. Shows nothing while all is well.
 
-import { useEffect } from 'react';
-import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
-import type { BreakAhead, DayProjection } from '../../../shared/domain/run/project-day.ts';
+import { type ReactNode, useEffect } from 'react';
+import { type PaceWarning, paceWarning } from '../../../shared/domain/run/pace-warning.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
 import { MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockOf, endWord, type PaceWord, paceWord } from '../../session/meeting/run/pace-words.ts';
-import { useProjection } from '../../session/meeting/run/use-projection.ts';
-import { useTick } from '../../session/meeting/run/use-tick.ts';
+import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
+import { clockOf, minutesWord } from '../../session/meeting/run/pace-words.ts';
+import { useProjection, useProjectionTime } from '../../session/meeting/run/use-projection.ts';
 import { Button } from '../../ui/button.tsx';
-import { cx } from '../../ui/cx.ts';
 import { announce } from '../../ui/live-region.tsx';
-import styles from './clock.module.css';
+import styles from './pace.module.css';
 import { useRun } from './run-context.tsx';
 
-export function Pace() {
+/** `only`: in a narrow window the two kinds have different places. */
+export function Pace({ only }: { readonly only?: PaceWarning['kind'] | undefined }): ReactNode {
   const { live } = useRun();
-  return live && hasPlannedLength(live.day) ? <PaceOf live={live} /> : null;
+  return live && <PaceOf live={live} only={only} />;
 }
 
-/** From this many minutes on, it is worth asking who gives the time. */
-const LATE = 3;
+function PaceOf(props: {
+  readonly live: RunItem;
+  readonly only: PaceWarning['kind'] | undefined;
+}): ReactNode {
+  const { day } = props.live;
+  const run = useRun();
+  const { state, plans, zone, readOnly, presses, ask } = run;
+  const [now, projection, plan] = [useProjectionTime(), useProjection(run, day), plans.get(day.id)];
+  const warning = plan && paceWarning({ day, plan, run: state, zone, now }, projection);
+  const missed = warning?.kind === 'late' && props.only !== 'off-plan' ? warning.missed : null;
+  const due =
+    missed &&
+    t('run.pace.due', {
+      title: itemTitle([day], missed.item) ?? '',
+      time: clockOf(missed.at, zone),
+      past: missed.isPast,
+    });
+  useEffect(() => {
+    if (due) announce(due);
+  }, [due]);
+  if (!warning || warning.kind !== (props.only ?? warning.kind)) return null;
 
-function PaceOf({ live }: { readonly live: RunItem }) {
-  const projection = useProjection(useRun(), live.day);
-  const { days, readOnly, ask } = useRun();
-  const { behind, stop, blockOver, dayOver, notReached } = projection;
-  const isLate = Math.max(stop?.short ?? 0, (dayOver ?? 0) / MINUTE) >= LATE;
+  if (warning.kind === 'off-plan') {
+    const { minutes } = warning;
+    return (
+      !readOnly && (
+        <section aria-label={t('run.pace.title')} className={styles.pace}>
+          <p>{t('run.pace.offPlan', { duration: minutesWord(minutes * MINUTE), late: minutes > 0 })}</p>
+          <Button size="sm" onPress={() => presses.shift(day.id, minutes)}>
+            {t('run.pace.move')}
+          </Button>
+          <Button size="sm" variant="quiet" onPress={() => presses.shift(day.id, 0)}>
+            {t('run.pace.keep')}
+          </Button>
+        </section>
+      )
+    );
+  }
+  const { behind } = warning;
   return (
-    <section aria-label={t('run.pace.title')} className={styles.paceBox}>
-      <dl className={styles.pace}>
-        <Row name={t('run.pace.running')} word={paceWord(behind)} />
-        {stop && live.item.kind !== 'break' ? (
-          <StopFor stop={stop} />
-        ) : (
-          blockOver !== null &&
-          live.day.blocks.length > 1 && (
-            <Row
-              name={days.length > 1 ? t('run.pace.blockEnds') : t('run.pace.sectionEnds')}
-              word={endWord(blockOver)}
-            />
-          )
-        )}
-        {dayOver !== null && (
-          <Row
-            name={days.length > 1 ? t('run.pace.dayEnds') : t('run.pace.meetingEnds')}
-            word={endWord(dayOver)}
-          />
-        )}
-        <Row name={t('run.pace.forecast')} word={reachedWord(projection)} />
-      </dl>
-      {!readOnly && (isLate || notReached > 0) && (
+    <section aria-label={t('run.pace.title')} className={styles.pace} data-late>
+      {behind !== null && <p>{t('run.pace.behind', { duration: minutesWord(behind) })}</p>}
+      {due && <p>{due}</p>}
+      {!readOnly && (
         <Button size="sm" onPress={() => ask('replan')}>
           {t('run.replan.open')}
         </Button>
       )}
     </section>
   );
-}
-
-function Row({ name, word }: { readonly name: string; readonly word: PaceWord }) {
-  return (
-    <>
-      <dt>{name}</dt>
-      <dd className={cx(word.tone !== 'neutral' && styles[word.tone])}>{word.text}</dd>
-    </>
-  );
-}
-
-/** From this many minutes before a break on, one is told to come to an end. */
-const TELL_BEFORE = 5;
-
-/** A break is a promise to everybody in the room: when to stop for it, and what is missing until then. */
-function StopFor({ stop }: { readonly stop: BreakAhead }) {
-  const { zone } = useRun();
-  const left = useTick((now) => Math.ceil((stop.at - now) / MINUTE));
-  const time = clockOf(stop.at, zone);
-  const isNear = left > 0 && left <= TELL_BEFORE;
-  useEffect(() => {
-    if (isNear) announce(t('run.pace.stopForBreak', { time }));
-  }, [isNear, time]);
-  if (left <= 0) return <Row name={t('run.pace.breakDue')} word={{ text: time, tone: 'over' }} />;
-  const near = t('run.pace.inMinutes', { count: left });
-  const text = isNear
-    ? near
-    : stop.short > 1
-      ? t('run.pace.short', { count: stop.short })
-      : t('run.pace.forBreak');
-  return (
-    <Row
-      name={t('run.pace.stopBy', { time })}
-      word={{ text, tone: isNear || stop.short > 1 ? 'over' : 'neutral' }}
-    />
-  );
-}
-
-function reachedWord({ notReached }: DayProjection): PaceWord {
-  if (notReached === 0) return { text: t('run.pace.allFit'), tone: 'neutral' };
-  return { text: t('run.pace.wontFit', { count: notReached }), tone: 'over' };
 }

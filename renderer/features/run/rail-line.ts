@@ -7,138 +7,74 @@ import type { AgendaItem } from '../../../shared/domain/meeting.ts';
 import { itemEstimate, type PlannedSlot } from '../../../shared/domain/plan/plan-times.ts';
 import type { ProjectedItem } from '../../../shared/domain/run/project-day.ts';
 import { lengthInRun } from '../../../shared/domain/run/run-length.ts';
-import { deltaWord } from '../../../shared/domain/run/run-report.ts';
-import { type ItemRun, isOpen, type RunState } from '../../../shared/domain/run/run-state.ts';
-import {
-  type CalendarDate,
-  type Duration,
-  MINUTE,
-  minutes,
-  type TimeZone,
-} from '../../../shared/domain/time.ts';
+import { isOpen, type RunState } from '../../../shared/domain/run/run-state.ts';
+import { type CalendarDate, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockOf, expectedWord } from '../../session/meeting/run/pace-words.ts';
-
-type Tone = 'neutral' | 'ok' | 'warn' | 'over';
+import { clockOf, expectedAt } from '../../session/meeting/run/pace-words.ts';
 
 export interface RailLine {
   readonly state: 'done' | 'live' | 'todo' | 'skipped' | 'cancelled';
   readonly isBreak: boolean;
   readonly isPinned: boolean;
   readonly title: string;
+  /** When it started, or else when it is expected to; '' where nobody can tell. */
   readonly time: string;
-  /** A planned time that will not be kept. */
-  readonly timeIsOld: boolean;
   readonly length: string;
-  readonly about: string;
-  readonly aboutTone: Tone;
-  readonly second: string;
-  readonly delta: string;
-  readonly deltaTone: Tone;
-  readonly deltaSpoken: string;
+  readonly note: string;
 }
 
-export function railLine(facts: {
+interface RailFacts {
   readonly item: AgendaItem;
   /** The date the day is held on. */
   readonly date: CalendarDate;
+  /** Whether the day's items have lengths. */
+  readonly isTimed: boolean;
   readonly slot: PlannedSlot | undefined;
   readonly state: RunState;
   /** Items that come only when somebody picks them. */
   readonly passed: ReadonlySet<ItemId>;
   readonly zone: TimeZone;
   readonly projected: ProjectedItem | undefined;
-  readonly presenters: string;
-}): RailLine {
-  const { item, date, slot, state, passed, zone, projected, presenters } = facts;
-  const start = slot?.start ?? null;
-  const plain: RailLine = {
-    state: 'todo',
+}
+
+export function railLine(facts: RailFacts): RailLine {
+  const { item, date, slot, state, passed, zone, projected } = facts;
+  const plain = {
     isBreak: item.kind === 'break',
     isPinned: item.kind === 'break' && slot?.pinned === true,
     title: shownTitle(item),
-    time: start === null ? '' : formatClock(start),
-    timeIsOld: false,
+    time: '',
     length: item.kind === 'close' ? '' : lengthWord(item, state),
-    about: '',
-    aboutTone: 'neutral',
-    second: '',
-    delta: '',
-    deltaTone: 'neutral',
-    deltaSpoken: '',
+    note: '',
   };
   if (item.cancelled !== null) {
-    return {
-      ...plain,
-      state: 'cancelled',
-      length: '',
-      second: item.cancelled ? t('run.cancelledBecause', { reason: item.cancelled }) : t('run.cancelled'),
-    };
-  }
-  if (item.id === state.item && state.startedAt !== null) {
-    const since = state.done.get(item.id)?.start ?? state.startedAt;
-    return { ...plain, state: 'live', time: clockOf(since, zone, date), second: presenters };
+    const note = item.cancelled ? t('run.cancelledBecause', { reason: item.cancelled }) : t('run.cancelled');
+    return { ...plain, state: 'cancelled', length: '', note };
   }
   const done = state.done.get(item.id);
+  if (item.id === state.item && state.startedAt !== null)
+    return { ...plain, state: 'live', time: clockOf(done?.start ?? state.startedAt, zone, date) };
   if (done && !isOpen(state, item.id))
-    return { ...plain, state: 'done', time: clockOf(done.start, zone, date), ...deltaOf(item, done) };
+    return { ...plain, state: 'done', time: clockOf(done.start, zone, date) };
   if (passed.has(item.id)) {
-    return {
-      ...plain,
-      state: 'skipped',
-      second: item.kind === 'break' ? t('run.agenda.skipped') : t('run.agenda.skippedOpen'),
-    };
+    const note = item.kind === 'break' ? t('run.agenda.skipped') : t('run.agenda.skippedOpen');
+    return { ...plain, state: 'skipped', note };
   }
-  const soFar = done ? t('run.agenda.soFar', { count: Math.round(done.spent / MINUTE) }) : '';
-  const second = [soFar, presenters].filter(Boolean).join(' · ');
-  return projected
-    ? { ...plain, second: soFar, ...projectedOf(slot, projected, zone, date, second) }
-    : { ...plain, second: soFar };
+  if (projected?.reached === false) return { ...plain, state: 'todo', note: t('run.agenda.wontFit') };
+  const note = done ? t('run.agenda.soFar', { count: Math.round(done.spent / MINUTE) }) : '';
+  return { ...plain, state: 'todo', time: timeToCome(facts), note };
 }
 
-function projectedOf(
-  slot: PlannedSlot | undefined,
-  projected: ProjectedItem,
-  zone: TimeZone,
-  date: CalendarDate,
-  presenters: string,
-): Partial<RailLine> {
-  if (projected.overdue !== null) {
-    return {
-      about: t('run.agenda.fixedOverdue', { count: projected.overdue }),
-      aboutTone: 'over',
-      second: presenters,
-    };
+function timeToCome({ item, date, isTimed, slot, zone, projected }: RailFacts): string {
+  const { start = null, from = null, pinned = false } = slot ?? {};
+  if (projected && !projected.isOpenEnded) {
+    const planned = from === null ? null : momentOf(date, from, zone);
+    return clockOf(expectedAt(projected.start, planned), zone, date);
   }
-  if (projected.kept) {
-    if (projected.short === 0) return projected.absorbs ? { second: t('run.agenda.fixed') } : {};
-    return { about: t('run.agenda.fixedShort', { count: projected.short }), aboutTone: 'over' };
-  }
-  const from = slot?.from ?? null;
-  const planned = from === null ? null : momentOf(date, from, zone);
-  const time = expectedWord(projected.start, planned, zone, date);
-  if (time === null) return {};
-  const about = t('run.agenda.about', { time });
-  return {
-    timeIsOld: planned !== null,
-    about: projected.reached ? about : t('run.agenda.aboutWontFit', { time }),
-    aboutTone: projected.reached ? 'warn' : 'over',
-    second: presenters,
-  };
-}
-
-function deltaOf(item: AgendaItem, run: ItemRun): Partial<RailLine> {
-  const planned = itemEstimate(item)?.low ?? null;
-  const spent = Math.round(run.spent / MINUTE);
-  if (planned === null || item.kind === 'break')
-    return { delta: String(spent), deltaSpoken: t('run.agenda.spent', { count: spent }) };
-  const delta = (minutes(spent) - planned) as Duration;
-  const count = Math.abs(Math.round(delta / MINUTE));
-  if (count === 0) return { delta: '0', deltaTone: 'ok', deltaSpoken: t('run.agenda.asPlanned') };
-  return delta < 0
-    ? { delta: deltaWord(delta), deltaTone: 'ok', deltaSpoken: t('run.agenda.under', { count }) }
-    : { delta: deltaWord(delta), deltaTone: 'over', deltaSpoken: t('run.agenda.over', { count }) };
+  // A round is run slot by slot, and they have the times.
+  const isKnown = item.slots.length === 0 && (pinned || (isTimed && !projected));
+  return start !== null && isKnown ? formatClock(start) : '';
 }
 
 /** Minutes as re-planned on the way, else as in the plan: "30", "60?", "30+"; what has no length has none. */

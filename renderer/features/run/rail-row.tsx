@@ -1,25 +1,23 @@
 // One line of the agenda rail. What it shows is worked out as plain text first, so that a tick of the clock renders
-// nothing but the live line's time.
+// no line again.
 
 import { Check, Pin } from 'lucide-react';
 import { memo } from 'react';
 import { Link } from 'wouter';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem, Day } from '../../../shared/domain/meeting.ts';
+import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
 import { heldOn } from '../../../shared/domain/run/held-times.ts';
 import type { ProjectedItem } from '../../../shared/domain/run/project-day.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { usePeopleAt } from '../../session/meeting/people/use-people.ts';
-import { clockTone, numerals, timerName } from '../../session/meeting/run/clock-words.ts';
-import { useClock } from '../../session/meeting/run/use-clock.ts';
 import { cx } from '../../ui/cx.ts';
 import { PeerDots } from '../../ui/peer-dots.tsx';
 import styles from './rail.module.css';
 import { type RailLine, railLine } from './rail-line.ts';
 import { RailMenu } from './rail-menu.tsx';
 import { useRun } from './run-context.tsx';
-import { useNames } from './use-names.ts';
 
 export function RailRow(props: {
   readonly item: AgendaItem;
@@ -30,11 +28,10 @@ export function RailRow(props: {
   const { item, day, projected } = props;
   const { id } = useOpenMeeting();
   const { state, passed, plans, zone, shown } = useRun();
-  const names = useNames();
   const slot = plans.get(day.id)?.slots.get(item.id);
   const date = heldOn(day, state, zone);
-  const presenters = names(item.presenters);
-  const line = railLine({ item, date, slot, state, passed, zone, projected, presenters });
+  const isTimed = hasPlannedLength(day);
+  const line = railLine({ item, date, isTimed, slot, state, passed, zone, projected });
   return (
     <li className={styles.place} data-files-of={item.id}>
       <Row
@@ -57,26 +54,6 @@ interface RowProps extends RailLine {
 }
 
 const Row = memo(function Row(props: RowProps) {
-  return props.state === 'live' ? (
-    <LiveRow {...props} />
-  ) : (
-    <PlainRow {...props} right={<RowEnd {...props} />} />
-  );
-});
-
-function LiveRow(props: RowProps) {
-  const clock = useClock(useRun());
-  const tone = clockTone(clock);
-  const left = (
-    <span className={cx(styles.left, styles[tone])}>
-      <span aria-hidden>{numerals(clock, 'remaining')}</span>
-      <span className="visually-hidden">{t('run.agenda.live', { timer: timerName(clock) })}</span>
-    </span>
-  );
-  return <PlainRow {...props} right={left} tone={tone === 'over' ? 'over' : null} />;
-}
-
-function PlainRow(props: RowProps & { readonly right: React.ReactNode; readonly tone?: 'over' | null }) {
   const { state } = props;
   return (
     <Link
@@ -87,41 +64,29 @@ function PlainRow(props: RowProps & { readonly right: React.ReactNode; readonly 
         props.isBreak && styles.break,
         props.isSlot && styles.slot,
         props.isShown && styles.shown,
-        props.tone === 'over' && styles.liveOver,
       )}
       {...(props.isShown && { 'aria-current': 'true' as const })}
     >
-      <span className={styles.time}>{props.timeIsOld ? <s>{props.time}</s> : props.time}</span>
+      <span className={styles.time}>{props.time}</span>
       <span className={styles.title}>
         {state === 'cancelled' ? <s>{props.title}</s> : props.title}
         <PeopleThere item={props.id} />
       </span>
-      <span className={styles.end}>{props.right}</span>
-      {(props.about || props.second) && (
-        <span className={styles.second}>
-          {props.about && <span className={styles[props.aboutTone]}>{props.about}</span>}
-          {props.about && props.second && ' · '}
-          {props.second}
-        </span>
-      )}
+      <span className={styles.end}>
+        <RowEnd {...props} />
+      </span>
+      {state === 'live' && <span className="visually-hidden">{t('run.agenda.live')}</span>}
+      {props.note && <span className={styles.second}>{props.note}</span>}
     </Link>
   );
-}
+});
 
 function PeopleThere({ item }: { readonly item: ItemId }) {
   return <PeerDots people={usePeopleAt(item, 'run')} />;
 }
 
 function RowEnd(props: RowProps) {
-  if (props.state === 'done') {
-    return (
-      <span className={cx(styles.delta, styles[props.deltaTone])}>
-        <Check size={14} aria-label={t('common.status.done')} />
-        <span aria-hidden>{props.delta}</span>
-        <span className="visually-hidden">{props.deltaSpoken}</span>
-      </span>
-    );
-  }
+  if (props.state === 'done') return <Check size={14} aria-label={t('common.status.done')} />;
   if (props.isPinned) return <Pin size={14} aria-label={t('run.agenda.fixed')} />;
   return props.length;
 }

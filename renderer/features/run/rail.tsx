@@ -1,4 +1,4 @@
-// The agenda at the left: what is done and how it went, what is live, what is to come and when. To click is to look at an
+// The agenda at the left: what is done, what is live, what is to come and when. To click is to look at an
 // item; it never moves the clock.
 
 import { Check, Undo2 } from 'lucide-react';
@@ -8,7 +8,6 @@ import { formatDayOfMonth } from '../../../shared/domain/calendar/display.ts';
 import type { DayId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { agendaItems, agendaLines } from '../../../shared/domain/plan/find-item.ts';
-import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
@@ -117,11 +116,10 @@ function RailFoot({ day }: { readonly day: Day }) {
           {t('run.times.title')}
         </Link>
       )}
-      {ends && hasPlannedLength(day) && (
+      {ends && (
         <p className={styles.ends}>
           <span>{ends.verb}</span>
           <b>{ends.time}</b>
-          {ends.planned && <s>{ends.planned}</s>}
         </p>
       )}
     </div>

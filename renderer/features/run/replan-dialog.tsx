@@ -5,19 +5,15 @@ import { useMemo, useState } from 'react';
 import { cancelItem } from '../../../shared/doc/commands/items.ts';
 import { postponeItem, returnToProposals } from '../../../shared/doc/commands/postpone.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { formatDuration } from '../../../shared/domain/plan/estimate.ts';
 import { replanDay } from '../../../shared/domain/run/replan.ts';
 import type { RunItem } from '../../../shared/domain/run/run-order.ts';
-import { minutesOf } from '../../../shared/domain/run/run-report.ts';
 import { usualPace } from '../../../shared/domain/run/usual-pace.ts';
-import type { Instant } from '../../../shared/domain/time.ts';
-import { type Duration, MINUTE } from '../../../shared/domain/time.ts';
+import { MINUTE } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { clockOf, paceWord } from '../../session/meeting/run/pace-words.ts';
-import { useProjection } from '../../session/meeting/run/use-projection.ts';
-import { useTick } from '../../session/meeting/run/use-tick.ts';
+import { clockOf, minutesWord } from '../../session/meeting/run/pace-words.ts';
+import { useProjection, useProjectionTime } from '../../session/meeting/run/use-projection.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -37,7 +33,7 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
   const { newId } = useServices();
   const { state, plans, zone, presses } = run;
   const { behind, stop } = useProjection(run, live.day);
-  const now = useTick((at) => Math.floor(at / 15_000) * 15_000) as Instant;
+  const now = useProjectionTime();
   const [more, setMore] = useState<(typeof MORE)[number]>('0');
   const plan = plans.get(live.day.id);
   const extend = Number(more);
@@ -69,12 +65,11 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
     else if (to === 'nowhere') cancelItem(doc, item, reason.trim());
     else if (day !== null) postponeItem(doc, newId, item, day);
   };
-  const pace = paceWord(behind);
   return (
     <Dialog
       title={
-        behind !== null && pace.tone === 'over'
-          ? t('run.replan.behind', { duration: formatDuration((minutesOf(behind) * MINUTE) as Duration) })
+        behind !== null && behind > MINUTE
+          ? t('run.replan.behind', { duration: minutesWord(behind) })
           : t('run.replan.title')
       }
       isOpen

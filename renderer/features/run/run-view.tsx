@@ -18,6 +18,7 @@ import { FindInRun } from './find-in-run.tsx';
 import { GoneItem } from './gone-item.tsx';
 import { NoAgenda } from './no-agenda.tsx';
 import { MinutesPage } from './notes/minutes-page.tsx';
+import { Pace } from './pace.tsx';
 import { RoomProvider } from './people/room-context.tsx';
 import { Rail } from './rail.tsx';
 import { RunProvider, useRun } from './run-context.tsx';
@@ -103,13 +104,15 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
           <Button isDisabled={readOnly} onPress={presses.pauseOrResume}>
             {state.phase === 'paused' ? t('run.resume') : t('run.pause')}
           </Button>
-          <Button
-            isDisabled={readOnly || !live || !itemEstimate(live.item)}
-            aria-label={t('run.minutes', { count: '+5' })}
-            onPress={() => presses.extend(5)}
-          >
-            +5
-          </Button>
+          {live && itemEstimate(live.item) && (
+            <Button
+              isDisabled={readOnly}
+              aria-label={t('run.minutes', { count: '+5' })}
+              onPress={() => presses.extend(5)}
+            >
+              +5
+            </Button>
+          )}
         </>
       )}
       {leads && <MainPress short />}
@@ -129,6 +132,7 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
           {t('run.goToCurrent')}
         </Button>
       )}
+      {leads && <Pace only="off-plan" />}
     </section>
   );
 }

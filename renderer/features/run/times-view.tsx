@@ -6,6 +6,7 @@ import { Link } from 'wouter';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
+import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
 import {
   deltaWord,
   heldDays,
@@ -91,6 +92,7 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
   const { blocks, date, late, sums } = report;
   const lines = blocks.flatMap((block) => block.lines);
   const longest = Math.max(1, ...lines.flatMap((line) => [line.planned ?? 0, line.spent ?? 0]));
+  const isTimed = hasPlannedLength(report.day);
   const word = late === null ? null : endWord(late);
   return (
     <table className={styles.table}>
@@ -101,7 +103,7 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
           {word && (
             <>
               {' · '}
-              <b className={cx(word.tone !== 'neutral' && styles[word.tone])}>{word.text}</b>
+              <b className={styles[word.tone]}>{word.text}</b>
             </>
           )}
         </span>
@@ -125,7 +127,7 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
                   ? t('run.agenda.block', { unit: 'meeting', number: index + 1 })
                   : t('common.agenda'))}
             </th>
-            <td>{own.some(({ over: each }) => each !== null) && deltaWord(blockOver)}</td>
+            <td>{isTimed && own.some(({ over: each }) => each !== null) && deltaWord(blockOver)}</td>
             <td aria-hidden />
           </tr>
           {own.map((line) => (
@@ -140,7 +142,7 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
             <th scope="row">{t(`run.times.sum.${kind}`)}</th>
             <td>{minutesOf(planned)}</td>
             <td>{minutesOf(spent)}</td>
-            <td>{deltaWord(over)}</td>
+            <td>{isTimed && deltaWord(over)}</td>
             <td aria-hidden />
           </tr>
         ))}
@@ -157,7 +159,8 @@ function Line(props: {
   readonly longest: number;
 }) {
   const { line, zone, longest } = props;
-  const { plannedStart, start, planned, isLive, spent, over } = line;
+  const { plannedStart, start, planned, isLive, spent } = line;
+  const over = hasPlannedLength(props.day) ? line.over : null;
   const part = (length: number | null) => `${((length ?? 0) / longest) * 100}%`;
   const isOver = over !== null && over > 0;
   return (

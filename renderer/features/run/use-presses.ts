@@ -4,7 +4,7 @@
 
 import { useMemo } from 'react';
 import { LOCAL } from '../../../shared/doc/origins.ts';
-import type { EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
+import type { DayId, EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
 import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { pressesToReset } from '../../../shared/domain/run/corrections.ts';
@@ -52,6 +52,8 @@ export interface Presses {
   readonly extend: (minutes: number) => void;
   /** New lengths, and what else `act` does to the agenda, as one thing to undo. */
   readonly replan: (changes: readonly LengthChange[], act: (() => void) | null) => void;
+  /** Runs a day so many minutes later than planned; 0 keeps its planned times. */
+  readonly shift: (day: DayId, minutes: number) => void;
   readonly handOver: (role: RunRole, person: PersonId, name: string) => void;
   readonly endDay: () => void;
   /** Clears the times of the day that was timed last, and starts `item` if one is given. */
@@ -187,6 +189,11 @@ export function usePresses(deps: {
           if (changes.length > 0) append({ type: 'replan', after: state.lastReplan, changes });
         }, LOCAL);
         if (undo.last() !== before) tell(t('run.toast.replanned'));
+      },
+      shift: (day, minutes) => {
+        if (blocked()) return;
+        append({ type: 'shift', day, minutes });
+        tell(t('run.toast.shifted', { count: minutes }), null, 'shift');
       },
       handOver: (role, person, name) => {
         if (blocked()) return;

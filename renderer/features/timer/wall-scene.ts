@@ -105,8 +105,8 @@ function nextWord({ next, projection, ownZone }: WallFacts, clock: Clock): strin
   const title = shownTitle(next.item);
   if (clock.phase === 'over') return t('timer.waiting', { title });
   const item = projection?.items.get(next.item.id);
-  if (!item) return t('timer.next', { title });
-  return t('timer.nextAt', { exact: item.kept, time: clockOf(item.start.low, ownZone), title });
+  if (!item || item.isOpenEnded) return t('timer.next', { title });
+  return t('timer.nextAt', { exact: item.kept, time: clockOf(item.start.likely, ownZone), title });
 }
 
 /** Nothing is live: it counts down to the next start, or says when that is. */

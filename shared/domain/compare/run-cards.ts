@@ -32,6 +32,8 @@ function pressWords(event: RunEvent, run: readonly RunEvent[], names: Names): st
       return t('history.timer.skip', { title: names.item(event.item) });
     case 'replan':
       return t('history.timer.replan', { count: event.changes.length });
+    case 'shift':
+      return t('history.timer.shift', { count: event.minutes });
     case 'hand-over':
       return t('history.timer.handOver', { name: names.person(event.person), role: event.role });
     case 'extend':

@@ -1,13 +1,35 @@
-// The plan that a running day is measured against: what was announced. What was taken out of the day on the way keeps its
-// time in it, where it stood; else a day would seem to end the later, the more is taken out.
+// The plan that a running day is measured against: what was announced, moved as a whole where the chair chose so. What was
+// taken out of the day on the way keeps its time in it, where it stood; else a day would seem to end the later, the more is
+// taken out.
 
+import { dayClock } from '../calendar/day-clock.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
-import { type DayPlan, planDay } from '../plan/plan-times.ts';
+import { type DayPlan, type PlannedStretch, planDay } from '../plan/plan-times.ts';
 import type { TimeZone } from '../time.ts';
+import { latestSitting } from './held-times.ts';
 import type { RunState, TakenOut } from './run-state.ts';
 
-export function announcedPlan(day: Day, run: Pick<RunState, 'takenOut'>, zone: TimeZone | null): DayPlan {
-  return planDay(takenOutOf(day, run).reduce(withPlaceOf, day), zone);
+type Run = Pick<RunState, 'takenOut' | 'shifts' | 'stays'>;
+
+export function announcedPlan(day: Day, run: Run, zone: TimeZone | null): DayPlan {
+  const plan = planDay(takenOutOf(day, run).reduce(withPlaceOf, day), zone);
+  const by = shiftOf(day, run);
+  if (!by) return plan;
+  const { shown } = dayClock(day.date, zone);
+  const move = <T extends PlannedStretch>(stretch: T): T => {
+    if (stretch.from === null || stretch.to === null) return stretch;
+    const [from, to] = [stretch.from + by, stretch.to + by];
+    return { ...stretch, from, to, start: shown(from), end: shown(to) };
+  };
+  const moveAll = <K, T extends PlannedStretch>(all: ReadonlyMap<K, T>) =>
+    new Map([...all].map(([id, stretch]) => [id, move(stretch)]));
+  return { ...move(plan), slots: moveAll(plan.slots), blocks: moveAll(plan.blocks) };
+}
+
+/** Minutes by which the day's latest sitting was moved; `null` while nobody has chosen. */
+export function shiftOf(day: Day, run: Run): number | null {
+  const shift = run.shifts.get(day.id);
+  return shift && shift.at >= (latestSitting(day, run)?.start ?? 0) ? shift.minutes : null;
 }
 
 /** What re-planning took out of this day and nobody brought back, the last first: another may have stood behind it. */

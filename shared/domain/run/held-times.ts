@@ -54,10 +54,14 @@ export function sittingDate(day: Day, start: Instant, zone: TimeZone): CalendarD
 }
 
 /** The date that a day's planned times are read on while it runs: that of its latest sitting. */
-export function heldOn(day: Day, { stays }: Run, zone: TimeZone): CalendarDate {
-  const own = new Set(agendaItems([day]).map(({ id }) => id));
-  const latest = splitStays(stays.filter(({ item }) => own.has(item))).at(-1);
+export function heldOn(day: Day, run: Run, zone: TimeZone): CalendarDate {
+  const latest = latestSitting(day, run);
   return latest ? sittingDate(day, latest.start, zone) : day.date;
+}
+
+export function latestSitting(day: Day, { stays }: Run): Sitting | undefined {
+  const own = new Set(agendaItems([day]).map(({ id }) => id));
+  return splitStays(stays.filter(({ item }) => own.has(item))).at(-1);
 }
 
 /** All sittings in order, each with its day: that of an item in it, preferably the one planned for its date. */

@@ -25,12 +25,12 @@ export interface ProjectedItem {
   readonly end: Expected;
   /** A pinned start that can still be kept. */
   readonly kept: boolean;
-  /** It is kept although what stands before it would end at another time. */
-  readonly absorbs: boolean;
+  /** Its fixed start, also when that has passed. */
+  readonly pin: Instant | null;
+  /** It waits for a live item without a time limit: `start` is only the earliest. */
+  readonly isOpenEnded: boolean;
   /** Minutes that are missing before a kept start for all that stands before it. */
   readonly short: number;
-  /** Minutes since a pinned start that has passed. */
-  readonly overdue: number | null;
   /** Its turn would come only after a pinned start that follows it. */
   readonly reached: boolean;
 }
@@ -45,11 +45,10 @@ export interface BreakAhead {
 export interface DayProjection {
   /** Items to come after the live one. */
   readonly items: ReadonlyMap<ItemId, ProjectedItem>;
-  /** Positive is behind; `null` where nothing was planned to compare with. So are the next two. */
+  /** Positive is behind; `null` where nothing was planned to compare with. So is the next. */
   readonly behind: Duration | null;
-  /** How much later than planned the live block ends. */
-  readonly blockOver: Duration | null;
   readonly dayOver: Duration | null;
+  /** `null` also while it waits for an item without a time limit. */
   readonly end: Expected | null;
   readonly notReached: number;
   /** The next one whose start is pinned, also when that has passed. */
@@ -59,7 +58,6 @@ export interface DayProjection {
 const NOTHING: DayProjection = {
   items: new Map(),
   behind: null,
-  blockOver: null,
   dayOver: null,
   end: null,
   notReached: 0,
@@ -92,19 +90,17 @@ export function projectDay(
   const rest = restOfLive(current.item, run, now);
   const ends = (length: Duration) => (now + length) as Instant;
   let cursor: Expected = { low: ends(rest.low), likely: ends(rest.low), high: ends(rest.high) };
-  let blockEnd = cursor.likely;
-  let isInBlock = true;
+  const isTimed = itemEstimate(current.item) !== null;
+  let isOpenEnded = !isTimed && current.item.kind !== 'close';
   let stop: BreakAhead | null = null;
-  const behind = late(cursor.likely, plan.slots.get(current.item.id)?.to);
+  const behind = isTimed ? late(cursor.likely, plan.slots.get(current.item.id)?.to) : null;
   const items = new Map<ItemId, ProjectedItem>();
   let waiting: { readonly id: ItemId; readonly start: Instant }[] = [];
-  for (const { item, block, isLate } of turnsToCome(order, current, run)) {
+  for (const { item, isLate } of turnsToCome(order, current, run)) {
     const slot = plan.slots.get(item.id);
     const pin = slot?.pinned && !isLate ? at(slot.from) : null;
     const kept = pin !== null && pin >= now;
-    const absorbs = kept && (Math.abs(cursor.low - pin) > MINUTE || Math.abs(cursor.high - pin) > MINUTE);
     const short = kept ? Math.max(0, Math.round((cursor.likely - pin) / MINUTE)) : 0;
-    const overdue = pin === null || kept ? null : Math.floor((now - pin) / MINUTE);
     if (pin !== null && item.kind === 'break') stop ??= { at: pin, short };
     if (kept) {
       for (const { id, start } of waiting) {
@@ -112,22 +108,23 @@ export function projectDay(
         if (before && start >= pin) items.set(id, { ...before, reached: false });
       }
       waiting = [];
+      isOpenEnded = false;
       cursor = { low: pin, likely: pin, high: pin };
     } else {
       waiting.push({ id: item.id, start: cursor.likely });
     }
     const start = joined(cursor);
     cursor = after(cursor, item, run, pace);
-    items.set(item.id, { start, end: joined(cursor), kept, absorbs, short, overdue, reached: true });
-    isInBlock &&= block.id === current.block.id;
-    if (isInBlock) blockEnd = cursor.likely;
+    items.set(item.id, { start, end: joined(cursor), kept, pin, isOpenEnded, short, reached: true });
   }
   return {
     items,
-    behind: behind === null ? null : ((behind + outOfTurn(order, current, run)) as Duration),
-    blockOver: late(blockEnd, plan.blocks.get(current.block.id)?.to),
+    behind:
+      behind === null
+        ? null
+        : ((behind + outOfTurn(order, current, run) - untimed(order, current, plan, run)) as Duration),
     dayOver: late(cursor.likely, plan.to),
-    end: joined(cursor),
+    end: isOpenEnded ? null : joined(cursor),
     notReached: [...items.values()].filter((item) => !item.reached).length,
     stop,
   };
@@ -149,6 +146,17 @@ function outOfTurn(order: readonly RunItem[], live: RunItem, run: RunState): num
     const rest = isOpen(run, id) ? Math.max(0, planned - had) : 0;
     return sum + (i < place || isLive(each) ? rest : rest - planned);
   }, 0);
+}
+
+/** What items without a time limit took since the last fixed start: nobody is behind for that. */
+function untimed(order: readonly RunItem[], live: RunItem, plan: DayPlan, run: RunState): number {
+  const soFar = order.slice(0, order.indexOf(live) + 1);
+  const fixed = soFar.findLastIndex(({ item }) => plan.slots.get(item.id)?.pinned);
+  const hasLimit = ({ item, round, block }: RunItem) =>
+    itemEstimate(item) !== null || block.items.some(({ id, duration }) => id === round && duration !== '');
+  return soFar
+    .slice(Math.max(0, fixed))
+    .reduce((sum, each) => sum + (hasLimit(each) ? 0 : (run.done.get(each.item.id)?.spent ?? 0)), 0);
 }
 
 function after(start: Expected, item: AgendaItem, run: RunState, pace: UsualPace): Expected {

@@ -4,7 +4,7 @@
 import { momentOf } from '../calendar/day-clock.ts';
 import type { ItemId } from '../ids.ts';
 import type { AgendaItem, Day } from '../meeting.ts';
-import type { DayPlan } from '../plan/plan-times.ts';
+import { type DayPlan, hasPlannedLength } from '../plan/plan-times.ts';
 import { type Duration, type Instant, MINUTE, type TimeZone } from '../time.ts';
 import { heldOn } from './held-times.ts';
 import { turnsToCome } from './next-item.ts';
@@ -102,7 +102,7 @@ export function replanDay(running: RunningDay, { extend, shorten, without }: Wis
   let cursor = liveEnd;
   let short = 0;
   const items: ReplannedItem[] = [];
-  const dayEnd = at(plan.to);
+  const dayEnd = hasPlannedLength(day) ? at(plan.to) : null;
   for (const { stretch, limit } of stretchesOf(parts, dayEnd)) {
     cursor = stretch[0]?.pin ?? cursor;
     const need = stretch.reduce((sum, part) => sum + lasts(part), 0);

@@ -1,4 +1,4 @@
-import type { EventId, ItemId, PersonId } from '../ids.ts';
+import type { DayId, EventId, ItemId, PersonId } from '../ids.ts';
 import type { Instant } from '../time.ts';
 
 /** Who steers the meeting and who writes; both are handed over while it runs. */
@@ -32,6 +32,8 @@ export type RunEvent = {
   | { readonly type: 'extend'; readonly item: ItemId; readonly minutes: number }
   /** Many lengths at once. `after` is the last re-plan its author had seen: two who re-plan at once re-plan once. */
   | { readonly type: 'replan'; readonly after: EventId | null; readonly changes: readonly LengthChange[] }
+  /** The day is run `minutes` later than planned, fixed starts included; 0 keeps the planned times. */
+  | { readonly type: 'shift'; readonly day: DayId; readonly minutes: number }
   | { readonly type: 'hand-over'; readonly role: RunRole; readonly person: PersonId }
   /** Press `event`, which began or ended a turn, was made at the wrong time: it counts from `to`. */
   | { readonly type: 'backdate'; readonly event: EventId; readonly to: Instant }

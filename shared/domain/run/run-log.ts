@@ -169,6 +169,8 @@ function situationOf(event: RunEvent): readonly [matter: string, situation: stri
       return ['turn', `from ${event.from}`];
     case 'skip':
       return [`skip ${event.item}`, ''];
+    case 'shift':
+      return [`shift ${event.day}`, String(event.minutes)];
     case 'replan':
       return ['replan', `after ${event.after}`];
     default:

@@ -6,7 +6,7 @@ import type { DayId, ItemId } from '../ids.ts';
 import type { AgendaItem, Block, Day } from '../meeting.ts';
 import { parseEstimate } from '../plan/estimate.ts';
 import { titleOf } from '../plan/find-item.ts';
-import { itemEstimate } from '../plan/plan-times.ts';
+import { hasPlannedLength, itemEstimate } from '../plan/plan-times.ts';
 import { type CalendarDate, type Duration, type Instant, MINUTE, minutes, type TimeZone } from '../time.ts';
 import { announcedPlan, takenOutOf } from './announced-plan.ts';
 import { type HeldTimes, heldTimes } from './held-times.ts';
@@ -97,7 +97,7 @@ export function reportRun(
       sumOf('removed', 0, wholeMinutes(held?.removed ?? (0 as Duration))),
       sumOf('unused', free, wholeMinutes(held?.paused ?? (0 as Duration))),
     ].filter(({ planned, spent }) => planned > 0 || spent > 0);
-    const plannedEnd = at(plan.to);
+    const plannedEnd = hasPlannedLength(day) ? at(plan.to) : null;
     return {
       ...{ day, date, blocks, held, plannedStart: at(plan.from), plannedEnd },
       sums: [...others, { kind: isOver ? 'total' : 'soFar', ...sum([items, ...others]) }],

@@ -23,8 +23,9 @@
 // R14 What a `replan` took out of a day stays known with its time and place: the day is measured against what was announced.
 // R15 A reset takes back the presses that its author saw. Where a colleague who had not seen it went on timing, the presses
 //     since the start stay: a real meeting is never cleared unseen.
+// R16 `shift` is counted from the plan, and the last one for a day counts: two who move the agenda move it once.
 
-import type { EventId, ItemId, PersonId } from '../ids.ts';
+import type { DayId, EventId, ItemId, PersonId } from '../ids.ts';
 import type { Duration, Instant } from '../time.ts';
 import type { LengthChange, RunEvent } from './run-event.ts';
 import { type Act, timeline } from './run-log.ts';
@@ -74,6 +75,7 @@ export interface RunState {
   /** Minutes added to (or taken from) items. */
   readonly extended: ReadonlyMap<ItemId, number>;
   readonly takenOut: readonly TakenOut[];
+  readonly shifts: ReadonlyMap<DayId, { readonly minutes: number; readonly at: Instant }>;
   readonly chair: PersonId | null;
   readonly noteTaker: PersonId | null;
   /** What a new `replan` says in `after`. */
@@ -109,6 +111,7 @@ export function deriveRun(events: readonly RunEvent[]): RunState {
     skipped: new Map(),
     extended: new Map(),
     takenOut: [],
+    shifts: new Map(),
     chair: null,
     noteTaker: null,
     lastReplan: null,
@@ -167,6 +170,9 @@ function press(run: Draft, act: Act): void {
         else run.takenOut.push({ ...change, after });
       }
       run.lastReplan = act.id;
+      return;
+    case 'shift':
+      run.shifts = new Map(run.shifts).set(act.day, { minutes: act.minutes, at: act.at });
       return;
     case 'hand-over':
       run[act.role === 'chair' ? 'chair' : 'noteTaker'] = act.person;

@@ -125,7 +125,7 @@ test('attendance', async () => {
 test('a small meeting, left running overnight', async () => {
   await begin();
   await press('library.startNow');
-  await check('small-started', 'timer.noLimit');
+  await check('small-started', 'timer.elapsed');
   await byRole(page, 'textbox', 'run.newItem').pressSequentially(own('Budget 10m\nHiring 5m\n'));
   await control('run.times.title');
   await check('small-times-empty', 'run.times.empty');
@@ -147,7 +147,7 @@ test('a small meeting, left running overnight', async () => {
   await control('run.end', { unit: 'meeting' });
   await check('small-end', 'run.leftRunning.title', { unit: 'meeting' });
   await byRole(page.getByRole('dialog'), 'button', 'run.end', { unit: 'meeting' }).click();
-  await check('small-ended', 'run.publish');
+  await check('small-ended', 'run.send');
   await click('link', 'run.times.title');
   await check('small-times', 'run.times.sum.total');
 

@@ -113,6 +113,7 @@ const record = fc
         },
         { id: 'g', at: 3, by: 'Anna', type: 'hand-over', role: 'chair', person: 'ben' },
         { id: 'h', at: 4, by: 'Anna', type: 'backdate', event: 'e', to: 0 },
+        { id: 'i', at: 5, by: 'Anna', type: 'shift', day: 'd', minutes: -45 },
       ],
       attendance: [{ id: 'a', person: 'ben', from: 1, to: null, note: 'off and on' }],
       attachments: attachments.map((file, i) => ({

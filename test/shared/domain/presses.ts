@@ -1,6 +1,6 @@
 // Presses of a run for tests, with only what a test speaks of.
 
-import type { EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
+import type { DayId, EventId, ItemId, PersonId } from '../../../shared/domain/ids.ts';
 import type { LengthChange, RunEvent, RunRole } from '../../../shared/domain/run/run-event.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 
@@ -39,5 +39,7 @@ export const extend = (id: string, when: Instant, item: ItemId, min: number) =>
   pressed(id, when, { type: 'extend', item, minutes: min });
 export const replan = (id: string, when: Instant, after: string | null, ...changes: LengthChange[]) =>
   pressed(id, when, { type: 'replan', after: after as EventId | null, changes });
+export const shift = (id: string, when: Instant, day: string, min: number) =>
+  pressed(id, when, { type: 'shift', day: day as DayId, minutes: min });
 export const handOver = (id: string, when: Instant, role: RunRole, person: string) =>
   pressed(id, when, { type: 'hand-over', role, person: person as PersonId });

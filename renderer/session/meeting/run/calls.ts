@@ -4,7 +4,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
-import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
+import { announcedPlan } from '../../../../shared/domain/run/announced-plan.ts';
 import { projectDay } from '../../../../shared/domain/run/project-day.ts';
 import { placeOf, runOrder } from '../../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
@@ -48,9 +48,18 @@ export function startsToCome(
   const state = deriveRun(run);
   const day = placeOf(runOrder(days), state.item)?.day;
   if (!day) return new Map();
-  const { items } = projectDay(day, planDay(day, zone), state, zone, now, usualPace(days, state));
+  const { items } = projectDay(
+    day,
+    announcedPlan(day, state, zone),
+    state,
+    zone,
+    now,
+    usualPace(days, state),
+  );
   return new Map(
-    [...items].flatMap(([id, { start, reached }]) => (reached ? [[id, start.low] as const] : [])),
+    [...items].flatMap(([id, { start, reached, isOpenEnded }]) =>
+      reached && !isOpenEnded ? [[id, start.low] as const] : [],
+    ),
   );
 }
 

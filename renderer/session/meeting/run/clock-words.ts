@@ -33,11 +33,11 @@ export function numerals(clock: Clock, counting: Counting): string {
   return remaining > 0 ? formatTimer(remaining) : `+${formatTimer(remaining)}`;
 }
 
-/** What the numerals are. */
+/** What the numerals are; '' where the chip says it. */
 export function countingWord(clock: Clock, counting: Counting): string {
   if (clock.phase === 'before') return t('run.planned');
   if (clock.remaining === null) return t('timer.elapsed');
-  if (clock.remaining <= 0) return t('timer.over');
+  if (clock.remaining <= 0) return clock.phase === 'over' ? '' : t('timer.over');
   return counting === 'elapsed' ? t('timer.elapsed') : t('timer.remaining');
 }
 
@@ -59,8 +59,6 @@ export function phaseWord(clock: Clock, paused: Duration, until: string | null):
       return t('timer.paused', { time: formatTimer(paused) });
     case 'break':
       return until === null ? t('common.kind.break') : t('timer.breakUntil', { time: until });
-    case 'untimed':
-      return t('timer.noLimit');
     default:
       return null;
   }

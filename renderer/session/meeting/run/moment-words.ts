@@ -4,13 +4,15 @@ import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
 import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { instantOf, zoneLetters } from '../../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
+import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
 import { heldOn, heldTimes } from '../../../../shared/domain/run/held-times.ts';
+import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { isOnTime } from '../../../../shared/domain/run/on-time.ts';
 import type { Expected } from '../../../../shared/domain/run/project-day.ts';
 import type { Clock } from '../../../../shared/domain/run/run-clock.ts';
-import { type Duration, type Instant, MINUTE } from '../../../../shared/domain/time.ts';
+import { type Instant, MINUTE } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { clockOf, endWord, expectedWord } from './pace-words.ts';
+import { clockOf, expectedAt } from './pace-words.ts';
 import type { RunFacts } from './use-run-facts.ts';
 
 /** When what comes next is planned to start; `null` without a time. */
@@ -22,8 +24,8 @@ export function nextStart({ next, plans, zone }: RunFacts): Instant | null {
 
 /** Whether the last day has ended. What was left or skipped can still be started, but is nothing to wait for. */
 export function isOver(facts: RunFacts): boolean {
-  const { next, state, zone } = facts;
-  if (state.phase !== 'ended' || !next) return state.phase === 'ended';
+  const { days, next, state, zone } = facts;
+  if (state.phase !== 'ended' || !next || isMeetingOver(days, state)) return state.phase === 'ended';
   const start = nextStart(facts) ?? instantOf(next.day.date, 0, zone);
   return start < (state.stays.at(-1)?.end ?? 0);
 }
@@ -31,7 +33,7 @@ export function isOver(facts: RunFacts): boolean {
 /** What begins later than this has another date than planned, and is not late by the hour. */
 const ANOTHER_DAY = 12 * 60 * MINUTE;
 
-/** "Starts Wed 11 Mar 11:00"; once that has passed "Was due 11:00, 20 min late"; "Ended" after the last day. */
+/** "Starts Wed 11 Mar 11:00"; once that has passed "Was due 11:00"; "Ended" after the last day. */
 export function startWord(facts: RunFacts, now: Instant): string | null {
   const { next, plans, days } = facts;
   if (isOver(facts)) return t('timer.ended');
@@ -45,25 +47,25 @@ export function startWord(facts: RunFacts, now: Instant): string | null {
   if (late <= 0 || isOnTime(late)) return t('timer.starts', { when: date + formatClock(start) });
   if (late > ANOTHER_DAY)
     return t('timer.wasDue', { date: formatDate(day.date, 'short'), time: formatClock(start) });
-  return t('timer.wasDueLate', { time: formatClock(start), delay: endWord(late as Duration).text });
+  return t('timer.wasDueAt', { time: formatClock(start) });
 }
 
-/** When a day ends, or did: with the planned time beside it where that is another one. */
+/** When a day ends, or did; `null` where that is not known. */
 export function endOfDay(
-  { days, plans, state, zone }: Pick<RunFacts, 'days' | 'plans' | 'state' | 'zone'>,
+  { days, plans, live, state, zone }: Pick<RunFacts, 'days' | 'plans' | 'live' | 'state' | 'zone'>,
   day: Day,
   expected: Expected | null,
-): { readonly verb: string; readonly time: string; readonly planned: string | null } | null {
+): { readonly verb: string; readonly time: string } | null {
   const held = heldTimes(days, state, zone).get(day.id);
-  const ended = held?.sittings.at(-1)?.end ? held.end : null;
-  const date = held && ended ? held.date : heldOn(day, state, zone);
-  const { end = null, to = null } = plans.get(day.id) ?? {};
-  const planned = end === null ? null : formatClock(end);
-  const at = ended === null ? expected : { low: ended, likely: ended, high: ended };
-  const time = at && expectedWord(at, to === null ? null : momentOf(date, to, zone), zone, date);
-  const verb = ended !== null ? t('timer.ended') : time === null ? t('timer.ends') : t('timer.endsAbout');
-  if (time !== null) return { verb, time, planned };
-  return planned === null ? null : { verb, time: planned, planned: null };
+  if (held?.sittings.at(-1)?.end && held.end)
+    return { verb: t('timer.ended'), time: clockOf(held.end, zone, held.date) };
+  if (!hasPlannedLength(day) || (live?.day.id === day.id && !expected)) return null;
+  const date = heldOn(day, state, zone);
+  const to = plans.get(day.id)?.to ?? null;
+  const planned = to === null ? null : momentOf(date, to, zone);
+  const at = expected ? expectedAt(expected, planned) : planned;
+  if (at === null) return null;
+  return { verb: at === planned ? t('timer.ends') : t('timer.endsAbout'), time: clockOf(at, zone, date) };
 }
 
 /** When the live item is to end; `null` without a length. */

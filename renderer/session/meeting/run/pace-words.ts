@@ -13,7 +13,6 @@ import {
   MINUTE,
   type TimeZone,
 } from '../../../../shared/domain/time.ts';
-import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 
 /** "11:04" by the clocks of `zone`; with "+1" when that is the day after `date`. */
@@ -22,20 +21,9 @@ export function clockOf(instant: Instant, zone: TimeZone, date?: CalendarDate): 
   return formatClock(wall.minutes + (date ? DAY_MINUTES * daysBetween(date, wall.date) : 0));
 }
 
-/**
- * "11:38–11:43", or one time; `null` where it is as planned, by the same measure as "On time". A range around the planned
- * time would not say whether it is late, which stands beside it in minutes: then the likeliest time does.
- */
-export function expectedWord(
-  { low, likely, high }: Expected,
-  planned: Instant | null,
-  zone: TimeZone,
-  date: CalendarDate,
-): string | null {
-  if (planned !== null && isOnTime(likely - planned)) return null;
-  const isAround = planned !== null && low <= planned && planned <= high;
-  const times = (isAround ? [likely] : [low, high]).map((at) => clockOf(nearestMinute(at), zone, date));
-  return [...new Set(times)].join('–');
+/** The one time that is shown of what is to come: the planned one while that holds, else the likeliest. */
+export function expectedAt({ likely }: Expected, planned: Instant | null): Instant {
+  return planned !== null && isOnTime(likely - planned) ? planned : nearestMinute(likely);
 }
 
 /** For what is yet to come: minutes late are rounded as well, and both are to add up. */
@@ -45,24 +33,21 @@ export function nearestMinute(at: Instant): Instant {
 
 export interface PaceWord {
   readonly text: string;
-  readonly tone: 'ok' | 'over' | 'neutral';
-}
-
-/** "8 min behind", "3 min ahead", "On time". */
-export function paceWord(behind: Duration | null): PaceWord {
-  return againstPlan(behind, 'run.pace.behind', 'run.pace.ahead');
+  readonly tone: 'ok' | 'over';
 }
 
 /** "12 min late", "5 min early", "On time": an end time compared with the plan. */
-export function endWord(late: Duration | null): PaceWord {
-  return againstPlan(late, 'run.pace.late', 'run.pace.early');
+export function endWord(late: Duration): PaceWord {
+  if (isOnTime(late)) return { text: t('run.pace.onTime'), tone: 'ok' };
+  const duration = minutesWord(late);
+  return late > 0
+    ? { text: t('run.pace.late', { duration }), tone: 'over' }
+    : { text: t('run.pace.early', { duration }), tone: 'ok' };
 }
 
-function againstPlan(late: Duration | null, more: MessageKey, less: MessageKey): PaceWord {
-  if (late === null) return { text: t('run.pace.notPlanned'), tone: 'neutral' };
-  if (isOnTime(late)) return { text: t('run.pace.onTime'), tone: 'ok' };
-  const duration = formatDuration((Math.round(Math.abs(late) / MINUTE) * MINUTE) as Duration);
-  return { text: t(late > 0 ? more : less, { duration }), tone: late > 0 ? 'over' : 'ok' };
+/** "8 min", "1 h 15", without a sign. */
+export function minutesWord(length: number): string {
+  return formatDuration((Math.round(Math.abs(length) / MINUTE) * MINUTE) as Duration);
 }
 
 export interface PlannedTimes {

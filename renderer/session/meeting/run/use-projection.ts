@@ -10,12 +10,17 @@ import { useTick } from './use-tick.ts';
 /** Projections are read to the minute: looking again this often is enough. */
 const LOOK_EVERY = 15_000;
 
+/** The present, as often as a projection is worth making anew. */
+export function useProjectionTime(): Instant {
+  return useTick((now) => Math.floor(now / LOOK_EVERY) * LOOK_EVERY) as Instant;
+}
+
 /** Where a day is heading; empty for a day on which nothing is live. */
 export function useProjection(
   { state, days, plans, zone }: Pick<RunFacts, 'state' | 'days' | 'plans' | 'zone'>,
   day: Day,
 ): DayProjection {
-  const at = useTick((now) => Math.floor(now / LOOK_EVERY) * LOOK_EVERY) as Instant;
+  const at = useProjectionTime();
   const plan = plans.get(day.id);
   const pace = useMemo(() => usualPace(days, state), [days, state]);
   return useMemo(

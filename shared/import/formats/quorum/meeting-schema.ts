@@ -154,6 +154,7 @@ const runEvent = v.variant('type', [
     role: v.picklist(['chair', 'note-taker']),
     person: id,
   }),
+  v.object({ ...press, type: v.literal('shift'), day: id, minutes }),
   v.object({ ...press, type: v.literal('backdate'), event: id, to: whole }),
   v.object({ ...press, type: v.literal('undo'), event: id, reset: v.optional(v.literal(true)) }),
 ]);

@@ -1,12 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import {
-  arrangeMeetings,
-  behindPlan,
-  viewForDay,
-} from '../../../../renderer/features/library/arrange-meetings.ts';
+import { arrangeMeetings, viewForDay } from '../../../../renderer/features/library/arrange-meetings.ts';
 import type { LiveItem, MeetingSummary } from '../../../../renderer/features/library/meeting-summary.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import { type Instant, MINUTE, minutes } from '../../../../shared/domain/time.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
 import { aSummary, date } from './a-summary.ts';
 
 const today = date('2026-03-11');
@@ -89,24 +85,5 @@ describe('a meeting opens in', () => {
   test('Run on its days, its notes after the last one', () => {
     expect(viewForDay(on('a', '2026-03-11'), today)).toBe('run');
     expect(viewForDay(on('a', '2026-03-10'), today)).toBe('notes');
-  });
-});
-
-describe('a running meeting is behind', () => {
-  const at = (clock: number) => (clock * MINUTE) as Instant;
-
-  test('by its late start while the item keeps within its length', () => {
-    expect(behindPlan(at(0), minutes(30), minutes(20), at(18))).toBe(minutes(8));
-    expect(behindPlan(at(10), minutes(30), minutes(20), at(17))).toBe(-minutes(3));
-  });
-
-  test('by more with every minute over, paused, or added to the item', () => {
-    expect(behindPlan(at(0), minutes(30), minutes(-5), at(43))).toBe(minutes(13));
-    expect(behindPlan(at(0), minutes(30), minutes(20), at(25))).toBe(minutes(15));
-    expect(behindPlan(at(0), minutes(30), minutes(25), at(18))).toBe(minutes(13));
-  });
-
-  test('by all its time when the item has no length', () => {
-    expect(behindPlan(at(0), null, null, at(6))).toBe(minutes(6));
   });
 });

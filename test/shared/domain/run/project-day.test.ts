@@ -119,7 +119,7 @@ describe('where a day is heading', () => {
     );
     const { items, starts } = project(pinned, 'a', '11:00', '11:40');
     expect(starts).toEqual(['break 11:40']);
-    expect(items.get('break' as ItemId)).toMatchObject({ kept: false, overdue: 10 });
+    expect(items.get('break' as ItemId)).toMatchObject({ kept: false, pin: at('11:30') });
   });
 
   test('the next pinned break says when to stop for it, also when its time has passed', () => {
@@ -133,7 +133,7 @@ describe('where a day is heading', () => {
     expect(project(three, 'a', '11:10', '11:20').stop).toBeNull();
   });
 
-  test('block and day end as much later as is not absorbed', () => {
+  test('the day ends as much later as is not absorbed', () => {
     const blocks = (start?: string): Day => {
       const [first, second] = [
         day(item('a', '30', { start: '11:00' })),
@@ -143,11 +143,9 @@ describe('where a day is heading', () => {
       return { ...first, blocks: one && two ? [one, { ...two, id: 'b2' as BlockId }] : [] };
     };
     expect(project(blocks(), 'a', '11:10', '11:20')).toMatchObject({
-      blockOver: minutes(10),
       dayOver: minutes(10),
     });
     expect(project(blocks('12:00'), 'a', '11:10', '11:20')).toMatchObject({
-      blockOver: minutes(10),
       dayOver: 0,
     });
   });

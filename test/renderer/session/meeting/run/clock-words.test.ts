@@ -7,7 +7,7 @@ import {
   spokenPhase,
   timerName,
 } from '../../../../../renderer/session/meeting/run/clock-words.ts';
-import { paceWord, plannedWord } from '../../../../../renderer/session/meeting/run/pace-words.ts';
+import { endWord, plannedWord } from '../../../../../renderer/session/meeting/run/pace-words.ts';
 import type { Clock } from '../../../../../shared/domain/run/run-clock.ts';
 import { deltaWord } from '../../../../../shared/domain/run/run-report.ts';
 import {
@@ -40,7 +40,7 @@ describe('the clock in words', () => {
 
   test('over counts up with a plus, whatever was asked for', () => {
     const over = clock('over', 32 * 60 + 10);
-    expect([numerals(over, 'elapsed'), countingWord(over, 'elapsed')]).toEqual(['+2:10', 'Over']);
+    expect([numerals(over, 'elapsed'), countingWord(over, 'elapsed')]).toEqual(['+2:10', '']);
   });
 
   test('each phase has its word', () => {
@@ -53,7 +53,7 @@ describe('the clock in words', () => {
     expect(phaseWord(clock('break', 60), NONE, '11:00 MST (19:00 here)')).toBe(
       'Break until 11:00 MST (19:00 here)',
     );
-    expect(phaseWord(clock('untimed', 60, null), NONE, null)).toBe('No time limit');
+    expect(phaseWord(clock('untimed', 60, null), NONE, null)).toBeNull();
   });
 
   test('its name changes by the minute, not by the second', () => {
@@ -85,12 +85,11 @@ describe('the clock in words', () => {
 
 describe('the pace in words', () => {
   test('within a minute is on time', () => {
-    expect(paceWord(s(59)).text).toBe('On time');
-    expect(paceWord(s(-60)).text).toBe('On time');
-    expect(paceWord(minutes(8)).text).toBe('8 min behind');
-    expect(paceWord(minutes(75)).text).toBe('1 h 15 behind');
-    expect(paceWord(minutes(-3)).text).toBe('3 min ahead');
-    expect(paceWord(null).text).toBe('Not planned');
+    expect(endWord(s(59)).text).toBe('On time');
+    expect(endWord(s(-60)).text).toBe('On time');
+    expect(endWord(minutes(8)).text).toBe('8 min late');
+    expect(endWord(minutes(75)).text).toBe('1 h 15 late');
+    expect(endWord(minutes(-3)).text).toBe('3 min early');
   });
 
   test('over and under have a sign', () => {

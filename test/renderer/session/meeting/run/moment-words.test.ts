@@ -8,7 +8,7 @@ import { nextItem } from '../../../../../shared/domain/run/next-item.ts';
 import type { RunEvent } from '../../../../../shared/domain/run/run-event.ts';
 import { runOrder } from '../../../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../../../shared/domain/run/run-state.ts';
-import type { CalendarDate, TimeZone } from '../../../../../shared/domain/time.ts';
+import type { CalendarDate, Instant, TimeZone } from '../../../../../shared/domain/time.ts';
 import { A, plain, start } from '../../../../shared/domain/presses.ts';
 import { day, item } from '../../../features/plan/builders.ts';
 
@@ -33,11 +33,11 @@ test('after a day the clock says when the next one starts, and after the last th
   expect(after(), 'with items left').toBe('Ended');
 });
 
-test('a start that has passed is not announced, but said to be late', () => {
+test('a start that has passed is not announced, but said to have been due', () => {
   const waiting = facts([], TODAY);
   expect(startWord(waiting, at('10:50'))).toBe('Starts 11:00');
   expect(startWord(waiting, at('11:01'))).toBe('Starts 11:00');
-  expect(startWord(waiting, at('11:20'))).toBe('Was due 11:00, 20 min late');
+  expect(startWord(waiting, at('11:20'))).toBe('Was due 11:00');
   expect(startWord(waiting, at('09:00', '2026-03-17' as CalendarDate))).toBe('Was due Tue 10 Mar 11:00');
 });
 
@@ -48,13 +48,24 @@ describe('the end of a day', () => {
   };
 
   test('is the planned one until the day is heading for another', () => {
-    expect(end([], null)).toEqual({ verb: 'Ends', time: '11:45', planned: null });
+    expect(end([], null)).toEqual({ verb: 'Ends', time: '11:45' });
     const running = ENDED.slice(0, 1);
-    expect(end(running, '11:46')).toEqual({ verb: 'Ends', time: '11:45', planned: null });
-    expect(end(running, '11:52')).toEqual({ verb: 'Ends about', time: '11:52', planned: '11:45' });
+    expect(end(running, '11:46')).toEqual({ verb: 'Ends', time: '11:45' });
+    expect(end(running, '11:52')).toEqual({ verb: 'Ends about', time: '11:52' });
+  });
+
+  test('is rounded to the nearest minute', () => {
+    const likely = (at('11:52') + 40_000) as Instant;
+    const expected = { low: at('11:40'), likely, high: at('12:10') };
+    expect(endOfDay(facts(ENDED.slice(0, 1), TODAY), TODAY, expected)?.time).toBe('11:53');
+  });
+
+  test('is not known without lengths', () => {
+    const open = day('d', [item('a', { at: '11:00' })]);
+    expect(endOfDay(facts([], open), open, null)).toBeNull();
   });
 
   test('is the real one once it has ended', () => {
-    expect(end(ENDED, null)).toEqual({ verb: 'Ended', time: '11:40', planned: '11:45' });
+    expect(end(ENDED, null)).toEqual({ verb: 'Ended', time: '11:40' });
   });
 });

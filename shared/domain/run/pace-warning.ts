@@ -1,0 +1,58 @@
+// When a running day is worth a word to its chair. One warning at most, and none while nothing has to be done. Knows no clock.
+
+import { momentOf } from '../calendar/day-clock.ts';
+import type { ItemId } from '../ids.ts';
+import { hasPlannedLength } from '../plan/plan-times.ts';
+import { type Duration, type Instant, MINUTE } from '../time.ts';
+import { shiftOf } from './announced-plan.ts';
+import { heldOn, latestSitting, minuteOf } from './held-times.ts';
+import type { DayProjection } from './project-day.ts';
+import type { RunningDay } from './replan.ts';
+
+export type PaceWarning =
+  /** It began `minutes` later than planned, or earlier: the planned times say nothing until they are moved or kept. */
+  | { readonly kind: 'off-plan'; readonly minutes: number }
+  /** At least one of the two is set. */
+  | { readonly kind: 'late'; readonly behind: Duration | null; readonly missed: FixedStart | null };
+
+/** A fixed start that will not be met, or was not. */
+export interface FixedStart {
+  readonly item: ItemId;
+  readonly at: Instant;
+  readonly isPast: boolean;
+}
+
+/** A start this many minutes off is another time, not a delay. */
+const OFF_PLAN = 30;
+/** A fixed start that the plan itself overruns is left to Plan until it is this near. */
+const NEAR = 15 * MINUTE;
+
+export function paceWarning(
+  running: Omit<RunningDay, 'pace'>,
+  { behind, dayOver, items }: DayProjection,
+): PaceWarning | null {
+  const { day, plan, run, now } = running;
+  if (!hasPlannedLength(day) || dayOver === null) return null;
+  const minutes = shiftOf(day, run) === null ? startOffset(running) : 0;
+  if (Math.abs(minutes) >= OFF_PLAN) return { kind: 'off-plan', minutes };
+
+  // A tenth of the day, from two to five minutes: what nobody notices in a workshop matters in a stand-up.
+  const tolerance = Math.min(5, Math.max(2, ((plan.to ?? 0) - (plan.from ?? 0)) / 10)) * MINUTE;
+  const [missed = null] = [...items].flatMap(([item, { pin, kept, short, start }]): FixedStart[] =>
+    pin !== null && (kept ? short * MINUTE : start.likely - pin) >= tolerance
+      ? [{ item, at: pin, isPast: !kept }]
+      : [],
+  );
+  // A delay that free time absorbs costs nothing.
+  if (behind !== null && behind >= tolerance && (missed || dayOver >= tolerance))
+    return { kind: 'late', behind, missed };
+  return missed && missed.at - now <= NEAR ? { kind: 'late', behind: null, missed } : null;
+}
+
+/** Minutes from the planned to the real start of the item that the sitting began with. */
+function startOffset({ day, plan, run, zone }: Omit<RunningDay, 'pace'>): number {
+  const [first] = latestSitting(day, run)?.stays ?? [];
+  const from = (first && plan.slots.get(first.item)?.from) ?? null;
+  if (!first || from === null) return 0;
+  return Math.round((minuteOf(first.start) - momentOf(heldOn(day, run, zone), from, zone)) / MINUTE);
+}
