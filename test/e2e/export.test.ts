@@ -12,7 +12,7 @@ import { exported, exportedText, sample, samplePath } from '../shared/publish/ex
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
 import { exportAs, openView } from './support/meeting.ts';
-import { choose, previewOf } from './support/publish.ts';
+import { choose, chooseFormat, previewOf, sendOtherWay, showOptions } from './support/publish.ts';
 
 let app: App;
 let page: Page;
@@ -29,7 +29,7 @@ beforeAll(async () => {
 afterAll(() => app.close());
 
 const press = (name: string) => page.getByRole('button', { name }).click();
-const format = (name: string) => page.getByRole('radio', { name: new RegExp(`^${name}`) }).click();
+const format = (name: string) => chooseFormat(page, name);
 const toggle = (name: string) => page.getByRole('switch', { name }).press('Space');
 const shown = (text: string) => previewOf(page).getByText(text).first().waitFor();
 const clipboard = (type: string) =>
@@ -80,6 +80,9 @@ test('choices are kept after leaving and after a reload', async () => {
   await shown('Registered charity 123');
   await shown('Beschlüsse');
   expect(await previewOf(page).textContent()).not.toContain('ZZPREPOPEN');
+  await page.getByText(/^With: .*Logo and Footer · Without: Preparation notes$/).waitFor();
+  expect(await page.getByRole('switch').count()).toBe(0);
+  await showOptions(page);
   await press('Remove logo');
 });
 
@@ -98,47 +101,50 @@ test('ending the meeting offers a draft and the summary', async () => {
     await page.getByRole('button', { name }).first().click();
   }
   await page.getByRole('link', { name: 'Send minutes' }).click();
-  await page.getByRole('button', { name: 'Copy summary', exact: true }).click();
+  await sendOtherWay(page, 'Copy summary');
   const [html, markdown] = [await clipboard('text/html'), await clipboard('text/plain')];
   expect(html).toContain('<li>D2 Public decision');
   expect(markdown).toContain('- A1 **Tobias Renn:** Public task');
   await page.getByLabel('Subject').fill('Our minutes');
   await page.getByLabel('To', { exact: true }).fill('ZZMAIL@example.org, r&d@example.org');
   await page.getByRole('textbox', { name: 'Summary' }).pressSequentially('Hello');
-  const draft = await downloaded('Save draft with PDF');
+  const draft = await downloaded('Save email with PDF');
   expect(draft.toString()).toContain(' r&d@example.org\r\nSubject: Our minutes\r\n');
   expect(await READ_EVERYTHING.eml(draft)).toContain('Hello');
   expect(draft.toString()).toContain('To: ZZMAIL@example.org');
   expect(secretsIn(html + markdown + (await READ_EVERYTHING.eml(draft)))).toEqual([]);
   await page.keyboard.press('Escape');
+  await page.waitForURL(/\/publish$/);
 });
 
 test('an edited summary is not sent unseen after the meeting has changed', async () => {
-  const copy = page.getByRole('button', { name: 'Copy summary', exact: true });
   await openView(page, 'Plan');
   await press('Actions for Budget');
   await page.getByRole('menuitem', { name: 'Mark as confidential' }).click();
   await openView(page, 'Run');
   await page.getByRole('link', { name: 'Send minutes' }).click();
   await page.getByText('The meeting has changed since you edited').waitFor();
-  expect(await copy.isDisabled()).toBe(true);
+  for (const name of ['Other ways', 'Save email with PDF'])
+    expect(await page.getByRole('button', { name }).isDisabled()).toBe(true);
   await press('Keep edits');
-  await copy.click();
+  await sendOtherWay(page, 'Copy summary');
   expect(await clipboard('text/plain')).toContain('Hello');
   await page.keyboard.press('Escape');
 });
 
 test('closing Send keeps a confidential mail and its edits, until a copy has been made', async () => {
   const isOn = () => page.getByRole('switch', { name: 'Confidential items' }).isChecked();
+  await showOptions(page);
   await toggle('Confidential items');
-  await press('Send or copy summary');
+  await page.getByText('Confidential items are included.').waitFor();
+  await press('Send…');
   await page.getByLabel('Subject').fill('For the board');
   await page.keyboard.press('Escape');
   await expect.poll(() => page.getByRole('dialog').count()).toBe(0);
   expect(await isOn()).toBe(true);
-  await press('Send or copy summary');
+  await press('Send…');
   expect(await page.getByLabel('Subject').inputValue()).toBe('For the board');
-  await press('Copy as Markdown');
+  await sendOtherWay(page, 'Copy as Markdown');
   await page.getByText('Summary copied.').waitFor();
   await page.keyboard.press('Escape');
   await expect.poll(isOn).toBe(false);

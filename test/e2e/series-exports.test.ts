@@ -6,6 +6,7 @@ import { occurrenceId, seriesIdFrom } from '../../shared/domain/series/next-id.t
 import type { CalendarDate } from '../../shared/domain/time.ts';
 import { startApp } from './support/app.ts';
 import { exportAs, openView } from './support/meeting.ts';
+import { choose, sendOtherWay } from './support/publish.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
@@ -33,20 +34,19 @@ test('next week’s agenda fixes the numbers that it prints, and the series reme
   await page.keyboard.press('End');
   await page.keyboard.type('\nTODO: book the hall');
   await openView(page, 'Publish');
-  await button(page, /^Send or copy summary/).click();
+  await button(page, 'Send…').click();
   const summary = page.getByRole('textbox', { name: 'Summary' });
   await expect.poll(() => summary.inputValue()).toMatch(/A2 book the hall\n- A1 renew the lease/);
   expect(await summary.inputValue()).toMatch(/27 October 2026/);
   await page.getByRole('textbox', { name: 'To' }).fill('Board <board@example.org>');
-  await button(page, 'Copy as Markdown').click();
+  await sendOtherWay(page, 'Copy as Markdown');
   await page
     .getByRole('dialog')
     .getByText(/copied/i)
     .waitFor();
 
   await page.goto(second);
-  await button(page, /Document/).click();
-  await page.getByRole('option', { name: 'Minutes', exact: true }).click();
-  await button(page, /^Send or copy summary/).click();
+  await choose(page, 'Document', 'Minutes');
+  await button(page, 'Send…').click();
   await expect.poll(() => page.getByRole('textbox', { name: 'To' }).inputValue()).toBe('board@example.org');
 }, 90_000);

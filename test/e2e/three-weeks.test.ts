@@ -1,10 +1,12 @@
 // Three weeks of a team's weekly meeting: the host, Sam Lee on a phone and Sam Ortiz, with one invite.
+
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
 import { exportAs, openView } from './support/meeting.ts';
+import { sendOtherWay } from './support/publish.ts';
 
 let served: ServedApp;
 let apps: [host: App, sam: App, namesake: App];
@@ -73,9 +75,9 @@ async function select(page: Page, words: string): Promise<void> {
 
 async function mailOf(page: Page): Promise<string> {
   await openView(page, 'Publish');
-  await button(page, /^Send or copy summary/).click();
+  await button(page, 'Send…').click();
   const summary = await page.getByRole('textbox', { name: 'Summary' }).inputValue();
-  await button(page, 'Copy as Markdown').click();
+  await sendOtherWay(page, 'Copy as Markdown');
   await page
     .getByRole('dialog')
     .getByText(/copied/i)

@@ -9,6 +9,7 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { type LaunchedApp, launchApp } from '../doubles/launch-app.ts';
 import { answerOpenDialog, answerQuestions, answerSaveDialog } from '../doubles/shell-answers.ts';
 import { appendToMinutes, openView } from '../e2e/support/meeting.ts';
+import { chooseFormat } from '../e2e/support/publish.ts';
 import { temporaryFolder } from './support/desktop.ts';
 
 const renderer = join(ROOT, 'dist', 'renderer');
@@ -58,7 +59,7 @@ test('after the profile is deleted, a restore brings back the minutes and the at
   const bundle = join(folder, 'restored.quorum');
   await answerSaveDialog(app, bundle);
   await openView(page, 'Publish');
-  await page.getByRole('radio', { name: /^Quorum file/ }).click();
+  await chooseFormat(page, 'Quorum file');
   await press(page, 'Save Quorum file');
   await expect.poll(() => existsSync(bundle)).toBe(true);
   const content = Object.values(unzipSync(readFileSync(bundle)))

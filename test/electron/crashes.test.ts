@@ -1,4 +1,5 @@
 // SIGKILL for all of the app's processes, in turn while it takes text, exports and backs up. QUORUM_KILLS sets how often.
+
 import { existsSync, readdirSync, readFileSync, rmSync, watch } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
@@ -9,8 +10,8 @@ import { listBackups, readBackup } from '../../electron/backups/backup-files.ts'
 import { decodeArchive } from '../../renderer/storage/backups/archive.ts';
 import { type LaunchedApp, SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 import { answerSaveDialog } from '../doubles/shell-answers.ts';
-
 import { appendToMinutes, minutesOf } from '../e2e/support/meeting.ts';
+import { chooseFormat } from '../e2e/support/publish.ts';
 import { button, chooseInMenu, startDesktop, temporaryFolder } from './support/desktop.ts';
 
 const KILLS = Number(process.env.QUORUM_KILLS ?? 3);
@@ -45,7 +46,7 @@ async function expectWholeFiles(bundle: string, backups: string): Promise<void> 
 async function exportButton(app: LaunchedApp, page: Page, bundle: string): Promise<Locator> {
   await answerSaveDialog(app, bundle);
   await chooseInMenu(app, 'publish');
-  await page.getByRole('radio', { name: /^Quorum file/ }).click();
+  await chooseFormat(page, 'Quorum file');
   const save = page.getByRole('button', { name: 'Save Quorum file' });
   await save.click({ trial: true });
   return save;

@@ -18,7 +18,7 @@ export function ConflictWarning(props: {
   const items = useMemo(() => itemsOf(record).filter(({ id }) => countConflicts(doc, id) > 0), [doc, record]);
   if (items.length === 0) return null;
   return (
-    <Strip tone="warn" boxed role="status" className={styles.conflicts}>
+    <Strip tone="warn" boxed role="status" className={styles.warning}>
       {t('publish.conflicts')}
       {items.map(({ id, title }) => {
         const name = title || t('common.untitledItem');

@@ -8,13 +8,18 @@ import { collectRegisters, itemNumbers } from '../../../shared/domain/registers/
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { PublishWhat } from '../../../shared/publish/publish-options.ts';
+import { hasMinutes, type PublishWhat } from '../../../shared/publish/publish-options.ts';
 import { isMinuted, plannable } from './record-items.ts';
 
 export interface Missing {
   /** "2 items have no minutes". */
   readonly text: string;
   readonly places: readonly { readonly item: ItemId; readonly label: string }[];
+}
+
+/** The item on the timer, if minutes are made while it runs or is paused. */
+export function unendedItem(record: MeetingRecord, what: PublishWhat): ItemId | null {
+  return hasMinutes(what) ? deriveRun(record.run).item : null;
 }
 
 export function findMissing(record: MeetingRecord, what: PublishWhat): readonly Missing[] {
@@ -45,9 +50,7 @@ export function findMissing(record: MeetingRecord, what: PublishWhat): readonly 
   const unowned = open.filter(({ action }) => action.attrs.assignees.length === 0).map(({ item }) => item);
   const undated = open.filter(({ action }) => action.attrs.due === null).map(({ item }) => item);
   const silent = items.filter((item) => !isMinuted(item)).map(({ id }) => id);
-  const { item: live } = deriveRun(record.run);
   return [
-    ...missing(live === null ? [] : [live], 'publish.missing.end'),
     ...missing(silent, 'publish.missing.minutes'),
     ...missing(unowned, 'publish.missing.assignee'),
     ...missing(undated, 'publish.missing.due'),

@@ -131,8 +131,8 @@ function PublishDialog(props: {
         </>
       }
     >
-      <ConflictWarning record={record} />
       <div className={styles.meaning}>
+        <ConflictWarning record={record} />
         <p>{rich('publish.confirm.effect', { version, b: (text) => <b>{text}</b> })}</p>
         <p>{t('publish.confirm.laterEdits')}</p>
       </div>

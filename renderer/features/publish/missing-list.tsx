@@ -2,7 +2,6 @@ import { useMemo } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { PublishWhat } from '../../../shared/publish/publish-options.ts';
-import { Strip } from '../../ui/strip.tsx';
 import { findMissing } from './find-missing.ts';
 import styles from './publish-view.module.css';
 
@@ -16,7 +15,7 @@ export function MissingList(props: {
   const missing = useMemo(() => findMissing(record, what), [record, what]);
   if (missing.length === 0) return null;
   return (
-    <Strip tone="warn" boxed className={styles.missing}>
+    <div className={styles.missing}>
       {missing.map((entry) => (
         <details key={entry.text}>
           <summary>{entry.text}</summary>
@@ -31,6 +30,6 @@ export function MissingList(props: {
           </ul>
         </details>
       ))}
-    </Strip>
+    </div>
   );
 }

@@ -3,20 +3,19 @@
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { LANGUAGE_NAMES, LANGUAGES } from '../../../shared/domain/language.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { scheduleOf } from '../../../shared/domain/series/series-schedule.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { hasAbsenceReasons } from '../../../shared/publish/cut-record.ts';
 import { EXPORT_FORMATS, LAID_OUT, type RedactedFormat } from '../../../shared/publish/export-formats.ts';
 import { meetingLanguage } from '../../../shared/publish/labels/meeting-language.ts';
-import { isExtract, type PublishOptions, type PublishWhat } from '../../../shared/publish/publish-options.ts';
+import type { PublishOptions, PublishWhat } from '../../../shared/publish/publish-options.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { Select } from '../../ui/select.tsx';
 import { Switch } from '../../ui/switch.tsx';
-import { type Choices, hasBegun, type Part, partsKey } from './choices.ts';
+import { type Choices, hasBegun, partsKey } from './choices.ts';
 import { LetterheadForm } from './letterhead-form.tsx';
+import { isOn, switchesFor } from './part-switches.ts';
 import styles from './publish-view.module.css';
 import type { Choose } from './use-choices.ts';
 
@@ -28,74 +27,6 @@ const WHAT_NAMES: Readonly<Record<PublishWhat, MessageKey>> = {
   actions: 'publish.document.actions',
   decisions: 'publish.document.decisions',
   pack: 'publish.document.pack',
-};
-
-const DOCUMENTS: readonly RedactedFormat[] = [...LAID_OUT, 'md'];
-
-interface PartSwitch {
-  readonly label: MessageKey;
-  readonly hint?: MessageKey;
-  readonly formats: readonly RedactedFormat[];
-  readonly when?: (what: PublishWhat, record: MeetingRecord) => boolean;
-  /** It has no effect while this one is off. */
-  readonly needs?: Part;
-}
-
-const inMinutes = (what: PublishWhat): boolean => what === 'minutes';
-
-const PARTS: Readonly<Record<Part, PartSwitch>> = {
-  summary: {
-    label: 'publish.option.summary',
-    hint: 'publish.option.summaryHint',
-    formats: LAID_OUT,
-    when: inMinutes,
-  },
-  preparation: { label: 'publish.option.preparation', formats: DOCUMENTS },
-  actualTimes: { label: 'publish.option.actualTimes', formats: DOCUMENTS, when: inMinutes },
-  timesTable: {
-    label: 'publish.option.timesTable',
-    formats: DOCUMENTS,
-    when: inMinutes,
-    needs: 'actualTimes',
-  },
-  dialIn: {
-    label: 'publish.option.dialIn',
-    hint: 'publish.option.dialInHint',
-    formats: [...DOCUMENTS, 'ics'],
-  },
-  absenceReasons: {
-    label: 'publish.option.absenceReasons',
-    formats: [...DOCUMENTS, 'csv'],
-    when: (_, record) => hasAbsenceReasons(record),
-  },
-  attachments: {
-    label: 'publish.option.attachments',
-    formats: DOCUMENTS,
-    when: (what, { attachments }) => what !== 'pack' && attachments.length > 0,
-  },
-  proposals: {
-    label: 'common.proposals',
-    formats: DOCUMENTS,
-    when: (_, { proposals }) => proposals.length > 0,
-  },
-  comments: {
-    label: 'publish.option.comments',
-    formats: DOCUMENTS,
-    when: (_, { comments }) => comments.length > 0,
-    needs: 'proposals',
-  },
-  approval: { label: 'publish.option.approval', formats: LAID_OUT, when: inMinutes },
-  embed: {
-    label: 'publish.option.embed',
-    hint: 'publish.option.embedHint',
-    formats: ['pdf', 'eml'],
-  },
-  recurring: {
-    label: 'publish.option.recurring',
-    hint: 'publish.option.recurringHint',
-    formats: ['ics'],
-    when: (_, record) => scheduleOf(record).rules.length > 0,
-  },
 };
 
 export function PublishOptionsForm(props: {
@@ -113,9 +44,6 @@ export function PublishOptionsForm(props: {
     id,
     label: format === 'csv' && id === 'minutes' ? t('publish.document.attendance') : t(WHAT_NAMES[id]),
   }));
-  const parts = (Object.entries(PARTS) as [Part, PartSwitch][]).filter(
-    ([, { formats, when }]) => !isExtract(what) && formats.includes(format) && (when?.(what, record) ?? true),
-  );
   return (
     <>
       {documents.length > 1 && (
@@ -182,12 +110,12 @@ export function PublishOptionsForm(props: {
             onChange={(confidential) => choose('meeting', { confidential })}
           />
         )}
-        {parts.map(([part, { label, hint, needs }]) => (
+        {switchesFor(format, what, record).map(([part, { label, hint, needs }]) => (
           <Switch
             key={part}
             label={t(label)}
             description={hint && t(hint)}
-            checked={Boolean(options[part] && options[needs ?? part])}
+            checked={isOn(options, part)}
             isDisabled={needs !== undefined && !options[needs]}
             onChange={(on) =>
               choose('series', { [partsKey(what)]: { ...choices.series[partsKey(what)], [part]: on } })

@@ -1,4 +1,4 @@
-// Publish: format and options on the left, the exported pages themselves on the right.
+// Publish: the exported pages themselves, and beside them Save and Send. Format and options are folded away.
 
 import { FileDown, Send } from 'lucide-react';
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
@@ -15,14 +15,13 @@ import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
-import { Kbd } from '../../ui/kbd.tsx';
 import { Strip } from '../../ui/strip.tsx';
+import { changedOptions } from './changed-options.ts';
 import { type Choices, optionsOf, partsKey } from './choices.ts';
-import { CompleteFileNote } from './complete-file-note.tsx';
-import { ConflictWarning } from './conflict-warning.tsx';
+import { CompleteFileOptions } from './complete-file-options.tsx';
+import { CopyWarnings } from './copy-warnings.tsx';
 import { SaveStatus } from './export-progress.tsx';
 import { FormatCards } from './format-cards.tsx';
-import { LooseNumbers } from './loose-numbers.tsx';
 import { MinutesState } from './minutes-state.tsx';
 import { MissingList } from './missing-list.tsx';
 import { type Outgoing, outgoingOf, seriesWhenRead } from './outgoing.ts';
@@ -96,7 +95,8 @@ function Publish(
   const { outgoing, choices, choose, pdfWished } = props;
   const { record, series } = outgoing;
   const { now, ownZone } = useServices();
-  const saving = useSave(series, choices.meeting.omitDeleted);
+  const { omitDeleted = false } = choices.meeting;
+  const saving = useSave(series, omitDeleted);
   const withdrawConfidential = (): void => {
     if (choices.meeting.confidential) choose('meeting', { confidential: false });
   };
@@ -123,6 +123,11 @@ function Publish(
     };
   }, [choices, format, record, series, now, ownZone, paper, clock, dateOrder, language]);
 
+  const changes =
+    format === 'quorum' && omitDeleted
+      ? [t('publish.changed.without', { parts: t('publish.option.deleted') })]
+      : changedOptions(record, format, options, paper);
+
   const savePdf = useEffectEvent(() => {
     props.onPdfAnswered();
     void save('pdf', pdfOptions);
@@ -135,42 +140,49 @@ function Publish(
     <div className={styles.view}>
       <PrintSheet options={pdfOptions} series={series} />
       <section className={styles.options} aria-label={t('publish.options')}>
-        <div className={styles.scroll}>
+        <div className={styles.lead}>
           <h1>{t(`publish.heading.${options.what}`)}</h1>
-          <ConflictWarning record={record} itemPath={props.itemPath} />
+          <div className={styles.buttons}>
+            <Button
+              variant="primary"
+              size="lg"
+              icon={<FileDown />}
+              onPress={() => void save(format, options)}
+            >
+              {t(`publish.save.${format}`)}
+            </Button>
+            <Button size="lg" icon={<Send />} onPress={() => setSending('chosen')}>
+              {t('publish.send.open')}
+            </Button>
+          </div>
+          <SaveStatus saving={saving} />
+          <CopyWarnings outgoing={outgoing} format={format} options={options} itemPath={props.itemPath} />
+        </div>
+        <div className={styles.scroll}>
+          <details className={styles.choice}>
+            <summary>{t('publish.showOptions')}</summary>
+            <FormatCards value={format} onChange={(id) => choose('meeting', { format: id })} />
+            {isRedacted(format) ? (
+              <PublishOptionsForm
+                record={record}
+                format={format}
+                options={options}
+                choices={choices}
+                choose={choose}
+              />
+            ) : (
+              <CompleteFileOptions
+                format={format}
+                omitDeleted={omitDeleted}
+                onOmitDeleted={(omit) => choose('meeting', { omitDeleted: omit })}
+              />
+            )}
+          </details>
+          {changes.length > 0 && <p className={styles.changes}>{changes.join(' · ')}</p>}
+          <MissingList record={record} what={partsKey(options.what)} itemPath={props.itemPath} />
           {hasMinutes(pdfOptions.what) && (
             <MinutesState record={record} series={series} changesHref={props.changesHref} />
           )}
-          <LooseNumbers outgoing={outgoing} />
-          <FormatCards value={format} onChange={(id) => choose('meeting', { format: id })} />
-          <hr className={styles.rule} />
-          {isRedacted(format) ? (
-            <PublishOptionsForm
-              record={record}
-              format={format}
-              options={options}
-              choices={choices}
-              choose={choose}
-            />
-          ) : (
-            <CompleteFileNote
-              format={format}
-              record={record}
-              omitDeleted={choices.meeting.omitDeleted ?? false}
-              onOmitDeleted={(omitDeleted) => choose('meeting', { omitDeleted })}
-            />
-          )}
-          <MissingList record={record} what={partsKey(options.what)} itemPath={props.itemPath} />
-        </div>
-        <div className={styles.foot}>
-          <SaveStatus saving={saving} />
-          <Button variant="primary" size="lg" icon={<FileDown />} onPress={() => void save(format, options)}>
-            {t(`publish.save.${format}`)}
-            {format === 'pdf' && <Kbd keys="Ctrl P" inherit />}
-          </Button>
-          <Button icon={<Send />} onPress={() => setSending('chosen')}>
-            {t('publish.sendOrCopy')}
-          </Button>
         </div>
       </section>
       <Preview format={format} record={record} options={options} />

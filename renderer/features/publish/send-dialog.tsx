@@ -1,8 +1,11 @@
-// Hands the summary on: as a mail draft with the PDF, through the mail program without it, or by the clipboard.
+// Hands a copy on: as an email with the PDF, or the PDF alone. A menu has the ways for the summary alone.
 
+import { Paperclip } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
+import { currentRegion } from '../../../shared/domain/calendar/region.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
+import { exportName } from '../../../shared/publish/export-copy.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
 import {
   fitsMailto,
@@ -13,18 +16,18 @@ import {
 } from '../../../shared/publish/mail/write-mail.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
-import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { copyRichText, copyText } from '../../platform/copy-text.ts';
 import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
+import { MenuButton } from '../../ui/menu.tsx';
 import { Strip } from '../../ui/strip.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { useToasts } from '../../ui/toast.tsx';
-import { ConflictWarning } from './conflict-warning.tsx';
+import { changedOptions } from './changed-options.ts';
+import { CopyWarnings } from './copy-warnings.tsx';
 import { SaveStatus } from './export-progress.tsx';
-import { LooseNumbers } from './loose-numbers.tsx';
 import type { Outgoing } from './outgoing.ts';
 import styles from './publish-view.module.css';
 import { useMailEdits } from './use-mail-edits.ts';
@@ -85,6 +88,14 @@ export function SendDialog(props: {
     if (invalid.length > 0) toField.current?.focus();
     else if (await saving.save('eml', copy.options)) done('publish.send.draftSaved');
   };
+  const savePdf = async (): Promise<void> => {
+    if (await saving.save('pdf', options)) done('publish.send.pdfSaved');
+  };
+  const toHint = (): string | undefined => {
+    if (unreachable.length === 0) return keepRecipients ? t('publish.send.toKept') : undefined;
+    if (recipientsOf(usual).length === 0) return t('publish.send.noAddresses');
+    return t('publish.send.noAddressOf', { names: formatList(unreachable) });
+  };
   const close = (): void => {
     saving.cancel();
     props.onClose(madeCopy.current);
@@ -92,49 +103,45 @@ export function SendDialog(props: {
   return (
     <Dialog
       title={t(`publish.send.title.${options.what}`)}
-      size="lg"
+      size="md"
       isOpen
       onOpenChange={(isOpen) => !isOpen && close()}
       footer={
-        <div className={styles.ways}>
-          <Button isDisabled={isOutdated} onPress={copyFormatted}>
-            {t('publish.send.copy')}
-          </Button>
-          <Button
+        <>
+          <div className={styles.outcome}>
+            <SaveStatus saving={saving} />
+            <p role="status">{t(status)}</p>
+          </div>
+          <MenuButton
+            label={t('publish.send.more')}
+            variant="quiet"
+            className={styles.more}
             isDisabled={isOutdated}
-            onPress={() => void copyText(summarize(copy).markdown).then(report)}
-          >
-            {t('publish.send.copyMarkdown')}
-          </Button>
-          <Button isDisabled={isOutdated} onPress={openMailApp}>
-            {t('publish.send.withoutPdf')}
-          </Button>
+            items={[
+              { id: 'mailto', label: t('publish.send.withoutPdf'), onAction: openMailApp },
+              { id: 'copy', label: t('publish.send.copy'), onAction: copyFormatted },
+              {
+                id: 'markdown',
+                label: t('publish.send.copyMarkdown'),
+                onAction: () => void copyText(summarize(copy).markdown).then(report),
+              },
+            ]}
+          />
+          <Button onPress={() => void savePdf()}>{t('publish.save.pdf')}</Button>
           <Button variant="primary" autoFocus isDisabled={isOutdated} onPress={() => void saveDraft()}>
             {t('publish.send.saveDraft')}
           </Button>
-        </div>
+        </>
       }
     >
-      <ConflictWarning record={record} />
       <div className={styles.meaning}>
-        <LooseNumbers outgoing={outgoing} />
-        {options.confidential && countConfidential(record) > 0 && (
-          <Strip tone="warn" boxed>
-            {t('publish.send.confidential')}
-          </Strip>
-        )}
+        <CopyWarnings outgoing={outgoing} format="pdf" options={options} />
         <TextField
           label={t('publish.send.to')}
           inputRef={toField}
           value={to ?? recipientsOf(usual).join(', ')}
           onChange={(to) => setEdits({ ...edits, to })}
-          description={
-            unreachable.length === 0
-              ? keepRecipients
-                ? t('publish.send.toKept')
-                : undefined
-              : t('publish.send.noAddressOf', { names: formatList(unreachable) })
-          }
+          description={toHint()}
           error={
             invalid.length === 0 ? undefined : t('publish.send.invalid', { entries: formatList(invalid) })
           }
@@ -154,10 +161,19 @@ export function SendDialog(props: {
           label={t('publish.send.summary')}
           multiline
           translate="no"
-          rows={11}
+          rows={6}
           value={edits.text ?? original.text}
           onChange={(text) => setEdits({ basis: original.text, ...edits, text })}
         />
+        <div className={styles.attached}>
+          <Paperclip role="img" aria-hidden={false} aria-label={t('publish.send.attached')} />
+          <div>
+            <span translate="no">{exportName('pdf', record, options)}</span>
+            <p className={styles.changes}>
+              {changedOptions(record, 'pdf', options, currentRegion().paper).join(' · ')}
+            </p>
+          </div>
+        </div>
         {Object.keys(edits).length > 0 && (
           <Strip
             boxed
@@ -181,10 +197,6 @@ export function SendDialog(props: {
               : t(keepRecipients && edits.to !== undefined ? 'publish.send.editedTo' : 'publish.send.edited')}
           </Strip>
         )}
-        <SaveStatus saving={saving} />
-        <p role="status" className={styles.whole}>
-          {t(status)}
-        </p>
       </div>
     </Dialog>
   );

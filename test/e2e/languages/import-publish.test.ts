@@ -1,9 +1,11 @@
 // The screens of Import and Publish.
+
 import { readFileSync } from 'node:fs';
 import { unzipSync, zipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { test } from 'vitest';
 import type { MessageKey, MessageValues } from '../../../shared/i18n/message.ts';
+import { showOptions } from '../support/publish.ts';
 import { byRole, checkScreen, own, startTour, t, tourSample, tourView } from '../support/tour.ts';
 
 const MINUTES = `# ${own('Harbour board')}
@@ -110,9 +112,10 @@ test('Publish, and opening the saved file', async () => {
   await press(page, 'publish.save.pdf');
   await shown(page, 'publish.error.notLoaded');
   await page.locator('summary').last().click();
+  await showOptions(page);
   await checkScreen(page, 'publish-failed', language);
 
-  await press(page, 'publish.sendOrCopy');
+  await press(page, 'publish.send.open');
   await checkBothWidths(page, 'publish-send', language);
   await byRole(page.getByRole('dialog'), 'button', 'common.close').click();
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { ENGLISH } from '../../../shared/i18n/message.ts';
 import type { FormatId } from '../../../shared/publish/export-formats.ts';
+import { chooseFormat } from './publish.ts';
 
 export const minutesOf = (page: Page): Locator => page.getByRole('textbox', { name: /^Minutes/ });
 
@@ -48,7 +49,7 @@ export async function exportAs(page: Page, format: string, button = `Save ${form
   // Without a file picker the browser downloads.
   await page.evaluate(() => Reflect.deleteProperty(window, 'showSaveFilePicker'));
   await openView(page, 'Publish');
-  await page.getByRole('radio', { name: new RegExp(`^${format}`) }).click();
+  await chooseFormat(page, format);
   const save = page.getByRole('button', { name: button });
   const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
   return readFileSync(await download.path());

@@ -4,7 +4,26 @@ import type { Locator, Page } from 'playwright-core';
 
 export const previewOf = (page: Page): Locator => page.getByRole('main', { name: 'Preview' });
 
+/** Unfolds "Format and options", in any language. */
+export async function showOptions(page: Page): Promise<void> {
+  const options = page.locator('details:has([role="radiogroup"])');
+  if ((await options.getAttribute('open')) === null) await options.locator('summary').click();
+}
+
+export async function chooseFormat(page: Page, name: string): Promise<void> {
+  await showOptions(page);
+  await page.getByRole('radio', { name: new RegExp(`^${name}`) }).click();
+}
+
+/** In the Send dialog. */
+export async function sendOtherWay(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Other ways' }).click();
+  await page.getByRole('menuitem', { name }).click();
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+}
+
 export async function choose(page: Page, field: string, option: string): Promise<void> {
+  await showOptions(page);
   await page.locator(`button[aria-label="${field}"]`).click();
   await page.getByRole('option', { name: option, exact: true }).click();
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findMissing } from '../../../../renderer/features/publish/find-missing.ts';
+import { findMissing, unendedItem } from '../../../../renderer/features/publish/find-missing.ts';
 import { fileName } from '../../../../shared/domain/files/file-name.ts';
 import type { RecordItem } from '../../../../shared/domain/meeting.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
@@ -42,10 +42,9 @@ describe('what the minutes lack', () => {
       ...record,
       run: [start('1', at(0), A), plain('2', at(1), type)],
     });
-    expect(findMissing(pressed('pause'), 'minutes')).toEqual([
-      { text: 'No end time yet: the meeting has not been ended', places: [{ item: 'a', label: '1 Budget' }] },
-    ]);
-    expect(words(pressed('end'), 'minutes')).toEqual([]);
+    expect(unendedItem(pressed('pause'), 'minutes')).toBe('a');
+    expect(unendedItem(pressed('pause'), 'agenda')).toBeNull();
+    expect(unendedItem(pressed('end'), 'minutes')).toBeNull();
   });
 
   test('are open actions without somebody or a date', () => {

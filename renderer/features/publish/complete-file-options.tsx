@@ -1,7 +1,5 @@
-import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { CompleteFormat } from '../../../shared/publish/export-formats.ts';
-import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -9,10 +7,9 @@ import { Switch } from '../../ui/switch.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import styles from './publish-view.module.css';
 
-/** In place of the options, for the formats that are never redacted. */
-export function CompleteFileNote(props: {
+/** For the formats that are never redacted. */
+export function CompleteFileOptions(props: {
   readonly format: CompleteFormat;
-  readonly record: MeetingRecord;
   readonly omitDeleted: boolean;
   readonly onOmitDeleted: (omit: boolean) => void;
 }) {
@@ -26,10 +23,6 @@ export function CompleteFileNote(props: {
   };
   return (
     <div className={styles.meaning}>
-      <p className={styles.whole}>
-        {t('publish.completeFile', { confidential: countConfidential(props.record) > 0 })}{' '}
-        {props.format === 'quorum' && t('publish.completeBundle')}
-      </p>
       {props.format === 'quorum' && !readOnly && (
         <Switch
           label={t('publish.option.deleted')}

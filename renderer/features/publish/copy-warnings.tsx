@@ -1,0 +1,56 @@
+// What must be seen before a copy leaves the app, in Publish and in its Send dialog.
+
+import type { ReactNode } from 'react';
+import type { ItemId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { type FormatId, isRedacted } from '../../../shared/publish/export-formats.ts';
+import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
+import { countConfidential } from '../../../shared/publish/without-confidential.ts';
+import { hasLooseNumbers } from '../../session/library/exports/fix-numbers.ts';
+import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { Strip } from '../../ui/strip.tsx';
+import { ConflictWarning } from './conflict-warning.tsx';
+import { unendedItem } from './find-missing.ts';
+import type { Outgoing } from './outgoing.ts';
+import styles from './publish-view.module.css';
+
+export function CopyWarnings(props: {
+  readonly outgoing: Outgoing;
+  readonly format: FormatId;
+  readonly options: PublishOptions;
+  /** Without it, nothing is a link. */
+  readonly itemPath?: (item: ItemId) => string;
+}): ReactNode {
+  const { outgoing, format, options, itemPath } = props;
+  const { record } = outgoing;
+  // A viewer cannot store the numbers that they hand on.
+  const areNumbersLoose = useReadOnly() && outgoing.numbered.some(hasLooseNumbers);
+  const confidential = countConfidential(record) > 0;
+  const unended = unendedItem(record, options.what);
+  return (
+    <>
+      <ConflictWarning record={record} {...(itemPath && { itemPath })} />
+      {isRedacted(format) ? (
+        confidential && options.confidential && <Warning>{t('publish.send.confidential')}</Warning>
+      ) : (
+        <Warning>
+          {t('publish.completeFile', { confidential })} {format === 'quorum' && t('publish.completeBundle')}
+        </Warning>
+      )}
+      {unended !== null && (
+        <Warning>
+          {itemPath ? <a href={itemPath(unended)}>{t('publish.missing.end')}</a> : t('publish.missing.end')}
+        </Warning>
+      )}
+      {areNumbersLoose && <Warning>{t('publish.numbersLoose')}</Warning>}
+    </>
+  );
+}
+
+function Warning({ children }: { readonly children: ReactNode }): ReactNode {
+  return (
+    <Strip tone="warn" boxed className={styles.warning}>
+      {children}
+    </Strip>
+  );
+}
