@@ -1,7 +1,6 @@
 import type { ItemId } from '../../shared/domain/ids.ts';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import type { BesideMeeting } from './beside.ts';
-import { SETTINGS } from './paths.ts';
 
 const SHARE = lazyCode(async () => (await import('../features/share/share-dialog.tsx')).ShareDialog);
 const CONNECTION = lazyCode(
@@ -20,6 +19,7 @@ export function BesideView(
   props: BesideMeeting & {
     /** The relay for new invites; '' when none is set. */
     readonly relay: string;
+    readonly onRelay: (relay: string) => void;
     readonly onName: (name: string) => void;
     readonly itemHref: (item: ItemId) => string;
   },
@@ -34,7 +34,7 @@ export function BesideView(
       return (
         <LazyView
           code={SHARE}
-          props={{ relay: props.relay, settingsHref: `#${SETTINGS}`, onName: props.onName, onClose }}
+          props={{ relay: props.relay, onRelay: props.onRelay, onName: props.onName, onClose }}
           waiting={null}
         />
       );

@@ -2,7 +2,9 @@
 // part of the page took itself (an attachment on an item) are left alone.
 
 import { useCallback, useEffect, useState } from 'react';
+import { useLocation } from 'wouter';
 import { errorText, t } from '../../shared/i18n/translate.ts';
+import { readPlaceLink } from '../../shared/invite/place-link.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import { droppedFiles, readForImport } from '../platform/read-files.ts';
 import { useToasts } from '../ui/toast.tsx';
@@ -19,6 +21,7 @@ export interface DropImportProps {
 
 export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) {
   const [over, setOver] = useState(false);
+  const [, go] = useLocation();
   const { show } = useToasts();
   const take = useCallback(
     (data: DataTransfer) => {
@@ -67,13 +70,15 @@ export function DropImport({ onSource, onInvite, takesPaste }: DropImportProps) 
       if (!source) return;
       event.preventDefault();
       const text = event.clipboardData?.getData('text/plain') ?? '';
-      if (mayBeInvite(text)) onInvite(text);
+      const route = readPlaceLink(text);
+      if (route) go(route);
+      else if (mayBeInvite(text)) onInvite(text);
       else if ('files' in source) take(source);
       else onSource(source);
     };
     document.addEventListener('paste', paste);
     return () => document.removeEventListener('paste', paste);
-  }, [onSource, take, onInvite, takesPaste]);
+  }, [onSource, take, onInvite, takesPaste, go]);
 
   return over ? <div className={styles.overlay}>{t('app.drop.hint')}</div> : null;
 }

@@ -192,6 +192,7 @@ function OpenFrame(props: MeetingFrameProps) {
       <BesideView
         {...beside}
         relay={relay}
+        onRelay={(chosen) => props.preferences.setState({ relay: chosen })}
         onName={(name) => props.preferences.setState({ name })}
         itemHref={(item) => `#${meetingPath(place.id, 'run', item)}`}
       />

@@ -3,13 +3,13 @@ import { useLocation } from 'wouter';
 import { t } from '../../shared/i18n/translate.ts';
 import { openHelp } from '../features/help/help-store.ts';
 import type { LibraryActs } from '../features/library/use-library-acts.ts';
-import { copyText } from '../platform/copy-text.ts';
 import {
   useMeeting,
   useOpenMeeting,
   useReadOnly,
   useUndoState,
 } from '../session/meeting/meeting-context.tsx';
+import { useCopyLink } from '../session/meeting/use-copy-link.ts';
 import { Ellipsis } from '../ui/dots-icons.tsx';
 import { MenuButton } from '../ui/menu.tsx';
 import { KEYS } from '../ui/shortcuts.ts';
@@ -23,8 +23,8 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
   const isSeries = useMeeting(({ meta }) => meta.kind !== undefined && meta.seriesId === place.id);
   const readOnly = useReadOnly();
   const { canUndo, canRedo } = useUndoState();
-  const { show } = useToasts();
-  const [, go] = useLocation();
+  const copyLink = useCopyLink(useToasts().show);
+  const [path, go] = useLocation();
   return (
     <MenuButton
       label={t('app.menu.label')}
@@ -58,15 +58,7 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
           label: t('app.menu.copyLink'),
           icon: <Link2 />,
           separated: true,
-          onAction: () => {
-            void copyText(location.href).then((copied) =>
-              show(
-                copied
-                  ? { text: t('app.menu.linkCopied') }
-                  : { text: t('app.menu.copyBlocked'), tone: 'warn' },
-              ),
-            );
-          },
+          onAction: () => copyLink(path),
         },
         ...(isTemplate
           ? [

@@ -3,6 +3,7 @@ import { useServices } from '../session/services.tsx';
 import { Button } from '../ui/button.tsx';
 import { damageAdvice } from './damage-advice.ts';
 import { Failure } from './failure.tsx';
+import { NotHere } from './not-here.tsx';
 import type { Opening, OpeningMode } from './use-opening.ts';
 
 /** A meeting that does not open: what is known of it, and what can be opened instead. */
@@ -14,7 +15,7 @@ export function NotOpened(props: {
   const { ownZone } = useServices();
   switch (error.code) {
     case 'not-found':
-      return <Failure title={translate(error.reason)} text={t('app.open.notFoundHint')} />;
+      return <NotHere title={translate(error.reason)} />;
     case 'damaged':
       return (
         <Failure

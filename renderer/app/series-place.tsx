@@ -1,11 +1,13 @@
 import { type ReactNode, useMemo } from 'react';
 import { useLocation } from 'wouter';
 import type { MeetingId } from '../../shared/domain/ids.ts';
+import { t } from '../../shared/i18n/translate.ts';
 import { SeriesTasks } from '../features/actions/series-tasks.tsx';
 import type { SeriesLinks } from '../features/series/series-context.ts';
 import { SeriesView, type SeriesViewProps } from '../features/series/series-view.tsx';
 import { SeriesArchive } from '../features/share/series-archive.tsx';
 import { SeriesTickets } from '../features/tickets/series-tickets.tsx';
+import { NotHere } from './not-here.tsx';
 import { dayPath, HOME, lineHref, meetingPath } from './paths.ts';
 
 export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'all'>): ReactNode {
@@ -20,6 +22,8 @@ export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'a
     [go],
   );
   const tasks = useMemo(() => <SeriesTasks seriesId={listed.key} lineHref={lineHref} />, [listed.key]);
+  const isKnown = all.some(({ id, seriesId, series }) => [id, seriesId, series].includes(listed.key));
+  if (!isKnown && listed.meetings.length === 0) return <NotHere title={t('app.open.seriesNotFound')} />;
   const sharing = listed.document && <SeriesArchive seriesId={listed.document.id} />;
   return (
     <SeriesTickets key={listed.key} id={listed.key as MeetingId}>

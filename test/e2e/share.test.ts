@@ -57,6 +57,7 @@ async function openMeeting(look: Look = {}): Promise<void> {
     if (message.type() === 'error') problems.push(message.text());
   });
   await page.clock.install({ time: NOW });
+  await page.routeWebSocket(RELAY, (socket) => socket.onMessage(() => socket.send('{"type":"pong"}')));
   if (look.ownRelay === false) await page.routeWebSocket(/signal/, (socket) => socket.close());
   await page.goto(`${bundled.url}${look.query ?? ''}`);
   await button('Share').waitFor();
@@ -89,9 +90,16 @@ describe('with others played by the test', () => {
       expect(await clipboard()).toBe(written);
       await page.getByText('Everyone invited can read confidential items').waitFor();
       // Loopback: nobody else gets there, so no camera is asked to, and the dialog says so.
-      await page.getByText('This link only works on this device.').waitFor();
+      await page.getByText('This link only works on this device').waitFor();
       expect(await page.getByText('QR code').count()).toBe(0);
       expect(await asked()).toEqual([`share ${bundled.url.replace('http', 'ws')}signal`]);
+
+      await button('Enter address…').click();
+      await page.getByRole('textbox', { name: 'Server address' }).fill('relay.example.org');
+      await page.keyboard.press('Enter');
+      await page.getByText('Works anywhere that relay.example.org can be reached').waitFor();
+      expect(await link.inputValue()).toMatch(/^https:\/\/relay\.example\.org\/#\/join\//);
+      expect(await asked()).toContain(`remember ${RELAY}`);
     });
 
     test.each(['?unnamed', '?unnamed&shared'])('asks who one is where nobody said so: %s', async (query) => {
@@ -147,15 +155,22 @@ describe('with others played by the test', () => {
     test('offers the ways to a sync server where none is known', async () => {
       await openMeeting({ ownRelay: false });
       await button('Share').click();
-      await page.getByRole('link', { name: 'Set a sync server…' }).waitFor();
-      await page.getByText('The desktop app can share without a server').waitFor();
+      await button('Enter address…').waitFor();
+      await page.getByText('save this meeting as a Quorum file').waitFor();
       expect(await asked()).toEqual([]);
     });
 
     test('starts the relay of the desktop app for a network without internet', async () => {
       await openMeeting({ ownRelay: false, query: '?lan' });
       await button('Share').click();
+      await button('Share over the internet').waitFor();
+      expect(await page.getByText('HyperDHT').count()).toBe(0);
+      await button('Share over the internet').click();
+      await page.getByRole('alertdialog').getByText('HyperDHT').waitFor();
+      await button('Cancel').click();
+      expect(await asked()).toEqual([]);
       await button('Share on this network').click();
+      await page.getByText('Works on this Wi-Fi or office network').waitFor();
       const link = page.getByRole('textbox', { name: 'Invite link' });
       expect(await link.inputValue()).toMatch(/^http:\/\/192\.0\.2\.14:4718\/#\/join\/v1\./);
       await page.getByText('Network details').click();
@@ -477,9 +492,16 @@ describe('joining', () => {
 
   test('says what is wrong with an invite while it is pasted', async () => {
     app = await startApp();
-    page = await app.open('#/join');
+    page = await app.open('#/m/unknown/run/item/line');
+    await page.getByText('This link isn’t an invite. Ask the sender').waitFor();
+    const place = page.url();
+    await page.goto(`${app.url}#/series/${'a'.repeat(32)}`);
+    await page.getByRole('heading', { name: 'This series is not on this device.' }).waitFor();
+    await button('Join with an invite').click();
     const field = page.getByRole('textbox', { name: 'Invite' });
     const link = inviteLink(invite('Spring review'), app.url);
+    await field.fill(place);
+    await page.getByText('This link isn’t an invite.').waitFor();
     await field.fill('see you at the meeting');
     await page.getByText('No invite found.').waitFor();
     await field.fill(link.slice(0, -20));

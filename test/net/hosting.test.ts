@@ -22,7 +22,7 @@ labTest(
     await Promise.all([anna.openSample(), ben.launch(bootstrap)]);
     expect((await lab.router.set({})).bytesTo[0]).toBe(0);
 
-    const link = await anna.share('Share over the internet');
+    const link = await anna.share('Share over the internet', 'Connect and share');
     expect(link).toMatch(/^quorum:/);
     await ben.join(link);
     expect(await ben.questions()).toEqual(['Connect to a meeting that is shared without a server?']);

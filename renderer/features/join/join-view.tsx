@@ -6,6 +6,7 @@ import { type FormEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { decodeInvite } from '../../../shared/invite/find-invite.ts';
+import { readPlaceLink } from '../../../shared/invite/place-link.ts';
 import { joinByInvite, prefetchConnection, reachRelays } from '../../session/meeting/room/join-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -89,7 +90,7 @@ export function JoinView(props: JoinViewProps) {
           spellCheck="false"
           autoComplete="off"
           placeholder={t('share.join.placeholder')}
-          error={inviteError(read, pressed)}
+          error={readPlaceLink(text) ? t('share.join.problem.place-link') : inviteError(read, pressed)}
           className={styles.invite}
         />
         {invite && <InvitedMeeting invite={invite} copy={copy} />}

@@ -52,6 +52,7 @@ export function SeriesView({ listed, all, links, tasks, sharing }: SeriesViewPro
   };
   const link = linkOf(document?.id ?? meetings[0]?.id ?? id);
   const missing = missingCount(key, all, (other) => link !== undefined && linkOf(other) === link);
+  const isDeleted = all.some((each) => each.id === key && each.deletedAt !== null);
   const isEmpty = !document && meetings.length === 0;
   return (
     <SeriesContext value={page}>
@@ -72,7 +73,9 @@ export function SeriesView({ listed, all, links, tasks, sharing }: SeriesViewPro
                     document
                       ? 'series.viewOnly'
                       : meetings[0]?.seriesId
-                        ? 'series.notHere'
+                        ? isDeleted
+                          ? 'series.deletedHere'
+                          : 'series.notHere'
                         : 'series.nameOnly',
                   )}
                 </Strip>

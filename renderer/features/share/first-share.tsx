@@ -1,23 +1,16 @@
 // The first time a meeting is shared: where the computers are to meet. Known by itself where the page's own server is a
 // relay or Settings name one; else the ways to a sync server are offered.
 
-import { Server } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useSync } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Strip } from '../../ui/strip.tsx';
-import { HostingWays } from './hosting-ways.tsx';
+import { ConnectWays, type RelayPreference } from './connect-ways.tsx';
 import styles from './share-dialog.module.css';
 import type { MeetingPoint } from './use-meeting-point.ts';
-import { Way } from './way.tsx';
 
-export function FirstShare(props: {
-  readonly point: MeetingPoint;
-  /** The relay set in Settings; '' when there is none. */
-  readonly relay: string;
-  readonly settingsHref: string;
-}) {
+export function FirstShare(props: RelayPreference & { readonly point: MeetingPoint }) {
   const { point, relay } = props;
   const sync = useSync();
   const [problem, setProblem] = useState('');
@@ -63,27 +56,17 @@ export function FirstShare(props: {
       </p>
     );
   }
-  return <Choices {...props} onShare={(relays) => sync.share(relays)} />;
-}
-
-function Choices(props: {
-  readonly point: MeetingPoint;
-  readonly settingsHref: string;
-  readonly onShare: (relays: readonly string[]) => Promise<unknown>;
-}) {
   return (
     <div className={styles.first}>
       <p className={styles.lead}>{t('share.first.lead')}</p>
-      <ul className={styles.ways}>
-        <HostingWays relays={[]} onAdd={props.onShare} />
-        <Way icon={<Server />} name={t('share.first.teamServer')} text={t('share.first.teamServerHint')}>
-          <a href={props.settingsHref} className={styles.settings}>
-            {t('share.first.setServer')}
-          </a>
-        </Way>
-      </ul>
-      {props.point.ownState === 'no-relay' && <p className={styles.note}>{t('share.first.notAServer')}</p>}
-      {props.point.ownState === 'no-word' && (
+      <ConnectWays
+        relay={relay}
+        onRelay={props.onRelay}
+        relays={[]}
+        onAdd={(relays) => sync.share(relays)}
+        onServer={(server) => sync.share([server])}
+      />
+      {point.ownState === 'no-word' && (
         <p className={styles.note}>{t('share.first.needsToken', { suffix: '?token=' })}</p>
       )}
     </div>

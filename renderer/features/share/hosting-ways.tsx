@@ -1,30 +1,30 @@
 // The two ways in which the desktop app shares a meeting without a sync server.
 
 import { Globe, Network } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { LanHost } from '../../platform/host.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { useLan } from '../../session/access/use-lan.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
 import { Way } from './way.tsx';
 
-interface HostingProps {
+export interface HostingProps {
   /** The meeting's relays so far. */
   readonly relays: readonly string[];
   readonly onAdd: (relays: readonly string[]) => Promise<unknown>;
 }
 
 export function HostingWays(props: HostingProps): ReactNode {
-  if (useServices().host.lan === null) {
-    return <Way icon={<Network />} name={t('share.hosting.title')} text={t('share.hosting.desktopOnly')} />;
-  }
   return (
-    <>
-      <LanWay {...props} />
-      <InternetWay {...props} />
-    </>
+    useServices().host.lan && (
+      <>
+        <LanWay {...props} />
+        <InternetWay {...props} />
+      </>
+    )
   );
 }
 
@@ -57,15 +57,39 @@ function InternetWay({ relays, onAdd }: HostingProps): ReactNode {
     const { peer } = await lan.setPeerMode('host');
     if (peer?.address) await onAdd([peer.address]);
   };
-  const text = shared
-    ? t('share.hosting.internetOn')
-    : t('share.hosting.internetHint', { notice: t('desktop.peerNotice') });
+  const [asks, setAsks] = useState(false);
+  const connect = (): void => {
+    setAsks(false);
+    change(share);
+  };
+  // Whoever hosts over the internet already has agreed before.
+  const isHosting = Boolean(state?.peer?.address);
+  const text = t(shared ? 'share.hosting.internetOn' : 'share.hosting.internetHint');
   return (
     <Way icon={<Globe />} name={t('share.hosting.internet')} text={text} problem={problem}>
       {!shared && (
-        <Button isDisabled={busy || !state} onPress={() => change(share)}>
-          {t('share.hosting.shareInternet')}
+        <Button isDisabled={busy || !state} onPress={isHosting ? connect : () => setAsks(true)}>
+          {t(busy ? 'share.status.connecting' : 'share.hosting.shareInternet')}
         </Button>
+      )}
+      {asks && (
+        <Dialog
+          title={t('share.hosting.internetAsk')}
+          role="alertdialog"
+          size="sm"
+          isOpen
+          onOpenChange={setAsks}
+          footer={
+            <>
+              <Button onPress={() => setAsks(false)}>{t('common.cancel')}</Button>
+              <Button variant="primary" onPress={connect}>
+                {t('share.hosting.internetConfirm')}
+              </Button>
+            </>
+          }
+        >
+          <p>{t('desktop.peerNotice')}</p>
+        </Dialog>
       )}
     </Way>
   );

@@ -13,11 +13,16 @@ export interface OwnPage {
  * relay that others can reach. With no such page the app itself opens it (`quorum:`).
  */
 export function addressOfInvite(invite: Invite, own: OwnPage | null): string {
-  const { relays } = invite;
-  if (own && relays.includes(own.relay) && !isLoopback(own.relay)) return inviteLink(invite, own.page);
-  const reached =
-    relays.find((relay) => !isLoopback(relay) && relayPage(relay) !== null) ?? relays.find(relayPage);
-  return inviteLink(invite, (reached && relayPage(reached)) ?? 'quorum:');
+  return inviteLink(invite, pageOfInvite(invite, own)?.page ?? 'quorum:');
+}
+
+/** The page that the link opens, and the relay that serves it. */
+export function pageOfInvite({ relays }: Invite, own: OwnPage | null): OwnPage | null {
+  if (own && relays.includes(own.relay) && !isLoopback(own.relay)) return own;
+  const relay =
+    relays.find((each) => !isLoopback(each) && relayPage(each) !== null) ?? relays.find(relayPage);
+  const page = relay && relayPage(relay);
+  return relay && page ? { relay, page } : null;
 }
 
 /** Nobody on another computer gets anywhere with it. */

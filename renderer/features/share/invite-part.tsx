@@ -1,8 +1,9 @@
-import { Check, Copy, Eye, Shield, TriangleAlert } from 'lucide-react';
+import { Check, Copy, Globe, Monitor, Shield } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { type Invite, roleOf, withSeries } from '../../../shared/invite/invite.ts';
 import { copyText } from '../../platform/copy-text.ts';
+import { useLan } from '../../session/access/use-lan.ts';
 import { useSync } from '../../session/meeting/meeting-context.tsx';
 import type { LinkChoice, Room } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
@@ -12,6 +13,7 @@ import { Select } from '../../ui/select.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { failureWords } from './access-words.ts';
 import { addressOfInvite, isOnlyLocal, type OwnPage } from './invite-address.ts';
+import { linkReach } from './link-reach.ts';
 import { QrCode } from './qr-code.tsx';
 import { ArchiveOffer } from './series-archive.tsx';
 import styles from './share-dialog.module.css';
@@ -27,6 +29,7 @@ export function InvitePart(props: {
 }) {
   const { room, own, series } = props;
   const sync = useSync();
+  const hosted = useLan().state;
   const [role, setRole] = useState(roleOf(room.invite));
   const [chosen, setChosen] = useState<LinkChoice['scope']>();
   const scope = chosen ?? series.scope;
@@ -109,23 +112,21 @@ export function InvitePart(props: {
         </p>
       )}
       <ul className={styles.notes}>
-        {isOnlyLocal(room.invite) && (
-          <li className={styles.warning}>
-            <TriangleAlert />
-            <span>{t('share.link.localOnly')}</span>
-          </li>
-        )}
-        <li>
-          <Eye />
-          <span>
-            {t('share.link.confidential')}
-            {scope === 'series' && ` ${t('share.link.pastMeetings')}`}
-            {scope === 'series' && series.addsMeeting && ` ${t('share.link.addsMeeting')}`}
-          </span>
+        <li className={isOnlyLocal(room.invite) ? styles.warning : styles.reach}>
+          {isOnlyLocal(room.invite) ? <Monitor /> : <Globe />}
+          <div aria-live="polite">
+            {linkReach(room.invite, own, hosted).map((line) => (
+              <p key={line}>{line}</p>
+            ))}
+          </div>
         </li>
         <li>
           <Shield />
-          <span>{t('share.link.encrypted')}</span>
+          <span>
+            {t('share.link.encrypted')} {t('share.link.confidential')}
+            {scope === 'series' && ` ${t('share.link.pastMeetings')}`}
+            {scope === 'series' && series.addsMeeting && ` ${t('share.link.addsMeeting')}`}
+          </span>
         </li>
       </ul>
       {scope === 'series' && series.seriesId && (

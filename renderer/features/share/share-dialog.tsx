@@ -1,12 +1,15 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
+import { roleOf } from '../../../shared/invite/invite.ts';
 import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import type { Member } from '../../session/sync-types.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { isOwner } from './access-words.ts';
+import type { RelayPreference } from './connect-ways.tsx';
 import { FirstShare } from './first-share.tsx';
+import { isOnlyLocal } from './invite-address.ts';
 import { InvitePart } from './invite-part.tsx';
 import { MemberList } from './member-list.tsx';
 import { NamePart } from './name-part.tsx';
@@ -14,12 +17,9 @@ import { KeepQuestion, LeaveQuestion, ResetQuestion, StopQuestion } from './room
 import styles from './share-dialog.module.css';
 import { useMeetingPoint } from './use-meeting-point.ts';
 import { useSeriesChoice } from './use-series-choice.ts';
-import { WaysPart } from './ways-part.tsx';
+import { NetworkDetails, OtherDevices } from './ways-part.tsx';
 
-export interface ShareDialogProps {
-  /** The relay for new invites, from Settings; '' when none is set. */
-  readonly relay: string;
-  readonly settingsHref: string;
+export interface ShareDialogProps extends RelayPreference {
   readonly onName: (name: string) => void;
   readonly onClose: () => void;
 }
@@ -31,7 +31,8 @@ export function ShareDialog(props: ShareDialogProps) {
   const isMeeting = useMeeting(({ meta }) => !meta.kind);
   const [asks, setAsks] = useState<Member | 'reset' | 'stop' | 'leave' | 'keep' | null>(null);
   const close = () => setAsks(null);
-  const { onClose } = props;
+  const { relay, onRelay, onClose } = props;
+  const needsWay = room !== null && isOnlyLocal(room.invite) && roleOf(room.invite) === 'edit';
   const wasShared = useRef(room !== null);
   const hasLeft = room === null && wasShared.current;
   useEffect(() => {
@@ -58,11 +59,9 @@ export function ShareDialog(props: ShareDialogProps) {
         ) : room ? (
           <div className={styles.sections}>
             <InvitePart room={room} own={point.own} series={series} />
+            {needsWay && <OtherDevices room={room} relay={relay} onRelay={onRelay} />}
             <MemberList room={room} onRemove={setAsks} />
-            <details className={styles.disclosure}>
-              <summary>{t('share.network.title')}</summary>
-              <WaysPart room={room} />
-            </details>
+            {!needsWay && <NetworkDetails room={room} />}
             <div className={styles.acts}>
               {isOwner(room) && (
                 <>
@@ -82,7 +81,7 @@ export function ShareDialog(props: ShareDialogProps) {
             </div>
           </div>
         ) : (
-          <FirstShare point={point} relay={props.relay} settingsHref={props.settingsHref} />
+          <FirstShare point={point} relay={relay} onRelay={onRelay} />
         )}
       </Dialog>
       {asks !== null && asks !== 'stop' && asks !== 'leave' && asks !== 'keep' && (

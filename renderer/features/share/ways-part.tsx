@@ -1,4 +1,5 @@
-// The network details of a shared meeting: its sync servers with their state, hosting from this computer, and moving.
+// How a shared meeting is reached. While only this device reaches it, the ways to others; else, folded away, its sync
+// servers with their state, hosting from this computer, and moving.
 
 import { Route, Server } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -8,15 +9,27 @@ import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import { isLoopback, relayName } from '../../platform/relay-places.ts';
 import { usePeopleDetails, useSync } from '../../session/meeting/meeting-context.tsx';
 import type { Room } from '../../session/sync-types.ts';
-import { HostingWays } from './hosting-ways.tsx';
-import { MoveServer } from './move-server.tsx';
+import { ConnectWays, type RelayPreference } from './connect-ways.tsx';
+import { type HostingProps, HostingWays } from './hosting-ways.tsx';
 import { relayState } from './relay-words.ts';
+import { ServerForm } from './server-form.tsx';
 import styles from './share-dialog.module.css';
 import { useSyncDetails } from './use-sync-facts.ts';
 import { Way } from './way.tsx';
 
-export function WaysPart({ room }: { readonly room: Room }): ReactNode {
-  const sync = useSync();
+export function OtherDevices(props: RelayPreference & { readonly room: Room }): ReactNode {
+  const { room, ...preference } = props;
+  const changes = useRelayChanges(room);
+  return (
+    <section>
+      <h3>{t('share.connect.title')}</h3>
+      <ConnectWays {...preference} {...changes} relays={room.invite.relays} />
+    </section>
+  );
+}
+
+export function NetworkDetails({ room }: { readonly room: Room }): ReactNode {
+  const { onAdd, onServer } = useRelayChanges(room);
   const details = useSyncDetails();
   const viaTurn = usePeopleDetails().filter(
     ({ liveness, path }) => liveness === 'live' && path === 'relayed',
@@ -33,14 +46,10 @@ export function WaysPart({ room }: { readonly room: Room }): ReactNode {
         : t('share.server.state.down');
     return isLoopback(url) ? t('share.server.localOnly', { state }) : state;
   };
-  const add = async (added: readonly string[]): Promise<void> => {
-    const all = [...new Set([...relays, ...added])];
-    if (all.length > MAX_RELAYS) throw new Error(t('share.network.tooMany'));
-    await sync.setRelays(all);
-  };
 
   return (
-    <>
+    <details className={styles.disclosure}>
+      <summary>{t('share.network.title')}</summary>
       <ul className={styles.ways}>
         {relays.map((url) => (
           <Way
@@ -57,9 +66,23 @@ export function WaysPart({ room }: { readonly room: Room }): ReactNode {
             text={t('share.network.turnUse', { count: viaTurn.length })}
           />
         )}
-        {canEdit && <HostingWays relays={relays} onAdd={add} />}
+        {canEdit && <HostingWays relays={relays} onAdd={onAdd} />}
       </ul>
-      {canEdit && <MoveServer />}
-    </>
+      {canEdit && <ServerForm purpose="move" onServer={onServer} />}
+    </details>
   );
+}
+
+function useRelayChanges({
+  invite,
+}: Room): Pick<HostingProps, 'onAdd'> & { onServer(relay: string): Promise<void> } {
+  const sync = useSync();
+  return {
+    onAdd: async (added) => {
+      const all = [...new Set([...invite.relays, ...added])];
+      if (all.length > MAX_RELAYS) throw new Error(t('share.network.tooMany'));
+      await sync.setRelays(all);
+    },
+    onServer: (relay) => sync.setRelays([relay]),
+  };
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { translate } from '../../../shared/i18n/translate.ts';
+import { t, translate } from '../../../shared/i18n/translate.ts';
 import { type FollowedMeeting, followMeeting } from '../../session/meeting/run/follow-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 
@@ -21,8 +21,13 @@ export function useFollowed(id: MeetingId): Followed {
     let followed: FollowedMeeting | null = null;
     followMeeting({ library, now }, id).then(
       (result) => {
-        if (!result.ok) setState({ followed: null, problem: translate(result.error.reason) });
-        else if (left) result.value.dispose().catch(console.error);
+        if (!result.ok) {
+          const { code, reason } = result.error;
+          setState({
+            followed: null,
+            problem: code === 'not-found' ? t('app.open.timerNotFound') : translate(reason),
+          });
+        } else if (left) result.value.dispose().catch(console.error);
         else {
           followed = result.value;
           setState({ followed, problem: null });

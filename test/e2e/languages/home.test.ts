@@ -120,8 +120,8 @@ test('meetings and search', async () => {
   await byRole(page, 'button', 'plan.repeat.label').click();
   await checkPopup(page, 'dialog', 'series-rule', STORED);
   await page.goto(`${app.url}#/series/${own('Board')}`);
-  await page.getByText(t('library.series.empty')).waitFor();
-  await checkScreen(page, 'series-empty');
+  await page.getByText(t('app.open.seriesNotFound')).waitFor();
+  await checkScreen(page, 'series-not-here');
 
   await byRole(page, 'button', 'search.title').click();
   await byRole(page, 'menuitem', 'library.newMeeting').waitFor();

@@ -82,6 +82,9 @@ test('hosting and connection states, with the others played by the test', { time
   await chip.click();
   await press(page, 'share.title');
   await checkBothSizes(page, 'ways', 'share.first.lead');
+  await press(page, 'share.hosting.shareInternet');
+  await check(page, 'internet', 'share.hosting.internetConfirm');
+  await press(page, 'common.cancel');
   await press(page, 'share.hosting.shareLan');
   await unfold(page, 'share.link.qr');
   await unfold(page, 'share.network.title');

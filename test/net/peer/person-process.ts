@@ -89,10 +89,10 @@ const steps = {
     await page.getByText('sample meeting').last().click();
     await openView(page, 'Run');
   },
-  /** Returns the invite link. `choice` is the button to press the first time. */
-  async share(choice?: string): Promise<string> {
+  /** Returns the invite link. `choices` are the buttons to press the first time. */
+  async share(...choices: string[]): Promise<string> {
     await click('Share');
-    if (choice) await click(choice);
+    for (const choice of choices) await click(choice);
     const link = await page.getByRole('textbox', { name: 'Invite link' }).inputValue();
     await page.keyboard.press('Escape');
     return link;

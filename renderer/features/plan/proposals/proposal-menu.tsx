@@ -13,11 +13,11 @@ import {
 import { removeProposal, reopenProposal, unmarkProposal } from '../../../../shared/doc/commands/proposals.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { copyText } from '../../../platform/copy-text.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useCopyLink } from '../../../session/meeting/use-copy-link.ts';
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
-import { announce } from '../../../ui/live-region.tsx';
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx';
+import { useToasts } from '../../../ui/toast.tsx';
 import { usePlan } from '../plan-context.tsx';
 import type { ProposalDialogKind } from './proposal-dialogs.tsx';
 import styles from './proposals.module.css';
@@ -34,10 +34,7 @@ export function ProposalMenu(props: {
   const { doc, readOnly, undoable } = usePlan();
   const { id: meeting } = useOpenMeeting();
   const { id, state } = proposal;
-  const copyLink = async () => {
-    const address = `${window.location.href.replace(/#.*$/, '')}#/m/${meeting}/plan/${id}`;
-    announce((await copyText(address)) ? t('proposals.link.copied') : t('proposals.link.failed'));
-  };
+  const copyLink = useCopyLink(useToasts().show);
   const leaving = (said: string, act: () => boolean) => {
     const focusNext = moves.focusBeside(id);
     undoable(said, act);
@@ -78,7 +75,7 @@ export function ProposalMenu(props: {
     label: t('proposals.link.copy'),
     icon: <Link />,
     separated: true,
-    onAction: copyLink,
+    onAction: () => copyLink(`/m/${meeting}/plan/${id}`),
   };
   const settled: readonly MenuEntry[] = [
     {

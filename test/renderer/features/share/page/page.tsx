@@ -109,7 +109,11 @@ function fakeLan(): NonNullable<Host['lan']> {
     running = next;
     return state();
   };
-  return { state, start: set(true), stop: set(false), setPeerMode: state, onChange: () => () => {} };
+  const setPeerMode = (mode: string) => {
+    sync.asked.push(`peer ${mode}`);
+    return state();
+  };
+  return { state, start: set(true), stop: set(false), setPeerMode, onChange: () => () => {} };
 }
 
 function Page({ onName }: { readonly onName: (name: string) => void }) {
@@ -159,6 +163,7 @@ function Page({ onName }: { readonly onName: (name: string) => void }) {
       <BesideView
         {...beside}
         relay={asked.get('relay') ?? ''}
+        onRelay={(relay) => sync.asked.push(`remember ${relay}`)}
         onName={onName}
         itemHref={(to) => `#/m/${id}/run/${to}`}
       />

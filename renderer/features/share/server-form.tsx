@@ -4,11 +4,10 @@ import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { checkRelay, type RelayCheck } from '../../platform/check-relay.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { readRelaySetting } from '../../platform/relay-setting.ts';
-import { useSync } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
-import styles from './move-server.module.css';
+import styles from './server-form.module.css';
 
 const PROBLEMS: Readonly<Record<Exclude<RelayCheck['state'], 'answers'>, MessageKey>> = {
   unreachable: 'share.move.unreachable',
@@ -17,11 +16,16 @@ const PROBLEMS: Readonly<Record<Exclude<RelayCheck['state'], 'answers'>, Message
   blocked: 'share.move.insecure',
 };
 
-/** Moves the meeting to another sync server, once that server has answered. */
-export function MoveServer(): ReactNode {
+/** Asks for a sync server's address, and hands it on once that server has answered. */
+export function ServerForm(props: {
+  /** `move`: the meeting has a server that others use. */
+  readonly purpose: 'move' | 'connect';
+  readonly suggested?: string;
+  readonly onServer: (relay: string) => Promise<unknown>;
+}): ReactNode {
+  const { purpose } = props;
   const { host } = useServices();
-  const sync = useSync();
-  const [text, setText] = useState('');
+  const [text, setText] = useState(props.suggested ?? '');
   const [outcome, setOutcome] = useState<{ busy?: true; problem?: string; movedTo?: string }>({});
 
   const result = useRef<HTMLParagraphElement>(null);
@@ -29,15 +33,15 @@ export function MoveServer(): ReactNode {
     if (outcome.problem || outcome.movedTo) result.current?.scrollIntoView({ block: 'nearest' });
   }, [outcome]);
 
-  const move = async (): Promise<typeof outcome> => {
+  const submit = async (): Promise<typeof outcome> => {
     const address = readRelaySetting(text);
     if (!address.ok) return { problem: address.problem };
     await host.allowRelays([address.relay]);
     const { state } = await checkRelay(address.relay);
     if (state !== 'answers') return { problem: t(PROBLEMS[state]) };
-    await sync.setRelays([address.relay]);
+    await props.onServer(address.relay);
     setText('');
-    return { movedTo: relayName(address.relay) };
+    return purpose === 'move' ? { movedTo: relayName(address.relay) } : {};
   };
 
   return (
@@ -49,19 +53,20 @@ export function MoveServer(): ReactNode {
         // The button stays enabled meanwhile and afterwards, so that it keeps the focus.
         if (outcome.busy || text.trim() === '') return;
         setOutcome({ busy: true });
-        move().then(setOutcome, (error: unknown) => setOutcome({ problem: errorText(error) }));
+        submit().then(setOutcome, (error: unknown) => setOutcome({ problem: errorText(error) }));
       }}
     >
       <TextField
-        label={t('share.move.label')}
-        placeholder="relay.example.org"
+        label={t(`share.${purpose}.label`)}
+        placeholder="quorum.example.org"
+        autoFocus={purpose === 'connect'}
         autoComplete="off"
         spellCheck="false"
         value={text}
         onChange={setText}
       />
       <Button type="submit" isDisabled={text.trim() === '' && !outcome.movedTo}>
-        {outcome.busy ? t('share.move.checking') : t('share.move.submit')}
+        {outcome.busy ? t('share.move.checking') : t(`share.${purpose}.submit`)}
       </Button>
       <p ref={result} aria-live="polite" className={outcome.problem && styles.problem}>
         {outcome.problem}
