@@ -139,14 +139,14 @@ describe('writing', () => {
     await expect(page.getByRole('group', { name: /^Question/ }).count()).resolves.toBe(1);
   });
 
-  test('decision and action by typing, Enter goes on as a bullet', async () => {
+  test('decision and action by typing, Enter goes on as plain text', async () => {
     await type('d: Keep it');
     await press('Enter');
     await type('[ ] Book it');
     await press('Enter');
     await type('next');
     expect(await stored()).toMatch(
-      /^<decision id="id\d">Keep it<\/decision><actionitem assignees="" helpers="" id="id\d" status="open"><paragraph>Book it<\/paragraph><\/actionitem><bulletlist><listitem><paragraph>next<\/paragraph><\/listitem><\/bulletlist>$/,
+      /^<decision id="id\d">Keep it<\/decision><actionitem assignees="" helpers="" id="id\d" status="open"><paragraph>Book it<\/paragraph><\/actionitem><paragraph>next<\/paragraph>$/,
     );
   });
 
@@ -484,7 +484,7 @@ describe('typed in a line', () => {
     const xml = await stored();
     expect(xml).toContain('assignees="p2"');
     expect(xml).toContain('due="2027-03-16"');
-    expect(xml).toMatch(/<paragraph>book the test <\/paragraph><\/actionitem><bulletlist>.*next/);
+    expect(xml).toMatch(/<paragraph>book the test <\/paragraph><\/actionitem><paragraph>next/);
     expect(await page.getByRole('listbox').count()).toBe(0);
   });
 
@@ -567,7 +567,7 @@ describe('typed in a line', () => {
     await press('ArrowDown', 'Enter');
     await page.getByRole('group', { name: /^Action item, Lauren/ }).waitFor();
     await type('write it up');
-    await press('Enter', 'Enter');
+    await press('Enter');
     await type('ask @everyone');
     await press('Enter');
     await type('on');

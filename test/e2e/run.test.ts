@@ -89,7 +89,7 @@ describe('the clock', () => {
     await open();
     const before = await shown();
     expect(before).toBeLessThanOrEqual(276);
-    await page.getByText(/Wrap up, [45] min left/).waitFor();
+    await page.getByText('Wrap up').waitFor();
     expect(await timer().getAttribute('aria-label')).toMatch(/^[45] minutes left of 30$/);
     await seconds(20);
     expect(before - (await shown())).toBeGreaterThanOrEqual(20);
@@ -98,7 +98,7 @@ describe('the clock', () => {
     await page.getByText('Last minute').waitFor();
     await page.clock.setFixedTime('2026-03-11T18:36:10Z');
     await seconds(1);
-    await page.getByText('Over by 2 min', { exact: true }).waitFor();
+    await page.getByText('Over time', { exact: true }).waitFor();
     expect(await numerals()).toMatch(/^\+2:\d\d$/);
   });
 
@@ -576,7 +576,7 @@ describe('accessibility', () => {
     await page.clock.setFixedTime('2026-03-11T18:33:20Z');
     await look('Last minute');
     await page.clock.setFixedTime('2026-03-11T18:36:10Z');
-    await look('Over by 2 min');
+    await look('Over time');
     await page.keyboard.press(shortcut('pause'));
     await look(/^Paused/);
     await moveOnTo(/Break/);

@@ -3,7 +3,7 @@ import { findItem } from '../../../shared/domain/plan/find-item.ts';
 import { isMoved, type Replan } from '../../../shared/domain/run/replan.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { clockOf, endWord, nearestMinute } from '../../session/meeting/run/pace-words.ts';
+import { clockOf, endWord } from '../../session/meeting/run/pace-words.ts';
 import { cx } from '../../ui/cx.ts';
 import { useConnected } from './people/use-connected.ts';
 import styles from './replan-dialog.module.css';
@@ -52,7 +52,7 @@ export function ReplanPreview(props: {
               <td>{one.planned !== null && isMoved(one) && <s>{clockOf(one.planned, zone)}</s>}</td>
               <td className={cx(!one.reached && styles.over)}>
                 {[
-                  clockOf(nearestMinute(one.start), zone),
+                  clockOf(one.start, zone),
                   one.kept && !isMoved(one) && one.change === 0
                     ? t('run.replan.unchanged')
                     : one.minutes > 0 && t('run.minutes', { count: one.minutes }),
@@ -68,7 +68,7 @@ export function ReplanPreview(props: {
       <p role="status" className={cx(styles.sum, (replan.short > 0 || missing > 0) && styles.over)}>
         {replan.short > 0
           ? t('run.replan.stillShort', { count: replan.short })
-          : t('run.replan.endsAbout', { time: clockOf(nearestMinute(replan.end), zone) }) + late}
+          : t('run.replan.endsAbout', { time: clockOf(replan.end, zone) }) + late}
       </p>
       <Told replan={replan} leaving={leaving && out ? { item: leaving, words: out.words } : null} />
     </div>

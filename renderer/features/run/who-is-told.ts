@@ -5,7 +5,7 @@ import type { AgendaItem, Person } from '../../../shared/domain/meeting.ts';
 import { isMoved, type Replan } from '../../../shared/domain/run/replan.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
-import { clockOf, nearestMinute } from '../../session/meeting/run/pace-words.ts';
+import { clockOf } from '../../session/meeting/run/pace-words.ts';
 import { speakersOf } from './people/expected-people.ts';
 
 /** "Wanda Ferro (11:20)", by the clocks of the meeting. */
@@ -34,11 +34,7 @@ export function whoIsTold(facts: {
     }
   };
   for (const one of replan.items.filter(isMoved))
-    add(
-      one.item,
-      one.reached ? clockOf(nearestMinute(one.start), zone) : t('run.replan.wontFit'),
-      one.reached,
-    );
+    add(one.item, one.reached ? clockOf(one.start, zone) : t('run.replan.wontFit'), one.reached);
   if (leaving) add(leaving.item, leaving.words, false);
   return { called: inWords(called), others: inWords(others) };
 }

@@ -29,7 +29,8 @@ export function announcedPlan(day: Day, run: Run, zone: TimeZone | null): DayPla
 /** Minutes by which the day's latest sitting was moved; `null` while nobody has chosen. */
 export function shiftOf(day: Day, run: Run): number | null {
   const shift = run.shifts.get(day.id);
-  return shift && shift.at >= (latestSitting(day, run)?.start ?? 0) ? shift.minutes : null;
+  const sitting = shift && latestSitting(day, run);
+  return shift && sitting && shift.at >= sitting.start ? shift.minutes : null;
 }
 
 /** What re-planning took out of this day and nobody brought back, the last first: another may have stood behind it. */

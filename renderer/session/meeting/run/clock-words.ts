@@ -1,6 +1,5 @@
 // The clock in words: what stands over the numerals, in the chip, and what is said aloud. Pure.
 
-import { formatDuration } from '../../../../shared/domain/plan/estimate.ts';
 import { type Clock, formatTimer } from '../../../../shared/domain/run/run-clock.ts';
 import type { Duration } from '../../../../shared/domain/time.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
@@ -43,18 +42,13 @@ export function countingWord(clock: Clock, counting: Counting): string {
 
 /** The phase in a chip; `null` where the word over the numerals says all. `until` is the planned end of a break. */
 export function phaseWord(clock: Clock, paused: Duration, until: string | null): string | null {
-  const { phase, remaining } = clock;
-  switch (phase) {
+  switch (clock.phase) {
     case 'wrap-up':
-      return t('timer.wrapUpLeft', { count: minutesUp(remaining) });
+      return t('timer.wrapUp');
     case 'last-minute':
       return t('timer.lastMinute');
-    case 'over': {
-      const over = Math.floor(Math.abs(remaining ?? 0) / MINUTE);
-      return over === 0
-        ? t('timer.timeUp')
-        : t('timer.overBy', { duration: formatDuration((over * MINUTE) as Duration) });
-    }
+    case 'over':
+      return t('timer.overTime');
     case 'paused':
       return t('timer.paused', { time: formatTimer(paused) });
     case 'break':

@@ -23,12 +23,7 @@ export function clockOf(instant: Instant, zone: TimeZone, date?: CalendarDate): 
 
 /** The one time that is shown of what is to come: the planned one while that holds, else the likeliest. */
 export function expectedAt({ likely }: Expected, planned: Instant | null): Instant {
-  return planned !== null && isOnTime(likely - planned) ? planned : nearestMinute(likely);
-}
-
-/** For what is yet to come: minutes late are rounded as well, and both are to add up. */
-export function nearestMinute(at: Instant): Instant {
-  return (Math.round(at / MINUTE) * MINUTE) as Instant;
+  return planned !== null && isOnTime(likely - planned) ? planned : likely;
 }
 
 export interface PaceWord {

@@ -126,6 +126,11 @@ describe('a start far off the plan', () => {
     expect(warning(today, '19:30', ...both, undo('4', at('19:29'), '2'))?.kind).toBe('off-plan');
   });
 
+  test('is as planned again when the start is undone', () => {
+    const { plan } = look(today, at('19:30'), evening, moved, undo('3', at('19:29'), '1'));
+    expect(plan.start).toBe(parseClock('09:00'));
+  });
+
   test('can be moved past midnight', () => {
     const night = at('00:30', TOMORROW);
     expect(look(today, night, start('1', night, A)).warning).toEqual({ kind: 'off-plan', minutes: 930 });

@@ -45,10 +45,9 @@ describe('the clock in words', () => {
 
   test('each phase has its word', () => {
     expect(phaseWord(clock('on-time', 60), NONE, null)).toBeNull();
-    expect(phaseWord(clock('wrap-up', 1500), NONE, null)).toBe('Wrap up, 5 min left');
+    expect(phaseWord(clock('wrap-up', 1500), NONE, null)).toBe('Wrap up');
     expect(phaseWord(clock('last-minute', 1750), NONE, null)).toBe('Last minute');
-    expect(phaseWord(clock('over', 1800), NONE, null)).toBe('Time is up');
-    expect(phaseWord(clock('over', 1930), NONE, null)).toBe('Over by 2 min');
+    expect(phaseWord(clock('over', 1800), NONE, null)).toBe('Over time');
     expect(phaseWord(clock('paused', 60), s(200), null)).toBe('Paused 3:20');
     expect(phaseWord(clock('break', 60), NONE, '11:00 MST (19:00 here)')).toBe(
       'Break until 11:00 MST (19:00 here)',

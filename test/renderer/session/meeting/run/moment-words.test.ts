@@ -54,10 +54,10 @@ describe('the end of a day', () => {
     expect(end(running, '11:52')).toEqual({ verb: 'Ends about', time: '11:52' });
   });
 
-  test('is rounded to the nearest minute', () => {
+  test('is one time, the likeliest', () => {
     const likely = (at('11:52') + 40_000) as Instant;
     const expected = { low: at('11:40'), likely, high: at('12:10') };
-    expect(endOfDay(facts(ENDED.slice(0, 1), TODAY), TODAY, expected)?.time).toBe('11:53');
+    expect(endOfDay(facts(ENDED.slice(0, 1), TODAY), TODAY, expected)?.time).toBe('11:52');
   });
 
   test('is not known without lengths', () => {
