@@ -28,7 +28,7 @@ export function SeriesTickets({
   const series = useMemo(() => registers && seriesIn(registers, id), [registers, id]);
   const mayEdit = useEditableDocument(series) !== null;
   const all = series?.all ?? [];
-  const line = series?.document?.tracker ?? all.findLast(({ tracker }) => tracker)?.tracker ?? '';
+  const line = (series?.document ?? all.findLast(({ tracker }) => tracker))?.tracker ?? '';
   // By value, so that ticking a task does not draw every row again.
   const json = useMemo(
     () => JSON.stringify(series?.all.flatMap(({ ticketCache = [] }) => ticketCache) ?? []),

@@ -37,7 +37,8 @@ function TrackerForm(props: {
   readonly source: TicketSource;
   readonly onSaved: (line: string) => void;
 }): ReactNode {
-  const { line, save, isSeries } = props.source;
+  const { source } = props;
+  const { line, save, isSeries } = source;
   const stored = parseTracker(line);
   const [address, setAddress] = useState(stored?.prefix ?? '');
   const [typedKeys, setKeys] = useState(stored?.projects.join(' ') || null);
@@ -60,11 +61,16 @@ function TrackerForm(props: {
       ];
   const next = guess && parseTracker(formatTracker({ prefix: guess.prefix, projects }));
   const hasKeys = guess !== null && !guess.isNumbered;
-  const write = (value: string): void =>
-    void save?.(value).then(
-      () => props.onSaved(value),
-      (error: unknown) => setProblem(errorText(error)),
-    );
+  const write = async (value: string): Promise<void> => {
+    try {
+      await save?.(value);
+      // Without a tracker, nothing on screen would offer to remove them.
+      if (value === '' && source.mayCache && source.cached.length > 0) await source.write([], []);
+      props.onSaved(value);
+    } catch (error) {
+      setProblem(errorText(error));
+    }
+  };
   const example = next && (hasKeys ? `${projects[0]}-123` : '123');
   return (
     <form
@@ -72,7 +78,7 @@ function TrackerForm(props: {
       onSubmit={(event) => {
         event.preventDefault();
         setTried(true);
-        if (next) write(formatTracker(next));
+        if (next) void write(formatTracker(next));
       }}
     >
       <TextField
@@ -107,12 +113,10 @@ function TrackerForm(props: {
       )}
       {save && (
         <div className={styles.buttons}>
-          {(!next || formatTracker(next) !== line) && (
-            <Button type="submit" variant="primary">
-              {t('common.save')}
-            </Button>
-          )}
-          {stored && <Button onPress={() => write('')}>{t('tickets.remove')}</Button>}
+          <Button type="submit" {...((!next || formatTracker(next) !== line) && { variant: 'primary' })}>
+            {t('common.save')}
+          </Button>
+          {stored && <Button onPress={() => void write('')}>{t('tickets.remove')}</Button>}
         </div>
       )}
     </form>
