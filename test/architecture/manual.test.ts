@@ -58,8 +58,9 @@ function wordings(elements: readonly MessageFormatElement[]): readonly string[] 
   );
 }
 
-/** "Next: {title}" and "Split…" are named Next and Split. */
-const label = (text: string): string => text.replace(/\s+/g, ' ').replace(/(?:…|: \{\}| \(\{\}\))$/, '');
+/** "Next: {title}", "Remove token for {host}" and "Split…" are named without their endings. */
+const label = (text: string): string =>
+  text.replace(/\s+/g, ' ').replace(/(?:…|(?::| for) \{\}| \(\{\}\))$/, '');
 /** A link or a button within a sentence has a name of its own. */
 const tagged = (pattern: string) =>
   parse(pattern).flatMap((part) => (part.type === TYPE.tag ? wordings(part.children) : []));
