@@ -46,7 +46,7 @@ import { openFile as readFile } from './services/open-file.ts';
 import { saveFile as writeFile } from './services/save-file.ts';
 import { createSaveForeign } from './services/save-foreign.ts';
 import { openSettings } from './services/settings-file.ts';
-import { createShowFile } from './services/show-file.ts';
+import { createOpenMail, createShowFile } from './services/show-file.ts';
 import { tellStartFailure } from './services/start-failure.ts';
 import { startHosting } from './services/start-hosting.ts';
 import { dictionarySource } from './spelling/dictionary-source.ts';
@@ -157,6 +157,7 @@ async function boot(): Promise<void> {
     saveFile: listingAsRecent(app, saveFile),
     saveForeign: createSaveForeign(saveFile, markOrigin, (path) => shell.showItemInFolder(path)),
     showFile: createShowFile(join(userData, 'opened'), markOrigin, (path) => shell.openPath(path)),
+    openMail: createOpenMail(join(userData, 'mail'), (path) => shell.openPath(path)),
     large: createLargeSaves(),
     handed,
   };

@@ -22,6 +22,7 @@ contextBridge.exposeInMainWorld('desktop', {
   addToFile: (part) => ask('file:add', part),
   endFile: (whole) => ask('file:end', whole),
   showFile: (file) => ask('file:show', file),
+  openMail: (file) => ask('file:mail', file),
   openLink: (url) => ask('link:open', url),
   readTitle: (url) => ask('link:read-title', url),
   setUnsaved: (unsaved) => ask('window:set-unsaved', unsaved),

@@ -25,6 +25,7 @@ export interface FileHost {
   /** For what came from others. */
   readonly saveForeign: SaveFile;
   readonly showFile: ShowFile;
+  readonly openMail: ShowFile;
   readonly large: LargeSaves;
   readonly handed: HandedFiles;
 }
@@ -54,6 +55,7 @@ export function fileHandlers(host: FileHost): Pick<Handlers, FileChannels> {
     'file:add': (part, sender) => host.large.add(sender, part),
     'file:end': (whole, sender) => host.large.end(sender, whole),
     'file:show': (file) => host.showFile(file),
+    'file:mail': (file) => host.openMail(file),
   };
 }
 

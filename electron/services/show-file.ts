@@ -17,11 +17,29 @@ export type ShowFile = (file: FileToSave) => Promise<Result<null, IpcError>>;
 /** Nobody writes into the copy by mistake: what is changed has to be saved somewhere, and attached again. */
 const READ_ONLY = 0o400;
 
-/** `folder` is for copies only: it is emptied here. `openPath` gives '' or says what was wrong, as Electron's does. */
-export function createShowFile(
+/** Gives '' or says what was wrong, as Electron's does. */
+type OpenPath = (path: string) => Promise<string>;
+
+export function createShowFile(folder: string, markOrigin: MarkOrigin, openPath: OpenPath): ShowFile {
+  return createOpener(folder, opensSafely, markOrigin, openPath);
+}
+
+/** Only for the emails that Send writes, never for an attachment. */
+export function createOpenMail(folder: string, openPath: OpenPath): ShowFile {
+  return createOpener(
+    folder,
+    (name) => name.endsWith('.eml'),
+    async () => {},
+    openPath,
+  );
+}
+
+/** `folder` is for copies only: it is emptied here. */
+function createOpener(
   folder: string,
+  mayOpen: (name: string) => boolean,
   markOrigin: MarkOrigin,
-  openPath: (path: string) => Promise<string>,
+  openPath: OpenPath,
 ): ShowFile {
   const emptied = rm(folder, { recursive: true, force: true, maxRetries: 2 }).catch(() => {
     // A program still shows one of them; it goes at the next start.
@@ -29,7 +47,7 @@ export function createShowFile(
   return async ({ name, bytes }) => {
     // The system goes by the name that it gets: of ".pdf" no ending is left.
     const given = fileName(name, 'file');
-    if (!opensSafely(given)) {
+    if (!mayOpen(given)) {
       const message = t('desktop.file.unsafe', { name });
       return fail({ code: 'refused', message });
     }

@@ -67,12 +67,7 @@ export function openingPath(id: MeetingId, view: OpeningView): string {
   return view === 'notes' ? `/m/${id}/run/notes` : meetingPath(id, view);
 }
 
-/** Publish, with its Send dialog open. */
-export function sendPath(id: MeetingId): string {
-  return `/m/${id}/publish/send`;
-}
-
-/** By `sendPath`, or by `send=1` in the query, which the router moves from a path into `search`. */
+/** Whether Publish opens its Send dialog: by `/send`, or by the query `send=1`, which the router moves into `search`. */
 export function asksToSend({ item }: MeetingPlace, search: string): boolean {
   return item === 'send' || new URLSearchParams(search).get('send') === '1';
 }

@@ -31,6 +31,10 @@ export function createDesktopHost(desktop: DesktopApi): Host {
         ? saveInParts(desktop, file, bytes)
         : unwrap(await desktop.saveFile({ ...file, bytes })),
     showFile: async (file) => void unwrap(await desktop.showFile(file)),
+    openMail: async ({ bytes, ...file }) => {
+      const whole = bytes instanceof Blob ? new Uint8Array(await bytes.arrayBuffer()) : bytes;
+      unwrap(await desktop.openMail({ ...file, bytes: whole }));
+    },
     openExternal: (url) => void desktop.openLink(url),
     readTitle: async (url) => unwrap(await desktop.readTitle(url)),
     onCommand: (listener) => desktop.onMenuChosen(listener),

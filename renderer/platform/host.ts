@@ -34,6 +34,8 @@ export interface Host {
   saveFile(file: SavedFile): Promise<SaveOutcome>;
   /** Opens a copy in the program that the system has for it; `null`: a browser knows none. Rejects with a HostError. */
   readonly showFile: ((file: FileToSave) => Promise<void>) | null;
+  /** Opens an `.eml` file in the mail app. Only the desktop app can. Rejects with a HostError. */
+  readonly openMail?: (file: SavedFile) => Promise<void>;
   /** Opens an http, https, mailto or tel address outside the app; any other is ignored. */
   openExternal(url: string): void;
   /** What a page of the web calls itself; `null`: a browser does not let one look. Rejects with a HostError. */

@@ -24,6 +24,8 @@ export interface Requests extends BackupRequests, ShellRequests, TicketRequests 
   'file:end': { payload: boolean; answer: null };
   /** Opens a copy in the program that the system has for it; refuses kinds that could run. */
   'file:show': { payload: FileToSave; answer: null };
+  /** Opens an email that the page has written in the system's mail app; refuses all but `.eml`. */
+  'file:mail': { payload: FileToSave; answer: null };
   /** Opens an http, https, mailto or tel address outside the app. */
   'link:open': { payload: string; answer: null };
   /** What the page at an http or https address calls itself. */

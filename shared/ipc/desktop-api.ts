@@ -14,6 +14,7 @@ export interface DesktopApi {
   addToFile(part: Uint8Array): Promise<Answer<'file:add'>>;
   endFile(whole: boolean): Promise<Answer<'file:end'>>;
   showFile(file: FileToSave): Promise<Answer<'file:show'>>;
+  openMail(file: FileToSave): Promise<Answer<'file:mail'>>;
   openLink(url: string): Promise<Answer<'link:open'>>;
   readTitle(url: string): Promise<Answer<'link:read-title'>>;
   setUnsaved(unsaved: boolean): Promise<Answer<'window:set-unsaved'>>;

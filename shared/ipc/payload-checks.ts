@@ -44,6 +44,7 @@ export const PAYLOAD_CHECKS = {
   'file:add': bytes,
   'file:end': v.boolean(),
   'file:show': fileToSave,
+  'file:mail': fileToSave,
   'link:open': v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH)),
   'link:read-title': v.pipe(v.string(), v.maxLength(MAX_LINK_LENGTH)),
   'window:set-unsaved': v.boolean(),

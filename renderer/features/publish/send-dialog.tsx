@@ -17,6 +17,7 @@ import {
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
 import { copyRichText, copyText } from '../../platform/copy-text.ts';
+import type { Host } from '../../platform/host.ts';
 import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -46,7 +47,9 @@ export function SendDialog(props: {
   const saving = useSave(series);
   const fixNumbers = useFixNumbers(useToasts().show);
   const keepRecipients = useKeepRecipients(series, options);
-  const [status, setStatus] = useState<MessageKey>('publish.send.hint');
+  const [status, setStatus] = useState<MessageKey>(
+    host.openMail ? 'publish.send.hintDesktop' : 'publish.send.hint',
+  );
   const [edits, setEdits] = useMailEdits(options);
   const usual = useMemo(() => redact(record, options), [record, options]);
   const original = useMemo(() => summarize(usual), [usual]);
@@ -84,9 +87,10 @@ export function SendDialog(props: {
       done(isShortened ? 'publish.send.shortened' : 'publish.send.opened');
     }
   };
-  const saveDraft = async (): Promise<void> => {
+  const makeDraft = async (open?: Host['openMail']): Promise<void> => {
     if (invalid.length > 0) toField.current?.focus();
-    else if (await saving.save('eml', copy.options)) done('publish.send.draftSaved');
+    else if (await saving.save('eml', copy.options, open))
+      done(open ? 'publish.send.draftOpened' : 'publish.send.draftSaved');
   };
   const savePdf = async (): Promise<void> => {
     if (await saving.save('pdf', options)) done('publish.send.pdfSaved');
@@ -118,6 +122,9 @@ export function SendDialog(props: {
             className={styles.more}
             isDisabled={isOutdated}
             items={[
+              ...(host.openMail
+                ? [{ id: 'draft', label: t('publish.send.saveDraft'), onAction: () => void makeDraft() }]
+                : []),
               { id: 'mailto', label: t('publish.send.withoutPdf'), onAction: openMailApp },
               { id: 'copy', label: t('publish.send.copy'), onAction: copyFormatted },
               {
@@ -128,8 +135,13 @@ export function SendDialog(props: {
             ]}
           />
           <Button onPress={() => void savePdf()}>{t('publish.save.pdf')}</Button>
-          <Button variant="primary" autoFocus isDisabled={isOutdated} onPress={() => void saveDraft()}>
-            {t('publish.send.saveDraft')}
+          <Button
+            variant="primary"
+            autoFocus
+            isDisabled={isOutdated}
+            onPress={() => void makeDraft(host.openMail)}
+          >
+            {t(host.openMail ? 'publish.send.openDraft' : 'publish.send.saveDraft')}
           </Button>
         </>
       }

@@ -4,6 +4,7 @@ import { errorText, t, translate } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
+import type { SavedFile } from '../../platform/host.ts';
 import { prepareCalendar } from '../../session/library/exports/sent-events.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
@@ -16,8 +17,12 @@ export interface Saving {
   /** `null` while nothing is being saved. */
   readonly stage: Stage | 'start' | null;
   readonly problem: string;
-  /** True once the file is saved. */
-  save(format: FormatId, options: PublishOptions): Promise<boolean>;
+  /** True once the file is saved, or with `open`, handed to that instead. */
+  save(
+    format: FormatId,
+    options: PublishOptions,
+    open?: (file: SavedFile) => Promise<void>,
+  ): Promise<boolean>;
   cancel(): void;
 }
 
@@ -37,7 +42,7 @@ export function useSave(series: Series | null, isDeletedLeftOut = false): Saving
     running.current = null;
     setStage(null);
   };
-  const save: Saving['save'] = async (format, options) => {
+  const save: Saving['save'] = async (format, options, open) => {
     if (running.current) return false;
     running.current = new AbortController();
     const { signal } = running.current;
@@ -49,22 +54,21 @@ export function useSave(series: Series | null, isDeletedLeftOut = false): Saving
         format === 'ics' &&
         (await prepareCalendar(services, { meeting: id, series: series?.id }, record, options));
       const progress = { signal, onStage: setStage };
+      const target = open ? { saveFile: (file: SavedFile) => open(file).then(() => 'saved' as const) } : host;
       const { outcome, warnings } = await saveAs(
         format,
         record,
         { ...options, now: now(), ...(calendar && { cancelled: calendar.cancelled }) },
-        { host, files, progress, history: { id, doc, omitDeleted, stored } },
+        { host: target, files, progress, history: { id, doc, omitDeleted, stored } },
       );
       if (outcome === 'cancelled') return false;
       if (calendar) calendar.onSaved();
       // What was handed out can be found again in history. Nobody waits for that.
       versions.keep('saved', EXPORT_FORMATS[format].name).catch(console.warn);
       const notes = describeWarnings(warnings, translate).join(' ');
-      show(
-        notes
-          ? { text: t('publish.savedWithWarnings', { warnings: notes }), tone: 'warn' }
-          : { text: t('publish.saved'), tone: 'ok' },
-      );
+      if (notes)
+        show({ text: open ? notes : t('publish.savedWithWarnings', { warnings: notes }), tone: 'warn' });
+      else if (!open) show({ text: t('publish.saved'), tone: 'ok' });
       return true;
     } catch (error) {
       if (!signal.aborted) setProblem(errorText(error));

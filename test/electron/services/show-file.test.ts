@@ -2,7 +2,7 @@ import { appendFile, mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createShowFile } from '../../../electron/services/show-file.ts';
+import { createOpenMail, createShowFile } from '../../../electron/services/show-file.ts';
 
 let folder: string;
 let opened: string[];
@@ -34,6 +34,18 @@ test('Another app gets a copy that nobody writes into by mistake', async () => {
   expect(second).not.toBe(first);
   expect(await readFile(first, 'utf8')).toBe('%PDF, from others');
   expect((await stat(first)).mode & 0o222).toBe(0);
+});
+
+test('the mail app gets only emails, and no attachment opens as one', async () => {
+  const openMail = createOpenMail(join(folder, 'mail'), async (path) => {
+    opened.push(basename(path));
+    return '';
+  });
+  const type = 'message/rfc822';
+  for (const name of ['Minutes.eml', 'Minutes.eml.exe', 'Minutes.pdf', '.eml'])
+    await openMail({ name, type, bytes });
+  await showFile()({ name: 'Attached.eml', type, bytes });
+  expect(opened).toEqual(['Minutes.eml']);
 });
 
 test('what could run is never opened, whatever the page says of it', async () => {

@@ -27,6 +27,7 @@ export const VALID: { readonly [C in RequestChannel]: Payload<C> } = {
   'file:begin': file,
   'file:add': bytes,
   'file:end': true,
+  'file:mail': { ...file, bytes },
   'file:show': { ...file, bytes },
   'key:create': null,
   'key:unwrap': 'AAAA',

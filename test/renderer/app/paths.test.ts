@@ -8,7 +8,6 @@ import {
   readSearchPath,
   readSeriesPath,
   searchPath,
-  sendPath,
   seriesPath,
   wordsPath,
 } from '../../../renderer/app/paths.ts';
@@ -36,7 +35,7 @@ describe('addresses', () => {
       const place = readMeetingPath(path);
       return place?.view === 'publish' && asksToSend(place, search);
     };
-    expect(sends(sendPath('abc' as MeetingId))).toBe(true);
+    expect(sends('/m/abc/publish/send')).toBe(true);
     expect(sends('/m/abc/publish?send=1')).toBe(true);
     expect(sends('/m/abc/publish', '?send=1')).toBe(true);
     expect(sends('/m/abc/publish', '?send=0')).toBe(false);
