@@ -53,6 +53,7 @@ import { useMarksTold } from './use-marks-told.ts';
 import { useMeetingKeys } from './use-meeting-keys.ts';
 import { useOpening } from './use-opening.ts';
 import { usePageTitle } from './use-page-title.ts';
+import { useUnknownItemTold } from './use-unknown-item-told.ts';
 import { viewOfDay } from './view-of-day.ts';
 
 const WAITING = lazyCode(async () => (await import('../features/share/waiting-screen.tsx')).WaitingScreen);
@@ -144,6 +145,7 @@ function OpenFrame(props: MeetingFrameProps) {
   const [, go] = useLocation();
   usePlaceTold(place);
   useLineShown(place);
+  useUnknownItemTold(place);
   const isOutOfPlace =
     useMeeting((meeting) => meeting.meta.template) && place.view !== 'plan' && place.view !== 'history';
   // A template has nothing to run, to follow up or to publish.

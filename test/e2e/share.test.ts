@@ -549,6 +549,11 @@ describe('joining', () => {
     await page.getByRole('button', { name: /^New meeting/ }).click();
     await page.getByRole('textbox', { name: 'Meeting title' }).fill('Board meeting');
     await page.keyboard.press('Enter');
+    await page.goto(page.url().replace(/plan$/, 'run/unknown'));
+    await page
+      .getByRole('region', { name: 'Messages' })
+      .getByText('The linked item isn’t in your copy')
+      .waitFor();
     await page.keyboard.press(shortcut('connection'));
     await dialog('Connection').getByText('This meeting is only on this device.').waitFor();
     await page.keyboard.press(shortcut('connection'));

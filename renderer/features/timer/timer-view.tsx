@@ -34,7 +34,7 @@ export function TimerView({ id, onLeave }: TimerViewProps) {
         <Followed followed={followed} />
       ) : (
         <section className={styles.wall} data-look="quiet">
-          {problem && <p className={styles.message}>{problem}</p>}
+          {problem && <h1 className={styles.message}>{problem}</h1>}
         </section>
       )}
       <p className={styles.hint} aria-hidden={!keys.hinted}>
