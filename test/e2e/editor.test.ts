@@ -397,7 +397,7 @@ describe('a caret that the browser puts beside the controls of a line', () => {
     await type(`${sign}: first`);
     await press('Enter');
     await type('mid');
-    await press('Enter', 'Enter');
+    await press('Enter');
     await type(`${sign}: last`);
     await press('Home');
     await nextFrame();
