@@ -52,8 +52,12 @@ export function summarize(copy: Copy): Summary {
   ];
   const extract = isExtract(options.what) && lists[0]?.title;
   const edits = options.mail ?? {};
+  const dates = meetingDates(context);
   const subject =
-    edits.subject ?? textOfSpans(joined(', ', [`${extract || status}: ${title}`, meetingDates(context)]));
+    edits.subject ??
+    textOfSpans(
+      joined(', ', [`${extract || status}: ${title}`, ` ${title}`.includes(` ${dates}`) ? '' : dates]),
+    );
   const mark = t('confidential');
   const lacksMark = copy.isConfidential && !subject.toLowerCase().startsWith(mark.toLowerCase());
   return {
