@@ -5,12 +5,11 @@ import { deriveRun } from '../../shared/domain/run/run-state.ts';
 import type { Instant, TimeZone } from '../../shared/domain/time.ts';
 import type { OpeningView } from './paths.ts';
 
-/** The view that the day asks for: Plan before the meeting, Run on its days, its notes after the last one. */
+/** Where an invite or a link opens: Plan before the meeting, Run from its first day on, and its notes once it was ended. */
 export function viewOfDay({ days, meta, run }: Meeting, now: Instant, ownZone: TimeZone): OpeningView {
   const today = wallTime(now, meta.timeZone ?? ownZone).date;
-  const dates = days.map(({ date }) => date).toSorted();
-  const [first, last] = [dates[0], dates.at(-1)];
-  if (first === undefined || last === undefined) return 'plan';
-  if (today > last || isMeetingOver(days, deriveRun(run))) return 'notes';
+  const [first] = days.map(({ date }) => date).toSorted();
+  if (first === undefined) return 'plan';
+  if (isMeetingOver(days, deriveRun(run))) return 'notes';
   return today < first && run.length === 0 ? 'plan' : 'run';
 }

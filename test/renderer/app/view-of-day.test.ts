@@ -19,7 +19,7 @@ describe('a meeting that was joined opens', () => {
     expect(on('2026-03-09', days)).toBe('plan');
     expect(on('2026-03-10', days)).toBe('run');
     expect(on('2026-03-11', days)).toBe('run');
-    expect(on('2026-03-12', days)).toBe('notes');
+    expect(on('2026-03-12', days)).toBe('run');
   });
 
   test('in the plan while it has no day, and in the run once it was started, until the last day is ended', () => {
