@@ -122,7 +122,8 @@ test('writing an agenda', async () => {
     await choose(row(1), `plan.item.${name}`);
     await checkAndClose(`item-${name}`);
   }
-  await page.setViewportSize({ width: 390, height: 800 });
+  // Tall enough for all rows: the floating bar would cover part of whichever one is scrolled under it.
+  await page.setViewportSize({ width: 390, height: 1400 });
   for (const index of [0, 1]) await row(index).locator('[data-cell=grip]').click();
   await check('selection-phone');
 });
