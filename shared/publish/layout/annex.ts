@@ -5,6 +5,7 @@ import { endingOf, formatSize } from '../../domain/files/file-kinds.ts';
 import type { ItemId, ProposalId } from '../../domain/ids.ts';
 import type { NextMeeting, RecordProposal } from '../../domain/meeting.ts';
 import { agendaItems, findItem } from '../../domain/plan/find-item.ts';
+import { hasPlannedLength } from '../../domain/plan/plan-times.ts';
 import { standsFor } from '../../domain/plan/proposal-lineage.ts';
 import { deltaWord, heldDays, minutesOf, reportRun, type Totals } from '../../domain/run/run-report.ts';
 import { reportedSittings } from '../../domain/run/sittings.ts';
@@ -154,9 +155,11 @@ export function timesTable(context: Context): readonly Block[] {
   const { record, run, zone, options, t } = context;
   if (!options.timesTable || !options.actualTimes || zone === null) return [];
   const minutes = (length: Duration | null): string => (length === null ? '' : String(minutesOf(length)));
+  const isTimed = record.days.some(hasPlannedLength);
+  const delta = (over: Duration | null): string => (over === null || !isTimed ? '' : deltaWord(over));
   const sumRow = (title: string, sums: readonly Totals[]): readonly Row[] => {
     const sum = (key: keyof Totals) => sums.reduce((total, each) => total + each[key], 0) as Duration;
-    const texts = ['', title, minutes(sum('planned')), minutes(sum('spent')), deltaWord(sum('over'))];
+    const texts = ['', title, minutes(sum('planned')), minutes(sum('spent')), delta(sum('over'))];
     return sums.length === 0 ? [] : [{ cells: cells(...texts.map(bold)) }];
   };
   const titles = new Map(agendaItems(record.days).map((item) => [item.id, itemTitle(item, context)]));
@@ -173,7 +176,7 @@ export function timesTable(context: Context): readonly Block[] {
           joined(' ', [itemLink(item, context), titles.get(item) ?? '']),
           minutes(planned),
           minutes(spent) || t(start === null ? 'notRun' : 'notOver'),
-          over === null ? '' : deltaWord(over),
+          delta(over),
         ),
       })),
     ...sumRow(t('otherTime'), sums.slice(0, -1)),

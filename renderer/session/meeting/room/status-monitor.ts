@@ -174,11 +174,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       hearing:
         state.status.state !== 'offline' &&
         (state.status.relayUp || sessions.some(({ peer }) => isHeard(peer, at))),
-      user: me.user,
-      name: me.name,
-      schema: SCHEMA_VERSION,
-      at,
-      now: now(),
+      ...{ user: me.user, name: me.name, schema: SCHEMA_VERSION, at, now: now() },
     });
     const { people: after, ownColour } = people.store.getState();
     connection?.presence.setColour(ownColour);
