@@ -6,7 +6,6 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { useTextImages } from '../ui/text-images.tsx';
-import { useTickets } from '../ui/tickets.tsx';
 import { ActionDetails, type OpenDetails } from './action-details.tsx';
 import styles from './editor.module.css';
 import { buildExtensions } from './extensions.ts';
@@ -18,7 +17,7 @@ import { createPeopleSource } from './people-source.ts';
 import { Review } from './review/review.tsx';
 import { StaticText } from './static-text.tsx';
 import type { TextEditorProps } from './text-editor-props.ts';
-import { showTickets } from './ticket-links.ts';
+import { useShownTickets } from './ticket-links.ts';
 import { Toolbar } from './toolbar.tsx';
 
 const REASONS: Readonly<Record<Obstacle, MessageKey>> = {
@@ -30,7 +29,6 @@ export function LiveEditor(props: TextEditorProps) {
   const { text, people, label, placeholder, autoFocus, carets = null } = props;
   const frame = useRef<HTMLDivElement>(null);
   const images = useTextImages();
-  const tickets = useTickets();
   const place = useRef<HTMLDivElement>(null);
   const [source] = useState(() => createPeopleSource(people));
   const [editor, setEditor] = useState<Editor | null>(null);
@@ -46,9 +44,7 @@ export function LiveEditor(props: TextEditorProps) {
   const onReady = useEffectEvent(() => props.onReady?.());
 
   useEffect(() => source.set(people), [source, people]);
-  useEffect(() => {
-    if (editor) showTickets(editor, tickets);
-  }, [editor, tickets]);
+  useShownTickets(editor);
 
   useEffect(() => {
     if (obstacle !== null || !place.current) return;

@@ -4,9 +4,10 @@ import { type Editor, Extension, getChangedRanges } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import { Plugin, PluginKey } from '@tiptap/pm/state';
 import { Decoration, DecorationSet } from '@tiptap/pm/view';
+import { useEffect } from 'react';
 import { findMentions } from '../../shared/domain/tickets/mentions.ts';
 import { type KnownTickets, NO_TICKETS } from '../../shared/domain/tickets/ticket-details.ts';
-import { ticketAttributes } from '../ui/tickets.tsx';
+import { ticketAttributes, useTickets } from '../ui/tickets.tsx';
 
 interface State {
   readonly tickets: KnownTickets;
@@ -20,7 +21,15 @@ export const TicketLinks = Extension.create({
   addProseMirrorPlugins: () => [ticketLinks()],
 });
 
-export function showTickets(editor: Editor, tickets: KnownTickets): void {
+/** A hook of its own: a closure over `editor` in the component would keep every editor that was left in memory. */
+export function useShownTickets(editor: Editor | null): void {
+  const tickets = useTickets();
+  useEffect(() => {
+    if (editor) showTickets(editor, tickets);
+  }, [editor, tickets]);
+}
+
+function showTickets(editor: Editor, tickets: KnownTickets): void {
   if (!editor.isDestroyed && ticketsKey.getState(editor.state)?.tickets !== tickets)
     editor.view.dispatch(editor.state.tr.setMeta(ticketsKey, tickets));
 }
