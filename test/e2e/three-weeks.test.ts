@@ -1,7 +1,7 @@
-// Three weeks of a team's weekly meeting: the host, Sam Lee on a phone and Sam Ortiz, with one invite.
+// Three weeks of a team's weekly meeting: the host, Sam Lee on a phone, Sam Ortiz, and Dana who comes once, with one invite.
 
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { type App, startApp } from './support/app.ts';
 import { axeViolations } from './support/axe.ts';
@@ -111,7 +111,11 @@ test('week 1: the default link shares the series, and who joins by name attends'
   expect(await axeViolations(sam)).toEqual([]);
   namesake = await join(apps[2], invite, 'Sam Ortiz');
   await button(namesake, 'Confirm').click();
-  await host.getByText('2 attending').waitFor();
+  const once = await startApp({ served });
+  onTestFinished(() => once.close());
+  await once.context.clock.install({ time: await host.evaluate(() => Date.now()) });
+  await button(await join(once, invite, 'Dana'), 'Confirm').click();
+  await host.getByText('3 attending').waitFor();
 
   await openView(host, 'Run');
   await moveOn(host, /^Next: Budget/);
@@ -120,7 +124,7 @@ test('week 1: the default link shares the series, and who joins by name attends'
   await minutes(sam, 'Budget').getByText('offer Ruth a rise').waitFor();
   await moveOn(host, /^End meeting/);
   expect(await mailOf(host)).toMatch(/A3 .*fix the chart/);
-  expect(String(await exportAs(host, 'Markdown'))).toMatch(/Sam Lee.*Sam Ortiz/s);
+  expect(String(await exportAs(host, 'Markdown'))).toMatch(/Sam Lee.*Sam Ortiz.*Dana/s);
 }, 120_000);
 
 test('afterwards: a correction, a deletion and a confidential mark are the same everywhere', async () => {
@@ -133,6 +137,14 @@ test('afterwards: a correction, a deletion and a confidential mark are the same 
   await showItem(host, 'Discussion');
   await select(host, 'pay $500');
   await host.keyboard.type('pay $5000');
+  await host
+    .getByRole('group', { name: /^Action item, marco/i })
+    .getByRole('button', { name: /^Edit/ })
+    .click();
+  await host.keyboard.type('Dana\n');
+  await host.locator('button[aria-label^="Remove marco" i]').click();
+  await host.keyboard.press('Escape');
+  await host.getByRole('group', { name: /^Action item, Dana/ }).waitFor();
   await select(host, 'renew the lease');
   for (const key of ['Backspace', 'Backspace']) await host.keyboard.press(key);
   await minutes(host, 'Discussion').getByText('Notes', { exact: true }).click();
@@ -152,8 +164,8 @@ test('afterwards: a correction, a deletion and a confidential mark are the same 
   const mail = await mailOf(sam);
   expect(mail).toMatch(/20 Oct A3 .*fix the chart/);
   expect(mail).toMatch(/20 Oct A5 .*book the hall/);
-  expect(mail).toContain('pay $5000');
-  expect(mail).not.toMatch(/lease|Ruth|Budget/);
+  expect(mail).toContain('Dana: pay $5000');
+  expect(mail).not.toMatch(/marco|lease|Ruth|Budget/i);
 }, 120_000);
 
 test('week 2, with the host away and the clocks changed: the right Sam is reminded, and a typing guest stays', async () => {
