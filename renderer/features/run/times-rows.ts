@@ -2,7 +2,7 @@
 
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { Cell } from '../../../shared/domain/files/csv.ts';
-import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
+import { formatClock, hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
 import { minutesOf, type ReportDay } from '../../../shared/domain/run/run-report.ts';
 import type { Duration, Instant, TimeZone } from '../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
@@ -24,17 +24,19 @@ const HEAD: readonly MessageKey[] = [
 export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonly (readonly Cell[])[] {
   const clock = (at: Instant | null) => (at === null ? null : formatClock(wallTime(at, zone).minutes));
   const minutes = (length: Duration | null) => (length === null ? null : minutesOf(length));
+  const isTimed = report.some(({ day }) => hasPlannedLength(day));
+  const overrun = (length: Duration | null) => (isTimed ? minutes(length) : null);
   const rows = redactReport(report).flatMap(({ day, date, blocks, sums }) => [
     ...blocks.flatMap(({ block, lines }) =>
       lines.map((line): readonly Cell[] => [
         // A day can go on at another date.
         line.start === null ? date : wallTime(line.start, zone).date,
         ...[block.title, itemTitle([day], line.item), clock(line.plannedStart), clock(line.start)],
-        ...[minutes(line.planned), minutes(line.spent), minutes(line.over)],
+        ...[minutes(line.planned), minutes(line.spent), overrun(line.over)],
       ]),
     ),
     ...sums.map(({ kind, planned, spent, over }): readonly Cell[] => [
-      ...[date, '', t(`run.times.sum.${kind}`), null, null, minutes(planned), minutes(spent), minutes(over)],
+      ...[date, '', t(`run.times.sum.${kind}`), null, null, minutes(planned), minutes(spent), overrun(over)],
     ]),
   ]);
   return [HEAD.map((key) => t(key)), ...rows];

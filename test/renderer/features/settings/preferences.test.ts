@@ -88,9 +88,11 @@ describe('preferences', () => {
 
 test('the look is put on the page only where it differs from the system’s', () => {
   const dataset: Record<string, string> = {};
-  const page = { dataset } as unknown as HTMLElement;
+  const bars = ['light', 'dark'].map((scheme) => ({ dataset: { scheme }, media: '' }));
+  const page = { dataset, querySelectorAll: () => bars } as unknown as HTMLElement;
   applyLook(page, { ...readPreferences({ theme: 'dark', density: 'compact', clock: '12' }) });
   expect(dataset).toEqual({ theme: 'dark', density: 'compact', clock: '12' });
+  expect(bars.map(({ media }) => media)).toEqual(['not all', 'all']);
   applyLook(page, readPreferences({ clock: '24' }));
   expect(dataset).toEqual({ clock: '24' });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { timesWord } from '../../../../renderer/features/run/times-rows.ts';
+import { timesRows, timesWord } from '../../../../renderer/features/run/times-rows.ts';
 import { endWord } from '../../../../renderer/session/meeting/run/pace-words.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { minutesOf, reportRun } from '../../../../shared/domain/run/run-report.ts';
@@ -176,4 +176,16 @@ describe('planned against actual', () => {
       { numRuns: 50 },
     );
   });
+});
+
+test('the table of a meeting without a time limit has no minutes over', () => {
+  const run = deriveRun([start('1', at(0), id('talk')), plain('2', at(25), 'end')]);
+  const over = (duration: string) =>
+    timesRows(reportRun([day('d', [item('talk', { at: '09:00', duration })])], run, ZONE), ZONE)
+      .slice(1)
+      .map((row) => row.at(-1));
+  expect([over(''), over('20')]).toEqual([
+    [null, null],
+    [5, 5],
+  ]);
 });
