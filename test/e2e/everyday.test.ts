@@ -62,6 +62,18 @@ test('all notes are edited on one page, and Next takes the caret along', async (
   expect(await axeViolations(page)).toEqual([]);
 });
 
+test('typing goes on when the remembered layout arrives, here from another window', async () => {
+  const other = await app.open(new URL(page.url()).hash);
+  await other.getByRole('radio', { name: 'All notes', checked: true }).waitFor();
+  for (const name of ['One item', 'All notes']) {
+    await other.getByRole('radio', { name }).click();
+    await page.getByRole('radio', { name, checked: true }).waitFor();
+    await page.keyboard.type('!');
+  }
+  await other.close();
+  expect(await minutes('Interns').textContent()).toBe('two in June!!');
+});
+
 test('a setting overrides the locale', async () => {
   await page.keyboard.press('ControlOrMeta+,');
   await button(/Time format/).click();

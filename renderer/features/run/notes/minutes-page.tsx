@@ -1,4 +1,5 @@
-import { type ReactNode, type RefObject, useEffect, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useEffectEvent, useState } from 'react';
+import { flushSync } from 'react-dom';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -22,7 +23,13 @@ export function MinutesPage(props: {
   const { focusMinutes, isReading, stopReading } = useRun();
   const [chosen, setLayout] = useState<Layout>('item');
   const layout = isReading ? 'all' : chosen;
-  useEffect(() => settings.watch(SETTING, (kept) => setLayout(kept === 'all' ? 'all' : 'item')), [settings]);
+  // It may arrive after the user has begun to type, and replaces their editor.
+  const onStored = useEffectEvent((kept: unknown): void => {
+    const field = document.activeElement?.closest('[data-current-minutes]');
+    flushSync(() => setLayout(kept === 'all' ? 'all' : 'item'));
+    if (field && !field.isConnected) focusMinutes(true);
+  });
+  useEffect(() => settings.watch(SETTING, onStored), [settings]);
   const choose = (next: Layout): void => {
     setLayout(next);
     stopReading();
