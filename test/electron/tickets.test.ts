@@ -48,7 +48,7 @@ test('keys link, titles are fetched with a token, and a redirect takes it nowher
   await page.getByRole('button', { name: /^Tickets: / }).click();
   await dialog.getByLabel('Address of any ticket').fill(`${other.url}/browse/DM-1`);
   await page.keyboard.press('Enter');
-  await button(page, 'tickets.fetch.start').waitFor();
+  await dialog.getByText('the address or the project keys were changed').waitFor();
   expect([other.requests, await dialog.getByRole('listitem').count()]).toEqual([[], 0]);
   await button(page, 'tickets.fetch.start').click();
   await dialog.getByText('requires an access token').waitFor();

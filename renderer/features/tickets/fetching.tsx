@@ -15,12 +15,13 @@ import { Strip } from '../../ui/strip.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { ticketSummary, useTickets } from '../../ui/tickets.tsx';
 import { type FetchState, LASTING, NOT_FETCHING, type TicketFetcher } from './ticket-fetcher.ts';
-import { optInKey, type TicketSource } from './ticket-source.ts';
+import { type OptIn, optInKey, type TicketSource } from './ticket-source.ts';
 import styles from './tickets.module.css';
 
 interface Props {
   readonly source: TicketSource;
   readonly tracker: Tracker;
+  readonly optIn: OptIn;
   readonly fetcher: TicketFetcher | null;
 }
 
@@ -90,7 +91,8 @@ function Controls(
     ? problem !== 'redirected'
     : !hasToken && (!fetcher || missing.length > 0);
   const time = formatClock(wallTime((retryAt + 59_999) as Instant, ownZone).minutes);
-  const words = problem === 'unauthorized' && !hasToken ? 'needsToken' : problem;
+  const interruption = props.optIn === 'changed' || props.optIn === 'series' ? props.optIn : null;
+  const words = interruption ?? (problem === 'unauthorized' && !hasToken ? 'needsToken' : problem);
   return (
     <form
       className={styles.stack}
@@ -131,7 +133,9 @@ function Controls(
       )}
       <div className={styles.buttons}>
         <Button type="submit">{t(fetcher ? 'tickets.fetch.again' : 'tickets.fetch.start')}</Button>
-        {fetcher && <Button onPress={() => act(() => optIn(''))}>{t('tickets.fetch.stop')}</Button>}
+        {(fetcher || interruption) && (
+          <Button onPress={() => act(() => optIn(''))}>{t('tickets.fetch.stop')}</Button>
+        )}
         {!fetcher && source.cached.length > 0 && (
           <Button onPress={() => act(() => source.write([], []))}>{t('tickets.fetch.clear')}</Button>
         )}

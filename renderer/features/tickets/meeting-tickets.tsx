@@ -42,6 +42,7 @@ export function MeetingTickets({ children }: { readonly children: ReactNode }): 
   const source: TicketSource = {
     ...{
       scope: series?.id ?? id,
+      ownScope: id,
       isSeries: series !== null || kind === 'series',
       line,
       cached,

@@ -7,6 +7,8 @@ import type { TicketCache } from './ticket-fetcher.ts';
 export interface TicketSource extends Omit<TicketCache, 'read'> {
   /** The meeting or series that the tracker is set for. */
   readonly scope: MeetingId;
+  /** A meeting's own id: the scope that it had before it joined a series. */
+  readonly ownScope?: MeetingId;
   readonly isSeries: boolean;
   /** As in `meta.tracker`. */
   readonly line: string;
@@ -22,5 +24,17 @@ export interface TicketSource extends Omit<TicketCache, 'read'> {
 
 /** The setting of this device that holds the tracker line for which the user has turned fetching on. */
 export function optInKey(scope: MeetingId): string {
-  return `fetch-tickets/${scope}`;
+  return OPT_INS + scope;
+}
+
+export const OPT_INS = 'fetch-tickets/';
+
+/** `on`, `off`, or why fetching has stopped although the user did not turn it off. */
+export type OptIn = 'on' | 'off' | 'changed' | 'series';
+
+/** From the settings of the scope and of the meeting itself. Turning it off stores ''. */
+export function optInOf(line: string, ofScope: unknown, ofMeeting: unknown): OptIn {
+  if (line === '') return 'off';
+  if (ofScope) return ofScope === line ? 'on' : 'changed';
+  return ofScope !== '' && ofMeeting ? 'series' : 'off';
 }

@@ -10,7 +10,7 @@ import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { TicketsContext, TrackerDialogContext } from '../../ui/tickets.tsx';
 import { useToasts } from '../../ui/toast.tsx';
 import { createTicketFetcher, LASTING, type TicketFetcher } from './ticket-fetcher.ts';
-import { optInKey, type TicketSource } from './ticket-source.ts';
+import { OPT_INS, type OptIn, optInOf, type TicketSource } from './ticket-source.ts';
 
 const DIALOG = lazyCode(async () => (await import('./tracker-dialog.tsx')).TrackerDialog);
 
@@ -29,36 +29,51 @@ export function TicketsProvider(props: {
     () => knowTickets(source.line, source.shown, ownZone),
     [source.line, source.shown, ownZone],
   );
-  const fetcher = useFetcher(source, isOpen);
+  const { show } = useToasts();
+  const tell = (): void => {
+    if (!isOpen) show({ text: t('tickets.stopped'), tone: 'warn', subject: 'tickets' });
+  };
+  const optIn = useOptIn(source);
+  const fetcher = useFetcher(source, optIn === 'on', tell);
+  const onInterrupted = useEffectEvent(tell);
+  useEffect(() => {
+    if (optIn === 'changed' || optIn === 'series') onInterrupted();
+  }, [optIn]);
   return (
     <TicketsContext value={known}>
       <TrackerDialogContext value={open}>{props.children}</TrackerDialogContext>
       {isOpen && (
-        <LazyView code={DIALOG} props={{ source, fetcher, onClose: () => setOpen(false) }} waiting={null} />
+        <LazyView
+          code={DIALOG}
+          props={{ source, optIn, fetcher, onClose: () => setOpen(false) }}
+          waiting={null}
+        />
       )}
     </TicketsContext>
   );
 }
 
 /** The opt-in holds for this very line: whoever changes address or projects cannot have the user's token read more. */
-function useFetcher(source: TicketSource, isDialogOpen: boolean): TicketFetcher | null {
-  const { host, library, now } = useServices();
-  const { show } = useToasts();
-  const { scope, line } = source;
-  const [optIn, setOptIn] = useState<readonly [string, unknown]>();
+function useOptIn({ scope, ownScope = scope, line, mayCache }: TicketSource): OptIn {
+  const { host, library } = useServices();
+  const [stored, setStored] = useState<ReadonlyMap<string, unknown>>();
+  const mayFetch = Boolean(host.trackers) && mayCache && line !== '';
+  useEffect(
+    () => (mayFetch ? library.settings.watchAll(OPT_INS, setStored) : undefined),
+    [library, mayFetch],
+  );
+  return mayFetch ? optInOf(line, stored?.get(scope), stored?.get(ownScope)) : 'off';
+}
+
+function useFetcher(source: TicketSource, isOn: boolean, onStopped: () => void): TicketFetcher | null {
+  const { host, now } = useServices();
+  const { line } = source;
   const [fetcher, setFetcher] = useState<TicketFetcher | null>(null);
   const { trackers } = host;
-  const mayFetch = trackers && source.mayCache && line !== '';
-  useEffect(
-    () =>
-      mayFetch ? library.settings.watch(optInKey(scope), (value) => setOptIn([scope, value])) : undefined,
-    [library, scope, mayFetch],
-  );
-  const isOn = mayFetch && optIn?.[0] === scope && optIn[1] === line;
   const current = useEffectEvent(() => source);
-  const tell = useEffectEvent(() => !isDialogOpen && show({ text: t('tickets.stopped'), tone: 'warn' }));
+  const tell = useEffectEvent(onStopped);
   useEffect(() => {
-    if (!isOn) return;
+    if (!isOn || !trackers) return;
     const cache = {
       named: () => current().named(),
       read: () => current().cached,

@@ -9,15 +9,16 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import { Fetching } from './fetching.tsx';
 import type { TicketFetcher } from './ticket-fetcher.ts';
-import type { TicketSource } from './ticket-source.ts';
+import type { OptIn, TicketSource } from './ticket-source.ts';
 import styles from './tickets.module.css';
 
 export function TrackerDialog(props: {
   readonly source: TicketSource;
+  readonly optIn: OptIn;
   readonly fetcher: TicketFetcher | null;
   readonly onClose: () => void;
 }): ReactNode {
-  const { source, fetcher, onClose } = props;
+  const { source, optIn, fetcher, onClose } = props;
   const { trackers } = useServices().host;
   const tracker = parseTracker(source.line);
   return (
@@ -26,7 +27,13 @@ export function TrackerDialog(props: {
         {/* The desktop app has more to offer once there is a tracker. */}
         <TrackerForm key={source.line} source={source} onSaved={(line) => !(trackers && line) && onClose()} />
         {tracker && (
-          <Fetching key={`of ${source.line}`} source={source} tracker={tracker} fetcher={fetcher} />
+          <Fetching
+            key={`of ${source.line}`}
+            source={source}
+            tracker={tracker}
+            optIn={optIn}
+            fetcher={fetcher}
+          />
         )}
       </div>
     </Dialog>
