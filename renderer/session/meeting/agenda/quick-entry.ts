@@ -43,7 +43,9 @@ export function parseQuickEntry(line: string, people: readonly Person[]): QuickE
   const { people: presenters, newPeople, unclear, rest: named } = readMentions(line, people);
   const tickets = new Set<string>();
   const plain = named
-    .replace(TICKET, (_all, before: string, ticket: string) => {
+    .replace(TICKET, (all, before: string, ticket: string, at: number) => {
+      // "Merge #20" and "Room #2" make no sense without their number.
+      if (/^\d+$/.test(ticket) && splitLength(named.slice(0, at)).duration === '') return all;
       tickets.add(ticket);
       return before;
     })

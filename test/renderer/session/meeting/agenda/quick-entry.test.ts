@@ -166,3 +166,11 @@ test.each([
   onTestFinished(() => setRegion('en-GB'));
   expect(parseQuickEntry(`${span} Budget`, [])).toMatchObject({ start, duration: '60' });
 });
+
+test.each([
+  ['Merge #20 before #21 5m', 'Merge #20 before #21', []],
+  ['Book room #2 today 5m #41', 'Book room #2 today', ['41']],
+  ['Schema #DM-7 review 5m', 'Schema review', ['DM-7']],
+])('a number with # stays in the title of "%s", unless it follows the length', (line, title, tickets) => {
+  expect(parseQuickEntry(line, [])).toMatchObject({ title, tickets, duration: '5m' });
+});
