@@ -8,6 +8,7 @@ import type { ItemId } from '../../domain/ids.ts';
 import type { AgendaItem } from '../../domain/meeting.ts';
 import { derivedIds } from '../../domain/series/next-id.ts';
 import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
+import { idOf, removeLines, shownDrafts } from '../../text/crdt/write/edit-lines.ts';
 import { sameValue } from '../../text/flatten.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../text/rich-text.ts';
 import { hashedUpdate } from '../derived-writes.ts';
@@ -18,20 +19,30 @@ import { readMeeting } from '../read-meeting.ts';
 import { isRemoved, markRemoved } from '../removal.ts';
 import { type Entity, entityOf, REMOVED } from '../schema.ts';
 import { entityIn, shellOf } from '../seed-record.ts';
+import { ITEM_TEXTS, noteSource, type Source, sourceOf, type TextName } from '../slot-sources.ts';
 import { fragment, itemText, writeRichText } from '../texts.ts';
 import type { PlaceFields } from './item-places.ts';
 import { editItem } from './items.ts';
 
-export const ITEM_TEXTS = ['prep', 'minutes'] as const;
-export type ItemTexts = Partial<Record<(typeof ITEM_TEXTS)[number], RichDoc>>;
-
-export interface NewSlot extends Pick<AgendaItem, 'title' | 'presenters' | 'duration'>, ItemTexts {
-  /** What the slot is made of, the same for everybody. */
-  readonly key: string;
+/** A line of the item's own texts that moves to a slot. */
+export interface MovedLine {
+  readonly name: TextName;
+  readonly id: string;
+  /** It is not among the slot's notes. */
+  readonly isTitle: boolean;
 }
 
-/** `rest` is what the item's own texts say afterwards. False if the item is gone, or is a slot itself. */
-export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[], rest: ItemTexts = {}): boolean {
+export interface NewSlot
+  extends Pick<AgendaItem, 'title' | 'presenters' | 'duration'>,
+    Partial<Record<TextName, RichDoc>> {
+  /** What the slot is made of, the same for everybody. */
+  readonly key: string;
+  /** In the order of the slot's notes. */
+  readonly lines?: readonly MovedLine[];
+}
+
+/** False if the item is gone, or is a slot itself. */
+export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[]): boolean {
   const blocks = readMeeting(doc).days.flatMap((day) => day.blocks);
   const block = blocks.find(({ items }) => items.some((item) => item.id === id));
   if (!block || slots.length === 0) return false;
@@ -42,7 +53,8 @@ export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[], res
     const slotId = freeId(doc, id, slot);
     order = keyBetween(order, null, slotId) ?? '';
     const place = { block: block.id, parent: id, order };
-    if (!entityOf(doc, 'items', slotId)) Y.applyUpdate(doc, seedOf(slotId, slot, place), IMPORTED);
+    if (!entityOf(doc, 'items', slotId))
+      Y.applyUpdate(doc, seedOf(slotId, slot, place, sourcesOf(doc, id, slot)), IMPORTED);
     return { slot, place, entity: entityIn(doc, 'items', slotId) };
   });
   command(doc, () => {
@@ -57,8 +69,9 @@ export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[], res
       entity.set(`madeBy${doc.clientID}`, true);
     }
     for (const name of ITEM_TEXTS) {
-      const [text, content] = [itemText(doc, id, name), rest[name]];
-      if (text && content) writeRichText(text, content);
+      const text = itemText(doc, id, name);
+      const moved = slots.flatMap(({ lines = [] }) => lines.filter((line) => line.name === name));
+      if (text && moved.length > 0) removeLines(text, new Set(moved.map((line) => line.id)));
     }
   });
   return true;
@@ -82,8 +95,33 @@ function freeId(doc: Y.Doc, round: ItemId, slot: NewSlot): ItemId {
   }
 }
 
+type Sourced = MovedLine & { readonly source: Source | undefined };
+
+function sourcesOf(doc: Y.Doc, round: ItemId, { lines = [] }: NewSlot): Sourced[] {
+  return ITEM_TEXTS.flatMap((name) => {
+    const text = itemText(doc, round, name);
+    const shown = new Map(text ? shownDrafts(text).map((draft) => [idOf(draft), draft]) : []);
+    return lines
+      .filter((line) => line.name === name)
+      .map((line) => {
+        const draft = shown.get(line.id);
+        return { ...line, source: text && draft ? sourceOf(text, draft) : undefined };
+      });
+  });
+}
+
+function noteSources(slot: Entity, lines: readonly Sourced[]): void {
+  for (const name of ITEM_TEXTS) {
+    const copies = shownDrafts(slot.get(name) as Y.XmlFragment).map(idOf);
+    for (const { isTitle, source } of lines.filter((line) => line.name === name)) {
+      const copy = isTitle ? null : (copies.shift() ?? '');
+      if (source) noteSource(slot, name, copy, source);
+    }
+  }
+}
+
 /** Many small writes, so that two seeds are rivals only where they differ. */
-function seedOf(id: ItemId, slot: NewSlot, place: PlaceFields): Uint8Array {
+function seedOf(id: ItemId, slot: NewSlot, place: PlaceFields, lines: readonly Sourced[]): Uint8Array {
   const shell = shellOf('items', id);
   const write = (base: readonly Uint8Array[], edit: (entity: Entity) => unknown): Uint8Array =>
     hashedUpdate(base, (to) => edit(entityIn(to, 'items', id)));
@@ -102,7 +140,7 @@ function seedOf(id: ItemId, slot: NewSlot, place: PlaceFields): Uint8Array {
       ),
     ),
   ];
-  return write(parts, markRemoved);
+  return write([write(parts, (entity) => noteSources(entity, lines))], markRemoved);
 }
 
 /** Each step copies all before it. */

@@ -81,7 +81,8 @@ export function itemEstimate(item: AgendaItem): Estimate | null {
 function readEstimate(item: AgendaItem): Estimate | null {
   const own = parseEstimate(item.duration);
   if (own || item.slots.length === 0) return own;
-  return sumEstimates(item.slots.filter((slot) => slot.cancelled === null).map(itemEstimate));
+  const slots = item.slots.filter((slot) => slot.cancelled === null).map(itemEstimate);
+  return slots.length > 0 && slots.every((slot) => slot === null) ? null : sumEstimates(slots);
 }
 
 function planItem(item: AgendaItem, cursor: number | null, clock: DayClock): PlannedSlot {

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { makeRound } from '../../../../shared/doc/commands/make-round.ts';
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
@@ -8,7 +9,6 @@ import {
   type SlotChoice,
   slotsForPeople,
   slotsOfLists,
-  turnIntoRound,
 } from '../../../session/meeting/agenda/round-slots.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Checkbox } from '../../../ui/checkbox.tsx';
@@ -46,7 +46,7 @@ export function RoundForm(props: {
         const slots = readChoices()
           .filter(({ key }) => keys.includes(key))
           .map((slot) => ({ ...slot, duration: slot.duration || length.trim() }));
-        undoable(t('plan.slots.added', { count: slots.length }), () => turnIntoRound(doc, item.id, slots));
+        undoable(t('plan.slots.added', { count: slots.length }), () => makeRound(doc, item.id, slots));
         onDone();
       }}
     >

@@ -1,24 +1,16 @@
 // The slots that a round could be given at once: the top-level bullets of the item's texts, or the attendees.
 
 import type * as Y from 'yjs';
-import {
-  ITEM_TEXTS,
-  type ItemTexts,
-  makeRound,
-  type NewSlot,
-} from '../../../../shared/doc/commands/make-round.ts';
+import type { MovedLine, NewSlot } from '../../../../shared/doc/commands/make-round.ts';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
+import { ITEM_TEXTS, type TextName } from '../../../../shared/doc/slot-sources.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
 import { foldName } from '../../../../shared/domain/people/person-search.ts';
 import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
-import {
-  EMPTY_RICH_DOC,
-  type ListItem,
-  type RichBlock,
-  type RichDoc,
-} from '../../../../shared/text/rich-text.ts';
+import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
+import type { ListItem, RichBlock } from '../../../../shared/text/rich-text.ts';
 import { readSlotLine } from './slot-line.ts';
 
 export interface SlotChoice extends NewSlot {
@@ -46,15 +38,16 @@ export function slotsForPeople(item: AgendaItem, people: readonly Person[]): Slo
 export function slotsOfLists(doc: Y.Doc, item: ItemId, people: readonly Person[]): SlotChoice[] {
   const slots = new Map<string, SlotChoice>();
   for (const name of ITEM_TEXTS)
-    for (const bullet of contentOf(doc, item, name).flatMap((block) =>
-      isList(block) ? block.content : [],
-    )) {
+    for (const { bullet, ids } of bulletsOf(doc, item, name)) {
       const [label, key] = [lineOf(bullet), keyOf(bullet)];
       if (label === '') continue;
       const { isTeam, ...fields } = readSlotLine(label, people);
       const slot: SlotChoice = slots.get(key) ?? { ...fields, key, label, isSuggested: isTeam };
       const content = [...(slot[name]?.content ?? []), ...notesOf(bullet)];
-      slots.set(key, content.length > 0 ? { ...slot, [name]: { type: 'doc', content } } : slot);
+      const isTitle = notesOf(bullet).length < bullet.content.length;
+      const moved = ids.map((id, i): MovedLine => ({ name, id, isTitle: isTitle && i === 0 }));
+      const lines = [...(slot.lines ?? []), ...moved];
+      slots.set(key, { ...slot, lines, ...(content.length > 0 && { [name]: { type: 'doc', content } }) });
     }
   const all = [...slots.values()];
   // Where most teams name a presenter, a short line with neither presenter nor notes is a remark.
@@ -75,32 +68,19 @@ export function hasDispute(doc: Y.Doc, item: ItemId): boolean {
   return countConflicts(doc, item) > 0;
 }
 
-/** Makes the slots, and takes their bullets out of the item's texts. `slots` must be read from the texts as they are now. */
-export function turnIntoRound(doc: Y.Doc, item: ItemId, slots: readonly NewSlot[]): boolean {
-  const keys = new Set(slots.map(({ key }) => key));
-  const rest: ItemTexts = {};
-  for (const name of ITEM_TEXTS) {
-    const content = contentOf(doc, item, name);
-    if (content.some((block) => isList(block) && block.content.some((bullet) => keys.has(keyOf(bullet)))))
-      rest[name] = without(content, keys);
-  }
-  return makeRound(doc, item, slots, rest);
-}
-
-function without(blocks: readonly RichBlock[], keys: ReadonlySet<string>): RichDoc {
-  const content = blocks.flatMap((block): RichBlock[] => {
-    if (!isList(block)) return [block];
-    const kept = block.content.filter((bullet) => !keys.has(keyOf(bullet)));
-    return kept.length > 0 ? [{ ...block, content: kept }] : [];
-  });
-  return content.length > 0 ? { type: 'doc', content } : EMPTY_RICH_DOC;
-}
-
-/** Nothing of a text that a newer version wrote in: a copy would drop what is unknown. */
-function contentOf(doc: Y.Doc, item: ItemId, name: keyof ItemTexts): readonly RichBlock[] {
+/** Each with the ids of its lines. None of a text that a newer version wrote in: a copy would drop what is unknown. */
+function bulletsOf(doc: Y.Doc, item: ItemId, name: TextName): { bullet: ListItem; ids: string[] }[] {
   const text = itemText(doc, item, name);
-  const read = text?.length ? readRichText(text) : null;
-  return read?.unknown.length === 0 ? read.doc.content : [];
+  if (!text?.length || readRichText(text).unknown.length > 0) return [];
+  const { lines, paths } = layoutOf(text);
+  return readRichText(text).doc.content.flatMap((block, at) =>
+    (isList(block) ? block.content : []).map((bullet, place) => ({
+      bullet,
+      ids: lines
+        .filter((_, i) => paths[i]?.[0] === at && paths[i][1] === place)
+        .map(({ segments }) => segments[0]?.id ?? ''),
+    })),
+  );
 }
 
 function isList(block: RichBlock): block is Extract<RichBlock, { type: 'bulletList' | 'orderedList' }> {

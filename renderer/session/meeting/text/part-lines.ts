@@ -2,6 +2,7 @@ import * as Y from 'yjs';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { partLines } from '../../../../shared/doc/line-ids.ts';
 import { whenIdle } from '../../when-idle.ts';
+import { keepSlotsMerged } from './merge-slots.ts';
 
 const CALM = 500;
 
@@ -9,8 +10,11 @@ const CALM = 500;
 export function keepLinesApart(doc: Y.Doc, mayEdit: () => boolean): Dispose {
   let timer: ReturnType<typeof setTimeout> | null = null;
   let ended = false;
+  const slots = keepSlotsMerged(doc, mayEdit);
   const look = () => {
-    timer = null;
+    // Two lines that are about to become one keep their id.
+    timer = slots.isWaiting() ? setTimeout(look, CALM) : null;
+    if (timer !== null) return;
     whenIdle(() => {
       if (!ended && mayEdit()) partLines(doc);
     });
@@ -30,6 +34,7 @@ export function keepLinesApart(doc: Y.Doc, mayEdit: () => boolean): Dispose {
   doc.on('afterTransaction', onTransaction);
   return () => {
     ended = true;
+    slots.stop();
     doc.off('afterTransaction', onTransaction);
     if (timer !== null) clearTimeout(timer);
   };

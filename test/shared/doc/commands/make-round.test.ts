@@ -5,18 +5,20 @@ import {
   looksLikeRound,
   slotsForPeople,
   slotsOfLists,
-  turnIntoRound,
 } from '../../../../renderer/session/meeting/agenda/round-slots.ts';
 import { checkDocument } from '../../../../shared/doc/check-document.ts';
+import { makeRound } from '../../../../shared/doc/commands/make-round.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
 import { partLines } from '../../../../shared/doc/line-ids.ts';
+import { mergeSlots } from '../../../../shared/doc/merge-slots.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import type { ActionId, ItemId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters, plainText } from '../../../../shared/domain/registers/registers.ts';
 import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
 import type { ListItem, RichBlock } from '../../../../shared/text/rich-text.ts';
@@ -32,7 +34,7 @@ const bullet = (text: string, ...under: RichBlock[]): ListItem => ({
   type: 'listItem',
   content: [line(text), ...under],
 });
-const action: RichBlock = {
+const action: Extract<RichBlock, { type: 'actionItem' }> = {
   type: 'actionItem',
   attrs: {
     id: 'order' as ActionId,
@@ -64,7 +66,7 @@ const notes = (doc: Y.Doc, id: ItemId): string[] =>
   [id, ...itemOf(doc, id).slots.map((slot) => slot.id)].map((each) => words(doc, each));
 const suggested = (doc: Y.Doc, id: ItemId) =>
   slotsOfLists(doc, id, readMeeting(doc).people).filter(({ isSuggested }) => isSuggested);
-const convert = (doc: Y.Doc, id: ItemId): boolean => turnIntoRound(doc, id, suggested(doc, id));
+const convert = (doc: Y.Doc, id: ItemId): boolean => makeRound(doc, id, suggested(doc, id));
 const actionIds = (doc: Y.Doc): string[] =>
   collectRegisters(readRecord(doc)).actions.map(({ action }) => action.attrs.id);
 
@@ -212,12 +214,155 @@ test('D45 one slot per person is made once by two people apart, and is then offe
   const { doc, id } = scene();
   const peer = fork(doc);
   const offered = (each: Y.Doc) => slotsForPeople(itemOf(each, id), readMeeting(each).people);
-  for (const each of [doc, peer]) turnIntoRound(each, id, offered(each));
+  for (const each of [doc, peer]) makeRound(each, id, offered(each));
   meet(doc, peer);
   expect(outline(doc)).toEqual(['Morning: Teams (Ada Lee, Ben Osei)']);
   expect(words(doc, id)).toContain('Loans (Ada Lee)');
   addPerson(doc, newId, { name: 'Cy Dunn', kind: 'attendee' });
   addPerson(doc, newId, { name: 'Di Roy', kind: 'absent' });
-  turnIntoRound(doc, id, offered(doc));
+  makeRound(doc, id, offered(doc));
   expect(outline(doc)).toEqual(['Morning: Teams (Ada Lee, Ben Osei, Cy Dunn)']);
+});
+
+test('a round whose slots have no lengths has none either', () => {
+  const { doc, id } = scene();
+  convert(doc, id);
+  expect(itemEstimate(itemOf(doc, id))).toBeNull();
+});
+
+describe('D46 a line of a list that became a round stands once, in its slot', () => {
+  const edited = (first: string, second: string, task: RichBlock = action): RichBlock =>
+    list(
+      bullet('About ten minutes each:', list(bullet('what has happened'))),
+      bullet('Loans (Ada Lee)', list(bullet(first), bullet(second))),
+      bullet('Archive', task),
+      bullet('Ben'),
+    );
+  const [FINES, DESKS] = ['Fines are down.', 'Two desks close.'];
+  const loans = (doc: Y.Doc, id: ItemId): ItemId => present(itemOf(doc, id).slots[0]).id;
+  const everywhere = (doc: Y.Doc): string[] =>
+    agendaItems(readMeeting(doc).days).map(({ id }) => words(doc, id));
+
+  /** Both merge before hearing of the other's merge. */
+  function settle(id: ItemId, ...docs: Y.Doc[]): string[] {
+    meet(...docs);
+    for (const _ of docs) {
+      for (const each of docs) mergeSlots(each, id);
+      meet(...docs);
+    }
+    const doc = present(docs[0]);
+    expect(mergeSlots(doc, id)).toBe(false);
+    expect(agendaItems(readMeeting(doc).days).map((item) => countConflicts(doc, item.id))).not.toContain(1);
+    expect([partLines(doc), countConflicts(doc, id), checkDocument(doc)]).toEqual([0, 0, []]);
+    for (const each of docs) expect(readRecord(each)).toEqual(readRecord(doc));
+    return everywhere(doc);
+  }
+
+  test.each([
+    ['adds words', edited('Fines are down by half.', DESKS), 'Fines are down by half. | Two desks close.'],
+    ['takes a word out', edited(FINES, 'Desks close.'), 'Fines are down. | Desks close.'],
+    [
+      'adds a line',
+      teams(bullet('New hours.', list(bullet('From May.')))),
+      `${NOTES[1]} | New hours. | From May.`,
+    ],
+  ])('when somebody %s apart', (_, content, expected) => {
+    for (const convertsToo of [false, true]) {
+      const { doc, id } = scene();
+      const peer = fork(doc);
+      write(peer, id, content);
+      for (const each of convertsToo ? [doc, peer] : [doc]) convert(each, id);
+      expect(settle(id, doc, peer)).toEqual(NOTES.with(1, expected));
+      const direct = scene();
+      write(direct.doc, direct.id, content);
+      convert(direct.doc, direct.id);
+      const tree = (of: Y.Doc, round: ItemId) =>
+        readRichText(present(itemText(of, loans(of, round), 'minutes'))).doc;
+      expect(tree(doc, id)).toEqual(tree(direct.doc, direct.id));
+    }
+  });
+
+  test('when somebody ticks an action item apart', () => {
+    const { doc, id } = scene();
+    const peer = fork(doc);
+    write(peer, id, edited(FINES, DESKS, { ...action, attrs: { ...action.attrs, status: 'done' } }));
+    convert(doc, id);
+    expect(settle(id, doc, peer)).toEqual(NOTES);
+    expect(collectRegisters(readRecord(doc)).actions.map(({ action }) => action.attrs)).toMatchObject([
+      { id: 'order', status: 'done' },
+    ]);
+  });
+
+  test('when somebody writes under two teams apart', () => {
+    const { doc, id } = scene();
+    const peer = fork(doc);
+    const both = (...more: ListItem[]): RichBlock =>
+      list(bullet('Loans', list(bullet(FINES), ...more)), bullet('Archive', list(bullet(DESKS), ...more)));
+    write(doc, id, both());
+    meet(doc, peer);
+    write(peer, id, both(bullet('No news.')));
+    convert(doc, id);
+    expect(settle(id, doc, peer)).toEqual(['', `${FINES} | No news.`, `${DESKS} | No news.`]);
+  });
+
+  test('when the typing goes on after the first merge', () => {
+    const { doc, id } = scene();
+    const peer = fork(doc);
+    write(peer, id, edited('Fines are down. By', DESKS));
+    convert(doc, id);
+    Y.applyUpdate(doc, Y.encodeStateAsUpdate(peer));
+    mergeSlots(doc, id);
+    write(peer, id, edited('Fines are down. By half.', DESKS));
+    expect(settle(id, doc, peer)).toEqual(NOTES.with(1, 'Fines are down. By half. | Two desks close.'));
+  });
+
+  test('when both convert after editing different lines, and then undo', () => {
+    const { doc, id } = scene();
+    const peer = fork(doc);
+    write(doc, id, edited('Fines are down again.', DESKS));
+    write(peer, id, edited(FINES, 'Two desks close today.'));
+    const undos = [doc, peer].map((each) => createUndoManager(each));
+    for (const each of [doc, peer]) convert(each, id);
+    const merged = NOTES.with(1, 'Fines are down again. | Two desks close today.');
+    expect(settle(id, doc, peer)).toEqual(merged);
+    for (const undo of undos) {
+      undo.undo();
+      const lines = settle(id, doc, peer).flatMap((text) => text.split(' | '));
+      for (const line of merged.flatMap((text) => text.split(' | ')).filter(Boolean))
+        expect(lines.filter((other) => other === line)).toEqual([line]);
+    }
+  });
+
+  test('in both versions when it was changed in the list and in the slot', () => {
+    const { doc, id } = scene();
+    const peer = fork(doc);
+    write(peer, id, edited('Fines are down 5%.', DESKS));
+    convert(doc, id);
+    write(doc, loans(doc, id), list(bullet('Fines are down 8%.'), bullet(DESKS)));
+    expect(settle(id, doc, peer)).toEqual(
+      NOTES.with(1, `Fines are down 8%. | Fines are down 5%. | ${DESKS}`),
+    );
+  });
+
+  test('when the round is undone after somebody wrote in a slot', () => {
+    const { doc, id } = scene();
+    const undo = createUndoManager(doc);
+    convert(doc, id);
+    const peer = fork(doc);
+    write(peer, loans(peer, id), list(bullet('Fines are down again.'), bullet(DESKS)));
+    meet(doc, peer);
+    undo.undo();
+    expect(settle(id, doc, peer)).toEqual([
+      `${NOTES[0]} | Archive | Order shelves | Ben`,
+      'Fines are down again. | Two desks close.',
+    ]);
+  });
+
+  test('and what is written in the emptied round afterwards stays there', () => {
+    const { doc, id } = scene();
+    write(doc, id, list(bullet('Loans', list(bullet(FINES))), bullet('Archive')));
+    convert(doc, id);
+    write(doc, id, line('Loans went first.'));
+    expect(settle(id, doc)).toEqual(['Loans went first.', FINES, '']);
+  });
 });

@@ -1,0 +1,77 @@
+// A slot that was made from a list notes which line of the list each of its lines is a copy of (RULES.md, D46).
+
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { isTuples } from '../text/crdt/char-ids.ts';
+import type { Clocks, SharedText } from '../text/crdt/model.ts';
+import { indexOf } from '../text/crdt/read/text-index.ts';
+import type { Draft } from '../text/crdt/write/draft.ts';
+import { idOf } from '../text/crdt/write/edit-lines.ts';
+import { type Fields, LAYOUT_FIELDS } from '../text/flatten.ts';
+import { toInline } from '../text/runs.ts';
+import type { Entity } from './schema.ts';
+
+export const ITEM_TEXTS = ['prep', 'minutes'] as const;
+export type TextName = (typeof ITEM_TEXTS)[number];
+
+/** A line of the list, in the state in which it was copied. */
+export interface Source {
+  readonly line: string;
+  readonly hash: string;
+  readonly clocks: Clocks;
+}
+
+/** A line's fields without those that say where it stands. */
+export function ownFields(fields: Fields): Fields {
+  return Object.fromEntries(
+    Object.entries(fields).filter(([name]) => name === 'type' || !LAYOUT_FIELDS.includes(name)),
+  );
+}
+
+/** Of what a line says. A hash, so that erasing the words leaves none behind. */
+export function hashOf({ fields, runs }: Draft): string {
+  const content = [{ ...ownFields(fields), id: null }, toInline(runs, fields.type === 'codeBlock')];
+  return bytesToHex(sha256(utf8ToBytes(JSON.stringify(content))).subarray(0, 8));
+}
+
+export function sourceOf(text: SharedText, line: Draft): Source {
+  const clocks = (line.origin?.segments ?? []).flatMap(({ strand }) => [
+    ...indexOf(text).strand(strand).clocks,
+  ]);
+  return { line: idOf(line), hash: hashOf(line), clocks: clocks.sort((a, b) => a[0] - b[0] || a[1] - b[1]) };
+}
+
+const PREFIX = 'source/';
+
+/** `copy` is the line in the slot; `null` for the bullet that became its title. */
+export function noteSource(slot: Entity, name: TextName, copy: string | null, source: Source): void {
+  if (source.line === '' || copy === '') return;
+  const key = copy ?? `title/${source.line}/${source.hash}`;
+  slot.set(`${PREFIX}${name}/${key}`, JSON.stringify([source.line, source.hash, source.clocks]));
+}
+
+export function hasSources(slot: Entity): boolean {
+  return [...slot.keys()].some((key) => key.startsWith(PREFIX));
+}
+
+/** By the line in the slot, which may have been deleted since. */
+export function readSources(slot: Entity, name: TextName): Map<string, Source> {
+  const prefix = `${PREFIX}${name}/`;
+  const sources = new Map<string, Source>();
+  for (const [key, value] of slot) {
+    const source = key.startsWith(prefix) && typeof value === 'string' && parseSource(value);
+    if (source) sources.set(key.slice(prefix.length), source);
+  }
+  return sources;
+}
+
+function parseSource(json: string): Source | null {
+  try {
+    const [line, hash, clocks] = JSON.parse(json);
+    return typeof line === 'string' && typeof hash === 'string' && isTuples(clocks, 2)
+      ? { line, hash, clocks }
+      : null;
+  } catch {
+    return null;
+  }
+}
