@@ -58,18 +58,31 @@ export async function readPages(bytes: Uint8Array, options: ImportOptions): Prom
   const live = events.filter(
     (event) => text(event, 'status') !== 'CANCELLED' || text(event, 'description') !== '',
   );
-  return (
-    (live.length > 0 ? live : events)
-      // A changed occurrence without notes of its own is only a date of its series.
-      .filter(
-        (event) =>
-          !event.hasProperty('recurrence-id') ||
-          !repeating.has(text(event, 'uid')) ||
-          text(event, 'description') !== '',
-      )
-      .sort((a, b) => text(b, 'dtstart').localeCompare(text(a, 'dtstart')))
-      .map((event) => eventPage(event, moved, budget, options))
-  );
+  const kept = (live.length > 0 ? live : events)
+    // A changed occurrence without notes of its own is only a date of its series.
+    .filter(
+      (event) =>
+        !event.hasProperty('recurrence-id') ||
+        !repeating.has(text(event, 'uid')) ||
+        text(event, 'description') !== '',
+    );
+  // A changed first occurrence takes the place of its series' event, unless that has other notes.
+  const seriesOf = new Map<Component, Component>();
+  for (const event of kept) {
+    const first = event.hasProperty('rrule') && moved.get(`${text(event, 'uid')} ${text(event, 'dtstart')}`);
+    if (
+      first &&
+      first !== event &&
+      kept.includes(first) &&
+      text(first, 'description').includes(text(event, 'description'))
+    )
+      seriesOf.set(first, event);
+  }
+  const replaced = new Set(seriesOf.values());
+  return kept
+    .filter((event) => !replaced.has(event))
+    .sort((a, b) => text(b, 'dtstart').localeCompare(text(a, 'dtstart')))
+    .map((event) => eventPage(event, seriesOf.get(event) ?? event, moved, budget, options));
 }
 
 /** Lines may be folded in the middle of a UTF-8 character, so they are joined before decoding. */
@@ -82,13 +95,16 @@ function text(event: Component | null, name: string): string {
   return String(event?.getFirstPropertyValue(name) ?? '').trim();
 }
 
+/** `ruled` is the event that says how it repeats. */
 function eventPage(
   component: Component,
+  ruled: Component,
   moved: ReadonlyMap<string, Component>,
   budget: TreeBudget & { steps: number },
   options: ImportOptions,
 ): Page {
   const event = new ICAL.Event(component, { exceptions: [] });
+  const series = new ICAL.Event(ruled, { exceptions: [] });
   const title = oneLine(text(component, 'summary')) || (options.titles ?? ENGLISH_TITLES).meeting;
   const tzid = String(component.getFirstProperty('dtstart')?.getParameter('tzid') ?? '');
   const own = ianaZone(tzid);
@@ -115,7 +131,7 @@ function eventPage(
       .replace('T', ' ');
   };
   const today = wallTime(options.now, zone ?? ('UTC' as TimeZone)).date;
-  const next = nextStarts(event, today, budget).flatMap((start) => {
+  const next = nextStarts(series, today, budget).flatMap((start) => {
     const other = moved.get(`${event.uid} ${start}`);
     if (!other) return [start];
     return text(other, 'status') === 'CANCELLED' ? [] : [new ICAL.Event(other, { exceptions: [] }).startDate];
@@ -135,7 +151,7 @@ function eventPage(
         ? show(event.endDate)
         : '',
     ],
-    ['Repeats', text(component, 'rrule')],
+    ['Repeats', text(ruled, 'rrule')],
     ...next.map((time) => ['Next meeting', show(time)]),
   ];
   const description = text(component, 'description');
@@ -148,7 +164,7 @@ function eventPage(
     lines.some(({ nodes }) => isPlanned(textOf(nodes))) &&
     !lines.some(({ nodes }) => zoneOf(textOf(nodes)) === 'agenda');
   const notices = [
-    event.isRecurring() && message('import.finding.eventRepeats'),
+    series.isRecurring() && message('import.finding.eventRepeats'),
     text(component, 'status') === 'CANCELLED' && message('import.finding.eventCancelled'),
   ];
   return {

@@ -181,3 +181,12 @@ test('a monthly meeting of two days is one long event that repeats', async () =>
   expect(eventsIn(text)[0]?.getFirstPropertyValue('description')).toMatch(/Day 1.*Talk a.*Day 2.*Talk b/s);
   expect(expand(await exportedText('ics', record, { days: [DAY] }))).toEqual(['2026-11-10T15:00:00.000Z 30']);
 });
+
+test('a series whose first date has the agenda is imported as one meeting', async () => {
+  const text = await exportedText('ics', weeklySeries(docOf(meeting('2026-02-03'))).exported(FIRST));
+  expect(text).toContain('RECURRENCE-ID');
+  const pages = await readPages(strToU8(text), { newId: () => '', now: NOW, timeZone: null });
+  expect(pages).toHaveLength(1);
+  for (const words of ['Talk', 'Repeats: FREQ=WEEKLY', 'Next meeting'])
+    expect(JSON.stringify(pages)).toContain(words);
+});
