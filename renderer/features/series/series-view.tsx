@@ -7,7 +7,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { readSecretOf } from '../../../shared/invite/room-keys.ts';
 import { isReadOnly } from '../../session/library/rooms/room-memory.ts';
-import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
+import { useIsSharingKnown, useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
 import { useToday } from '../../session/series/use-today.ts';
@@ -35,7 +35,12 @@ export interface SeriesViewProps {
   readonly sharing?: ReactNode;
 }
 
-export function SeriesView({ listed, all, links, tasks, sharing }: SeriesViewProps): ReactNode {
+/** Waits to know who may edit: a viewer would see the editors' controls meanwhile. */
+export function SeriesView(props: SeriesViewProps): ReactNode {
+  return useIsSharingKnown() && <SeriesContent {...props} />;
+}
+
+function SeriesContent({ listed, all, links, tasks, sharing }: SeriesViewProps): ReactNode {
   const { key, document, meetings } = listed;
   const id = key as MeetingId;
   const sharingOf = useSharingStates();
