@@ -1,12 +1,15 @@
-// On Home: the open tasks of the person who sits here, from all meetings. Nothing while they have none.
+// On Home: the open tasks of the person who sits here, from all meetings. Nothing while they have none, here or in a
+// calendar file.
 
 import { CalendarArrowDown } from 'lucide-react';
-import { type ReactNode, useCallback } from 'react';
+import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import type { Task } from '../../../shared/domain/registers/tasks.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import { openSentEvents } from '../../session/library/exports/sent-events.ts';
+import { readSentEvents } from '../../../shared/publish/calendar/cancellations.ts';
+import { openSentEvents, sentKey } from '../../session/library/exports/sent-events.ts';
 import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
 import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
+import { useToday } from '../../session/series/use-today.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useToasts } from '../../ui/toast.tsx';
@@ -34,7 +37,8 @@ function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllR
   const self = useSelf(all);
   const isListed = useCallback((task: Task) => isOpen(task) && isMine(task, task.assignees, self), [self]);
   const { keep, ...tasks } = useOpenTasks(all.registers, isListed);
-  if (tasks.entries.length === 0) return null;
+  const isInCalendar = useHasSentTasks();
+  if (tasks.entries.length === 0 && !isInCalendar) return null;
   const tools = (
     <>
       <AddTaskButton onAdded={(key) => keep([key])} />
@@ -44,9 +48,25 @@ function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllR
   );
   return (
     <TaskSection title={t('actions.mine.title')} tools={tools}>
-      <TaskList {...tasks} first={FIRST} empty="" readOnly={false} lineHref={lineHref} isMine />
+      <TaskList
+        {...tasks}
+        first={FIRST}
+        empty={t('actions.calendar.stale')}
+        readOnly={false}
+        lineHref={lineHref}
+        isMine
+      />
     </TaskSection>
   );
+}
+
+/** Whether a saved calendar file has a coming task that no later one has cancelled. */
+function useHasSentTasks(): boolean {
+  const { settings } = useServices().library;
+  const today = useToday();
+  const [stored, setStored] = useState<unknown>();
+  useEffect(() => settings.watch(sentKey('tasks'), setStored), [settings]);
+  return readSentEvents(stored, today).some(({ isCancelled }) => !isCancelled);
 }
 
 function describe(task: Task): string {

@@ -12,6 +12,8 @@ export interface SentEvent {
   readonly repeats: boolean;
   /** The one meeting whose exports have it; '' where all have. */
   readonly meeting: string;
+  /** Only of a task: a file has cancelled it. */
+  readonly isCancelled?: true;
 }
 
 export interface Cancellations {

@@ -67,7 +67,7 @@ export function writeTasksIcs(
   ];
   return {
     cancelled,
-    sent,
+    sent: sent.map((each) => (cancelled.includes(each) ? { ...each, isCancelled: true } : each)),
     ics: events.length + cancelled.length === 0 ? null : lines.map(fold).join(''),
     confidential: tasks.length - open.length,
     undated: open.length - events.length,

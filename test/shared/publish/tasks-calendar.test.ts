@@ -80,6 +80,7 @@ test('a task that was exported and is gone or confidential since is cancelled, w
   expect(
     eventsOf(second).map((each) => [each.uid, each.summary, each.component.getFirstPropertyValue('status')]),
   ).toEqual(eventsOf(first).map(({ uid }) => [uid, 'Gone', 'CANCELLED']));
+  expect([first, second].map(({ sent }) => sent.filter((each) => !each.isCancelled).length)).toEqual([2, 0]);
   expect(again(second.sent, '2026-04-01').ics).toBeNull();
   expect(again([null, { uid: 3 }], '2026-03-01').ics).toBeNull();
 });

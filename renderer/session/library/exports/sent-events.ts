@@ -20,12 +20,16 @@ export interface SentEvents {
   remember(sent: readonly SentEvent[]): void;
 }
 
+export function sentKey(scope: string): string {
+  return `calendar.sent.${scope}`;
+}
+
 /** `scope` is a series, a meeting without one, or "tasks". An export does not fail with the storage. */
 export async function openSentEvents(
   { library, now, ownZone }: SentServices,
   scope: string,
 ): Promise<SentEvents> {
-  const key = `calendar.sent.${scope}`;
+  const key = sentKey(scope);
   const stored = await library.settings.get(key).catch(console.warn);
   return {
     before: readSentEvents(stored, wallTime(now(), ownZone).date),
