@@ -20,3 +20,8 @@ export function saveDrafts(): boolean {
   for (const draft of drafts.getState()) draft.save?.();
   return drafts.getState().length === 0;
 }
+
+/** For text that has left its field and is on its way to the disk. */
+export function holdUntil<T>(stored: Promise<T>): Promise<T> {
+  return stored.finally(holdDraft({}));
+}

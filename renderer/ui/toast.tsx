@@ -60,7 +60,9 @@ export function ToastProvider(props: { readonly children: ReactNode }) {
       const others = list.filter((other) => subject === undefined || other.subject !== subject);
       return [...others, { ...message, key, left: SHOWN_FOR }].slice(-MOST);
     });
-    announce(message.undo ? t('common.toast.undoHint', { text: message.text }) : message.text);
+    announce(
+      message.undo ? t('common.toast.undoHint', { text: message.text.replace(/\.$/, '') }) : message.text,
+    );
   }, []);
   const remove = useCallback((gone: (toast: Shown) => boolean) => {
     // What is removed takes its focus and hover with it and sends no leave event.

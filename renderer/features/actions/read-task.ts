@@ -38,9 +38,21 @@ export function readTask(
     : { text, assignees: [...assignees], due: deadline?.date ?? null };
 }
 
+/** A name that stayed in a task's words because several people have it. */
+export function ambiguousName(text: string, known: readonly PersonLine[]): string | undefined {
+  return text.match(/(?<!\S)@\p{L}[\p{L}\p{M}]*/gu)?.find((typed) => {
+    const word = foldName(typed.slice(1));
+    return known.filter(({ name }) => partsOf(name).includes(word)).length > 1;
+  });
+}
+
+function partsOf(name: string): readonly string[] {
+  return foldName(name).split(/[\s-]+/);
+}
+
 function newcomerIn(line: string, known: readonly PersonLine[], newId: NewId): readonly PersonLine[] {
   const [, word] = /^@(\p{L}[\p{L}\p{M}'’-]*)[\s,:]/u.exec(line) ?? [];
-  const parts = known.flatMap(({ name }) => foldName(name).split(/[\s-]+/));
+  const parts = known.flatMap(({ name }) => partsOf(name));
   if (!word || parts.includes(foldName(word)) || readName(line, 0, known)) return [];
   return [{ id: newId() as PersonId, name: word.replace(/^./u, (first) => first.toUpperCase()), email: '' }];
 }

@@ -9,6 +9,7 @@ import { useRegisters } from '../../session/library/use-registers.ts';
 import { addTask } from '../../session/series/task-list.ts';
 import { useToday } from '../../session/series/use-today.ts';
 import { useServices } from '../../session/services.tsx';
+import { holdUntil } from '../../stores/drafts.ts';
 import { useToasts } from '../../ui/toast.tsx';
 import { saidDue } from './due-cell.tsx';
 import { peopleOf, teamRegisters } from './team.ts';
@@ -36,8 +37,9 @@ export function useAddTask(series: MeetingId | null): {
   const add = async ({ line, due: chosen, assignee }: TypedTask): Promise<string | null> => {
     setProblem('');
     try {
-      const { readTask } = await import('./read-task.ts');
-      const read = readTask(line, peopleOf(teamRegisters(all, series)), today, services.newId);
+      const { ambiguousName, readTask } = await import('./read-task.ts');
+      const people = peopleOf(teamRegisters(all, series));
+      const read = readTask(line, people, today, services.newId);
       const assignees = read.assignees.length === 0 && assignee ? [assignee] : read.assignees;
       const due = chosen ?? read.due;
       const id = await addTask(services, series, { text: read.text, assignees, due });
@@ -46,12 +48,15 @@ export function useAddTask(series: MeetingId | null): {
         ...read.assignees.map(({ name }) => shownName(name)),
         due && saidDue(due, today),
       ];
-      show({ text: t('actions.added', { text: facts.filter(Boolean).join(' · ') }), tone: 'ok' });
+      const text = facts.filter(Boolean).join(' · ');
+      const name = ambiguousName(read.text, people);
+      if (name) show({ text: t('actions.addedAmbiguous', { name, text }), tone: 'warn' });
+      else show({ text: t('actions.added', { text }), tone: 'ok' });
       return `${taskListId(series)}/${id}`;
     } catch (error) {
       setProblem(errorText(error));
       return null;
     }
   };
-  return { add, problem };
+  return { add: (task) => holdUntil(add(task)), problem };
 }

@@ -11,6 +11,7 @@ import { addTopic, dismissTopic, rewordTopic, scheduleTopic } from '../../sessio
 import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
 import { useInbox } from '../../session/series/use-inbox.ts';
 import { useServices } from '../../session/services.tsx';
+import { holdUntil } from '../../stores/drafts.ts';
 import { Button, IconButton } from '../../ui/button.tsx';
 import { Checkbox } from '../../ui/checkbox.tsx';
 import { cx } from '../../ui/cx.ts';
@@ -66,7 +67,7 @@ function NewTopic(): ReactNode {
     if (title === '') return;
     keep([]);
     const isAdded = await report(
-      addTopic(services, id, { title, estimate: duration, confidential: mark !== '' }),
+      holdUntil(addTopic(services, id, { title, estimate: duration, confidential: mark !== '' })),
     );
     if (isAdded) announce(t('series.inbox.addedNamed', { title }));
     else keep([`${text} ${typed.current.text}`.trim(), mark || typed.current.mark]);

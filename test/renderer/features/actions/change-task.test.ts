@@ -8,14 +8,14 @@ import {
   toStatus,
 } from '../../../../renderer/features/actions/change-action.ts';
 import { reviewedStatuses, withChangeNote } from '../../../../renderer/features/actions/change-note.ts';
-import { readTask } from '../../../../renderer/features/actions/read-task.ts';
+import { ambiguousName, readTask } from '../../../../renderer/features/actions/read-task.ts';
 import { peopleOf, teamRegisters } from '../../../../renderer/features/actions/team.ts';
 import { appendActions } from '../../../../shared/doc/commands/append-action.ts';
 import { removeAction, restoreAction } from '../../../../shared/doc/commands/rewrite-action.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { seedRecord } from '../../../../shared/doc/seed-record.ts';
 import { readRegister } from '../../../../shared/doc/series/read-register.ts';
-import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import { TASKS, taskListRecord } from '../../../../shared/domain/series/task-list.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
@@ -150,4 +150,14 @@ test.each([
   const people = [person('sam', 'Sam Lee'), person('dana', 'Dana Ortiz'), person('other', 'Dana Wu')];
   const task = readTask(typed, people, today, () => 'new');
   expect({ ...task, assignees: task.assignees.map(({ id }) => id) }).toEqual({ text, assignees, due });
+});
+
+test('a name that several people have is pointed out', () => {
+  const people = ['Sam Lee', 'Sam Ortiz', 'Ines Maur'].map((name) => ({
+    id: name as PersonId,
+    name,
+    email: '',
+  }));
+  const names = ['@sam book it', 'ask @nobody and @Sam', '@ines book it', 'write to x@sam.org'];
+  expect(names.map((text) => ambiguousName(text, people))).toEqual(['@sam', '@Sam', undefined, undefined]);
 });
