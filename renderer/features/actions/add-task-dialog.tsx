@@ -5,9 +5,8 @@ import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { isReadOnly } from '../../session/library/rooms/room-memory.ts';
-import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
+import { useEditableSeries } from '../../session/series/use-series.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { DateField } from '../../ui/date-field.tsx';
@@ -49,17 +48,16 @@ function AddTaskForm({ all, onClose, onAdded }: Props & { readonly all: AllRegis
   const form = useId();
   const { name } = useServices().me;
   const { people, me, ownId } = useSelf(all);
-  const sharingOf = useSharingStates();
   const [text, setText] = useState('');
   const [due, setDue] = useState<CalendarDate | null>(null);
   const [list, setList] = useState<string>(PRIVATE);
   const [isBusy, setBusy] = useState(false);
   const series = list === PRIVATE ? null : (list as MeetingId);
   const { add, problem } = useAddTask(series);
-  const lists = all.series
-    .filter(({ meeting, seriesId }) => meeting === seriesId && !isReadOnly(sharingOf(meeting).room))
-    .map((each) => ({ id: each.meeting, label: each.series || t('common.series') }))
-    .sort((a, b) => a.label.localeCompare(b.label));
+  const lists = useEditableSeries().map((each) => ({
+    id: each.meeting,
+    label: each.series || t('common.series'),
+  }));
   const line = text.trim();
 
   const submit = async (event: FormEvent): Promise<void> => {

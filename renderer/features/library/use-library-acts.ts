@@ -128,7 +128,7 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
         onMade(await createSample(services));
       }, t('library.failed.create')),
       duplicate: (id) => onAsk({ kind: 'duplicate', id }),
-      skip: ({ seriesId, occurrence }) => {
+      skip: ({ id, seriesId, occurrence }) => {
         if (!seriesId || !occurrence) return;
         const skip = async (isSkipped: boolean): Promise<void> =>
           (await import('../../session/series/edit-series.ts')).skipMeeting(
@@ -136,6 +136,7 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
             seriesId,
             occurrence,
             isSkipped,
+            id,
           );
         told(async () => {
           await skip(true);

@@ -68,10 +68,13 @@ function DateRow({
   const canOpen = !meeting.isUntouched || (mayEdit && !isSkipped);
   const toggle = (): void => {
     if (!occurrence) return;
-    const undo = (): Promise<void> => skipMeeting(services, id, occurrence, false);
+    const undo = (): Promise<void> => skipMeeting(services, id, occurrence, false, meeting.id);
     void (isSkipped
       ? report(undo())
-      : report(skipMeeting(services, id, occurrence), { text: t('plan.repeat.skipped', { date }), undo }));
+      : report(skipMeeting(services, id, occurrence, true, meeting.id), {
+          text: t('plan.repeat.skipped', { date }),
+          undo,
+        }));
   };
   return (
     <li className={cx(styles.row, isNext && styles.next)}>

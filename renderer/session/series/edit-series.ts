@@ -2,9 +2,15 @@
 
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { addProposal, editProposal } from '../../../shared/doc/commands/proposals.ts';
+import { command } from '../../../shared/doc/entity.ts';
 import { readMeta } from '../../../shared/doc/rows.ts';
 import { addTopicItem } from '../../../shared/doc/series/agenda.ts';
-import { setHandled, setMembership, setSkipped } from '../../../shared/doc/series/plan.ts';
+import {
+  setHandled,
+  setMembership,
+  setSkipped,
+  setSkippedMeetings,
+} from '../../../shared/doc/series/plan.ts';
 import { setRule, setRules } from '../../../shared/doc/series/rules.ts';
 import { labelDisputes } from '../../../shared/domain/disputes.ts';
 import type { DayId, MeetingId, ProposalId } from '../../../shared/domain/ids.ts';
@@ -12,6 +18,7 @@ import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
 import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
 import type { RulePeriod } from '../../../shared/domain/series/series-plan.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import type { EditMeeting } from '../library/edit-stored.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { prepareOccurrence } from './occurrences.ts';
@@ -53,24 +60,54 @@ export function chooseRules(
   return editDocument(services, series, (doc) => setRules(doc, rules));
 }
 
-/** `date` is the meeting's regular date. Its topics go to the inbox for as long as it is skipped. */
-export function skipMeeting(
+/**
+ * `date` is the regular date, and `meeting` says which one where several have it. Its topics go to the inbox for as long as it
+ * is skipped.
+ */
+export async function skipMeeting(
   services: SeriesServices,
   series: MeetingId,
   date: CalendarDate,
   isSkipped = true,
+  meeting?: MeetingId,
 ): Promise<void> {
-  return editDocument(services, series, (doc) => setSkipped(doc, date, isSkipped));
+  const onDate = (await listMeetings(services.library)).filter(
+    (each) =>
+      each.seriesId === series && each.occurrence === date && !each.isUntouched && each.deletedAt === null,
+  );
+  const own = onDate.flatMap(({ id }) => (!meeting || id === meeting ? id : []));
+  const others = onDate.filter(({ id }) => !own.includes(id));
+  await editDocument(services, series, (doc) =>
+    command(doc, () => {
+      if (isSkipped)
+        return own.length > 0 && others.some((each) => !each.isSkipped)
+          ? setSkippedMeetings(doc, own, true)
+          : setSkipped(doc, date, true);
+      setSkippedMeetings(doc, skippedIds(others), true);
+      setSkippedMeetings(doc, own, false);
+      return setSkipped(doc, date, false);
+    }),
+  );
+}
+
+function skippedIds(meetings: readonly MeetingSummary[]): readonly MeetingId[] {
+  return meetings.flatMap(({ id, isSkipped, isUntouched }) => (isSkipped && !isUntouched ? id : []));
 }
 
 /** `into` keeps its rule and standing agenda, and gets the meetings, tasks and topics of `other`. */
-export function mergeSeries(
+export async function mergeSeries(
   services: SeriesServices,
   into: MeetingId,
   other: MeetingId,
   isMerged = true,
 ): Promise<void> {
-  return editDocument(services, into, (doc) => setMembership(doc, [other], isMerged));
+  const joining = (await listMeetings(services.library)).filter(({ seriesId }) => seriesId === other);
+  await editDocument(services, into, (doc) =>
+    command(
+      doc,
+      () => setSkippedMeetings(doc, skippedIds(joining), true) && setMembership(doc, [other], isMerged),
+    ),
+  );
 }
 
 export function addTopic(

@@ -141,12 +141,15 @@ export async function nameSeries(services: SeriesServices, { id, doc }: Held, na
   editMeta(doc, { series: name });
   if (readMeta(doc).template) return;
   const [all, memories] = await Promise.all([listMeetings(services.library), readMemories(services.library)]);
-  const found = all.find(
+  const alike = all.filter(
     (each) =>
       each.plan &&
-      each.series === name &&
+      each.series.toLowerCase() === name.toLowerCase() &&
       each.deletedAt === null &&
       !isReadOnly(memories.get(each.id)?.room ?? null),
   );
-  if (found) await editDocument(services, found.id, (to) => setMembership(to, [id], true));
+  const found = alike.find(({ series }) => series === name) ?? alike[0];
+  if (!found) return;
+  editMeta(doc, { series: found.series });
+  await editDocument(services, found.id, (to) => setMembership(to, [id], true));
 }

@@ -17,3 +17,11 @@ export function useEditableDocument(series: Series | null | undefined): MeetingR
   const sharingOf = useSharingStates();
   return series?.document && !isReadOnly(sharingOf(series.id).room) ? series.document : null;
 }
+
+/** The series documents that may be changed, by name. */
+export function useEditableSeries(): readonly MeetingRegister[] {
+  const sharingOf = useSharingStates();
+  return (useRegisters()?.series ?? [])
+    .filter(({ meeting, seriesId }) => meeting === seriesId && !isReadOnly(sharingOf(meeting).room))
+    .sort((a, b) => a.series.localeCompare(b.series));
+}

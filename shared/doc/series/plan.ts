@@ -30,9 +30,12 @@ export function readPlan(doc: Y.Doc): SeriesPlan {
       T
     >;
   const recipients = metaOf(doc).get('recipients');
+  const skipped = entriesOf(doc, 'skipped').flatMap(([key, value]) => (value === true ? key : []));
+  const skippedMeetings = skipped.filter((key) => !calendarDate(key));
   return {
     ...readRules(doc),
-    skipped: entriesOf(doc, 'skipped').flatMap(([key, value]) => (value === true && calendarDate(key)) || []),
+    skipped: skipped.flatMap((key) => calendarDate(key) ?? []),
+    ...(skippedMeetings.length > 0 && { skippedMeetings }),
     members: valuesOf<boolean>('members', 'boolean'),
     handled: valuesOf<string>('handled', 'string'),
     since: calendarDate(metaOf(doc).get('since')),
@@ -49,6 +52,10 @@ export function seedPlan(doc: Y.Doc, { rules, since }: Pick<SeriesPlan, 'rules' 
 
 export function setSkipped(doc: Y.Doc, date: CalendarDate, isSkipped: boolean): true {
   return set(doc, 'skipped', [date], isSkipped);
+}
+
+export function setSkippedMeetings(doc: Y.Doc, ids: readonly MeetingId[], isSkipped: boolean): true {
+  return set(doc, 'skipped', ids, isSkipped);
 }
 
 export function setMembership(doc: Y.Doc, ids: readonly MeetingId[], isIn: boolean): true {

@@ -44,13 +44,14 @@ export function resolveMembership(all: readonly Member[]): (member: Member) => M
     const direct = own && own.members[id] !== false ? named : (listedIn.get(id) ?? (own ? undefined : named));
     const seriesId = direct && rootOf(direct);
     const document = seriesId && documents.get(seriesId);
+    const { skipped = [], skippedMeetings = [] } = document?.plan ?? {};
     return {
       seriesId,
       ...(direct && direct !== seriesId && { mergedFrom: direct }),
       series: document?.series || series,
       isUntouched: isUntouched === true && document !== undefined,
       isSkipped:
-        !isHeld && occurrence !== undefined && (document?.plan?.skipped.includes(occurrence) ?? false),
+        !isHeld && occurrence !== undefined && (skipped.includes(occurrence) || skippedMeetings.includes(id)),
     };
   };
 }

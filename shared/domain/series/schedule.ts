@@ -39,7 +39,11 @@ export function* occurrences<M extends Dated>(
     const found = meetings.filter(
       (each) => each.occurrence === date || (each.firstDay === date && isOn(each)),
     );
-    const meeting = found.find(isOn) ?? found[0] ?? null;
+    // A skipped meeting of a merged series says nothing about this one's date.
+    const meeting =
+      found.find(isOn) ??
+      found.find(({ mergedFrom, isSkipped }) => !(mergedFrom && isSkipped) || plan.skipped.includes(date)) ??
+      null;
     // The meeting that began the series has an id of its own. It may be private, or not have arrived.
     if (!meeting && lacksMember && date === plan.since) continue;
     const isSkipped = meeting ? meeting.isSkipped === true : plan.skipped.includes(date);

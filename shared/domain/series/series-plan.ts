@@ -19,6 +19,8 @@ export interface SeriesPlan {
   readonly otherRules?: readonly (readonly RulePeriod[])[];
   /** Regular dates. */
   readonly skipped: readonly CalendarDate[];
+  /** Meetings that are skipped without their date, which another meeting may have too. */
+  readonly skippedMeetings?: readonly string[];
   /** Overrides what documents say of themselves. Another series that is a member has been merged into this one. */
   readonly members: Readonly<Record<string, boolean>>;
   /** Topics that have left the inbox: the meeting that took each, or '' where it was dismissed. */

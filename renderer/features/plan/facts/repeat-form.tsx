@@ -64,8 +64,8 @@ export function RepeatForm(props: {
     if (rule && !current) await bring();
   };
   const skip = async ({ id }: Series): Promise<void> => {
-    await skipMeeting(services, id, regular);
-    const undo = (): void => void skipMeeting(services, id, regular, false).catch(console.error);
+    await skipMeeting(services, id, regular, true, open.id);
+    const undo = (): void => void skipMeeting(services, id, regular, false, open.id).catch(console.error);
     toasts.show({ text: t('plan.repeat.skipped', { date: formatDate(date, 'short') }), undo });
     go(`/series/${id}`);
   };

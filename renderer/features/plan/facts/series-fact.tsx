@@ -1,12 +1,13 @@
-import { X } from 'lucide-react';
+import { ChevronDown, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { leaveSeries, nameSeries } from '../../../session/series/repeat.ts';
-import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
+import { useEditableDocument, useEditableSeries, useSeriesOf } from '../../../session/series/use-series.ts';
 import { useServices } from '../../../session/services.tsx';
 import { IconButton } from '../../../ui/button.tsx';
 import { InlineText } from '../../../ui/inline-text.tsx';
+import { MenuButton } from '../../../ui/menu.tsx';
 import { useToasts } from '../../../ui/toast.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
@@ -22,18 +23,32 @@ export function SeriesFact(): ReactNode {
   const series = useSeriesOf(open.id, meta.seriesId);
   const document = useEditableDocument(series);
   const warn = (error: unknown): void => show({ text: errorText(error), tone: 'warn' });
+  const names = [...new Set(useEditableSeries().flatMap((each) => each.series || []))];
+  const join = (name: string): void => void nameSeries(services, open, name).catch(warn);
   if (readOnly && !series?.document && meta.series === '') return null;
   if (!series?.document || meta.template)
     return (
       <Fact name={t('common.series')}>
-        <InlineText
-          label={t('common.series')}
-          value={meta.series}
-          onCommit={(text) => void nameSeries(services, open, text).catch(warn)}
-          placeholder={t('plan.series.add')}
-          readOnly={readOnly}
-          className={styles.value}
-        />
+        <span className={styles.rest}>
+          <InlineText
+            label={t('common.series')}
+            value={meta.series}
+            onCommit={join}
+            placeholder={t('plan.series.add')}
+            readOnly={readOnly}
+            autosave={false}
+            className={styles.value}
+          />
+          {!readOnly && names.length > 0 && (
+            <MenuButton
+              size="sm"
+              label={t('plan.series.choose')}
+              icon={<ChevronDown size={14} />}
+              className={styles.tool}
+              items={names.map((name) => ({ id: name, label: name, onAction: () => join(name) }))}
+            />
+          )}
+        </span>
       </Fact>
     );
   const name = series.document.series || t('common.untitledMeeting');

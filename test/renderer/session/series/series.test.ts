@@ -23,7 +23,12 @@ import { defaultChoices } from '../../../../renderer/session/series/next-default
 import { addMeeting } from '../../../../renderer/session/series/occurrences.ts';
 import { planNext } from '../../../../renderer/session/series/plan-next.ts';
 import { startReminders } from '../../../../renderer/session/series/reminders.ts';
-import { leaveSeries, setRepeat, setStanding } from '../../../../renderer/session/series/repeat.ts';
+import {
+  leaveSeries,
+  nameSeries,
+  setRepeat,
+  setStanding,
+} from '../../../../renderer/session/series/repeat.ts';
 import { listSeries } from '../../../../renderer/session/series/series-list.ts';
 import { addTask, moveTasksToSeries } from '../../../../renderer/session/series/task-list.ts';
 import type { Services } from '../../../../renderer/session/services.tsx';
@@ -427,6 +432,49 @@ test('series with one name stay apart until they are merged; renaming, leaving a
   expect(await listed()).toEqual([]);
   await restore();
   expect(await listed()).toEqual(['Board 3']);
+});
+
+test('of two meetings on one date, each is skipped and restored by itself', async () => {
+  const { id, on, open, services, library, coming } = await team();
+  const first = await open(await library.create((doc) => writeRecord(doc, weekly('2026-10-27', {}, []))));
+  const other = await setRepeat(services, first, parseRecurrence('2026-10-27/weekly/1'), new Set([NEWS]));
+  await first.dispose();
+  const [day, later] = [date('2026-11-03'), date('2026-11-10')];
+  const [ours, theirs, dropped] = [
+    occurrenceId(id, day),
+    occurrenceId(other, day),
+    occurrenceId(other, later),
+  ];
+  for (const opening of [() => on(day), () => open(theirs), () => open(dropped)]) {
+    const meeting = await opening();
+    editItem(meeting.doc, NEWS, { title: 'Prepared' });
+    await meeting.dispose();
+  }
+  await skipMeeting(services, other, later);
+  await mergeSeries(services, id, other);
+  const skipped = async () => {
+    const all = await listMeetings(library);
+    return [ours, theirs, dropped].map((one) => all.find((each) => each.id === one)?.isSkipped === true);
+  };
+  expect(await skipped()).toEqual([false, false, true]);
+  await skipMeeting(services, id, day, true, theirs);
+  expect([await skipped(), await coming(day)]).toEqual([[false, true, true], day]);
+  await skipMeeting(services, id, day, true, ours);
+  expect([await skipped(), await coming(day)]).toEqual([[true, true, true], later]);
+  await skipMeeting(services, id, day, false, theirs);
+  expect(await skipped()).toEqual([true, false, true]);
+  await skipMeeting(services, id, day, false, ours);
+  await skipMeeting(services, id, later, false, dropped);
+  expect(await skipped()).toEqual([false, false, false]);
+});
+
+test('a meeting joins a series by its name in any case', async () => {
+  const { id, open, services, library } = await team();
+  const loose = await open(await library.create((doc) => writeRecord(doc, weekly('2026-10-29', {}, []))));
+  await nameSeries(services, loose, 'weekLY');
+  expect(readRecord(loose.doc).meta.series).toBe('Weekly');
+  await loose.dispose();
+  expect((await listMeetings(library)).find((each) => each.id === loose.id)?.seriesId).toBe(id);
 });
 
 test('a due task is reminded of once a day', async () => {
