@@ -4,25 +4,21 @@ import { Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
-import { momentOf } from '../../../shared/domain/calendar/day-clock.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { DayId, EventId, ItemId } from '../../../shared/domain/ids.ts';
-import type { Day, Meeting } from '../../../shared/domain/meeting.ts';
-import { isOtherDate, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
+import type { Meeting } from '../../../shared/domain/meeting.ts';
+import { isDueToStart, isOtherDate, rehearsedDay } from '../../../shared/domain/run/off-plan.ts';
 import { pressTime } from '../../../shared/domain/run/run-log.ts';
 import { runOrder } from '../../../shared/domain/run/run-order.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
-import { DAY_MINUTES, type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
+import { type Instant, MINUTE, type TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { dayPlan } from '../../session/meeting/agenda/day-plan.ts';
 import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { toStart, toWrite } from '../../session/meeting/run/to-write.ts';
 import { useServices } from '../../session/services.tsx';
 import { InBar } from '../../ui/bar-slot.tsx';
 import { Button } from '../../ui/button.tsx';
 import { usePlan } from './plan-context.tsx';
-
-const BEFORE = 60 * MINUTE;
 
 /** Tells what starts a day at this moment; `null` where there is nothing to start: no item, or something runs already. */
 export function useStartDay(): (day: DayId) => { readonly label: string; readonly act: () => void } | null {
@@ -70,9 +66,10 @@ function firstPress(
 export function StartDayButton() {
   const { ownZone } = usePlan();
   const at = useMinute();
-  const due = useMeeting(
-    ({ days, meta }) => days.find((day) => isDue(day, meta.timeZone ?? ownZone, at))?.id ?? null,
-  );
+  const due = useMeeting(({ days, meta, run }) => {
+    const state = deriveRun(run);
+    return days.find((day) => isDueToStart(day, state, meta.timeZone ?? ownZone, at))?.id ?? null;
+  });
   return due && <DueButton day={due} />;
 }
 
@@ -87,13 +84,6 @@ function DueButton({ day }: { readonly day: DayId }) {
       </Button>
     </InBar>
   );
-}
-
-function isDue(day: Day, zone: TimeZone, at: Instant): boolean {
-  const plan = dayPlan(day, zone);
-  const from = momentOf(day.date, plan.from ?? 0, zone) - (plan.from === null ? 0 : BEFORE);
-  const to = momentOf(day.date, plan.to ?? DAY_MINUTES, zone);
-  return at >= from && at < to;
 }
 
 /** The present, once a minute. */

@@ -2,12 +2,14 @@
 // Whoever makes one may not mean it, so the screens ask. Knows no clock.
 
 import { momentOf } from '../calendar/day-clock.ts';
+import { wallTime } from '../calendar/zones.ts';
 import type { ItemId } from '../ids.ts';
 import type { Day, Meeting } from '../meeting.ts';
 import { findItem } from '../plan/find-item.ts';
+import { planDay } from '../plan/plan-times.ts';
 import { type Instant, MINUTE, type TimeZone } from '../time.ts';
 import { announcedPlan } from './announced-plan.ts';
-import { heldOn, sittingDate, sittingsByDay } from './held-times.ts';
+import { heldOn, latestSitting, sittingDate, sittingsByDay } from './held-times.ts';
 import { lengthInRun } from './run-length.ts';
 import { standingActs } from './run-log.ts';
 import { deriveRun, type RunState } from './run-state.ts';
@@ -19,6 +21,19 @@ export function isOtherDate(day: Day, run: RunState, zone: TimeZone, now: Instan
   const isSameSitting = last && now - (last.end ?? now) <= LONG_GAP && findItem([day], last.item);
   const date = sittingDate(day, now, zone);
   return !isSameSitting && date !== day.date && date !== heldOn(day, run, zone);
+}
+
+const DUE_BEFORE = 60 * MINUTE;
+
+/** Whether `day` is about to begin, or should have begun today. */
+export function isDueToStart(day: Day, run: RunState, zone: TimeZone, now: Instant): boolean {
+  const { from, to } = planDay(day, zone);
+  const at = (elapsed: number) => momentOf(day.date, elapsed, zone);
+  if (now < (from === null ? at(0) : at(from) - DUE_BEFORE)) return false;
+  if (to !== null && now < at(to)) return true;
+  const last = latestSitting(day, run);
+  const wasHeld = last !== undefined && sittingDate(day, last.start, zone) === day.date;
+  return !wasHeld && wallTime(now, zone).date === day.date;
 }
 
 /** The day whose only times are from before its date, if that date has come: somebody tried the timer. */

@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { pressesToReset, turnsOf, typedMoment } from '../../../../shared/domain/run/corrections.ts';
-import { gapBefore, isOtherDate, type Move, rehearsedDay } from '../../../../shared/domain/run/off-plan.ts';
+import {
+  gapBefore,
+  isDueToStart,
+  isOtherDate,
+  type Move,
+  rehearsedDay,
+} from '../../../../shared/domain/run/off-plan.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import type { Instant, TimeOfDay, TimeZone } from '../../../../shared/domain/time.ts';
@@ -31,6 +37,21 @@ describe('a start', () => {
     expect(other(at('0:20', 1))).toBe(false);
     const moved = [start('1', at('13:00', 2), a), plain('2', at('13:30', 2), 'end')];
     expect(other(at('15:00', 2), ...moved)).toBe(false);
+  });
+});
+
+describe('Plan offers to start a day', () => {
+  const due = (now: Instant, ...log: RunEvent[]) => isDueToStart(tuesday, deriveRun(log), ZONE, now);
+  const held = (later: number) => [start('1', at('14:00', later), a), plain('2', at('15:00', later), 'end')];
+
+  test('from an hour before it, and after its planned end until midnight', () => {
+    const moments = [at('12:59'), at('13:00'), at('15:59'), at('16:00'), at('23:59'), at('0:00', 1)];
+    expect(moments.map((now) => due(now))).toEqual([false, true, true, true, true, false]);
+  });
+
+  test('after its planned end only if it was not held, which a rehearsal is not', () => {
+    expect(due(at('18:00'), ...held(0))).toBe(false);
+    expect(due(at('18:00'), ...held(-1))).toBe(true);
   });
 });
 
