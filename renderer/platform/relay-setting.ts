@@ -1,7 +1,7 @@
 import { t } from '../../shared/i18n/translate.ts';
 import { isRelayAddress } from '../../shared/invite/relay-address.ts';
 
-export const EXAMPLE_ADDRESS = 'wss://sync.example.org/signal';
+export const EXAMPLE_ADDRESS = 'quorum.example.org';
 
 export type RelaySetting =
   | { readonly ok: true; readonly relay: string }

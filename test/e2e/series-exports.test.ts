@@ -38,7 +38,8 @@ test('next week’s agenda fixes the numbers that it prints, and the series reme
   const summary = page.getByRole('textbox', { name: 'Summary' });
   await expect.poll(() => summary.inputValue()).toMatch(/A2 book the hall\n- A1 renew the lease/);
   expect(await summary.inputValue()).toMatch(/27 October 2026/);
-  await page.getByRole('textbox', { name: 'To' }).fill('Board <board@example.org>');
+  // Without recipients, the dialog opens on To.
+  await page.keyboard.type('Board <board@example.org>');
   await sendOtherWay(page, 'Copy as Markdown');
   await page
     .getByRole('dialog')

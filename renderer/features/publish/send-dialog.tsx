@@ -54,6 +54,7 @@ export function SendDialog(props: {
   const usual = useMemo(() => redact(record, options), [record, options]);
   const original = useMemo(() => summarize(usual), [usual]);
   const to = edits.to ?? keptRecipients(series, options);
+  const recipients = to ?? recipientsOf(usual).join(', ');
   const copy = { ...usual, options: { ...options, mail: { ...edits, ...(to !== undefined && { to }) } } };
   const unreachable = keptRecipients(series, options) ? [] : unreachableOf(usual);
   const invalid = edits.to === undefined ? [] : unreachableOf(copy);
@@ -137,7 +138,7 @@ export function SendDialog(props: {
           <Button onPress={() => void savePdf()}>{t('publish.save.pdf')}</Button>
           <Button
             variant="primary"
-            autoFocus
+            autoFocus={recipients !== ''}
             isDisabled={isOutdated}
             onPress={() => void makeDraft(host.openMail)}
           >
@@ -151,7 +152,8 @@ export function SendDialog(props: {
         <TextField
           label={t('publish.send.to')}
           inputRef={toField}
-          value={to ?? recipientsOf(usual).join(', ')}
+          autoFocus={recipients === ''}
+          value={recipients}
           onChange={(to) => setEdits({ ...edits, to })}
           description={toHint()}
           error={

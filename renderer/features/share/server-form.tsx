@@ -3,7 +3,7 @@ import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { checkRelay, type RelayCheck } from '../../platform/check-relay.ts';
 import { relayName } from '../../platform/relay-places.ts';
-import { readRelaySetting } from '../../platform/relay-setting.ts';
+import { EXAMPLE_ADDRESS, readRelaySetting } from '../../platform/relay-setting.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/text-field.tsx';
@@ -58,7 +58,7 @@ export function ServerForm(props: {
     >
       <TextField
         label={t(`share.${purpose}.label`)}
-        placeholder="quorum.example.org"
+        placeholder={EXAMPLE_ADDRESS}
         autoFocus={purpose === 'connect'}
         autoComplete="off"
         spellCheck="false"

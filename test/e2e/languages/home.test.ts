@@ -44,7 +44,7 @@ test('settings, shortcuts and templates', async () => {
   await checkPopup(page, 'listbox', 'settings', COMBO_BOX);
   const server = byRole(page, 'textbox', 'settings.server');
   await server.fill('?');
-  await page.getByText('wss://sync.example.org').waitFor();
+  await page.getByText('quorum.example.org').waitFor();
   await byRole(page, 'button', 'settings.about').click();
   await checkBothWidths(page, 'settings-bad-server', COMBO_BOX);
   await server.fill('');
