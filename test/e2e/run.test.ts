@@ -421,6 +421,17 @@ describe('late', () => {
     await button('Keep times').click();
     await pace.getByText('10 h 27 behind').waitFor();
     expect(await log()).toEqual(['start', 'shift', 'undo', 'shift']);
+    await button('More controls').click();
+    await page.getByRole('menuitem', { name: 'Move agenda to now' }).click();
+    await pace.waitFor({ state: 'detached' });
+  });
+
+  test('on a phone, Next stays in its place when the time runs out', async () => {
+    await open({ now: '2026-03-11T18:10:00Z', width: 390, height: 844 });
+    const place = await button(/^Next/).boundingBox();
+    await page.clock.fastForward('40:00');
+    await page.getByRole('region', { name: 'Clock' }).getByText('Over time').waitFor();
+    expect(await button(/^Next/).boundingBox()).toEqual(place);
   });
 
   test('an item goes to another day while the live one gets more time, and one undo takes back both', async () => {

@@ -90,7 +90,11 @@ export function ClockLine() {
       <div role="timer" aria-label={timerName(clock)} className={cx(styles.small, styles[clock.phase])}>
         <span aria-hidden>{numerals(clock, counting)}</span>
       </div>
-      {chip && <Chip tone={clockTone(clock)}>{chip}</Chip>}
+      {chip && (
+        <Chip tone={clockTone(clock)} className={styles.phase}>
+          {chip}
+        </Chip>
+      )}
       <ClockBar clock={clock} />
     </>
   );

@@ -2,6 +2,7 @@
 
 import { useMemo } from 'react';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
+import { keptOffset } from '../../../shared/domain/run/pace-warning.ts';
 import { runUnit } from '../../../shared/domain/run/run-unit.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -10,7 +11,9 @@ import { useRun } from './run-context.tsx';
 import { TIMES } from './times-view.tsx';
 
 export function useRunActs(): readonly ViewCommand[] {
-  const { state, days, live, next, previous, readOnly, presses, ask, show } = useRun();
+  const { state, days, plans, zone, live, next, previous, readOnly, presses, ask, show } = useRun();
+  const plan = live && plans.get(live.day.id);
+  const offset = live && plan ? keptOffset({ day: live.day, plan, run: state, zone }) : null;
   return useMemo(() => {
     const times = { id: 'run-times', label: t('run.times.title'), run: () => show(TIMES) };
     if (readOnly || state.phase === 'before') return [times];
@@ -36,9 +39,12 @@ export function useRunActs(): readonly ViewCommand[] {
           run: () => ask('length'),
         },
       live && { id: 'run-replan', label: t('run.replan.open'), run: () => ask('replan') },
+      live && offset !== null
+        ? { id: 'run-shift', label: t('run.pace.move'), run: () => presses.shift(live.day.id, offset) }
+        : null,
       next && { id: 'run-end', label: t('run.end', { unit: runUnit(days) }), run: presses.endDay },
       times,
       reset,
     ].filter((act) => act !== null);
-  }, [state.phase, days, live, next, previous, readOnly, presses, ask, show]);
+  }, [state.phase, days, live, offset, next, previous, readOnly, presses, ask, show]);
 }

@@ -49,8 +49,14 @@ export function paceWarning(
   return missed && missed.at - now <= NEAR ? { kind: 'late', behind: null, missed } : null;
 }
 
+/** Minutes by which a day that kept its times could still be moved; `null` for any other day. */
+export function keptOffset(running: Omit<RunningDay, 'pace' | 'now'>): number | null {
+  const minutes = shiftOf(running.day, running.run) === 0 ? startOffset(running) : 0;
+  return Math.abs(minutes) >= OFF_PLAN ? minutes : null;
+}
+
 /** Minutes from the planned to the real start of the item that the sitting began with. */
-function startOffset({ day, plan, run, zone }: Omit<RunningDay, 'pace'>): number {
+function startOffset({ day, plan, run, zone }: Omit<RunningDay, 'pace' | 'now'>): number {
   const [first] = latestSitting(day, run)?.stays ?? [];
   const from = (first && plan.slots.get(first.item)?.from) ?? null;
   if (!first || from === null) return 0;

@@ -122,12 +122,17 @@ export function projectDay(
     behind:
       behind === null
         ? null
-        : ((behind + outOfTurn(order, current, run) - untimed(order, current, plan, run)) as Duration),
+        : wholeMinutes(behind + outOfTurn(order, current, run) - untimed(order, current, plan, run)),
     dayOver: late(cursor.likely, plan.to),
     end: isOpenEnded ? null : joined(cursor),
     notReached: [...items.values()].filter((item) => !item.reached).length,
     stop,
   };
+}
+
+/** Clocks drop their seconds, so a delay does too: it is then the difference of the times on screen. */
+function wholeMinutes(length: number): Duration {
+  return (Math.floor(length / MINUTE) * MINUTE) as Duration;
 }
 
 /**

@@ -30,5 +30,7 @@ export function usualPace(days: readonly Day[], run: RunState): UsualPace {
   });
   const sorted = [...seen, ...ASSUMED].sort((a, b) => a - b);
   const at = (part: number) => sorted[Math.ceil(part * sorted.length) - 1] ?? 1;
-  return { low: at(0.25), likely: at(0.5), high: at(0.75) };
+  // Of two middle values the one nearer the plan, so that one quick item proves as little as one slow item.
+  const likely = Math.min(Math.max(1, at(0.5)), sorted[Math.floor(sorted.length / 2)] ?? 1);
+  return { low: at(0.25), likely, high: at(0.75) };
 }

@@ -4,7 +4,7 @@ import type { Day } from '../../../../shared/domain/meeting.ts';
 import { parseClock } from '../../../../shared/domain/plan/plan-times.ts';
 import { announcedPlan } from '../../../../shared/domain/run/announced-plan.ts';
 import { pressesToReset } from '../../../../shared/domain/run/corrections.ts';
-import { paceWarning } from '../../../../shared/domain/run/pace-warning.ts';
+import { keptOffset, paceWarning } from '../../../../shared/domain/run/pace-warning.ts';
 import { projectDay } from '../../../../shared/domain/run/project-day.ts';
 import type { RunEvent } from '../../../../shared/domain/run/run-event.ts';
 import { reportRun } from '../../../../shared/domain/run/run-report.ts';
@@ -75,6 +75,11 @@ describe('a day is late', () => {
     expect(warning(standUp, '09:17', begun('09:00'))).toMatchObject({ behind: minutes(2) });
   });
 
+  test('by the minutes that clocks show: an end at 10:08 and 40 seconds is 8 behind 10:00', () => {
+    const { warning } = look(FLOWING, (at('09:38') + 40_000) as Instant, begun('09:00'));
+    expect(warning).toMatchObject({ behind: minutes(8) });
+  });
+
   test('for a fixed start, before and after its time', () => {
     const missed = { item: C, at: at('10:00') };
     expect(warning(withFixed('10:00'), '09:40', begun('09:00'))).toMatchObject({
@@ -118,6 +123,21 @@ describe('a start far off the plan', () => {
     expect(warning(today, '19:30', evening, shift('2', at('19:28'), 'd', 0))).toMatchObject({
       behind: minutes(627),
     });
+  });
+
+  test('once kept can still be moved', () => {
+    const offset = (...presses: readonly RunEvent[]) =>
+      keptOffset({
+        day: today,
+        plan: look(today, at('19:40'), ...presses).plan,
+        run: deriveRun(presses),
+        zone: ZONE,
+      });
+    const kept = [evening, shift('2', at('19:28'), 'd', 0)];
+    const movedLater = [...kept, shift('3', (at('19:28') + 3000) as Instant, 'd', 627)];
+    expect(offset(...kept)).toBe(627);
+    expect(warning(today, '19:30', ...movedLater)).toBeNull();
+    expect([offset(evening), offset(...movedLater)]).toEqual([null, null]);
   });
 
   test('is moved once by two who both accept, and one undo takes that back', () => {

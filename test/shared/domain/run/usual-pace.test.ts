@@ -28,6 +28,8 @@ describe('the usual pace of a group', () => {
 
   test('is learnt from what is over, and one item proves little', () => {
     expect(paceAfter(60)).toEqual({ low: 0.9, likely: 1, high: 1.1 });
+    expect(paceAfter(1).likely, 'a quick welcome shortens nothing').toBe(1);
+    expect(paceAfter(1, 1).likely).toBe(0.9);
     expect(paceAfter(39, 42, 45, 36, 42)).toEqual({ low: 1, likely: 1.2, high: 1.4 });
   });
 
