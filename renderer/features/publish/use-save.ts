@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
-import { errorText, t, translate } from '../../../shared/i18n/translate.ts';
+import { errorText, formatList, t, translate } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -68,7 +69,10 @@ export function useSave(series: Series | null, isDeletedLeftOut = false): Saving
       const notes = describeWarnings(warnings, translate).join(' ');
       if (notes)
         show({ text: open ? notes : t('publish.savedWithWarnings', { warnings: notes }), tone: 'warn' });
-      else if (!open) show({ text: t('publish.saved'), tone: 'ok' });
+      else if (calendar && calendar.cancelled.length > 0) {
+        const dates = formatList(calendar.cancelled.map(({ date }) => formatDate(date, 'short')));
+        show({ text: t('publish.savedCancelling', { dates }) });
+      } else if (!open) show({ text: t('publish.saved'), tone: 'ok' });
       return true;
     } catch (error) {
       if (!signal.aborted) setProblem(errorText(error));
