@@ -6,6 +6,7 @@ import * as Y from 'yjs';
 import type { CharId } from '../text/crdt/char-ids.ts';
 import { CONTEXT, DELETION } from '../text/crdt/model.ts';
 import { recordId } from '../text/crdt/read/records.ts';
+import { isDerivedClient } from './derived-writes.ts';
 import { ownClients } from './own-clients.ts';
 import { type Entity, REMOVED } from './schema.ts';
 
@@ -32,6 +33,11 @@ export function markTakenBack(entity: Entity): void {
 export function renewMark(entity: Entity): void {
   const seen = seenBy(entity.get(REMOVED));
   if (seen) entity.set(REMOVED, { seen: { ...seen, ...ownClock(entity) } });
+}
+
+/** Whether a person has written in this part of an entity, which derived writes made. */
+export function isEdited(part: Y.AbstractType<unknown>): boolean {
+  return !eachPart(part as Entity, ({ id }) => isDerivedClient(id.client));
 }
 
 /** Somebody removed it, whether or not it is still shown for what others put into it. */

@@ -7,8 +7,9 @@ import type { EventId } from '../domain/ids.ts';
 import { registerUndo, undoInsertion } from '../text/crdt/write/undo.ts';
 import { LOCAL } from './origins.ts';
 import { endUndoAtPurge } from './purge.ts';
-import { markTakenBack, renewMark } from './removal.ts';
+import { isEdited, markTakenBack, renewMark } from './removal.ts';
 import { ENTITY_ROOTS, type Entity, metaOf, REMOVED, rootOf, runOf } from './schema.ts';
+import { hasSources, ITEM_TEXTS } from './slot-sources.ts';
 
 /**
  * Tracks commands only, each a step of its own. The log of presses only grows: `takeBack` is to take presses back by others
@@ -40,7 +41,7 @@ export function createUndoManager(
       }
       const mayDelete = !step || undoInsertion(item, step);
       // Undo in a text writes, and that must not bring back an entity that is removed.
-      if (isMark || !mayDelete) renewMark(part.entity);
+      if (isMark ? !isWrittenSlot(part.entity) : !mayDelete) renewMark(part.entity);
       return mayDelete;
     },
   });
@@ -56,6 +57,12 @@ export function createUndoManager(
     destroy();
   };
   return undo;
+}
+
+/** Undoing a conversion gives the list back, and must not take away the notes that were written in its slots since. */
+function isWrittenSlot(entity: Entity): boolean {
+  const texts = hasSources(entity) ? ITEM_TEXTS.map((name) => entity.get(name)) : [];
+  return texts.some((text) => text instanceof Y.AbstractType && isEdited(text));
 }
 
 /** The entity an item of the document is part of. */
