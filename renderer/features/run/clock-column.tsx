@@ -9,15 +9,19 @@ import { Pace } from './pace.tsx';
 import { NextToSpeak } from './people/next-to-speak.tsx';
 import { PeopleHere } from './people/people-here.tsx';
 import { Roles } from './roles.tsx';
+import { useRun } from './run-context.tsx';
 import { TimerButton } from './timer-button.tsx';
 
 /** The right column: the clock, how the day is doing, who is expected, what is saved. */
 export function ClockColumn(props: { readonly withClock: boolean }) {
+  const { isReading, state } = useRun();
+  // Whoever reads the notes of a past meeting that was never timed has no use for a clock.
+  const hasFace = props.withClock && !(isReading && state.phase === 'before');
   return (
     <aside aria-label={t('run.sidebar')} className={styles.side} data-clock-region>
       <h2 className="visually-hidden">{t('run.sidebar')}</h2>
       <div className={styles.sideBody}>
-        {props.withClock && (
+        {hasFace && (
           <div className={styles.clock}>
             <ClockFace />
             <TimerButton />

@@ -1,8 +1,8 @@
 // Moments of the run in words: when it starts, until when a break lasts, when the day ends. Pure.
 
 import { momentOf } from '../../../../shared/domain/calendar/day-clock.ts';
-import { formatClock, formatDate } from '../../../../shared/domain/calendar/display.ts';
-import { instantOf, zoneLetters } from '../../../../shared/domain/calendar/zones.ts';
+import { formatClock, formatDate, formatNearDate } from '../../../../shared/domain/calendar/display.ts';
+import { instantOf, wallTime, zoneLetters } from '../../../../shared/domain/calendar/zones.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
 import { heldOn, heldTimes } from '../../../../shared/domain/run/held-times.ts';
@@ -46,7 +46,10 @@ export function startWord(facts: RunFacts, now: Instant): string | null {
   const late = Math.floor((now - (nextStart(facts) ?? now)) / MINUTE) * MINUTE;
   if (late <= 0 || isOnTime(late)) return t('timer.starts', { when: date + formatClock(start) });
   if (late > ANOTHER_DAY)
-    return t('timer.wasDue', { date: formatDate(day.date, 'short'), time: formatClock(start) });
+    return t('timer.wasDue', {
+      date: formatNearDate(day.date, wallTime(now, facts.zone).date),
+      time: formatClock(start),
+    });
   return t('timer.wasDueAt', { time: formatClock(start) });
 }
 

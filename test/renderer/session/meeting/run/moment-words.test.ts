@@ -39,6 +39,7 @@ test('a start that has passed is not announced, but said to have been due', () =
   expect(startWord(waiting, at('11:01'))).toBe('Starts 11:00');
   expect(startWord(waiting, at('11:20'))).toBe('Was due 11:00');
   expect(startWord(waiting, at('09:00', '2026-03-17' as CalendarDate))).toBe('Was due Tue 10 Mar 11:00');
+  expect(startWord(waiting, at('09:00', '2027-03-17' as CalendarDate))).toMatch(/10 Mar 2026 11:00$/);
 });
 
 describe('the end of a day', () => {
