@@ -30,7 +30,7 @@ export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
 
 /**
  * JSON also holds the run log. Readers of version 1 take a reset for an undo, ignore a correction to a later time, and know
- * the confidential mark on items and proposals only. They know no review, stored numbers or moved agenda.
+ * the confidential mark on items and proposals only. They know no review, stored numbers, moved agenda or tracker.
  */
 export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
   const pressedAt = new Map(record.run.map(({ id, at }) => [id, at]));
@@ -40,7 +40,8 @@ export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
       : event.type === 'shift' || (event.type === 'undo' && event.reset),
   );
   const parts = markableSince2(record);
-  const isNew = hasNewEvent || record.review !== undefined || hasOwnNumbers(record);
+  const isNew =
+    hasNewEvent || record.review !== undefined || Boolean(record.meta.tracker) || hasOwnNumbers(record);
   return isNew || parts.some(({ confidential }) => confidential) ? 2 : textFormatVersion(record);
 }
 
