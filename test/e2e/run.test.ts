@@ -391,7 +391,7 @@ describe('late', () => {
     await page.clock.setFixedTime(LATE);
     await page.getByRole('region', { name: 'Pace' }).getByText('16 min behind').waitFor();
     await button('Adjust schedule…').click();
-    await page.getByRole('row', { name: /Early loans data 12:00 12:07, 22 min/ }).waitFor();
+    await page.getByRole('row', { name: /Early loans data 12:00 12:08, 22 min/ }).waitFor();
     await page.getByText('Let them know').waitFor();
     expect(await violations()).toEqual([]);
     await page.keyboard.press('Escape');

@@ -7,15 +7,17 @@ const KEY = 'run.counting';
 /** Remaining or elapsed: what this person wants to see, on this computer. */
 export function useCounting(): readonly [Counting, (counting: Counting) => void] {
   const { settings } = useServices().library;
-  const [counting, setCounting] = useState<Counting>('remaining');
+  const [stored, setStored] = useState<Counting>('remaining');
+  // The stored value may arrive after a click.
+  const [chosen, setChosen] = useState<Counting | null>(null);
   useEffect(
-    () => settings.watch(KEY, (value) => setCounting(value === 'elapsed' ? 'elapsed' : 'remaining')),
+    () => settings.watch(KEY, (value) => setStored(value === 'elapsed' ? 'elapsed' : 'remaining')),
     [settings],
   );
   return [
-    counting,
+    chosen ?? stored,
     (next) => {
-      setCounting(next);
+      setChosen(next);
       settings.put(KEY, next).catch(console.error);
     },
   ];

@@ -107,7 +107,8 @@ export function replanDay(running: RunningDay, { extend, shorten, without }: Wis
     cursor = stretch[0]?.pin ?? cursor;
     const need = stretch.reduce((sum, part) => sum + lasts(part), 0);
     const tooLong = cursor + need - (limit?.at ?? Infinity);
-    if (shorten) shortenBy(stretch, Math.ceil(tooLong / pace.likely / MINUTE));
+    // Clocks drop their seconds, and so does the delay on screen.
+    if (shorten) shortenBy(stretch, Math.ceil(Math.floor(tooLong / MINUTE) / pace.likely));
     for (const part of stretch) {
       const { item, pin, was, minutes } = part;
       items.push({
@@ -117,7 +118,7 @@ export function replanDay(running: RunningDay, { extend, shorten, without }: Wis
       });
       cursor = (cursor + lasts(part)) as Instant;
     }
-    if (limit?.isPin) short += Math.max(0, Math.round((cursor - limit.at) / MINUTE));
+    if (limit?.isPin) short += Math.max(0, Math.floor((cursor - limit.at) / MINUTE));
   }
   const given = items.flatMap(({ item, change }) => (change === 0 ? [] : { item: item.id, minutes: change }));
   const changes = [

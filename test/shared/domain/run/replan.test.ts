@@ -49,6 +49,12 @@ describe('re-planning the rest of a day', () => {
     expect(plan?.short).toBe(0);
   });
 
+  test.each([0, 15, 45])('saves the minutes that the delay shows, also %i seconds later', (seconds) => {
+    const over = { ...late, now: (late.now + 26 * MINUTE + seconds * 1000) as Instant };
+    const plan = replanDay(over, { ...NOTHING, shorten: true });
+    expect([plan?.changes.reduce((sum, { minutes }) => sum + minutes, 0), plan?.inTime]).toEqual([-21, true]);
+  });
+
   test('says whether shortening brings the day back in time', () => {
     const shorten = { ...NOTHING, shorten: true };
     expect(replanDay(late, shorten)?.inTime).toBe(true);
