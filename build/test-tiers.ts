@@ -31,13 +31,13 @@ export const PARALLEL_TESTS: readonly string[] = [
   'test/cli/{import,pdf,pdf-samples,pdf-scripts,redaction}.test.ts',
   'test/e2e/{attachments,attendance,copying,editor,editor-tools,everyday,export,frame,history,import}.test.ts',
   'test/e2e/{library,lines-at-random,pasting,plan,proposals,publish,run,search,small-screens}.test.ts',
-  'test/e2e/{tasks,typing,zoom-and-contrast}.test.ts',
-  'test/e2e/languages/{attachments,checks,history,home,language-setting,storage-errors}.test.ts',
+  'test/e2e/{carets,full-disk,habits,presence,tasks,typing,zoom-and-contrast}.test.ts',
+  'test/e2e/languages/{checks,language-setting}.test.ts',
 ];
 
 /** Long screen tours and random runs. They run only when named, as in `npm test -- e2e/languages`, or in `npm run test:net`. */
 export const OPT_IN_TESTS: readonly string[] = [
-  'test/e2e/languages/{editor,import-publish,plan,run,sharing}.test.ts',
+  'test/e2e/languages/{attachments,editor,history,home,import-publish,plan,run,sharing,storage-errors}.test.ts',
   'test/net/forks.test.ts',
 ];
 

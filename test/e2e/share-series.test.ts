@@ -39,6 +39,7 @@ test('a repeating meeting shares its series by default, and the earlier meetings
   const host = await startMeeting();
   await button(host, 'Repeat: Does not repeat').click();
   await button(host, 'Save').click();
+  await button(host, 'Meeting details').click();
   await host
     .locator('a[href^="#/m/"]')
     .and(host.locator(`:not([href*="${host.url().split('/').at(-2)}"])`))

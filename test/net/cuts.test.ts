@@ -9,7 +9,6 @@ import { FULL, labTest } from './lab/available.ts';
 const QUICK: readonly (readonly [CutKind, number])[] = [
   ...CUT_KINDS.map((kind) => [kind, 3] as const),
   ['off the net', 10],
-  ['adapter down', 20],
 ];
 const ALL = CUT_KINDS.flatMap((kind) => [3, 10, 20, 45, 120].map((seconds) => [kind, seconds] as const));
 

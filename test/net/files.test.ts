@@ -6,7 +6,7 @@ import { attach, cameOf, keptChecksum, makeFile, pressFetch, type TestFile } fro
 import type { Peer } from './app/peer.ts';
 import { passTime, until } from './app/until.ts';
 import { openMeeting } from './app/world.ts';
-import { labTest } from './lab/available.ts';
+import { FULL, labTest } from './lab/available.ts';
 import { PERFECT } from './lab/lab.ts';
 
 const open = closedAfterEach(openMeeting);
@@ -53,27 +53,32 @@ function tellLies(): void {
   };
 }
 
-labTest('50 MB from two who have them, cut twice, while a third sends something else', 400_000, async () => {
-  const { peers, lab } = await open('lab', ['A', 'B', 'C', 'D'], 0, 'relay-log');
-  const [a, b, c, d] = peers as [Peer, Peer, Peer, Peer];
-  const file = testFile(50);
-  for (const peer of [a, b, c]) await attach(peer, file);
-  await c.page.evaluate(tellLies);
-  const start = await lab?.router.set({});
-  await pressFetch(d, file);
-  for (const megabytes of [10, 30]) {
-    await hasCome(d, file, megabytes);
-    await lab?.router.set({ down: [4] });
-    await passTime(4_000);
-    await lab?.router.set(PERFECT);
-  }
-  await isKept(d, file);
-  const end = await lab?.router.set({});
-  const came = ((end?.bytesTo[4] ?? 0) - (start?.bytesTo[4] ?? 0)) / 1e6;
-  console.log(`50 MB took ${came.toFixed(1)} MB on the line`);
-  // What was under way when it was cut, and what one lied about.
-  expect(came).toBeLessThan(65);
-  const { counters } = await d.details();
-  expect(counters['refused: wrong file']).toBe(1);
-  expect(await findFaults(peers)).toEqual([]);
-});
+if (FULL)
+  labTest(
+    '50 MB from two who have them, cut twice, while a third sends something else',
+    400_000,
+    async () => {
+      const { peers, lab } = await open('lab', ['A', 'B', 'C', 'D'], 0, 'relay-log');
+      const [a, b, c, d] = peers as [Peer, Peer, Peer, Peer];
+      const file = testFile(50);
+      for (const peer of [a, b, c]) await attach(peer, file);
+      await c.page.evaluate(tellLies);
+      const start = await lab?.router.set({});
+      await pressFetch(d, file);
+      for (const megabytes of [10, 30]) {
+        await hasCome(d, file, megabytes);
+        await lab?.router.set({ down: [4] });
+        await passTime(4_000);
+        await lab?.router.set(PERFECT);
+      }
+      await isKept(d, file);
+      const end = await lab?.router.set({});
+      const came = ((end?.bytesTo[4] ?? 0) - (start?.bytesTo[4] ?? 0)) / 1e6;
+      console.log(`50 MB took ${came.toFixed(1)} MB on the line`);
+      // What was under way when it was cut, and what one lied about.
+      expect(came).toBeLessThan(65);
+      const { counters } = await d.details();
+      expect(counters['refused: wrong file']).toBe(1);
+      expect(await findFaults(peers)).toEqual([]);
+    },
+  );
