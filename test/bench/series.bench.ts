@@ -86,21 +86,21 @@ function watchPage(): void {
   // A stored tick shows nothing new, so this watches for the summaries to be written and read again.
   let readAt = 0;
   let isWritten = false;
-  const { put, getAll } = IDBObjectStore.prototype;
+  const { put, get } = IDBObjectStore.prototype;
   IDBObjectStore.prototype.put = function (...values) {
     if (this.name === 'summaries') isWritten = true;
     return put.apply(this, values);
   };
   let reading = 0;
-  IDBObjectStore.prototype.getAll = function (...values) {
-    if (this.name === 'summaries' && isWritten) {
+  IDBObjectStore.prototype.get = function (...values) {
+    if (this.name === 'summaries' && isWritten && this.transaction.mode === 'readonly') {
       reading += 1;
       this.transaction.addEventListener('complete', () => {
         reading -= 1;
         readAt = performance.now();
       });
     }
-    return getAll.apply(this, values);
+    return get.apply(this, values);
   };
   Object.assign(window, {
     loaded: painted(isOpen),
