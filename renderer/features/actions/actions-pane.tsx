@@ -54,9 +54,9 @@ export function ActionsPane(props: {
             scroller={scroller}
           />
         )}
-        <BulkBar entries={state.selected} onClear={() => state.select([])} />
         {props.below && <div className={styles.below}>{props.below}</div>}
       </div>
+      <BulkBar entries={state.selected} onClear={() => state.select([])} />
     </>
   );
 }
