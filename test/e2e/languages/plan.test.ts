@@ -122,8 +122,7 @@ test('writing an agenda', async () => {
     await choose(row(1), `plan.item.${name}`);
     await checkAndClose(`item-${name}`);
   }
-  // Tall enough for all rows: the floating bar would cover part of whichever one is scrolled under it.
-  await page.setViewportSize({ width: 390, height: 1400 });
+  await page.setViewportSize({ width: 390, height: 800 });
   for (const index of [0, 1]) await row(index).locator('[data-cell=grip]').click();
   await check('selection-phone');
 });
