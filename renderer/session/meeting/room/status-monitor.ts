@@ -1,22 +1,20 @@
 // Connection status monitor of one open meeting: looks at the connection, the computer's network and the time, now,
 // when one of them changes, and twice a second while the meeting is in a room.
 
-import type * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
 import { SERVER, type TransportState } from '../../../sync/transport.ts';
-import type { MemoryKeeper } from '../../library/rooms/memory-keeper.ts';
-import { isReadOnly, type RoomMemory, rememberPeople, unsentIn } from '../../library/rooms/room-memory.ts';
-import { countUnsent, type Unsent } from '../../library/rooms/unsent.ts';
+import { isReadOnly, rememberPeople } from '../../library/rooms/room-memory.ts';
 import type { Me } from '../../services.tsx';
-import type { People, Room, SyncDetails, SyncStatus } from '../../sync-types.ts';
+import type { People, SyncDetails, SyncStatus } from '../../sync-types.ts';
 import type { Connection } from './connection.ts';
 import { type Apart, followPeople, samePeople } from './people-here.ts';
 import type { RoomClock } from './room-clock.ts';
 import { isHeard, NOT_SHARED, nextStatus, type StatusMemory } from './status.ts';
 import { detailsOf } from './sync-details.ts';
 import { meshWords, peopleWords, type SyncLog, statusWords } from './sync-log.ts';
+import { createUnsentKeeper, type UnsentKeeperOptions } from './unsent-keeper.ts';
 
 export interface StatusMonitor {
   readonly status: StoreApi<SyncStatus>;
@@ -40,18 +38,11 @@ export interface StatusMonitor {
   dispose: Dispose;
 }
 
-export interface StatusMonitorOptions {
-  readonly doc: Y.Doc;
+export interface StatusMonitorOptions extends UnsentKeeperOptions {
   readonly me: Me;
-  readonly session: string;
-  readonly memory: RoomMemory;
-  readonly keeper: MemoryKeeper;
-  readonly room: StoreApi<{ readonly room: Room | null }>;
   readonly clock: RoomClock;
   readonly log: SyncLog;
   readonly waiting: () => boolean;
-  /** `null` while not known. */
-  readonly unsentFiles: () => number | null;
 }
 
 /** Milliseconds. */
@@ -59,56 +50,17 @@ const CONFIRMED_EVERY = 10_000;
 const LOOK_EVERY = 500;
 
 export function createStatusMonitor(options: StatusMonitorOptions): StatusMonitor {
-  const { doc, me, session, memory, keeper, room, clock, log } = options;
+  const { me, memory, keeper, room, clock, log } = options;
   const { now } = clock.shared;
   let connection: Connection | null = null;
   let paused = false;
-  let unsentFiles = 0;
   let offMesh: Dispose | null = null;
   let seenMesh: TransportState | null = null;
   let state: StatusMemory = NOT_SHARED;
   let confirmedAt = memory.confirmedAt;
-  const taken = new Set(Object.keys(memory.unsent));
   const people = followPeople(memory.room ? memory.people : [], now());
   const status = createStore<SyncStatus>(() => state.status);
-  let unsent: Unsent | null = memory.room ? count(unsentIn(memory)) : null;
-
-  function count(carried: number): Unsent {
-    return countUnsent(doc, {
-      carried,
-      onChange: (own) => {
-        keepUnsent(own);
-        changed();
-      },
-    });
-  }
-
-  /** Written at once: Home and the warning on quitting go by what is stored. */
-  function keepUnsent(edits: number): void {
-    const own = Math.max(edits, unsentFiles);
-    const change = (kept: RoomMemory): RoomMemory => {
-      const others = Object.entries(kept.unsent).filter(([key]) => key !== session && !taken.has(key));
-      return { ...kept, unsent: Object.fromEntries(own > 0 ? [...others, [session, own]] : others) };
-    };
-    keeper.change(change, 'now').catch(console.error);
-  }
-
-  /** False while the count is not known. */
-  function countFiles(): boolean {
-    const next = unsent && !isReadOnly(room.getState().room) ? options.unsentFiles() : 0;
-    if (next !== null && next !== unsentFiles) {
-      unsentFiles = next;
-      keepUnsent(unsent?.count ?? 0);
-    }
-    return next !== null;
-  }
-
-  function confirm({ forwarded }: TransportState): void {
-    if (!unsent || (unsent.count === 0 && !forwarded)) return;
-    if (!countFiles()) return;
-    unsent.confirm();
-    noteConfirmed();
-  }
+  const unsent = createUnsentKeeper(options, changed);
 
   /** To the minute is told; more often than every few seconds, it would only make screens render. */
   function noteConfirmed(): void {
@@ -118,7 +70,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   }
 
   function changed(): void {
-    countFiles();
+    unsent.countFiles();
     const mesh = connection?.transport.state.getState() ?? null;
     const at = performance.now();
     const { room: current } = room.getState();
@@ -133,8 +85,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       device: me.device,
       schema: SCHEMA_VERSION,
       docBytes: connection?.docBytes ?? 0,
-      unsent: isReadOnly(current) ? 0 : (unsent?.count ?? 0),
-      unsentFiles,
+      unsent: isReadOnly(current) ? 0 : unsent.edits(),
+      unsentFiles: unsent.files(),
       confirmedAt,
       waiting: options.waiting(),
       at,
@@ -156,7 +108,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     connection = next;
     if (!next) return;
     offMesh = next.transport.state.subscribe((mesh) => {
-      if (mesh.unsent === 0) confirm(mesh);
+      if (mesh.unsent === 0 && unsent.confirm(mesh)) noteConfirmed();
       changed();
     });
   }
@@ -174,7 +126,11 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       hearing:
         state.status.state !== 'offline' &&
         (state.status.relayUp || sessions.some(({ peer }) => isHeard(peer, at))),
-      ...{ user: me.user, name: me.name, schema: SCHEMA_VERSION, at, now: now() },
+      user: me.user,
+      name: me.name,
+      schema: SCHEMA_VERSION,
+      at,
+      now: now(),
     });
     const { people: after, ownColour } = people.store.getState();
     connection?.presence.setColour(ownColour);
@@ -215,20 +171,19 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     moved: (inRoom) => {
       // What was connected has no say in the new room while it is still being left.
       connected(null);
-      unsent?.dispose();
-      unsent = inRoom ? count(1) : null;
       confirmedAt = null;
       state = NOT_SHARED;
-      keepUnsent(inRoom ? 1 : 0);
+      unsent.moved(inRoom);
       people.clear();
       keeper.change((kept) => ({ ...kept, confirmedAt: null, people: [] }), 'soon').catch(console.error);
     },
     startOver: () => {
       state = { ...state, triedSince: null, unreachedSince: null };
     },
-    unsent: () => unsent?.count ?? 0,
+    unsent: unsent.edits,
     apart: (user) => {
-      if (confirmedAt === null && !unsent?.count && (user !== SERVER.user || options.waiting())) return null;
+      if (confirmedAt === null && unsent.edits() === 0 && (user !== SERVER.user || options.waiting()))
+        return null;
       return user === SERVER.user ? { since: confirmedAt, wasAway: true } : people.apart(user);
     },
     details: () => detailsOf(connection),
@@ -240,7 +195,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       offRoom();
       clearInterval(timer);
       offMesh?.();
-      unsent?.dispose();
+      unsent.dispose();
     },
   };
 }
