@@ -102,7 +102,7 @@ function interpret(
   if (status === 200 && kind === 'jira' && v.is(JIRA_ISSUE, json))
     return details(json.fields.summary, json.fields.status?.name ?? '');
   if (status === 200 && kind === 'github' && v.is(GITHUB_ISSUE, json))
-    // i18n-ignore: the tracker's own words, which everybody in the meeting gets
+    // i18n-ignore: cached for everybody, and translated when shown (github-states.ts)
     return details(
       json.title,
       json.pull_request?.merged_at ? 'Merged' : json.state === 'open' ? 'Open' : 'Closed',

@@ -23,7 +23,7 @@ test('keys link, titles are fetched with a token, and a redirect takes it nowher
   await dialog.getByLabel('Access token').fill('wrong');
   expect(jira.requests).toEqual([]);
   await page.keyboard.press('Enter');
-  await dialog.getByText('rejected the token').waitFor();
+  await dialog.getByText(/rejected the token.*without scopes/).waitFor();
   await dialog.getByLabel('Access token').fill(TOKEN);
   await page.keyboard.press('Enter');
   await dialog.getByText(/DM-12 Title 12 · In Review · as of/).waitFor();

@@ -5,6 +5,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState 
 import { t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../../ui/cx.ts';
 import { announce } from '../../ui/live-region.tsx';
+import { TicketText, useTicketsIn } from '../../ui/tickets.tsx';
 import { useDraft } from '../../ui/use-draft.ts';
 import styles from './edit-cell.module.css';
 
@@ -50,20 +51,7 @@ export function EditCell(props: EditCellProps) {
     };
     return <Field {...props} onClose={close} />;
   }
-  if (props.readOnly) {
-    return (
-      <span className={cx(styles.cell, styles.still, props.className)}>
-        {props.children === props.spoken ? (
-          props.spoken
-        ) : (
-          <>
-            <span aria-hidden>{props.children}</span>
-            <span className="visually-hidden">{props.spoken}</span>
-          </>
-        )}
-      </span>
-    );
-  }
+  if (props.readOnly) return <ReadOnlyCell {...props} />;
   return (
     <button
       ref={button}
@@ -83,6 +71,25 @@ export function EditCell(props: EditCellProps) {
     >
       {props.children}
     </button>
+  );
+}
+
+function ReadOnlyCell({ children, spoken, className }: EditCellProps): ReactNode {
+  const text = typeof children === 'string' ? children : '';
+  const hasLinks = useTicketsIn(text).length > 0;
+  return (
+    <span className={cx(styles.cell, styles.still, className)}>
+      {hasLinks || text === spoken ? (
+        <span>
+          <TicketText text={text} />
+        </span>
+      ) : (
+        <>
+          <span aria-hidden>{children}</span>
+          <span className="visually-hidden">{spoken}</span>
+        </>
+      )}
+    </span>
   );
 }
 

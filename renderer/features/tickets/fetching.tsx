@@ -33,13 +33,16 @@ export function Fetching(props: Props): ReactNode {
   const api = apiOf(tracker);
   if (!api) return null;
   const listed = [...new Set([...known.details.keys(), ...state.missing])].filter(api.addressOf);
+  const isNoneFound = listed.length > 0 && listed.every((href) => state.missing.includes(href));
   const nameOf = (href: string): string =>
     api.kind === 'jira' ? href.slice(tracker.prefix.length) : href.replace(/^.*\/(.+)\/issues\//, '$1#');
   return (
     <section className={styles.section}>
       <h3>{t('tickets.fetch.heading')}</h3>
       {!trackers && <p className={styles.quiet}>{t('tickets.fetch.desktopOnly')}</p>}
-      {trackers && source.mayCache && <Controls {...props} api={api} trackers={trackers} state={state} />}
+      {trackers && source.mayCache && (
+        <Controls {...props} api={api} trackers={trackers} state={state} isNoneFound={isNoneFound} />
+      )}
       {listed.length > 0 && (
         <ul className={styles.list}>
           {listed.map((href) => (
@@ -57,7 +60,12 @@ export function Fetching(props: Props): ReactNode {
 }
 
 function Controls(
-  props: Props & { readonly api: TrackerApi; readonly trackers: Trackers; readonly state: FetchState },
+  props: Props & {
+    readonly api: TrackerApi;
+    readonly trackers: Trackers;
+    readonly state: FetchState;
+    readonly isNoneFound: boolean;
+  },
 ): ReactNode {
   const { source, fetcher, api, trackers, state } = props;
   const { library, ownZone } = useServices();
@@ -87,12 +95,17 @@ function Controls(
     await trackers.disconnect(root);
   };
   const { problem, isBusy, missing, retryAt = 0 } = state;
+  const isJira = api.kind === 'jira';
+  // Jira Cloud answers a token with scopes with 401, or as if no ticket existed.
+  const doubt = isJira && hasToken && props.isNoneFound ? 'noneFound' : null;
   const asksToken = LASTING.includes(problem)
     ? problem !== 'redirected'
-    : !hasToken && (!fetcher || missing.length > 0);
+    : doubt !== null || (!hasToken && (!fetcher || missing.length > 0));
   const time = formatClock(wallTime((retryAt + 59_999) as Instant, ownZone).minutes);
   const interruption = props.optIn === 'changed' || props.optIn === 'series' ? props.optIn : null;
-  const words = interruption ?? (problem === 'unauthorized' && !hasToken ? 'needsToken' : problem);
+  const words = interruption ?? (problem === 'unauthorized' && !hasToken ? 'needsToken' : (problem ?? doubt));
+  const withScopes = (text: string): string => (isJira ? `${text} ${t('tickets.token.scopes')}` : text);
+  const said = words && t(`tickets.problem.${words}`, { host, time });
   return (
     <form
       className={styles.stack}
@@ -105,13 +118,14 @@ function Controls(
       <div role="status">
         {failure || (words && !isBusy) ? (
           <Strip boxed tone="warn">
-            {failure || (words && t(`tickets.problem.${words}`, { host, time }))}
+            {failure ||
+              (said && (words === 'unauthorized' || words === 'noneFound' ? withScopes(said) : said))}
           </Strip>
         ) : (
           fetcher && t(isBusy ? 'tickets.fetch.busy' : 'tickets.fetch.on')
         )}
       </div>
-      {asksToken && api.kind === 'jira' && (
+      {asksToken && isJira && (
         <TextField
           label={t('tickets.email')}
           autoComplete="off"
@@ -123,7 +137,7 @@ function Controls(
       {asksToken && (
         <TextField
           label={t('tickets.token')}
-          description={t('tickets.token.hint', { host })}
+          description={withScopes(t('tickets.token.hint', { host }))}
           type="password"
           autoComplete="off"
           maxLength={1_024}

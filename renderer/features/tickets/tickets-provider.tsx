@@ -2,6 +2,7 @@
 
 import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { translateStates } from '../../../shared/domain/tickets/github-states.ts';
 import { knowTickets, type TicketDetails } from '../../../shared/domain/tickets/ticket-details.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
@@ -26,7 +27,7 @@ export function TicketsProvider(props: {
   const [isOpen, setOpen] = useState(false);
   const open = useCallback(() => setOpen(true), []);
   const known = useMemo(
-    () => knowTickets(source.line, source.shown, ownZone),
+    () => translateStates(knowTickets(source.line, source.shown, ownZone), t),
     [source.line, source.shown, ownZone],
   );
   const { show } = useToasts();

@@ -18,6 +18,7 @@ import { EditCell } from '../edit-cell.tsx';
 import type { BlockBudget } from '../logic/block-budget.ts';
 import { PeopleField } from '../people-picker.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
+import { useTicketEntries } from '../use-ticket-entries.tsx';
 import { DayActsContext } from './day-acts.tsx';
 import styles from './day-table.module.css';
 import { useBlockActs } from './use-block-acts.ts';
@@ -159,6 +160,7 @@ const BlockMenu = memo(function BlockMenu(props: {
     return t('plan.block.delete', { noun, count });
   };
   const acts = useBlockActs();
+  const tickets = useTicketEntries(name);
   const { startTitle } = useContext(DayActsContext);
   return (
     <MenuButton
@@ -166,6 +168,7 @@ const BlockMenu = memo(function BlockMenu(props: {
       icon={<Ellipsis />}
       size="sm"
       items={() => [
+        ...tickets(),
         {
           id: 'item',
           label: t('plan.block.addItem'),

@@ -36,6 +36,7 @@ import { formatSlot } from '../logic/slot-words.ts';
 import { usePasteAgenda } from '../paste/paste-host.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { useStartDay } from '../start-day.tsx';
+import { useTicketEntries } from '../use-ticket-entries.tsx';
 import { BREAK_MINUTES } from './block-row.tsx';
 import { DateDialog } from './date-dialog.tsx';
 import { DayActsContext } from './day-acts.tsx';
@@ -100,7 +101,7 @@ export function DayHead(props: DayHeadProps) {
       {!readOnly && (
         <>
           <AddButtons day={day.id} />
-          <DayMenu day={day.id} date={day.date} count={count} onNaming={setNaming} />
+          <DayMenu day={day.id} date={day.date} title={day.title} count={count} onNaming={setNaming} />
         </>
       )}
       {notes.length > 0 && (
@@ -144,6 +145,7 @@ const AddButtons = memo(function AddButtons({ day }: { readonly day: DayId }) {
 const DayMenu = memo(function DayMenu(props: {
   readonly day: DayId;
   readonly date: CalendarDate;
+  readonly title: string;
   /** Its items. */
   readonly count: number;
   readonly onNaming: (naming: boolean) => void;
@@ -152,6 +154,7 @@ const DayMenu = memo(function DayMenu(props: {
   const { doc, newId, undoable, read } = usePlan();
   const paste = usePasteAgenda();
   const startOf = useStartDay();
+  const tickets = useTicketEntries(props.title);
   const [dating, setDating] = useState(false);
   const items = (): readonly MenuEntry[] => {
     const start = startOf(day);
@@ -160,6 +163,7 @@ const DayMenu = memo(function DayMenu(props: {
       ...(start
         ? [{ id: 'start', label: start.label, icon: <Play />, onAction: () => startOf(day)?.act() }]
         : []),
+      ...tickets(),
       {
         id: 'paste',
         label: t('plan.paste.open'),

@@ -30,6 +30,7 @@ import { earlierPath, useEarlierTalk } from '../../../session/meeting/text/earli
 import { Ellipsis } from '../../../ui/dots-icons.tsx';
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx';
 import { usePlan } from '../plan-context.tsx';
+import { useTicketEntries } from '../use-ticket-entries.tsx';
 import { DayActsContext } from './day-acts.tsx';
 import { focusMenu } from './row-keys.ts';
 import { useItemActs } from './use-item-acts.ts';
@@ -51,6 +52,7 @@ export const ItemMenu = memo(function ItemMenu(props: ItemMenuProps) {
   const [, navigate] = useLocation();
   const entriesOf = useEntries(props);
   const earlier = useEarlierTalk(item.id);
+  const tickets = useTicketEntries(item.title);
   const items = () => {
     const open: MenuEntry = {
       id: 'open',
@@ -69,9 +71,9 @@ export const ItemMenu = memo(function ItemMenu(props: ItemMenuProps) {
         onAction: () => navigate(earlierPath(talk)),
       };
     });
-    if (readOnly) return [open, ...before];
+    if (readOnly) return [open, ...tickets(), ...before];
     const { own, shared } = entriesOf();
-    return together > 1 ? shared : [open, ...before, ...own, ...shared];
+    return together > 1 ? shared : [open, ...tickets(), ...before, ...own, ...shared];
   };
   const label =
     together > 1 ? t('plan.selection.actions', { count: together }) : t('plan.actionsFor', { name });

@@ -19,6 +19,7 @@ import { Ellipsis } from '../../../ui/dots-icons.tsx';
 import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx';
 import { useToasts } from '../../../ui/toast.tsx';
 import { usePlan } from '../plan-context.tsx';
+import { useTicketEntries } from '../use-ticket-entries.tsx';
 import type { ProposalDialogKind } from './proposal-dialogs.tsx';
 import styles from './proposals.module.css';
 import type { ProposalMoves } from './use-proposal-moves.ts';
@@ -35,6 +36,7 @@ export function ProposalMenu(props: {
   const { id: meeting } = useOpenMeeting();
   const { id, state } = proposal;
   const copyLink = useCopyLink(useToasts().show);
+  const tickets = useTicketEntries(proposal.title);
   const leaving = (said: string, act: () => boolean) => {
     const focusNext = moves.focusBeside(id);
     undoable(said, act);
@@ -96,6 +98,7 @@ export function ProposalMenu(props: {
           ? [link]
           : [
               { id: 'edit', label: t('plan.edit'), icon: <Pencil />, onAction: () => onDialog('edit') },
+              ...tickets(),
               ...(state === 'open' ? whileOpen : settled),
               ...(proposal.confidential
                 ? [

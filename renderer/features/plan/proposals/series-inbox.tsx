@@ -16,6 +16,7 @@ import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { announce } from '../../../ui/live-region.tsx';
+import { TicketText } from '../../../ui/tickets.tsx';
 import { useToasts } from '../../../ui/toast.tsx';
 import { TopicFacts } from '../../../ui/topic-facts.tsx';
 import { usePlan } from '../plan-context.tsx';
@@ -65,7 +66,9 @@ function Topics({ series, day }: { readonly series: Series; readonly day: DayId 
       <ul className={styles.cards}>
         {topics.slice(0, count).map((topic) => (
           <li key={topic.id} className={styles.card}>
-            <h4 className={styles.cardTitle}>{topic.title || t('common.untitledItem')}</h4>
+            <h4 className={styles.cardTitle}>
+              <TicketText text={topic.title || t('common.untitledItem')} />
+            </h4>
             <p className={styles.asked}>
               <TopicFacts topic={topic} today={today} />
             </p>
