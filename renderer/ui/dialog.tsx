@@ -65,7 +65,7 @@ export function Dialog(props: DialogProps) {
 
 /**
  * What has the focus may go away, as a button that has done its work: then Esc would be pressed outside the dialog. A list
- * that was opened is no part of the dialog, and gives the focus back itself.
+ * that was opened is no part of the dialog, and gives the focus back itself, but only with the next frame.
  */
 function keepFocus(dialog: HTMLElement | null): (() => void) | undefined {
   if (!dialog) return undefined;
@@ -76,10 +76,17 @@ function keepFocus(dialog: HTMLElement | null): (() => void) | undefined {
   const changed = new MutationObserver(() => {
     if (document.activeElement === document.body && !last?.isConnected) dialog.focus({ preventScroll: true });
   });
+  const forwardEscape = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || event.target !== document.body || dialog.closest('[inert]')) return;
+    event.stopImmediatePropagation();
+    dialog.dispatchEvent(new KeyboardEvent(event.type, event));
+  };
   dialog.addEventListener('focusin', note);
+  document.addEventListener('keydown', forwardEscape, true);
   changed.observe(dialog, { subtree: true, childList: true });
   return () => {
     dialog.removeEventListener('focusin', note);
+    document.removeEventListener('keydown', forwardEscape, true);
     changed.disconnect();
   };
 }

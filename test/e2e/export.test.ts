@@ -127,9 +127,15 @@ test('an edited summary is not sent unseen after the meeting has changed', async
   for (const name of ['Other ways', 'Save email with PDF'])
     expect(await page.getByRole('button', { name }).isDisabled()).toBe(true);
   await press('Keep edits');
-  await sendOtherWay(page, 'Copy summary');
+  await press('Other ways');
+  // A menu gives the focus back with the next frame, and Escape may come sooner.
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5_000));
+  await page.getByRole('menuitem', { name: 'Copy summary' }).press('Enter');
+  await page.getByRole('menu').waitFor({ state: 'detached' });
   expect(await clipboard('text/plain')).toContain('Hello');
   await page.keyboard.press('Escape');
+  await page.clock.resume();
+  await page.waitForURL(/\/publish$/);
 });
 
 test('closing Send keeps a confidential mail and its edits, until a copy has been made', async () => {
