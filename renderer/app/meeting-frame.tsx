@@ -48,6 +48,7 @@ import { PdfOffer } from './offline/pdf-offer.tsx';
 import { HOME, historyPath, type MeetingPlace, meetingPath, openingPath } from './paths.ts';
 import { MeetingNotice } from './series-notices.tsx';
 import { TopBar } from './top-bar.tsx';
+import { TwinSlotsNotice } from './twin-slots-notice.tsx';
 import { useLineShown } from './use-line-shown.ts';
 import { useMarksTold } from './use-marks-told.ts';
 import { useMeetingKeys } from './use-meeting-keys.ts';
@@ -177,9 +178,11 @@ function OpenFrame(props: MeetingFrameProps) {
               onShowMerge={(id) => beside.show({ kind: 'merge', id })}
               onShowConnection={() => beside.show({ kind: 'connection' })}
               otherwise={
-                <MeetingNotice>
-                  <PdfOffer />
-                </MeetingNotice>
+                <TwinSlotsNotice>
+                  <MeetingNotice>
+                    <PdfOffer />
+                  </MeetingNotice>
+                </TwinSlotsNotice>
               }
             />
           </MovedOnStrip>

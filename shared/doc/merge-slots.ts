@@ -4,12 +4,13 @@
 import type * as Y from 'yjs';
 import type { ItemId } from '../domain/ids.ts';
 import { conflictsIn } from '../text/crdt/conflicts.ts';
-import type { SharedText } from '../text/crdt/model.ts';
+import { type Edit, isVisible, type SharedText } from '../text/crdt/model.ts';
 import { baseOrder } from '../text/crdt/read/order.ts';
 import { indexOf, layoutOf } from '../text/crdt/read/text-index.ts';
 import { type Draft, newDraft } from '../text/crdt/write/draft.ts';
 import { editLines, idOf, removeLines, shownDrafts } from '../text/crdt/write/edit-lines.ts';
 import { containersOf, type Fields } from '../text/flatten.ts';
+import { textOf } from '../text/runs.ts';
 import { writeDerived } from './derived-writes.ts';
 import { compare } from './entity.ts';
 import { isRemoved } from './removal.ts';
@@ -18,6 +19,7 @@ import {
   hashOf,
   hasSources,
   ITEM_TEXTS,
+  isMove,
   noteSource,
   ownFields,
   readSources,
@@ -69,27 +71,35 @@ interface Merge {
   readonly notes: SharedText;
   readonly sources: ReadonlyMap<string, Source>;
   readonly left: readonly Draft[];
+  /** Copies of lines that somebody deleted from the list meanwhile. */
+  readonly deleted: ReadonlySet<string>;
 }
 
 function mergesOf(doc: Y.Doc, round: ItemId, name: TextName): Merge[] {
-  const list = itemText(doc, round, name);
+  const [item, list] = [entityOf(doc, 'items', round), itemText(doc, round, name)];
   return (slotsFromLists(doc).get(round) ?? []).flatMap((slot) => {
     const notes = fragment(slot.get(name));
-    if (!list?.length || !notes || isRemoved(slot)) return [];
+    if (!item || !list?.length || !notes || isRemoved(slot)) return [];
     if ([list, notes].some((text) => layoutOf(text).unknown.length > 0)) return [];
     const sources = readSources(slot, name);
     const [left, lines] = [leftBehind(list, sources), shownDrafts(notes).filter(idOf)];
-    const isDue = left.length > 0 || once(lines, sources).length < lines.length;
-    return isDue ? { slot, name, list, notes, sources, left } : [];
+    const deleted = new Set(
+      lines.filter((line) => isDeletedIn(item, list, line, sources.get(idOf(line)))).map(idOf),
+    );
+    const isDue = left.length > 0 || deleted.size > 0 || once(lines, sources).length < lines.length;
+    return isDue ? { slot, name, list, notes, sources, left, deleted } : [];
   });
 }
 
-function mergeSlot({ slot, name, list, notes, sources, left }: Merge): void {
+function mergeSlot({ slot, name, list, notes, sources, left, deleted }: Merge): void {
   const order = baseOrder(indexOf(list).strands()).map(({ id }) => id);
   const known = [...sources.values()];
   let entries: Entry[] = [];
   editLines(notes, (lines) => {
-    entries = once(lines.filter(idOf), sources);
+    entries = once(
+      lines.filter((line) => idOf(line) && !deleted.has(idOf(line))),
+      sources,
+    );
     for (const line of left) {
       const source = sourceOf(list, line);
       if (known.some((old) => old.line === source.line && old.hash === source.hash)) continue;
@@ -123,6 +133,23 @@ function leftBehind(list: SharedText, sources: ReadonlyMap<string, Source>): Dra
       ({ kind, readings }) => kind === 'deleted-line' && readings.length <= 2,
     );
   });
+}
+
+/** Whether somebody deleted exactly the words of this unedited copy from the list, without knowing that they had moved. */
+function isDeletedIn(round: Entity, list: SharedText, copy: Draft, source: Source | undefined): boolean {
+  if (!source || copy.runs.length === 0 || hashOf(copy) !== source.hash) return false;
+  const segment = indexOf(list)
+    .strands()
+    .flatMap(({ segments }) => segments)
+    .find(({ id }) => id === source.line);
+  if (!segment || segment.spans.some(isVisible)) return false;
+  const seen = new Map(source.clocks);
+  const isNew = (edit: Edit): boolean => edit.clock > (seen.get(edit.client) ?? -1);
+  const words = segment.spans.filter(
+    ({ hiddenBy }) =>
+      hiddenBy.every(isNew) && hiddenBy.some((edit) => edit.kind === 'delete' && !isMove(round, edit)),
+  );
+  return textOf(words) === textOf(copy.runs);
 }
 
 /** One level up from where its writer put it. */

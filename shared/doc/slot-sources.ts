@@ -2,14 +2,18 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { isTuples } from '../text/crdt/char-ids.ts';
+import * as Y from 'yjs';
+import type { AgendaItem } from '../domain/meeting.ts';
+import { type CharId, isCount, isTuples } from '../text/crdt/char-ids.ts';
 import type { Clocks, SharedText } from '../text/crdt/model.ts';
 import { indexOf } from '../text/crdt/read/text-index.ts';
 import type { Draft } from '../text/crdt/write/draft.ts';
 import { idOf } from '../text/crdt/write/edit-lines.ts';
 import { type Fields, LAYOUT_FIELDS } from '../text/flatten.ts';
 import { toInline } from '../text/runs.ts';
-import type { Entity } from './schema.ts';
+import { isDerivedClient } from './derived-writes.ts';
+import { IMPORTED } from './origins.ts';
+import { type Entity, entityOf } from './schema.ts';
 
 export const ITEM_TEXTS = ['prep', 'minutes'] as const;
 export type TextName = (typeof ITEM_TEXTS)[number];
@@ -63,6 +67,46 @@ export function readSources(slot: Entity, name: TextName): Map<string, Source> {
     if (source) sources.set(key.slice(prefix.length), source);
   }
   return sources;
+}
+
+const conversionKey = (client: number): string => `conversions/${client}`;
+
+/** Notes the clocks at which `convert` starts and ends, each before a peer can see what follows. No undo takes that back. */
+export function noteConversion(doc: Y.Doc, round: Entity, convert: () => void): void {
+  const note = (): void => {
+    const clocks = [...conversionClocks(round, doc.clientID), Y.getState(doc.store, doc.clientID)];
+    doc.transact(() => round.set(conversionKey(doc.clientID), clocks), IMPORTED);
+  };
+  note();
+  try {
+    convert();
+  } finally {
+    note();
+  }
+}
+
+function conversionClocks(round: Entity, client: number): number[] {
+  const clocks = round.get(conversionKey(client));
+  return Array.isArray(clocks) ? clocks.filter(isCount) : [];
+}
+
+/** Whether a deletion in the round's list moved its words to a slot. */
+export function isMove(round: Entity, { client, clock }: CharId): boolean {
+  return (
+    isDerivedClient(client) || conversionClocks(round, client).filter((at) => at <= clock).length % 2 === 1
+  );
+}
+
+/** The slots that hold the same line of a list as another one does. */
+export function twinSlots(doc: Y.Doc, slots: readonly AgendaItem[]): AgendaItem[] {
+  const lines = slots.map(({ id }) => {
+    const slot = entityOf(doc, 'items', id);
+    const sources = ITEM_TEXTS.flatMap((name) => (slot ? [...readSources(slot, name)] : []));
+    return sources.map(([, { line }]) => line);
+  });
+  return slots.filter((_, i) =>
+    lines.some((others, j) => i !== j && others.some((line) => lines[i]?.includes(line))),
+  );
 }
 
 function parseSource(json: string): Source | null {

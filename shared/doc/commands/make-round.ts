@@ -19,7 +19,14 @@ import { readMeeting } from '../read-meeting.ts';
 import { isRemoved, markRemoved } from '../removal.ts';
 import { type Entity, entityOf, REMOVED } from '../schema.ts';
 import { entityIn, shellOf } from '../seed-record.ts';
-import { ITEM_TEXTS, noteSource, type Source, sourceOf, type TextName } from '../slot-sources.ts';
+import {
+  ITEM_TEXTS,
+  noteConversion,
+  noteSource,
+  type Source,
+  sourceOf,
+  type TextName,
+} from '../slot-sources.ts';
 import { fragment, itemText, writeRichText } from '../texts.ts';
 import type { PlaceFields } from './item-places.ts';
 import { editItem } from './items.ts';
@@ -57,7 +64,7 @@ export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[]): bo
       Y.applyUpdate(doc, seedOf(slotId, slot, place, sourcesOf(doc, id, slot)), IMPORTED);
     return { slot, place, entity: entityIn(doc, 'items', slotId) };
   });
-  command(doc, () => {
+  const show = (): void => {
     editItem(doc, id, { kind: 'round' });
     for (const { slot, place, entity } of seeded) {
       // One that was undone before may have been seeded with other values.
@@ -73,7 +80,8 @@ export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[]): bo
       const moved = slots.flatMap(({ lines = [] }) => lines.filter((line) => line.name === name));
       if (text && moved.length > 0) removeLines(text, new Set(moved.map((line) => line.id)));
     }
-  });
+  };
+  noteConversion(doc, entityIn(doc, 'items', id), () => command(doc, show));
   return true;
 }
 

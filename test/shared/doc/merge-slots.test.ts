@@ -7,6 +7,7 @@ import { slotsOfLists } from '../../../renderer/session/meeting/agenda/round-slo
 import { makeRound } from '../../../shared/doc/commands/make-round.ts';
 import { mergeSlots } from '../../../shared/doc/merge-slots.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import { twinSlots } from '../../../shared/doc/slot-sources.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
@@ -36,12 +37,15 @@ function notesIn(parent: Node): { siblings: Node[]; note: Node }[] {
   );
 }
 
-/** Adds `word` to a note, or as a new one. Each note is reworded once, because rival wordings wait for a person. */
-function write(doc: Y.Doc, pick: number, word: string, reworded: Set<string>): boolean {
-  const spots = agendaItems(readRecord(doc).days).flatMap(({ id, minutes }) => {
+const spotsOf = (doc: Y.Doc) =>
+  agendaItems(readRecord(doc).days).flatMap(({ id, minutes }) => {
     const text = structuredClone(minutes) as unknown as Node;
     return notesIn(text).map((spot) => ({ ...spot, id, text }));
   });
+
+/** Adds `word` to a note, or as a new one. Each note is reworded once, because rival wordings wait for a person. */
+function write(doc: Y.Doc, pick: number, word: string, reworded: Set<string>): boolean {
+  const spots = spotsOf(doc);
   const spot = spots[pick % spots.length];
   if (!spot) return false;
   const words = present(wordsOf(spot.note));
@@ -56,8 +60,33 @@ function write(doc: Y.Doc, pick: number, word: string, reworded: Set<string>): b
   return true;
 }
 
+/** Deletes a note from the list that nobody has reworded, and returns its word. */
+function remove(doc: Y.Doc, round: string, pick: number, reworded: Set<string>): string | undefined {
+  const spots = spotsOf(doc).filter(
+    ({ id, note, siblings }) =>
+      id === round && siblings.length > 1 && !reworded.has(wordsOf(note)?.text?.split(' ')[0] ?? ''),
+  );
+  const spot = spots[pick % spots.length];
+  if (!spot) return undefined;
+  spot.siblings.splice(spot.siblings.indexOf(spot.note), 1);
+  doc.transact(() => replaceText(present(itemText(doc, spot.id, 'minutes')), spot.text as RichDoc), 'editor');
+  const word = present(wordsOf(spot.note)?.text);
+  reworded.add(word);
+  return word;
+}
+
 test('D46: every word that anybody wrote stands once for each slot of its team, and all agree', () => {
-  const act = fc.constantFrom('write', 'write', 'write', 'convert', 'convert', 'undo', 'sync', 'sync');
+  const act = fc.constantFrom(
+    'write',
+    'write',
+    'write',
+    'delete',
+    'convert',
+    'convert',
+    'undo',
+    'sync',
+    'sync',
+  );
   const steps = fc.array(fc.tuple(fc.nat(2), act, fc.nat(99)), { minLength: 6, maxLength: 9 });
   fc.assert(
     fc.property(steps, (script) => {
@@ -73,10 +102,11 @@ test('D46: every word that anybody wrote stands once for each slot of its team, 
       } as RichDoc);
       const docs = [0, 1, 2].map(() => fork(scene.doc));
       const undo = docs.map((doc) => createUndoManager(doc));
-      const [written, reworded] = [['xa1', 'xa2', 'xb1'], new Set<string>()];
+      const [written, reworded] = [new Set(['xa1', 'xa2', 'xb1']), new Set<string>()];
       for (const [step, [who, kind, pick]] of script.entries()) {
         const doc = present(docs[who]);
-        if (kind === 'write' && write(doc, pick, `xw${step}`, reworded)) written.push(`xw${step}`);
+        if (kind === 'write' && write(doc, pick, `xw${step}`, reworded)) written.add(`xw${step}`);
+        if (kind === 'delete') written.delete(remove(doc, id, pick, reworded) ?? '');
         if (kind === 'convert')
           makeRound(
             doc,
@@ -99,8 +129,10 @@ test('D46: every word that anybody wrote stands once for each slot of its team, 
       const words = plainText(items.map(({ minutes }) => minutes))
         .split(/\s+/)
         .filter((word) => isNote(word));
-      const hasTwin = new Set(items.map(({ title }) => title)).size < items.length;
-      expect((hasTwin ? [...new Set(words)] : words).sort()).toEqual(written.sort());
+      // The app tells of twins.
+      const hasTwin = twinSlots(present(docs[0]), items).length > 0;
+      expect(hasTwin).toBe(new Set(items.map(({ title }) => title)).size < items.length);
+      expect((hasTwin ? [...new Set(words)] : words).sort()).toEqual([...written].sort());
     }),
     { seed: Number(process.env.QUORUM_SEED ?? 1), numRuns: Number(process.env.QUORUM_MERGES ?? 30) },
   );

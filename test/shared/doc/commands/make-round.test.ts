@@ -7,6 +7,7 @@ import {
   slotsOfLists,
 } from '../../../../renderer/session/meeting/agenda/round-slots.ts';
 import { checkDocument } from '../../../../shared/doc/check-document.ts';
+import { removeItem } from '../../../../shared/doc/commands/items.ts';
 import { makeRound } from '../../../../shared/doc/commands/make-round.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
@@ -14,6 +15,7 @@ import { partLines } from '../../../../shared/doc/line-ids.ts';
 import { mergeSlots } from '../../../../shared/doc/merge-slots.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
 import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
+import { twinSlots } from '../../../../shared/doc/slot-sources.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../../shared/doc/undo.ts';
 import type { ActionId, ItemId } from '../../../../shared/domain/ids.ts';
@@ -238,6 +240,8 @@ describe('D46 a line of a list that became a round stands once, in its slot', ()
       bullet('Archive', task),
       bullet('Ben'),
     );
+  const withLoans = (loans: ListItem): RichBlock =>
+    list(...(teams() as { content: readonly ListItem[] }).content.with(1, loans));
   const [FINES, DESKS] = ['Fines are down.', 'Two desks close.'];
   const loans = (doc: Y.Doc, id: ItemId): ItemId => present(itemOf(doc, id).slots[0]).id;
   const everywhere = (doc: Y.Doc): string[] =>
@@ -280,6 +284,37 @@ describe('D46 a line of a list that became a round stands once, in its slot', ()
         readRichText(present(itemText(of, loans(of, round), 'minutes'))).doc;
       expect(tree(doc, id)).toEqual(tree(direct.doc, direct.id));
     }
+  });
+
+  test.each([false, true])(
+    'or nowhere, when somebody deletes it apart (and converts too: %s)',
+    (convertsToo) => {
+      const { doc, id } = scene();
+      const peer = fork(doc);
+      const loansOnly = bullet('Loans (Ada Lee)', list(bullet(DESKS)));
+      write(peer, id, withLoans(loansOnly));
+      for (const each of convertsToo ? [doc, peer] : [doc]) convert(each, id);
+      expect(settle(id, doc, peer)).toEqual(NOTES.with(1, DESKS));
+    },
+  );
+
+  test('and two slots for one team are found, when somebody renamed its bullet and converted too', () => {
+    const { doc, id } = scene();
+    const peer = fork(doc);
+    const renamed = bullet('Loans desk (Ada Lee)', list(bullet(FINES), bullet(DESKS)));
+    write(peer, id, withLoans(renamed));
+    for (const each of [doc, peer]) convert(each, id);
+    const twins = () => twinSlots(doc, itemOf(doc, id).slots);
+    expect(twins()).toEqual([]);
+    expect(settle(id, doc, peer).filter((text) => text === NOTES[1])).toHaveLength(2);
+    expect(
+      twins()
+        .map(({ title }) => title)
+        .sort(),
+    ).toEqual(['Loans', 'Loans desk']);
+    removeItem(doc, present(twins()[0]).id);
+    expect(twins()).toEqual([]);
+    expect(settle(id, doc, peer)).toContain(NOTES[1]);
   });
 
   test('when somebody ticks an action item apart', () => {
