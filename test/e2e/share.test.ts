@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { helpPath } from '../../renderer/features/help/manual-page.ts';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import { inviteLink } from '../../shared/invite/find-invite.ts';
 import { encodeInvite } from '../../shared/invite/invite-code.ts';
@@ -157,6 +158,8 @@ describe('with others played by the test', () => {
       await button('Share').click();
       await button('Enter address…').waitFor();
       await page.getByText('save this meeting as a Quorum file').waitFor();
+      const help = page.getByRole('link', { name: 'How to get the desktop app' });
+      expect(await help.getAttribute('href')).toBe(`#${helpPath({ page: 'installing', heading: '' })}`);
       expect(await asked()).toEqual([]);
     });
 

@@ -5,6 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
+import { rich } from '../../ui/rich-message.ts';
 import { type HostingProps, HostingWays } from './hosting-ways.tsx';
 import { ServerForm } from './server-form.tsx';
 import styles from './share-dialog.module.css';
@@ -41,7 +42,18 @@ export function ConnectWays(
         <Way
           icon={<AppWindow />}
           name={t('share.connect.app')}
-          text={t(relays.length > 0 ? 'share.connect.appByLink' : 'share.connect.appByFile')}
+          text={
+            <>
+              {t(relays.length > 0 ? 'share.connect.appByLink' : 'share.connect.appByFile')}{' '}
+              {rich('share.connect.getApp', {
+                a: (text) => (
+                  <a href="#/help/installing" target="_blank" rel="noopener">
+                    {text}
+                  </a>
+                ),
+              })}
+            </>
+          }
         />
       )}
     </ul>

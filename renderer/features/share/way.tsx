@@ -5,7 +5,7 @@ import styles from './share-dialog.module.css';
 export function Way(props: {
   readonly icon: ReactNode;
   readonly name: string;
-  readonly text: string;
+  readonly text: ReactNode;
   readonly problem?: string;
   readonly children?: ReactNode;
 }): ReactNode {
