@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react';
 import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import { conflictingRules } from '../../../shared/domain/series/conflicts.ts';
-import { type RulePeriod, regularDates, type SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
+import type { RulePeriod, SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { chooseRules } from '../../session/series/edit-series.ts';
+import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
@@ -11,18 +12,21 @@ import { cx } from '../../ui/cx.ts';
 import { Section } from './section.tsx';
 import styles from './series.module.css';
 import { useReport, useSeriesPage } from './series-context.ts';
-import { ruleWords } from './series-outline.ts';
+import { nextDates, ruleWords } from './series-outline.ts';
 
 /** Changes of the rule that were made apart, until an editor keeps one. */
-export function RuleConflict({ plan }: { readonly plan: SeriesPlan }): ReactNode {
+export function RuleConflict(props: {
+  readonly plan: SeriesPlan;
+  readonly meetings: readonly MeetingSummary[];
+}): ReactNode {
+  const { plan, meetings } = props;
   const { id, today, mayEdit } = useSeriesPage();
   const services = useServices();
   const report = useReport();
   const choices = conflictingRules(plan, today);
   if (choices.length === 0) return null;
   const datesOf = (rules: readonly RulePeriod[]): string => {
-    const [first, second, third] = regularDates({ rules }, today);
-    const dates = [first, second, third].flatMap((date) => (date ? formatNearDate(date, today) : []));
+    const dates = nextDates({ ...plan, rules }, meetings, today).map((date) => formatNearDate(date, today));
     return dates.length > 0 ? t('plan.repeat.next', { date: formatList(dates) }) : t('series.noNext');
   };
   return (

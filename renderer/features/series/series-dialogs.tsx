@@ -19,6 +19,7 @@ import { Strip } from '../../ui/strip.tsx';
 import { TextField } from '../../ui/text-field.tsx';
 import styles from './series.module.css';
 import { useReport, useSeriesPage } from './series-context.ts';
+import { nextDates } from './series-outline.ts';
 
 interface Props {
   readonly listed: ListedSeries;
@@ -58,10 +59,8 @@ export function RuleDialog({ listed, plan, onClose }: Props): ReactNode {
     from && chosen?.kind === 'weekly' && daysBetween(chosen.anchor, from) % 7 === 0
       ? { ...chosen, anchor: from }
       : chosen;
-  const [first, second, third] = from && rule ? regularDates({ rules: [{ from, rule }] }, from) : [];
-  const dates = [first, second, third].flatMap((date) =>
-    date && !plan.skipped.includes(date) ? formatNearDate(date, today) : [],
-  );
+  const next = from && rule ? nextDates({ ...plan, rules: [{ from, rule }] }, listed.meetings, from) : [];
+  const dates = next.map((date) => formatNearDate(date, today));
   return (
     <FormDialog
       title={t('plan.repeat.label')}

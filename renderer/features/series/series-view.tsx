@@ -85,7 +85,7 @@ function SeriesContent({ listed, all, links, tasks, sharing }: SeriesViewProps):
                   )}
                 </Strip>
               )}
-              {document?.plan && <RuleConflict plan={document.plan} />}
+              {document?.plan && <RuleConflict plan={document.plan} meetings={meetings} />}
               <div className={styles.pair}>
                 <UpcomingMeetings listed={listed} all={all} />
                 {series?.document && <StandingItems series={series} />}

@@ -4,6 +4,7 @@ import * as Y from 'yjs';
 import {
   latestDecisions,
   missingCount,
+  nextDates,
   pastOf,
   registersOf,
   ruleWords,
@@ -70,6 +71,20 @@ async function team() {
   };
   return { ...desk, create, repeat, find, first, id: await repeat(first, '2026-10-27') };
 }
+
+test('the next dates of a rule leave out a meeting that is over and skipped dates', async () => {
+  const { id, services, find, first } = await team();
+  await skipMeeting(services, id, date('2026-11-10'));
+  const { listed } = await find(id);
+  const plan = listed?.document?.plan;
+  if (!listed || !plan) throw new Error('No series');
+  const next = (isOver: boolean) => {
+    const meetings = listed.meetings.map((each) => (each.id === first ? { ...each, isOver } : each));
+    return nextDates(plan, meetings, date('2026-10-27'));
+  };
+  expect(next(true)).toEqual(['2026-11-03', '2026-11-17', '2026-11-24']);
+  expect(next(false)).toEqual(['2026-10-27', '2026-11-03', '2026-11-17']);
+});
 
 test('the coming dates mix the rule, added meetings and skipped dates, and follow a change of the rule', async () => {
   const { id, services, find, library } = await team();
