@@ -426,11 +426,14 @@ describe('late', () => {
     await pace.waitFor({ state: 'detached' });
   });
 
-  test('on a phone, Next stays in its place when the time runs out', async () => {
+  test('on a phone, the delay is shown beside the clock, and Next stays in its place', async () => {
     await open({ now: '2026-03-11T18:10:00Z', width: 390, height: 844 });
     const place = await button(/^Next/).boundingBox();
+    const row = page.getByRole('region', { name: 'Clock' });
+    expect(await row.textContent()).not.toContain('behind');
     await page.clock.fastForward('40:00');
-    await page.getByRole('region', { name: 'Clock' }).getByText('Over time').waitFor();
+    await row.getByText('Over time').waitFor();
+    await row.getByText('20 min behind').waitFor();
     expect(await button(/^Next/).boundingBox()).toEqual(place);
   });
 

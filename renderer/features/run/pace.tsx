@@ -13,16 +13,19 @@ import { announce } from '../../ui/live-region.tsx';
 import styles from './pace.module.css';
 import { useRun } from './run-context.tsx';
 
-/** `only`: in a narrow window the two kinds have different places. */
-export function Pace({ only }: { readonly only?: PaceWarning['kind'] | undefined }): ReactNode {
-  const { live } = useRun();
-  return live && <PaceOf live={live} only={only} />;
+interface Props {
+  /** In a narrow window the two kinds have different places. */
+  readonly only?: PaceWarning['kind'] | undefined;
+  /** A delay in a few words, without its button. */
+  readonly brief?: boolean;
 }
 
-function PaceOf(props: {
-  readonly live: RunItem;
-  readonly only: PaceWarning['kind'] | undefined;
-}): ReactNode {
+export function Pace(props: Props): ReactNode {
+  const { live } = useRun();
+  return live && <PaceOf {...props} live={live} />;
+}
+
+function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
   const { day } = props.live;
   const run = useRun();
   const { state, plans, zone, readOnly, presses, ask } = run;
@@ -57,10 +60,11 @@ function PaceOf(props: {
       )
     );
   }
-  const { behind } = warning;
+  const behind = warning.behind !== null && t('run.pace.behind', { duration: minutesWord(warning.behind) });
+  if (props.brief) return <p className={styles.brief}>{behind || due}</p>;
   return (
     <section aria-label={t('run.pace.title')} className={styles.pace} data-late>
-      {behind !== null && <p>{t('run.pace.behind', { duration: minutesWord(behind) })}</p>}
+      {behind && <p>{behind}</p>}
       {due && <p>{due}</p>}
       {!readOnly && (
         <Button size="sm" onPress={() => ask('replan')}>

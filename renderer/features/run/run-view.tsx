@@ -99,6 +99,7 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
         />
       )}
       <ClockLine />
+      {!columns.side && <Pace only="late" brief />}
       {leads && state.item !== null && (
         <>
           <Button isDisabled={readOnly} onPress={presses.pauseOrResume}>
