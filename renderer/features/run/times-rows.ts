@@ -44,17 +44,19 @@ export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonl
 
 /** "Planned 10:00–11:30 · Actual 10:20–12:20", or "Started 10:20" while it runs. */
 export function timesWord(
-  { plannedStart, plannedEnd, held }: ReportDay,
+  { plannedStart, plannedEnd, moved, held }: ReportDay,
   clock: (at: Instant) => string,
 ): string {
-  const planned =
+  const range = (by: number) =>
     plannedStart &&
-    plannedEnd &&
-    t('run.times.plannedRange', { start: clock(plannedStart), end: clock(plannedEnd) });
+    plannedEnd && { start: clock((plannedStart + by) as Instant), end: clock((plannedEnd + by) as Instant) };
+  const [announced, shifted] = [range(0), moved && range(moved)];
+  const planned = announced && t('run.times.plannedRange', announced);
+  const movedTo = shifted && t('run.times.movedRange', shifted);
   const actual = (held?.sittings ?? []).map(({ start, end }) =>
     end === null
       ? t('run.startedAt', { start: clock(start) })
       : t('run.times.actualRange', { start: clock(start), end: clock(end) }),
   );
-  return [planned, ...actual].filter(Boolean).join(' · ');
+  return [planned, movedTo, ...actual].filter(Boolean).join(' · ');
 }

@@ -5,7 +5,6 @@ import { Fragment, useMemo } from 'react';
 import { Link } from 'wouter';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
-import type { Day } from '../../../shared/domain/meeting.ts';
 import { hasPlannedLength } from '../../../shared/domain/plan/plan-times.ts';
 import {
   deltaWord,
@@ -16,7 +15,7 @@ import {
   reportRun,
 } from '../../../shared/domain/run/run-report.ts';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
-import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
+import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { datedName } from '../../../shared/publish/dated-name.ts';
 import { redactReport } from '../../../shared/publish/redact-rows.ts';
@@ -131,7 +130,7 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
             <td aria-hidden />
           </tr>
           {own.map((line) => (
-            <Line key={line.item} day={report.day} date={date} line={line} zone={zone} longest={longest} />
+            <Line key={line.item} report={report} line={line} zone={zone} longest={longest} />
           ))}
         </tbody>
       ))}
@@ -152,23 +151,25 @@ function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone:
 }
 
 function Line(props: {
-  readonly day: Day;
-  readonly date: CalendarDate;
+  readonly report: ReportDay;
   readonly line: ReportLine;
   readonly zone: TimeZone;
   readonly longest: number;
 }) {
   const { line, zone, longest } = props;
+  const { day, date, moved } = props.report;
   const { plannedStart, start, planned, isLive, spent } = line;
-  const over = hasPlannedLength(props.day) ? line.over : null;
+  const over = hasPlannedLength(day) ? line.over : null;
   const part = (length: number | null) => `${((length ?? 0) / longest) * 100}%`;
   const isOver = over !== null && over > 0;
   return (
     <tr className={cx(spent === null && styles.open)}>
       <td>
-        {start === null ? plannedStart && clockOf(plannedStart, zone) : clockOf(start, zone, props.date)}
+        {start === null
+          ? plannedStart && clockOf((plannedStart + moved) as Instant, zone)
+          : clockOf(start, zone, date)}
       </td>
-      <th scope="row">{itemTitle([props.day], line.item)}</th>
+      <th scope="row">{itemTitle([day], line.item)}</th>
       <td>{planned === null ? '' : minutesOf(planned)}</td>
       <td>
         {isLive ? t('run.times.running') : spent === null ? t('run.times.notStarted') : minutesOf(spent)}

@@ -8,7 +8,7 @@ import { parseEstimate } from '../plan/estimate.ts';
 import { titleOf } from '../plan/find-item.ts';
 import { hasPlannedLength, itemEstimate } from '../plan/plan-times.ts';
 import { type CalendarDate, type Duration, type Instant, MINUTE, minutes, type TimeZone } from '../time.ts';
-import { announcedPlan, takenOutOf } from './announced-plan.ts';
+import { announcedPlan, shiftOf, takenOutOf } from './announced-plan.ts';
 import { type HeldTimes, heldTimes } from './held-times.ts';
 import { isOpen, type RunState } from './run-state.ts';
 
@@ -53,9 +53,11 @@ export interface ReportDay {
   readonly sums: readonly ReportSum[];
   readonly plannedStart: Instant | null;
   readonly plannedEnd: Instant | null;
+  /** By how much the chair moved the agenda. Planned times stay the announced ones, as in the minutes. */
+  readonly moved: Duration;
   /** `null` while it has had no time. */
   readonly held: HeldTimes | null;
-  /** How much later than planned it ended; `null` while it runs. */
+  /** How much later it ended than planned, or than it was moved to; `null` while it runs. */
   readonly late: Duration | null;
 }
 
@@ -69,7 +71,8 @@ export function reportRun(
   return days.map((day) => {
     const held = heldByDay.get(day.id) ?? null;
     const date = held?.date ?? day.date;
-    const plan = announcedPlan(day, run, zone);
+    const plan = announcedPlan(day, { ...run, shifts: new Map() }, zone);
+    const moved = minutes(shiftOf(day, run) ?? 0);
     const at = (elapsed: number | null | undefined) =>
       elapsed === null || elapsed === undefined ? null : momentOf(date, elapsed, zone);
     const end = held?.end ?? null;
@@ -99,9 +102,9 @@ export function reportRun(
     ].filter(({ planned, spent }) => planned > 0 || spent > 0);
     const plannedEnd = hasPlannedLength(day) ? at(plan.to) : null;
     return {
-      ...{ day, date, blocks, held, plannedStart: at(plan.from), plannedEnd },
+      ...{ day, date, blocks, held, plannedStart: at(plan.from), plannedEnd, moved },
       sums: [...others, { kind: isOver ? 'total' : 'soFar', ...sum([items, ...others]) }],
-      late: end === null || plannedEnd === null ? null : ((end - plannedEnd) as Duration),
+      late: end === null || plannedEnd === null ? null : ((end - plannedEnd - moved) as Duration),
     };
   });
 }

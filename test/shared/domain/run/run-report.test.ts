@@ -7,13 +7,41 @@ import { minutesOf, reportRun } from '../../../../shared/domain/run/run-report.t
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { type Instant, minutes, type TimeZone } from '../../../../shared/domain/time.ts';
 import { day, item } from '../../../renderer/features/plan/builders.ts';
-import { next, plain, start } from '../presses.ts';
+import { next, plain, shift, start } from '../presses.ts';
 
 const ZONE = 'UTC' as TimeZone;
 const nine = Date.UTC(2026, 2, 10, 9);
 const at = (min: number) => (nine + min * 60_000) as Instant;
 const id = (text: string) => text as ItemId;
 const clock = (when: Instant) => new Date(when).toISOString().slice(11, 16);
+
+test('a moved day gives the announced times as planned, as the minutes do, and is late against the moved ones', () => {
+  const one = day('d', [item('a', { at: '09:00', duration: '30' }), item('b', { duration: '20' })]);
+  const reportOf = (by: number) =>
+    reportRun(
+      [one],
+      deriveRun([
+        start('1', at(120), id('a')),
+        shift('2', at(121), 'd', by),
+        next('3', at(150), id('a'), id('b')),
+        plain('4', at(173), 'end'),
+      ]),
+      ZONE,
+    );
+  const summary = (by: number) => reportOf(by).map((each) => [timesWord(each, clock), each.late]);
+  expect(summary(120)).toEqual([
+    ['Planned 09:00–09:50 · Moved to 11:00–11:50 · Actual 11:00–11:53', minutes(3)],
+  ]);
+  expect(summary(0)).toEqual([['Planned 09:00–09:50 · Actual 11:00–11:53', minutes(123)]]);
+  expect(
+    timesRows(reportOf(120), ZONE)
+      .slice(1, 3)
+      .map((row) => row.slice(3, 5)),
+  ).toEqual([
+    ['09:00', '11:00'],
+    ['09:30', '11:30'],
+  ]);
+});
 
 describe('planned against actual', () => {
   const one = day(
