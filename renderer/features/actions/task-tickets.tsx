@@ -4,7 +4,9 @@ import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { ticketsOf } from '../../../shared/domain/registers/tickets.ts';
+import { translateStates } from '../../../shared/domain/tickets/github-states.ts';
 import { type KnownTickets, knowTickets } from '../../../shared/domain/tickets/ticket-details.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { registerStoreOf } from '../../session/library/register-store.ts';
 import { useServices } from '../../session/services.tsx';
 import { TicketsContext, TicketText, ticketSummary, useTickets } from '../../ui/tickets.tsx';
@@ -21,7 +23,7 @@ export function useTicketsOf({ seriesId, tracker, ticketCache = NONE }: MeetingR
     ({ all }) => all?.series.find(({ meeting }) => meeting === seriesId)?.tracker ?? tracker,
   );
   return useMemo(
-    () => knowTickets(line, [...ticketCache, ...details.values()], ownZone),
+    () => translateStates(knowTickets(line, [...ticketCache, ...details.values()], ownZone), t),
     [line, ticketCache, details, ownZone],
   );
 }

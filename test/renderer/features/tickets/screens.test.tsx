@@ -4,6 +4,7 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { LineText } from '../../../../renderer/features/actions/task-tickets.tsx';
 import { EditCell } from '../../../../renderer/features/plan/edit-cell.tsx';
 import { PlanView } from '../../../../renderer/features/plan/plan-view.tsx';
 import { Fetching } from '../../../../renderer/features/tickets/fetching.tsx';
@@ -20,6 +21,7 @@ import { addItem } from '../../../../shared/doc/commands/items.ts';
 import { createMeeting, editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { addProposal } from '../../../../shared/doc/commands/proposals.ts';
 import { cacheTickets } from '../../../../shared/doc/commands/tickets.ts';
+import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { parseTracker } from '../../../../shared/domain/tickets/tracker.ts';
 import type { Fetched } from '../../../../shared/ipc/tickets.ts';
 import { present } from '../../../shared/doc/peers.ts';
@@ -115,6 +117,14 @@ test.each([
   show(<TicketText text={`${key}1 ${key}2 ${key}3`} />);
   await find('a');
   expect(all('a').map(({ dataset }) => dataset.details)).toEqual(expected);
+});
+
+test('so is the state in a task of another meeting', async () => {
+  await speak('de');
+  const { now, show } = await start('');
+  const ticketCache = [{ href: `${GITHUB}1`, title: '', status: 'Closed', at: now() }];
+  show(<LineText of={{ tracker: GITHUB, ticketCache } as unknown as MeetingRegister} text="#1" />);
+  expect((await find('a')).dataset.details).toBe('Geschlossen');
 });
 
 /** The dialog's section after the tracker has answered a request with a stored token. */
