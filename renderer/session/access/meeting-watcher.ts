@@ -2,7 +2,10 @@
 // document is loaded only when the relay has news or the local log has grown.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { decode, encode } from '../../../shared/relay/codec.ts';
+import { decrypt, encrypt } from '../../sync/relay/cipher.ts';
 import { relayKeysOf } from '../../sync/relay/keys.ts';
+import { EPHEMERAL, type Ephemeral } from '../../sync/relay/payloads.ts';
 import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import { unsentIn } from '../library/rooms/room-memory.ts';
 import { readMemory } from '../library/rooms/shared-meetings.ts';
@@ -10,6 +13,7 @@ import type { Room } from '../sync-types.ts';
 import { type BackgroundContext, runPass } from './background-pass.ts';
 import { type Checkpoint, loadCheckpoint } from './checkpoints.ts';
 import { pendingSeal } from './membership.ts';
+import { confirmClosed, keepCopies, savedElsewhere, writeReceipt } from './receipts.ts';
 
 export interface MeetingWatcher {
   /** The meeting may have been changed locally. */
@@ -33,11 +37,11 @@ export function watchClosedMeeting(
   const { signal } = stopping;
   let recheck = (): void => {};
 
-  async function hasUnsent(through: number): Promise<boolean> {
+  async function hasUnsent({ through, files }: Checkpoint): Promise<boolean> {
     const { meeting, writeKey } = room.invite;
     if (writeKey) return false;
     if ((await hub.library.logEnd(meeting)) > through) return true;
-    return unsentIn(await readMemory(hub.library, meeting)) > 0 && hub.isOtherDisk(relay);
+    return unsentIn(await readMemory(hub.library, meeting)) > 0 && (!files || hub.isOtherDisk(relay));
   }
 
   /** Resolves when `start` wakes it or the watcher stops. */
@@ -54,20 +58,46 @@ export function watchClosedMeeting(
     });
   }
 
-  function untilWork({ cursor, through }: Checkpoint): Promise<void> {
+  function untilWork(checkpoint: Checkpoint): Promise<void> {
     return sleep((wake) => {
-      const { room: id, signer, policy } = relayKeysOf(room.invite);
-      recheck = () => void hasUnsent(through).then((isDue) => isDue && wake(), console.warn);
-      recheck();
-      return relay.client.subscribe({
+      const { room: id, signer, policy, contentKey } = relayKeysOf(room.invite);
+      const { meeting } = room.invite;
+      const { device } = context.me();
+      let needsReceipt = false;
+      const send = (message: Ephemeral, to?: string): void =>
+        subscription.sendEphemeral(encrypt(contentKey, 'ephemeral', encode(EPHEMERAL, message)), to);
+      const sendReceipt = async (to?: string): Promise<void> =>
+        send(await writeReceipt(hub.library, meeting, device, checkpoint), to);
+      const check = async (): Promise<void> => {
+        if (await hasUnsent(checkpoint)) return wake();
+        needsReceipt = unsentIn(await readMemory(hub.library, meeting)) > 0;
+        if (needsReceipt) send({ type: 'receiptRequest' });
+      };
+      const receive = async (message: Ephemeral, peer: string): Promise<void> => {
+        if (message.type === 'receiptRequest') return sendReceipt(peer);
+        if (!needsReceipt || savedElsewhere(message, device) < checkpoint.cursor.seq) return;
+        if (message.type === 'receipt')
+          await keepCopies(hub.library, meeting, message, checkpoint.files ?? []);
+        await confirmClosed(hub.library, meeting, checkpoint);
+      };
+      recheck = () => void check().catch(console.warn);
+      const subscription = relay.client.subscribe({
         room: id,
         signer,
         policy,
-        cursor,
+        cursor: checkpoint.cursor,
         onRecords: wake,
         onPolicy: wake,
         onReset: wake,
-      }).close;
+        onLive: () => void Promise.all([check(), sendReceipt()]).catch(console.warn),
+        onEphemeral: (body, { peer }) => {
+          const plain = decrypt(contentKey, 'ephemeral', body);
+          const message = plain && decode(EPHEMERAL, plain);
+          if (message) receive(message, peer).catch(console.warn);
+        },
+      });
+      recheck();
+      return subscription.close;
     });
   }
 

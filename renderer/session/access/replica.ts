@@ -23,6 +23,7 @@ import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
 import { loadCheckpoint, saveCheckpoint } from './checkpoints.ts';
 import { applyRoomEnd, followMembership, pendingSeal, sealsOf } from './membership.ts';
+import { keepCopies, savedElsewhere } from './receipts.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export interface OpenReplica extends Replica {
@@ -81,11 +82,16 @@ export async function openReplica(
   let refusal: Refusal | 'offline' | null = null;
   let through = checkpoint?.through ?? -1;
   let savedSeq = 0;
+  let copiedSeq = -1;
   let saved = { cursor, at: Number.NEGATIVE_INFINITY };
   let marks: readonly (readonly [string, number])[] = [];
   let ticking: Promise<void> | null = null;
 
   const isComplete = (): boolean => writer?.complete === true && blobs.sent;
+
+  const isCopied = (): boolean => writer?.sent === true && copiedSeq >= writer.sentSeq;
+  /** A session keeps its own mark for files without a copy. */
+  const isConfirmed = (): boolean => isComplete() && (isOtherDisk || (session !== undefined && isCopied()));
 
   async function save(): Promise<void> {
     const { cursor } = reader;
@@ -95,6 +101,7 @@ export async function openReplica(
     const next = {
       cursor,
       through,
+      files: [...filesOf(meeting.getState())],
       coverage: reader.coverage.toChanges(),
       ...membership.registration(),
     };
@@ -105,7 +112,7 @@ export async function openReplica(
   async function confirmMarks(): Promise<void> {
     const confirmed = new Map(marks);
     await stored.catchUp();
-    if (!isComplete()) return;
+    if (!isConfirmed()) return;
     await updateMemory(library, id, ({ unsent }) => ({
       unsent: Object.fromEntries(Object.entries(unsent).filter(([by, count]) => confirmed.get(by) !== count)),
     }));
@@ -115,7 +122,7 @@ export async function openReplica(
     const seq = reader.cursor?.seq ?? 0;
     await stored.whenDurable();
     savedSeq = seq;
-    if (marks.length > 0 && isOtherDisk && isComplete()) await confirmMarks();
+    if (marks.length > 0 && isConfirmed()) await confirmMarks();
     if (log.live && reader.cursor !== saved.cursor && performance.now() - saved.at > CHECKPOINT_MS)
       await save();
   }
@@ -130,13 +137,21 @@ export async function openReplica(
   log.listen({
     onReset: () => {
       through = -1;
+      copiedSeq = -1;
       deliverSeals();
     },
     onLive: () => {
       refusal = null;
+      if (session && writer && !isOtherDisk) log.send({ type: 'receiptRequest' });
       membership.register(me());
       if (room.logRelay !== relay.address)
         updateRoom(library, room.invite, () => ({ logRelay: relay.address })).catch(console.warn);
+    },
+    onEphemeral: (message) => {
+      const seq = savedElsewhere(message, me().device);
+      copiedSeq = Math.max(copiedSeq, seq);
+      if (seq >= 0 && message.type === 'receipt' && !isOtherDisk)
+        keepCopies(library, id, message, filesOf(meeting.getState())).catch(console.warn);
     },
     onInterrupted: (reason) => {
       refusal = reason;
@@ -164,6 +179,7 @@ export async function openReplica(
     address: relay.address,
     log,
     isOtherDisk,
+    isCopied,
     files: blobs.channel,
     onCatchUp: reader.onCatchUp,
     sentSeq: () => (writer ? (writer.sent && blobs.sent ? writer.sentSeq : null) : log.live ? 0 : null),

@@ -83,5 +83,8 @@ export const EPHEMERAL = union({
   goodbye: {},
   /** Hashes of the attachments on the sender's disk. */
   files: { hashes: list(bytes(32), MAX_ANNOUNCED_FILES) },
+  /** What a device that has the meeting closed has on its disk: the log this far, and these attachments. */
+  receipt: { device: id, savedSeq: uint, hashes: list(bytes(32), MAX_ANNOUNCED_FILES) },
+  receiptRequest: {},
 });
 export type Ephemeral = Decoded<typeof EPHEMERAL>;

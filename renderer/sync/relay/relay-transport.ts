@@ -19,6 +19,8 @@ export interface Replica extends Pick<Transport, 'files' | 'onCatchUp'> {
   readonly log: RoomLog;
   /** The relay writes to a disk, and not to this computer's. */
   readonly isOtherDisk: boolean;
+  /** Another device has said that its disk has this device's changes. */
+  isCopied(): boolean;
   /** The log position that includes all of this device's changes and files; `null` while some are unsent. */
   sentSeq(): number | null;
   /** How far the log is on this device's disk. */
@@ -91,7 +93,9 @@ export function createRelayTransport(
     sentSeq = sent ?? sentSeq;
     const others = [...peers.values()].map(describe);
     const isElsewhere =
-      replica.isOtherDisk || others.some((peer) => peer.equal && peer.hello.device !== hello.device);
+      replica.isOtherDisk ||
+      replica.isCopied() ||
+      others.some((peer) => peer.equal && peer.hello.device !== hello.device);
     // Others need time to answer the first heartbeat. A newcomer who seemed alone would impose its own clock on them.
     const members = peers.size > 0 || performance.now() - liveAt > OVERDUE_MS ? peers.size + 1 : null;
     return {
@@ -188,7 +192,8 @@ export function createRelayTransport(
       if (!peer) return;
       if (message.type === 'files')
         peers.set(from, { ...peer, files: message.hashes.map((hash) => bytesToHex(hash)) });
-      else for (const listener of datagramListeners) listener(peer.hello.session, message.bytes.slice());
+      else if (message.type === 'datagram')
+        for (const listener of datagramListeners) listener(peer.hello.session, message.bytes.slice());
     },
     onPeerLeft: remove,
   });

@@ -184,6 +184,14 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
       if (next.attachments !== before.attachments) follow(next);
     }),
   );
+  // Receipts of devices that sync in the background arrive in the room's memory.
+  off.add(
+    keeper.watch(({ fileCopies }) => {
+      for (const [device, has] of Object.entries(fileCopies))
+        if (device !== UPLOADER && !exchange?.devices().has(device)) copies.set(device, new Set(has));
+      show();
+    }),
+  );
   off.add(() => offKept());
   follow(meeting.getState());
 

@@ -108,10 +108,12 @@ test('a relay without a disk forwards, but only another device makes a change sy
   onTestFinished(relay.close);
   const [ana, ben] = [await startDevice('Ana'), await startDevice('Ben')];
   const { id, sync } = await ana.open(await ana.create());
-  await ben.join(await sync.share([remoteAddress(relay.port)]));
+  const invite = await sync.share([remoteAddress(relay.port)]);
   await ana.write(id, 'word');
-  await eventually(() => ben.words(id)).toBe('word');
+  await eventually(sync.status.getState).toMatchObject({ nobodyElse: true });
   expect(sync.status.getState().unsent).toBe(1);
+  await ben.join(invite);
+  await eventually(() => ben.words(id)).toBe('word');
   await ben.open(id);
   await eventually(sync.status.getState).toMatchObject({ state: 'live', peers: 1, unsent: 0 });
   await eventually(sync.clock.uncertaintyMs).not.toBeNull();
