@@ -1,6 +1,6 @@
 // Puts our transport under y-webrtc without editing it: inside that package, and nowhere else, its imports of simple-peer
 // and lib0's websocket mean ours. Its BroadcastChannel goes quiet: windows of one profile meet in the store
-// (renderer/storage/stored-meeting.ts), which has the only path between them; nor does it write the document for it.
+// (renderer/storage/log/stored-meeting.ts), which has the only path between them; nor does it write the document for it.
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin } from 'vite';
 

@@ -11,9 +11,9 @@ import { t } from '../shared/i18n/translate.ts';
 import { readTimerAddress } from '../shared/ipc/timer-window.ts';
 import { App } from './app/app.tsx';
 import { LockedKeys } from './app/desktop/locked-keys.tsx';
-import { Failure } from './app/failure.tsx';
-import { readMeetingPath } from './app/paths.ts';
-import { preloadMeeting } from './app/places.tsx';
+import { Failure } from './app/errors/failure.tsx';
+import { readMeetingPath } from './app/routes/paths.ts';
+import { preloadMeeting } from './app/routes/places.tsx';
 import { computerZone } from './features/settings/computer-zone.ts';
 import { applyLook, loadPreferences } from './features/settings/preferences.ts';
 import { now } from './platform/clock.ts';
@@ -32,7 +32,7 @@ import { leaveOldLog } from './storage/leave-old-log.ts';
 import { openLibrary } from './storage/library.ts';
 import { DATABASE_NAME, LibraryDb } from './storage/library-db.ts';
 import { libraryName, setLibraryName } from './storage/library-name.ts';
-import { saveProblem } from './storage/save-problem.ts';
+import { saveProblem } from './storage/log/save-problem.ts';
 import { languageStore, switchLanguage } from './ui/language.ts';
 import { onPrint } from './ui/printing.ts';
 
@@ -108,7 +108,7 @@ start(root).catch(async (error: unknown) => {
   const name = `${DATABASE_NAME}-${now()}`;
   const backups = code === 'storage-broken' && backupsOf(new LibraryDb({ name, vault }));
   if (backups) {
-    const { SafeMode } = await import('./app/safe-mode.tsx');
+    const { SafeMode } = await import('./app/errors/safe-mode.tsx');
     const openRestored = (): void => {
       setLibraryName(name);
       location.reload();

@@ -14,40 +14,49 @@ import { useLibraryActs } from '../features/library/use-library-acts.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { toWrite } from '../session/meeting/run/to-write.ts';
 import { type Services, ServicesProvider, useServices } from '../session/services.tsx';
+import { ViewCommandsProvider } from '../ui/keyboard/view-commands.tsx';
 import { languageStore } from '../ui/language.ts';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
-import { LiveRegion } from '../ui/live-region.tsx';
-import { ToastProvider } from '../ui/toast.tsx';
-import { ViewCommandsProvider } from '../ui/view-commands.tsx';
+import { LiveRegion } from '../ui/overlays/live-region.tsx';
+import { ToastProvider } from '../ui/overlays/toast.tsx';
 import styles from './app.module.css';
-import { useBeside } from './beside.ts';
-import { CurrentMeetingProvider } from './current-meeting.tsx';
+import { useCommands } from './commands/use-commands.ts';
+import { useHostEvents } from './commands/use-host-events.ts';
+import { useShortcuts } from './commands/use-shortcuts.ts';
 import { DesktopShell } from './desktop/desktop-shell.tsx';
 import { DropImport } from './drop-import.tsx';
-import { ErrorBoundary } from './error-boundary.tsx';
+import { ErrorBoundary } from './errors/error-boundary.tsx';
+import { useRestoreFocus } from './focus/use-restore-focus.ts';
 import { Help } from './help.tsx';
+import { useBeside } from './meeting/beside.ts';
+import { CurrentMeetingProvider } from './meeting/current-meeting.tsx';
+import { useFollowUp } from './meeting/use-follow-up.ts';
+import { useOpenTimer } from './meeting/use-open-timer.ts';
 import { PrepareForOffline } from './offline/prepare-for-offline.tsx';
-import { dayPath, HOME, IMPORT, JOIN, MEETINGS, meetingPath, readMeetingPath, TEMPLATES } from './paths.ts';
-import { Places, preloadMeeting } from './places.tsx';
-import { OtherSaveFailures } from './save-failure.tsx';
-import { TimerPlace } from './timer-place.tsx';
-import { useAutomaticBackups } from './use-automatic-backups.ts';
-import { useCommands } from './use-commands.ts';
-import { useFocusKept } from './use-focus-kept.ts';
-import { useFollowUp } from './use-follow-up.ts';
-import { useGivenInvite } from './use-given-invite.ts';
-import { useHostEvents } from './use-host-events.ts';
-import { useOpenTimer } from './use-open-timer.ts';
-import { useShortcuts } from './use-shortcuts.ts';
+import {
+  dayPath,
+  HOME,
+  IMPORT,
+  JOIN,
+  MEETINGS,
+  meetingPath,
+  readMeetingPath,
+  TEMPLATES,
+} from './routes/paths.ts';
+import { Places, preloadMeeting } from './routes/places.tsx';
+import { TimerPlace } from './routes/timer-place.tsx';
+import { useGivenInvite } from './routes/use-given-invite.ts';
+import { OtherSaveFailures } from './saving/save-failure.tsx';
+import { useAutomaticBackups } from './saving/use-automatic-backups.ts';
 import { useWhenIdle } from './use-when-idle.ts';
 
-const PALETTE = lazyCode(async () => (await import('./command-palette.tsx')).CommandPalette);
+const PALETTE = lazyCode(async () => (await import('./commands/command-palette.tsx')).CommandPalette);
 const MAKE = lazyCode(async () => (await import('../features/library/make-dialog.tsx')).MakeDialog);
 const DELETE = lazyCode(async () => (await import('../features/library/delete-dialog.tsx')).DeleteDialog);
 const ADD_TASK = lazyCode(
-  async () => (await import('../features/actions/add-task-dialog.tsx')).AddTaskDialog,
+  async () => (await import('../features/actions/lists/add-task-dialog.tsx')).AddTaskDialog,
 );
-const SHORTCUTS = lazyCode(async () => (await import('./shortcuts-dialog.tsx')).ShortcutsDialog);
+const SHORTCUTS = lazyCode(async () => (await import('./commands/shortcuts-dialog.tsx')).ShortcutsDialog);
 
 /** What the next press is likely to need. */
 function preload(): void {
@@ -176,7 +185,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
     showShortcuts,
   });
   useShortcuts(commands);
-  useFocusKept();
+  useRestoreFocus();
   useFollowUp(preferences);
   useHostEvents(host, commands, toImport);
 

@@ -7,9 +7,9 @@ import { errorText, t } from '../../shared/i18n/translate.ts';
 import { readPlaceLink } from '../../shared/invite/place-link.ts';
 import type { OpenedFile } from '../../shared/ipc/contract.ts';
 import { droppedFiles, readForImport } from '../platform/read-files.ts';
-import { useToasts } from '../ui/toast.tsx';
+import { useToasts } from '../ui/overlays/toast.tsx';
 import styles from './drop-import.module.css';
-import { hasTextFocus } from './text-focus.ts';
+import { hasTextFocus } from './focus/text-focus.ts';
 
 export interface DropImportProps {
   readonly onSource: (source: OpenedFile) => void;

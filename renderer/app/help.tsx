@@ -4,10 +4,10 @@ import { useStore } from 'zustand';
 import { t } from '../../shared/i18n/translate.ts';
 import { closeHelp, helpStore, showHelp } from '../features/help/help-store.ts';
 import { readHelpPath } from '../features/help/manual-page.ts';
-import { Dialog } from '../ui/dialog.tsx';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
-import { Busy } from './busy.tsx';
-import { HOME } from './paths.ts';
+import { Dialog } from '../ui/overlays/dialog.tsx';
+import { Busy } from './routes/busy.tsx';
+import { HOME } from './routes/paths.ts';
 
 const MANUAL = lazyCode(async () => (await import('../features/help/manual.tsx')).Manual);
 

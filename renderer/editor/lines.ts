@@ -5,8 +5,8 @@ import { Extension } from '@tiptap/core';
 import type { Node, ResolvedPos } from '@tiptap/pm/model';
 import { type EditorState, TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { NewId } from '../../shared/domain/ids.ts';
+import { isList, takeOut } from './keyboard/take-out.ts';
 import { buildLine, kindOf, type LineKind, lineAt } from './line-nodes.ts';
-import { isList, takeOut } from './take-out.ts';
 
 declare module '@tiptap/core' {
   interface Commands<ReturnType> {

@@ -5,11 +5,12 @@ import type { Editor } from '@tiptap/core';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
-import { useTextImages } from '../ui/text-images.tsx';
+import { useTextImages } from '../ui/text/text-images.tsx';
 import { ActionDetails, type OpenDetails } from './action-details.tsx';
 import styles from './editor.module.css';
 import { buildExtensions } from './extensions.ts';
-import { LinkCard } from './link-card.tsx';
+import { LinkCard } from './links/link-card.tsx';
+import { useShownTickets } from './links/ticket-links.ts';
 import type { Obstacle } from './mount.ts';
 import { mountEditor } from './mount.ts';
 import { LineHandle } from './move/line-handle.tsx';
@@ -17,7 +18,6 @@ import { createPeopleSource } from './people-source.ts';
 import { Review } from './review/review.tsx';
 import { StaticText } from './static-text.tsx';
 import type { TextEditorProps } from './text-editor-props.ts';
-import { useShownTickets } from './ticket-links.ts';
 import { Toolbar } from './toolbar.tsx';
 
 const REASONS: Readonly<Record<Obstacle, MessageKey>> = {

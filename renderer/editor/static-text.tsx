@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type * as Y from 'yjs';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { readRichText } from '../../shared/text/crdt/read/read-rich-text.ts';
-import { RichTextView } from '../ui/rich-text-view.tsx';
+import { RichTextView } from '../ui/text/rich-text-view.tsx';
 import styles from './editor.module.css';
 import { createSpeakerMarks } from './speakers/speaker-marks.ts';
 

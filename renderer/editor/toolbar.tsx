@@ -5,12 +5,12 @@ import { Bold, Diamond, Italic, Link, List, Plus, SquareCheck, Strikethrough } f
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
-import { shortcutKey } from '../ui/bind-keys.ts';
 import { cx } from '../ui/cx.ts';
-import { keyNames } from '../ui/kbd.tsx';
+import { shortcutKey } from '../ui/keyboard/bind-keys.ts';
+import { keyNames } from '../ui/keyboard/kbd.tsx';
 import styles from './editor.module.css';
 import { InsertMenu } from './insert-menu.tsx';
-import { LinkField } from './link-field.tsx';
+import { LinkField } from './links/link-field.tsx';
 import { useEditorState } from './use-editor-state.ts';
 
 interface Tool {

@@ -7,9 +7,9 @@ import type { MeetingRegister } from '../../shared/domain/registers/register-lin
 import type { Passage } from '../../shared/domain/search/passages.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { NO_VAULT, type SettingsVault } from './keys/settings-vault.ts';
-import type { MeetingFacts } from './meeting-summary.ts';
+import type { MeetingFacts } from './lists/meeting-summary.ts';
 import { singleWriter } from './single-writer.ts';
-import type { SnapshotKind, VersionFacts } from './version-policy.ts';
+import type { SnapshotKind, VersionFacts } from './versions/version-policy.ts';
 
 /** A meeting that is kept here. What a list shows of it is in `summaries`. */
 export interface MeetingRow {
@@ -123,7 +123,7 @@ export interface BlobRow {
   readonly bytes: Blob | Uint8Array<ArrayBuffer>;
 }
 
-/** A file that came here with a meeting (meeting-shelf.ts). */
+/** A file that came here with a meeting (files/meeting-files.ts). */
 export interface BroughtRow {
   readonly meeting: MeetingId;
   readonly sha256: string;

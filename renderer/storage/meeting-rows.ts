@@ -5,9 +5,9 @@ import type { Table } from 'dexie';
 import * as Y from 'yjs';
 import type { MeetingId } from '../../shared/domain/ids.ts';
 import type { Instant } from '../../shared/domain/time.ts';
-import { deleteDerived, derive, derivedTables, putDerived } from './derived.ts';
 import { forgetEntries } from './kept-entries.ts';
 import { type LibraryDb, rowsAfter, snapshotsFrom } from './library-db.ts';
+import { deleteDerived, derive, derivedTables, putDerived } from './lists/derived.ts';
 
 /** How the settings about rooms begin. */
 export const ROOMS = 'room:';

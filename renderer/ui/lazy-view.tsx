@@ -3,8 +3,8 @@
 
 import { type ComponentType, type ReactNode, useCallback, useEffect, useState } from 'react';
 import { t } from '../../shared/i18n/translate.ts';
-import { Button } from './button.tsx';
-import { Empty } from './empty.tsx';
+import { Button } from './controls/button.tsx';
+import { Empty } from './display/empty.tsx';
 
 export interface LazyCode<P> {
   /** The component, once its code is here. */

@@ -1,8 +1,8 @@
 // A weekly series of many years, as real documents, and a way to put it into a browser's library.
 import type { Page } from 'playwright-core';
 import * as Y from 'yjs';
-import { crc32 } from '../../renderer/storage/checksum.ts';
-import { DERIVED_FORM, derive } from '../../renderer/storage/derived.ts';
+import { DERIVED_FORM, derive } from '../../renderer/storage/lists/derived.ts';
+import { crc32 } from '../../renderer/storage/log/checksum.ts';
 import { writeRecord } from '../../shared/doc/record.ts';
 import { seedPlan } from '../../shared/doc/series/plan.ts';
 import { addDays } from '../../shared/domain/calendar/zones.ts';

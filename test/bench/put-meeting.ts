@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { crc32 } from '../../renderer/storage/checksum.ts';
+import { crc32 } from '../../renderer/storage/log/checksum.ts';
 
 /** Puts the document down as a verified snapshot, as the compactor leaves it after that many edits. */
 export async function putMeeting(page: Page, meeting: string, snapshot: Uint8Array): Promise<void> {

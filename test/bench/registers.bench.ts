@@ -2,7 +2,7 @@
 // letter typed into its filter takes.
 import type { Page } from 'playwright-core';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
-import { DERIVED_FORM } from '../../renderer/storage/derived.ts';
+import { DERIVED_FORM } from '../../renderer/storage/lists/derived.ts';
 import type { MeetingRegister } from '../../shared/domain/registers/register-lines.ts';
 import { startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';

@@ -4,7 +4,7 @@
 import type { Page } from 'playwright-core';
 import * as Y from 'yjs';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
-import { crc32 } from '../../renderer/storage/checksum.ts';
+import { crc32 } from '../../renderer/storage/log/checksum.ts';
 import { itemText } from '../../shared/doc/texts.ts';
 import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';

@@ -6,8 +6,8 @@ import { reportPage } from '../../session/desktop/report-page.ts';
 import { useShellStatus } from '../../session/desktop/use-shell-status.ts';
 import { useServices } from '../../session/services.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
-import { useToasts } from '../../ui/toast.tsx';
-import { useCurrentMeeting } from '../current-meeting.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
+import { useCurrentMeeting } from '../meeting/current-meeting.tsx';
 
 const QUICK_ACTION = lazyCode(
   async () => (await import('../../features/quick-action/quick-action-dialog.tsx')).QuickActionDialog,

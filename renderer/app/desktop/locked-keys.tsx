@@ -1,6 +1,6 @@
 import { t } from '../../../shared/i18n/translate.ts';
-import { Button } from '../../ui/button.tsx';
-import { Failure } from '../failure.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Failure } from '../errors/failure.tsx';
 
 export function LockedKeys({ onContinue }: { readonly onContinue: () => void }) {
   return (

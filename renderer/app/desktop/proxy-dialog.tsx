@@ -3,11 +3,11 @@ import { type FormEvent, useId, useState } from 'react';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { MAX_CREDENTIAL_LENGTH, type ProxyAnswer, type ProxyStatus } from '../../../shared/ipc/shell.ts';
 import type { Shell } from '../../platform/host.ts';
-import { Button } from '../../ui/button.tsx';
-import { Checkbox } from '../../ui/checkbox.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { TextField } from '../../ui/text-field.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Checkbox } from '../../ui/controls/checkbox.tsx';
+import { TextField } from '../../ui/controls/text-field.tsx';
+import { Dialog } from '../../ui/overlays/dialog.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import styles from './proxy-dialog.module.css';
 
 interface Props {

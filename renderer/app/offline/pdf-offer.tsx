@@ -4,9 +4,9 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Strip } from '../../ui/strip.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { downloadPdfTools, type PdfTools, pdfToolsStore } from './offline-store.ts';
 
 const DECLINED = 'offline.pdfDeclined';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { isServed } from '../../platform/offline/this-build.ts';
-import { useCurrentMeeting } from '../current-meeting.tsx';
+import { useCurrentMeeting } from '../meeting/current-meeting.tsx';
 import { prepareForOffline } from './offline-store.ts';
 
 export function PrepareForOffline(): null {

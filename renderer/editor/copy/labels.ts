@@ -4,7 +4,7 @@ import type { Node, Slice } from '@tiptap/pm/model';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { ProgressNote } from '../../../shared/text/rich-text.ts';
-import { remarkLabel } from '../../ui/line-labels.ts';
+import { remarkLabel } from '../../ui/text/line-labels.ts';
 import { readAction, statusFact } from '../nodes/action-words.ts';
 import { readRemark } from '../nodes/remark-view.ts';
 import { copiedName } from './people.ts';

@@ -13,12 +13,12 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Button, IconButton } from '../../ui/button.tsx';
+import { Button, IconButton } from '../../ui/controls/button.tsx';
+import { TextField } from '../../ui/controls/text-field.tsx';
 import { cx } from '../../ui/cx.ts';
-import { announce } from '../../ui/live-region.tsx';
-import { MenuButton } from '../../ui/menu.tsx';
-import { KEYS } from '../../ui/shortcuts.ts';
-import { TextField } from '../../ui/text-field.tsx';
+import { KEYS } from '../../ui/keyboard/shortcuts.ts';
+import { announce } from '../../ui/overlays/live-region.tsx';
+import { MenuButton } from '../../ui/overlays/menu.tsx';
 import styles from './find-bar.module.css';
 import { createFinder, type Finder, type FindQuery } from './find-words.ts';
 import { editorOf, replaceHits } from './replace-hits.ts';

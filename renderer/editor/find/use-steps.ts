@@ -1,7 +1,7 @@
 // Goes through what was found, one after the other: through the texts on screen, then on to the next item that has some.
 
 import { type RefObject, useEffect, useRef, useState } from 'react';
-import { announce } from '../../ui/live-region.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
 import { clearHits, paintHits, showHit } from './paint-hits.ts';
 
 /** How often the words stand in the texts of an agenda item. */

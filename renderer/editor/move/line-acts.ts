@@ -4,9 +4,9 @@ import type { Editor } from '@tiptap/core';
 import { TextSelection } from '@tiptap/pm/state';
 import type { NewId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { announce } from '../../ui/live-region.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
 import { withDisputeLabels } from '../copy/disputes.ts';
-import { fresh } from '../paste.ts';
+import { fresh } from '../paste/paste.ts';
 import { asOneStep } from '../undo.ts';
 import { linesAt } from './chosen-lines.ts';
 

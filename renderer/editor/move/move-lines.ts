@@ -4,7 +4,7 @@
 import { type Editor, Extension } from '@tiptap/core';
 import { NodeSelection, TextSelection } from '@tiptap/pm/state';
 import { t } from '../../../shared/i18n/translate.ts';
-import { announce } from '../../ui/live-region.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
 import { setMoved } from '../binding/sync-state.ts';
 import { asOneStep } from '../undo.ts';
 import { type Branch, nextPlace, type Place, putBranch } from './branches.ts';

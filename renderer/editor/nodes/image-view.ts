@@ -8,7 +8,7 @@ import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { holdDraft } from '../../stores/drafts.ts';
-import { NO_IMAGE, type TextImage, type TextImages } from '../../ui/text-images.tsx';
+import { NO_IMAGE, type TextImage, type TextImages } from '../../ui/text/text-images.tsx';
 import styles from './image.module.css';
 import { button, element, leaveByEscape } from './parts.ts';
 import { widthHandle } from './width-handle.ts';

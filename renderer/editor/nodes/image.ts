@@ -5,7 +5,7 @@ import { type Editor, Node as TiptapNode } from '@tiptap/core';
 import { Fragment, type Node, type ResolvedPos } from '@tiptap/pm/model';
 import { NodeSelection, Plugin, TextSelection, type Transaction } from '@tiptap/pm/state';
 import { pickFiles } from '../../platform/pick-files.ts';
-import type { TextImages } from '../../ui/text-images.tsx';
+import type { TextImages } from '../../ui/text/text-images.tsx';
 import { numberAttribute, textAttribute } from './attributes.ts';
 import { imageView } from './image-view.ts';
 

@@ -5,8 +5,8 @@ import type { Node } from '@tiptap/pm/model';
 import type { NodeView } from '@tiptap/pm/view';
 import { needsFollowUp, remarkState } from '../../../shared/text/line-kinds.ts';
 import type { RemarkNode } from '../../../shared/text/rich-text.ts';
-import { REMARK_ICONS } from '../../ui/line-icons.ts';
-import { remarkLabel, settledLabel } from '../../ui/line-labels.ts';
+import { REMARK_ICONS } from '../../ui/text/line-icons.ts';
+import { remarkLabel, settledLabel } from '../../ui/text/line-labels.ts';
 import styles from '../editor.module.css';
 import { button, element, isOutside, leaveByEscape } from './parts.ts';
 

@@ -4,7 +4,7 @@ import type { Editor } from '@tiptap/core';
 import type { Transaction } from '@tiptap/pm/state';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { TextImages } from '../../ui/text-images.tsx';
+import type { TextImages } from '../../ui/text/text-images.tsx';
 import type { Pictures } from './pictures.ts';
 
 const MOST_NAMED = 3;

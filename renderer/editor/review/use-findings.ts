@@ -4,7 +4,7 @@ import { writersOf } from '../../../shared/doc/schema.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
-import { announce } from '../../ui/live-region.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
 import { type Finding, findFindings } from './findings.ts';
 
 /** Throttles the search while people type, in milliseconds. */

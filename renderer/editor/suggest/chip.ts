@@ -4,8 +4,8 @@
 import type { EditorView } from '@tiptap/pm/view';
 import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { keyNames } from '../../ui/kbd.tsx';
-import { announce } from '../../ui/live-region.tsx';
+import { keyNames } from '../../ui/keyboard/kbd.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
 import { lineAt } from '../line-nodes.ts';
 import styles from './chip.module.css';
 import type { Offer } from './offer.ts';

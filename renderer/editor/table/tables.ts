@@ -3,7 +3,7 @@
 import { type Editor, Extension } from '@tiptap/core';
 import { TextSelection, type Transaction } from '@tiptap/pm/state';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
-import { takeOut } from '../take-out.ts';
+import { takeOut } from '../keyboard/take-out.ts';
 import { acrossCells } from './across-cells.ts';
 import * as change from './change-table.ts';
 import { type CellPlace, cellAt } from './place.ts';

@@ -1,8 +1,8 @@
 // The list that opens at the caret. The focus stays in the text; the list is named there as what the keys act on. Plain DOM,
 // so that typing never waits for React.
 
+import list from '../../ui/controls/list-box.module.css';
 import { cx } from '../../ui/cx.ts';
-import list from '../../ui/list-box.module.css';
 import type { Choice } from './choice.ts';
 import styles from './choice-list.module.css';
 

@@ -19,21 +19,21 @@ import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-conte
 import { useReview } from '../../session/meeting/use-review.ts';
 import { useServices } from '../../session/services.tsx';
 import { cx } from '../../ui/cx.ts';
-import { ActionDetails } from './action-details.tsx';
-import { isOpen } from './action-entry.ts';
-import { ActionsPane } from './actions-pane.tsx';
 import styles from './actions-view.module.css';
-import { BY_DUE, type GroupBy } from './arrange-actions.ts';
-import { collectDecisions } from './decision-entry.ts';
-import { DecisionsPane } from './decisions-pane.tsx';
-import { itemPlaces } from './filter-bar.tsx';
-import { NO_FILTER, useLook } from './look.ts';
+import { DecisionsPane } from './decisions/decisions-pane.tsx';
+import { RemarksPane, remarkEntries } from './decisions/remarks-pane.tsx';
+import { ActionDetails } from './details/action-details.tsx';
+import { useWriteOpen } from './editing/use-write.ts';
+import { ReviewList } from './lists/review-tasks.tsx';
+import { isOpen } from './model/action-entry.ts';
+import { BY_DUE, type GroupBy } from './model/arrange-actions.ts';
+import { collectDecisions } from './model/decision-entry.ts';
 import { RegisterContext, type RegisterScreen } from './register-context.ts';
-import { RemarksPane, remarkEntries } from './remarks-pane.tsx';
-import { ReviewList } from './review-tasks.tsx';
-import { countShown, SHOWN, useActions } from './use-actions.ts';
+import { ActionsPane } from './table/actions-pane.tsx';
+import { itemPlaces } from './table/filter-bar.tsx';
+import { countShown, SHOWN, useActions } from './table/use-actions.ts';
+import { NO_FILTER, useFilters } from './table/use-filters.ts';
 import { useMe } from './use-me.ts';
-import { useWriteOpen } from './use-write.ts';
 
 const GROUPS: readonly GroupBy[] = ['due', 'person', 'item', 'status'];
 
@@ -70,7 +70,7 @@ export function ActionsView({ record, lineHref, allHref }: ActionsViewProps) {
     group: 'due' as const,
     order: BY_DUE,
   }));
-  const [look, setLook] = useLook(id, start);
+  const [look, setLook] = useFilters(id, start);
   const state = useActions({ registers, others, write, look, people, me, ownName: user.name, today });
   const { edit, found, chosen } = state;
   const review = useReview();

@@ -8,23 +8,23 @@ import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { type AllRegisters, useRegisters } from '../../session/library/use-registers.ts';
 import { useServices } from '../../session/services.tsx';
+import { Segmented } from '../../ui/controls/segmented.tsx';
 import { cx } from '../../ui/cx.ts';
-import { Segmented } from '../../ui/segmented.tsx';
-import { ActionDetails } from './action-details.tsx';
-import { ActionsPane } from './actions-pane.tsx';
 import styles from './actions-view.module.css';
-import { AddTaskButton } from './add-task-dialog.tsx';
-import { BY_DUE, type GroupBy } from './arrange-actions.ts';
-import { collectDecisions } from './decision-entry.ts';
-import { DecisionsPane } from './decisions-pane.tsx';
-import { meetingPlaces } from './filter-bar.tsx';
-import { ME } from './find-actions.ts';
-import { NO_FILTER, useLook } from './look.ts';
+import { DecisionsPane } from './decisions/decisions-pane.tsx';
+import { RemarksPane, remarkEntries } from './decisions/remarks-pane.tsx';
+import { ActionDetails } from './details/action-details.tsx';
+import { useWriteStored } from './editing/use-write.ts';
+import { AddTaskButton } from './lists/add-task-dialog.tsx';
+import { BY_DUE, type GroupBy } from './model/arrange-actions.ts';
+import { collectDecisions } from './model/decision-entry.ts';
+import { ME } from './model/find-actions.ts';
 import { RegisterContext, type RegisterScreen } from './register-context.ts';
-import { RemarksPane, remarkEntries } from './remarks-pane.tsx';
-import { countShown, SHOWN, useActions } from './use-actions.ts';
+import { ActionsPane } from './table/actions-pane.tsx';
+import { meetingPlaces } from './table/filter-bar.tsx';
+import { countShown, SHOWN, useActions } from './table/use-actions.ts';
+import { NO_FILTER, useFilters } from './table/use-filters.ts';
 import { useSelf } from './use-self.ts';
-import { useWriteStored } from './use-write.ts';
 
 const GROUPS: readonly GroupBy[] = ['week', 'person', 'meeting', 'series', 'status'];
 
@@ -44,7 +44,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
   const today = wallTime(now(), ownZone).date;
   const { people, me, ownId, ownName, sayWho } = useSelf(all);
   const write = useWriteStored();
-  const [look, setLook] = useLook('all', {
+  const [look, setLook] = useFilters('all', {
     ...NO_FILTER,
     who: me === null ? '' : ME,
     show: 'open',

@@ -4,7 +4,7 @@ import { ownPersonId } from '../../../shared/domain/people/claims.ts';
 import { knowPeople } from '../../../shared/domain/people/known-people.ts';
 import type { Registers } from '../../../shared/domain/series/series-registers.ts';
 import { useServices } from '../../session/services.tsx';
-import type { Self } from './mine.ts';
+import type { Self } from './model/mine.ts';
 import { useMe } from './use-me.ts';
 
 /** The person who sits here, among the people of all meetings and series. */

@@ -6,10 +6,10 @@ import { Button as Press } from 'react-aria-components/Button';
 import { opensSafely, previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { useFileDesk } from '../../session/meeting/files/file-desk.tsx';
+import { useFilesView } from '../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
-import { Ellipsis } from '../../ui/dots-icons.tsx';
-import { MenuButton, type MenuEntry } from '../../ui/menu.tsx';
+import { Ellipsis } from '../../ui/display/dots-icons.tsx';
+import { MenuButton, type MenuEntry } from '../../ui/overlays/menu.tsx';
 import styles from './attachments.module.css';
 import { DetailsDialog } from './details-dialog.tsx';
 import { FileMark } from './file-mark.tsx';
@@ -22,7 +22,7 @@ import { Where } from './where.tsx';
 export const FileRow = memo(function FileRow({ file }: { readonly file: Attachment }) {
   const { files } = useOpenMeeting();
   const readOnly = useReadOnly();
-  const desk = useFileDesk();
+  const filesView = useFilesView();
   const acts = useFileActs();
   const attach = useAttach();
   const where = useWhereabouts(file);
@@ -32,7 +32,7 @@ export const FileRow = memo(function FileRow({ file }: { readonly file: Attachme
   const about = aboutFile(file);
 
   const press = () => {
-    if (isHere || previewOf(name)) desk.open(file.id);
+    if (isHere || previewOf(name)) filesView.open(file.id);
     else if (where.kind === 'elsewhere' && sha256 !== null) files.fetch(sha256);
   };
   const entries: readonly (MenuEntry | false)[] = [
@@ -41,7 +41,7 @@ export const FileRow = memo(function FileRow({ file }: { readonly file: Attachme
         id: 'show',
         label: t('attachments.preview.title'),
         icon: <Eye />,
-        onAction: () => desk.open(file.id),
+        onAction: () => filesView.open(file.id),
       },
     acts.openOutside !== null &&
       isHere &&

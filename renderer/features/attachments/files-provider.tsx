@@ -1,14 +1,13 @@
-// The files of the open meeting for all of its views: what they ask for (session/file-desk.tsx), the dialogs that show it,
-// and the page as a place to drop files on.
+// Provides the open meeting's files to all of its views (session/meeting/files/files-context.tsx), and holds their dialogs.
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
-import { type FileDesk, FileDeskProvider } from '../../session/meeting/files/file-desk.tsx';
+import { type FilesView, FilesViewProvider } from '../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
-import { TextImagesProvider } from '../../ui/text-images.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
+import { TextImagesProvider } from '../../ui/text/text-images.tsx';
 import { DropFiles } from './drop-files.tsx';
 import { ItemFiles } from './item-files.tsx';
 import { createTextImages } from './text-images.ts';
@@ -37,7 +36,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
   const [showsAll, setShowsAll] = useState(false);
   const [transcript, setTranscript] = useState<AttachmentId | null>(null);
   const [shown, setShown] = useState<AttachmentId | null>(null);
-  const desk = useMemo<FileDesk>(
+  const filesView = useMemo<FilesView>(
     () => ({
       listOf: (item) => (
         <>
@@ -73,7 +72,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
   );
   useEffect(() => images.dispose, [images]);
   return (
-    <FileDeskProvider desk={desk}>
+    <FilesViewProvider filesView={filesView}>
       <TextImagesProvider images={images}>{children}</TextImagesProvider>
       <DropFiles />
       {showsAll && <LazyView code={ALL} props={{ onClose: () => setShowsAll(false) }} waiting={null} />}
@@ -91,6 +90,6 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
           waiting={null}
         />
       )}
-    </FileDeskProvider>
+    </FilesViewProvider>
   );
 }

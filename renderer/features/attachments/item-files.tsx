@@ -3,7 +3,7 @@ import { useId } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import styles from './attachments.module.css';
 import { FileRow } from './file-row.tsx';
 import { useAttach } from './use-attach.ts';

@@ -8,7 +8,7 @@ import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { FileState } from '../../session/library/files/files.ts';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
-import type { TextImage, TextImages } from '../../ui/text-images.tsx';
+import type { TextImage, TextImages } from '../../ui/text/text-images.tsx';
 import { whereabouts, whereWords } from './file-words.ts';
 
 export interface TextImagesHost {

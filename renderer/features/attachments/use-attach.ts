@@ -11,7 +11,7 @@ import { pickFiles } from '../../platform/pick-files.ts';
 import { type Attached, giveFile, keepFiles } from '../../session/meeting/files/attach-files.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useUndoable } from './use-undoable.ts';
 
 export interface Attach {

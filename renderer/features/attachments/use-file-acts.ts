@@ -10,7 +10,7 @@ import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { HostError } from '../../platform/host.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useUndoable } from './use-undoable.ts';
 
 export interface FileActs {

@@ -9,7 +9,7 @@ import { HostError } from '../../platform/host.ts';
 import { type ZipEntry, zipFiles } from '../../platform/zip-files.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 
 /** Saves the meeting's files as one archive, without confidential ones, and names those that are not here. */
 export function useSaveAll(): () => Promise<void> {

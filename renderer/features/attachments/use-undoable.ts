@@ -1,8 +1,8 @@
 import { useCallback } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { announce } from '../../ui/live-region.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 
 /**
  * Says what was just done to the meeting and offers to take it back, whatever is done since. Words are made after the act.

@@ -1,8 +1,8 @@
 import type { Attachment } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Meter } from '../../ui/meter.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Meter } from '../../ui/display/meter.tsx';
 import styles from './attachments.module.css';
 import { type Whereabouts, whereWords } from './file-words.ts';
 

@@ -1,8 +1,8 @@
 import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
+import { Select } from '../../ui/controls/select.tsx';
 import { languageStore } from '../../ui/language.ts';
-import { Select } from '../../ui/select.tsx';
 import { helpStore, showHelp } from './help-store.ts';
 import styles from './manual.module.css';
 import { helpPath, type ManualPage, readHelpPath } from './manual-page.ts';

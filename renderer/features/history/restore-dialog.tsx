@@ -1,6 +1,6 @@
 import { t } from '../../../shared/i18n/translate.ts';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { rich } from '../../ui/rich-message.ts';
 
 /** Asks before the whole meeting changes under everybody who is in it. */

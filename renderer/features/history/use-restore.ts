@@ -3,8 +3,8 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import type { UndoStep } from '../../session/meeting/undo.ts';
-import { announce } from '../../ui/live-region.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 
 export interface Restore {
   readonly isBusy: boolean;

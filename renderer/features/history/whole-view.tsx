@@ -7,9 +7,9 @@ import { plainText } from '../../../shared/domain/registers/registers.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { RichDoc } from '../../../shared/text/rich-text.ts';
-import { Chip } from '../../ui/chip.tsx';
-import { Empty } from '../../ui/empty.tsx';
-import { RichTextView } from '../../ui/rich-text-view.tsx';
+import { Chip } from '../../ui/display/chip.tsx';
+import { Empty } from '../../ui/display/empty.tsx';
+import { RichTextView } from '../../ui/text/rich-text-view.tsx';
 import styles from './whole-view.module.css';
 
 export function WholeView({ record }: { readonly record: MeetingRecord }) {

@@ -6,7 +6,7 @@ import { parseClock } from '../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { suggestionOf } from './apply-suggestion.ts';
 import styles from './import-view.module.css';
 import { type SortedFindings, sameMessage } from './sort-findings.ts';

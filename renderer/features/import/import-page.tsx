@@ -1,8 +1,8 @@
 import { ChevronLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Button } from '../../ui/button.tsx';
-import { Meter } from '../../ui/meter.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Meter } from '../../ui/display/meter.tsx';
 import styles from './import-view.module.css';
 
 /** The frame of every step of an import. */

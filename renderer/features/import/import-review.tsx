@@ -11,8 +11,8 @@ import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-fi
 import { isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Strip } from '../../ui/strip.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
 import { countWords } from './count-words.ts';
 import { type Asking, DateOrderQuestion, DateQuestion } from './date-questions.tsx';
 import { FindingsList } from './findings-list.tsx';

@@ -6,8 +6,8 @@ import { collectRegisters } from '../../../shared/domain/registers/registers.ts'
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
+import { Chip } from '../../ui/display/chip.tsx';
 import styles from './import-view.module.css';
 
 type NamesOf = (ids: readonly PersonId[]) => string;

@@ -4,8 +4,8 @@ import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
-import { ZoneBox } from '../../ui/zone-box.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { ZoneBox } from '../../ui/controls/zone-box.tsx';
 import { findingText } from './finding-text.ts';
 import styles from './import-view.module.css';
 

@@ -9,11 +9,11 @@ import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { followPeople, identify } from '../../session/meeting/people/follow-people.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
-import { announce } from '../../ui/live-region.tsx';
-import { Select } from '../../ui/select.tsx';
-import { Strip } from '../../ui/strip.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Select } from '../../ui/controls/select.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import styles from './who-are-you.module.css';
 
 /** No id has a colon. */

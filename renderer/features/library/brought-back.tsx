@@ -1,8 +1,8 @@
 import { t } from '../../../shared/i18n/translate.ts';
 import { useBroughtBack } from '../../session/library/use-brought-back.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
 import { rich } from '../../ui/rich-message.ts';
-import { Strip } from '../../ui/strip.tsx';
 import styles from './library-view.module.css';
 
 /** Says, once, that this computer lost its meetings and has them again. */

@@ -1,7 +1,7 @@
 // The words of one line of Home: what it holds, and in which state. Pure.
 
 import { t } from '../../../shared/i18n/translate.ts';
-import type { Tone } from '../../ui/chip.tsx';
+import type { Tone } from '../../ui/display/chip.tsx';
 import type { MeetingSummary } from './meeting-summary.ts';
 
 export interface StateWords {

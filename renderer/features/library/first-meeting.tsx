@@ -2,10 +2,10 @@ import { ArrowDownToLine, LayoutTemplate, Link2, Play, Plus } from 'lucide-react
 import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { cx } from '../../ui/cx.ts';
-import { Kbd } from '../../ui/kbd.tsx';
-import { KEYS } from '../../ui/shortcuts.ts';
+import { Kbd } from '../../ui/keyboard/kbd.tsx';
+import { KEYS } from '../../ui/keyboard/shortcuts.ts';
 import styles from './first-meeting.module.css';
 import type { LibraryActs } from './use-library-acts.ts';
 

@@ -9,7 +9,7 @@ import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { comingMeetings } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import {
   type ArrangedMeetings,
   arrangeMeetings,

@@ -1,8 +1,8 @@
 import { LayoutTemplate, Plus, Settings2 } from 'lucide-react';
 import { BUILT_IN_TEMPLATES } from '../../../shared/domain/plan/templates.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Button } from '../../ui/button.tsx';
-import { MenuButton } from '../../ui/menu.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { MenuButton } from '../../ui/overlays/menu.tsx';
 import type { MeetingSummary } from './meeting-summary.ts';
 import styles from './new-meeting-button.module.css';
 import type { LibraryActs } from './use-library-acts.ts';

@@ -1,6 +1,6 @@
 import { t } from '../../../shared/i18n/translate.ts';
 import { type RoomMemory, unsentIn } from '../../session/library/rooms/room-memory.ts';
-import { Chip } from '../../ui/chip.tsx';
+import { Chip } from '../../ui/display/chip.tsx';
 
 /** What is new and what is unsent in a shared meeting. Nothing when it is up to date. `isWaiting`: it has yet to join the link of its series. */
 export function SyncBadge({

@@ -12,7 +12,7 @@ import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { deleteMeeting, restoreMeeting } from '../../session/library/delete-meeting.ts';
 import { listMeetings } from '../../session/library/read-library.ts';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import type { LibraryQuestion, TemplateSource } from './library-question.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
 

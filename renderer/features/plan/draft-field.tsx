@@ -1,8 +1,8 @@
 // A form field that edits the document directly. While it is being written, what others write does not replace it.
 
 import { useState } from 'react';
-import { TextField, type TextFieldProps } from '../../ui/text-field.tsx';
-import { useDraft } from '../../ui/use-draft.ts';
+import { TextField, type TextFieldProps } from '../../ui/controls/text-field.tsx';
+import { useDraft } from '../../ui/editing/use-draft.ts';
 
 export function DraftField(
   props: Omit<TextFieldProps, 'value' | 'onChange' | 'onBlur' | 'onKeyDown'> & {

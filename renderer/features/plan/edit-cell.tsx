@@ -4,9 +4,9 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../../ui/cx.ts';
-import { announce } from '../../ui/live-region.tsx';
-import { TicketText, useTicketsIn } from '../../ui/tickets.tsx';
-import { useDraft } from '../../ui/use-draft.ts';
+import { useDraft } from '../../ui/editing/use-draft.ts';
+import { announce } from '../../ui/overlays/live-region.tsx';
+import { TicketText, useTicketsIn } from '../../ui/text/tickets.tsx';
 import styles from './edit-cell.module.css';
 
 export interface EditCellProps {

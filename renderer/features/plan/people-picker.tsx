@@ -10,12 +10,12 @@ import type { PersonKind } from '../../../shared/domain/meeting.ts';
 import { distinctName, pickerHint } from '../../../shared/domain/people/namesakes.ts';
 import { findByName, namesOf, searchPeople } from '../../../shared/domain/people/person-search.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Avatar } from '../../ui/avatar.tsx';
-import { Button, IconButton } from '../../ui/button.tsx';
-import { ComboBox } from '../../ui/combo-box.tsx';
+import { Button, IconButton } from '../../ui/controls/button.tsx';
+import { ComboBox } from '../../ui/controls/combo-box.tsx';
 import { cx } from '../../ui/cx.ts';
-import { announce } from '../../ui/live-region.tsx';
-import { Popover } from '../../ui/popover.tsx';
+import { Avatar } from '../../ui/display/avatar.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
+import { Popover } from '../../ui/overlays/popover.tsx';
 import styles from './people-picker.module.css';
 import { usePlan, usePlanPeople } from './plan-context.tsx';
 

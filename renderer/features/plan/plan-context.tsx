@@ -10,8 +10,8 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
-import { announce } from '../../ui/live-region.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import type { Dragged } from './logic/drag-preview.ts';
 
 export interface Plan {

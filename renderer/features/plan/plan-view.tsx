@@ -10,12 +10,12 @@ import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts'
 import { t } from '../../../shared/i18n/translate.ts';
 import { askedRound } from '../../session/meeting/agenda/to-round.ts';
 import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
-import { Button } from '../../ui/button.tsx';
-import { InlineText } from '../../ui/inline-text.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { InlineText } from '../../ui/editing/inline-text.tsx';
 import { DayBar } from './days/day-bar.tsx';
 import { DayTable, type TimesShown } from './days/day-table.tsx';
 import { FirstDay } from './days/first-day.tsx';
-import { UsualTimes } from './days/usual-time.tsx';
+import { UsualTimes } from './days/rows/usual-time.tsx';
 import { Facts } from './facts/facts.tsx';
 import { PasteHost } from './paste/paste-host.tsx';
 import { PlanProvider, usePlan } from './plan-context.tsx';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Button } from '../../ui/button.tsx';
-import { TextField } from '../../ui/text-field.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { TextField } from '../../ui/controls/text-field.tsx';
 import styles from './plan-view.module.css';
 
 /** Asks why something does not take place; no reason is an answer too. */

@@ -17,7 +17,7 @@ import { useMeeting, useSync } from '../../session/meeting/meeting-context.tsx';
 import { toStart, toWrite } from '../../session/meeting/run/to-write.ts';
 import { useServices } from '../../session/services.tsx';
 import { InBar } from '../../ui/bar-slot.tsx';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { usePlan } from './plan-context.tsx';
 
 /** Tells what starts a day at this moment; `null` where there is nothing to start: no item, or something runs already. */

@@ -2,8 +2,8 @@
 // that Escape closes. A shortcut takes it away and brings it back in both.
 
 import { useCallback, useEffect, useState } from 'react';
-import { bindKeys } from '../../ui/bind-keys.ts';
-import { KEYS, toBinding } from '../../ui/shortcuts.ts';
+import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
+import { KEYS, toBinding } from '../../ui/keyboard/shortcuts.ts';
 
 const NARROW = '(max-width: 1000px)';
 

@@ -15,7 +15,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { dayPlan } from '../../session/meeting/agenda/day-plan.ts';
 import { withInsert } from '../../session/meeting/agenda/moved-days.ts';
 import { pinsAfterMove } from '../../session/meeting/agenda/pins-after-move.ts';
-import { announce } from '../../ui/live-region.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
 import { firstStart } from './logic/first-start.ts';
 import { usualPlace } from './logic/usual-place.ts';
 import { usePlan } from './plan-context.tsx';

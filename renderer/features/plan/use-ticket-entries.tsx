@@ -4,8 +4,8 @@ import { ExternalLink } from 'lucide-react';
 import { findMentions } from '../../../shared/domain/tickets/mentions.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
-import type { MenuEntry } from '../../ui/menu.tsx';
-import { useTickets } from '../../ui/tickets.tsx';
+import type { MenuEntry } from '../../ui/overlays/menu.tsx';
+import { useTickets } from '../../ui/text/tickets.tsx';
 
 export function useTicketEntries(title: string): () => readonly MenuEntry[] {
   const { host } = useServices();

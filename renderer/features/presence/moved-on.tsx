@@ -12,9 +12,9 @@ import { useFollow } from '../../session/meeting/people/follow.ts';
 import { firstName } from '../../session/meeting/people/people-words.ts';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Strip } from '../../ui/strip.tsx';
-import { useWhenNoKey } from '../../ui/use-when-no-key.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+import { useWhenNoKey } from '../../ui/keyboard/use-when-no-key.ts';
 
 const SHOWN_FOR = 12_000;
 const TICK = 500;

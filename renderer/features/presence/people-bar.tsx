@@ -13,10 +13,10 @@ import { doingWords, doubtWords, firstName } from '../../session/meeting/people/
 import { markOf, useSeconds } from '../../session/meeting/people/use-people.ts';
 import { useServices } from '../../session/services.tsx';
 import type { PersonHere } from '../../session/sync-types.ts';
-import { Avatar } from '../../ui/avatar.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Popover } from '../../ui/popover.tsx';
-import { Tooltip } from '../../ui/tooltip.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Avatar } from '../../ui/display/avatar.tsx';
+import { Popover } from '../../ui/overlays/popover.tsx';
+import { Tooltip } from '../../ui/overlays/tooltip.tsx';
 import { arrangeBar } from './arrange-bar.ts';
 import styles from './people-bar.module.css';
 import { useAnnounced } from './use-announced.ts';

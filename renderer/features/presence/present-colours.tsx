@@ -5,7 +5,7 @@ import type { PeerColour } from '../../../shared/domain/people/peer-colour.ts';
 import { useMeeting, useOpenMeeting, usePeopleHere } from '../../session/meeting/meeting-context.tsx';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
 import { useServices } from '../../session/services.tsx';
-import { PresentColours } from '../../ui/avatar.tsx';
+import { PresentColours } from '../../ui/display/avatar.tsx';
 
 /** Gives every avatar of somebody who is present the colour of their caret, also as a presenter or an assignee. */
 export function PresentColoursProvider({ children }: { readonly children: ReactNode }): ReactNode {

@@ -5,7 +5,7 @@ import { shownName } from '../../../shared/i18n/display-names.ts';
 import { useSync } from '../../session/meeting/meeting-context.tsx';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
-import { announce } from '../../ui/live-region.tsx';
+import { announce } from '../../ui/overlays/live-region.tsx';
 import { changeWords, type Names } from './change-words.ts';
 
 /** Joined to one sentence; who comes back within it was not away. Milliseconds. */

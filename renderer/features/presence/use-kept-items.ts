@@ -9,7 +9,7 @@ import { agendaLines } from '../../../shared/domain/plan/find-item.ts';
 import { shownName, shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 
 /** By then the name of who did it has come as well. Milliseconds. */
 const NAMED_WITHIN = 500;

@@ -2,9 +2,9 @@ import { errorText, t } from '../../../shared/i18n/translate.ts';
 import type { CompleteFormat } from '../../../shared/publish/export-formats.ts';
 import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Switch } from '../../ui/switch.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Switch } from '../../ui/controls/switch.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import styles from './publish-view.module.css';
 
 /** For the formats that are never redacted. */

@@ -5,7 +5,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { Strip } from '../../ui/strip.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
 import styles from './publish-view.module.css';
 
 /** Names the items with unresolved conflicts, whose copies show one version, marked as disputed. */

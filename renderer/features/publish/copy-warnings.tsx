@@ -8,7 +8,7 @@ import type { PublishOptions } from '../../../shared/publish/publish-options.ts'
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { hasLooseNumbers } from '../../session/library/exports/fix-numbers.ts';
 import { useReadOnly } from '../../session/meeting/meeting-context.tsx';
-import { Strip } from '../../ui/strip.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { unendedItem } from './find-missing.ts';
 import type { Outgoing } from './outgoing.ts';

@@ -1,7 +1,7 @@
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Button } from '../../ui/button.tsx';
-import { Strip } from '../../ui/strip.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
 import styles from './publish-view.module.css';
 import type { Saving } from './use-save.ts';
 import type { Stage } from './worker/messages.ts';

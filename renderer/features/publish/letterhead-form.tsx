@@ -1,9 +1,9 @@
 import { t } from '../../../shared/i18n/translate.ts';
 import { MAX_FOOTER, MAX_LOGO, type PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { pickFiles } from '../../platform/pick-files.ts';
-import { Button } from '../../ui/button.tsx';
-import { TextField } from '../../ui/text-field.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { TextField } from '../../ui/controls/text-field.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { fitForPrint } from './print-images.ts';
 import styles from './publish-view.module.css';
 import type { Choose } from './use-choices.ts';

@@ -14,11 +14,11 @@ import { latestPublished, type Published, publicationOf } from '../../../shared/
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { publishedName } from '../../session/meeting/versions.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+import { Dialog } from '../../ui/overlays/dialog.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { rich } from '../../ui/rich-message.ts';
-import { Strip } from '../../ui/strip.tsx';
-import { useToasts } from '../../ui/toast.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { useHandOut } from './outgoing.ts';
 import styles from './publish-view.module.css';

@@ -15,7 +15,7 @@ import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useFixNumbers } from '../../session/meeting/use-fix-numbers.ts';
 import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 
 export interface Outgoing {
   /** With what it takes from its series. */

@@ -17,7 +17,7 @@ import { registerStoreOf } from '../../session/library/register-store.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { onPrint } from '../../ui/printing.ts';
-import { useTextImages } from '../../ui/text-images.tsx';
+import { useTextImages } from '../../ui/text/text-images.tsx';
 import { hasBegun } from './choices.ts';
 import { seriesWhenRead, useHandOut } from './outgoing.ts';
 

@@ -10,9 +10,9 @@ import { meetingLanguage } from '../../../shared/publish/labels/meeting-language
 import type { PublishOptions, PublishWhat } from '../../../shared/publish/publish-options.ts';
 import { countConfidential } from '../../../shared/publish/without-confidential.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
-import { Segmented } from '../../ui/segmented.tsx';
-import { Select } from '../../ui/select.tsx';
-import { Switch } from '../../ui/switch.tsx';
+import { Segmented } from '../../ui/controls/segmented.tsx';
+import { Select } from '../../ui/controls/select.tsx';
+import { Switch } from '../../ui/controls/switch.tsx';
 import { type Choices, hasBegun, partsKey } from './choices.ts';
 import { LetterheadForm } from './letterhead-form.tsx';
 import { isOn, switchesFor } from './part-switches.ts';

@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { meetingChoicesKey, seriesChoicesKeys } from '../../session/library/exports/publish-settings.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { type Choices, readChoices } from './choices.ts';
 
 export type Choose = <Scope extends keyof Choices>(scope: Scope, change: Choices[Scope]) => void;

@@ -8,7 +8,7 @@ import type { PublishOptions } from '../../../shared/publish/publish-options.ts'
 import { editDocument } from '../../session/series/series-services.ts';
 import { useEditableDocument } from '../../session/series/use-series.ts';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 
 /** `undefined` where the mail goes to the attendees. A confidential copy has readers of its own. */
 export function keptRecipients(

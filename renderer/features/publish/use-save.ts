@@ -9,7 +9,7 @@ import type { SavedFile } from '../../platform/host.ts';
 import { prepareCalendar } from '../../session/library/exports/sent-events.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useHandOut } from './outgoing.ts';
 import { saveAs } from './save-as.ts';
 import type { Stage } from './worker/messages.ts';

@@ -9,12 +9,12 @@ import { editOpen, editStored } from '../../session/library/edit-stored.ts';
 import { useMeetings } from '../../session/library/use-meetings.ts';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
-import { DateField } from '../../ui/date-field.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { type Choice, Select } from '../../ui/select.tsx';
-import { TextField } from '../../ui/text-field.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { DateField } from '../../ui/controls/date-field.tsx';
+import { type Choice, Select } from '../../ui/controls/select.tsx';
+import { TextField } from '../../ui/controls/text-field.tsx';
+import { Dialog } from '../../ui/overlays/dialog.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import styles from './quick-action.module.css';
 import { useDestination } from './use-destination.ts';
 

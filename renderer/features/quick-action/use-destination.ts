@@ -6,7 +6,7 @@ import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { shownName, shownTitle } from '../../../shared/i18n/display-names.ts';
 import { errorText } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
-import type { Choice } from '../../ui/select.tsx';
+import type { Choice } from '../../ui/controls/select.tsx';
 
 export interface Destination {
   readonly items: readonly Choice<ItemId>[];

@@ -1,5 +1,5 @@
 // The run of the open meeting for the parts of this view: what is live, what comes next, what is on screen, and the
-// presses. All of it is derived from the meeting; only which item is looked at belongs to the window (its address).
+// controls. All of it is derived from the meeting; only which item is looked at belongs to the window (its address).
 
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
@@ -14,10 +14,10 @@ import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-fa
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useServices } from '../../session/services.tsx';
+import { type RunControls, type RunQuestion, useRunControls } from './controls/use-run-controls.ts';
+import { type FocusMinutes, useTypingFocus } from './controls/use-typing-focus.ts';
 import { NOTES, useReading } from './notes/use-reading.ts';
 import { useFollowLive } from './use-follow-live.ts';
-import { type Presses, type RunQuestion, usePresses } from './use-presses.ts';
-import { type FocusMinutes, useTypingFocus } from './use-typing-focus.ts';
 
 export interface Run extends RunFacts {
   /** Open items that come only when somebody picks them. */
@@ -32,7 +32,7 @@ export interface Run extends RunFacts {
   /** The meeting was opened on its notes. */
   readonly isReading: boolean;
   readonly stopReading: () => void;
-  readonly presses: Presses;
+  readonly controls: RunControls;
   /** Preparation notes that this person folded or unfolded while the view is open. */
   readonly folds: Map<ItemId, boolean>;
   readonly show: (item: ItemId) => void;
@@ -87,10 +87,10 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   }, [id, shown, props.item, navigate]);
   useFollowLive(state.item, shownId, show);
   const focusMinutes = useTypingFocus();
-  const presses = usePresses({ facts, previous, show, ask, focusMinutes });
+  const controls = useRunControls({ facts, previous, show, ask, focusMinutes });
   useEffect(() => {
-    if (props.item && takeToStart(props.item) && state.item === null) presses.start(props.item);
-  }, [props.item, state.item, presses]);
+    if (props.item && takeToStart(props.item) && state.item === null) controls.start(props.item);
+  }, [props.item, state.item, controls]);
 
   const run = useMemo<Run>(
     () => ({
@@ -102,7 +102,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
       readOnly,
       isReading,
       stopReading,
-      presses,
+      controls,
       folds,
       show,
       question,
@@ -118,7 +118,7 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
       readOnly,
       isReading,
       stopReading,
-      presses,
+      controls,
       folds,
       show,
       question,

@@ -7,29 +7,29 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import { itemEstimate } from '../../../shared/domain/plan/plan-times.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { preloadEditor } from '../../editor/text-editor.tsx';
-import { Button, IconButton } from '../../ui/button.tsx';
-import { KEYS } from '../../ui/shortcuts.ts';
-import { useOffered } from '../../ui/view-commands.tsx';
-import clock from './clock.module.css';
-import { ClockColumn } from './clock-column.tsx';
-import { MainPress } from './clock-controls.tsx';
-import { ClockLine } from './clock-face.tsx';
-import { FindInRun } from './find-in-run.tsx';
-import { GoneItem } from './gone-item.tsx';
-import { NoAgenda } from './no-agenda.tsx';
+import { Button, IconButton } from '../../ui/controls/button.tsx';
+import { KEYS } from '../../ui/keyboard/shortcuts.ts';
+import { useOffered } from '../../ui/keyboard/view-commands.tsx';
+import clock from './clock/clock.module.css';
+import { ClockColumn } from './clock/clock-column.tsx';
+import { MainPress } from './clock/clock-controls.tsx';
+import { ClockLine } from './clock/clock-face.tsx';
+import { Pace } from './clock/pace.tsx';
+import { RunDialogs } from './controls/run-dialogs.tsx';
+import { useLeadsMeeting } from './controls/use-leads-meeting.ts';
+import { useRunCommands } from './controls/use-run-commands.ts';
+import { useRunKeys } from './controls/use-run-keys.ts';
+import { useRunMenu } from './controls/use-run-menu.ts';
+import { FindInRun } from './item/find-in-run.tsx';
+import { GoneItem } from './item/gone-item.tsx';
 import { MinutesPage } from './notes/minutes-page.tsx';
-import { Pace } from './pace.tsx';
 import { RoomProvider } from './people/room-context.tsx';
-import { Rail } from './rail.tsx';
+import { NoAgenda } from './rail/no-agenda.tsx';
+import { Rail } from './rail/rail.tsx';
 import { RunProvider, useRun } from './run-context.tsx';
-import { RunDialogs } from './run-dialogs.tsx';
 import styles from './run-view.module.css';
-import { TIMES, TimesView } from './times-view.tsx';
+import { TIMES, TimesView } from './times/times-view.tsx';
 import { type Columns, useColumns } from './use-columns.ts';
-import { useLeadsMeeting } from './use-leads-meeting.ts';
-import { useRunActs } from './use-run-acts.ts';
-import { useRunKeys } from './use-run-keys.ts';
-import { useRunMenu } from './use-run-menu.ts';
 
 // The first item shows its texts at once: their code comes beside this view's, not after it.
 preloadEditor();
@@ -55,7 +55,7 @@ function RunLayout() {
   }, [width, shownId, closeDrawers]);
   useRunKeys(columns);
   useRunMenu();
-  useOffered(useRunActs());
+  useOffered(useRunCommands());
   if (!shown && !gone && state.item === null) return <NoAgenda />;
   return (
     <RoomProvider columns={columns}>
@@ -86,7 +86,7 @@ function RunLayout() {
 
 /** The clock as one line, for windows too narrow for its column. */
 function ClockRow({ columns }: { readonly columns: Columns }) {
-  const { state, live, shown, show, readOnly, presses } = useRun();
+  const { state, live, shown, show, readOnly, controls } = useRun();
   const leads = useLeadsMeeting();
   return (
     <section aria-label={t('run.clock')} className={clock.line} data-clock-region>
@@ -102,14 +102,14 @@ function ClockRow({ columns }: { readonly columns: Columns }) {
       {!columns.side && <Pace only="late" brief />}
       {leads && state.item !== null && (
         <>
-          <Button isDisabled={readOnly} onPress={presses.pauseOrResume}>
+          <Button isDisabled={readOnly} onPress={controls.pauseOrResume}>
             {state.phase === 'paused' ? t('run.resume') : t('run.pause')}
           </Button>
           {live && itemEstimate(live.item) && (
             <Button
               isDisabled={readOnly}
               aria-label={t('run.minutes', { count: '+5' })}
-              onPress={() => presses.extend(5)}
+              onPress={() => controls.extend(5)}
             >
               +5
             </Button>

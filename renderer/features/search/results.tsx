@@ -4,7 +4,7 @@ import { memo } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { MeetingHits, SearchHit } from '../../session/library/use-search.ts';
-import { Chip } from '../../ui/chip.tsx';
+import { Chip } from '../../ui/display/chip.tsx';
 import { KINDS } from './kinds.tsx';
 import { Marked } from './marked.tsx';
 import styles from './search-view.module.css';

@@ -1,9 +1,9 @@
 import { Fragment, type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Select } from '../../ui/controls/select.tsx';
 import { cx } from '../../ui/cx.ts';
-import { Select } from '../../ui/select.tsx';
 import { MeetingNotes } from './meeting-notes.tsx';
 import { Section } from './section.tsx';
 import styles from './series.module.css';

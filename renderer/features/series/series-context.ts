@@ -2,7 +2,7 @@ import { createContext, use } from 'react';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 
 /** The page does not know the routes. */
 export interface SeriesLinks {

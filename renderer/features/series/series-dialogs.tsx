@@ -11,12 +11,12 @@ import { changeRule, mergeSeries, skipMeeting } from '../../session/series/edit-
 import { addMeeting } from '../../session/series/occurrences.ts';
 import { type ListedSeries, listSeries, type MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { useRuleField } from '../../ui/rule-field.tsx';
-import { Select } from '../../ui/select.tsx';
-import { Strip } from '../../ui/strip.tsx';
-import { TextField } from '../../ui/text-field.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { useRuleField } from '../../ui/controls/rule-field.tsx';
+import { Select } from '../../ui/controls/select.tsx';
+import { TextField } from '../../ui/controls/text-field.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+import { Dialog } from '../../ui/overlays/dialog.tsx';
 import styles from './series.module.css';
 import { useReport, useSeriesPage } from './series-context.ts';
 import { nextDates } from './series-outline.ts';

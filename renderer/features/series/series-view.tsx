@@ -11,8 +11,8 @@ import { useIsSharingKnown, useSharingStates } from '../../session/library/rooms
 import { useRegisters } from '../../session/library/use-registers.ts';
 import type { ListedSeries, MeetingSummary } from '../../session/series/series-list.ts';
 import { useToday } from '../../session/series/use-today.ts';
-import { Empty } from '../../ui/empty.tsx';
-import { Strip } from '../../ui/strip.tsx';
+import { Empty } from '../../ui/display/empty.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
 import { Decisions } from './decisions.tsx';
 import { PastNotes } from './past-notes.tsx';
 import { RuleConflict } from './rule-conflict.tsx';

@@ -6,8 +6,8 @@ import { confidentialStanding } from '../../../shared/domain/series/late-marks.t
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { type Duration, MINUTE } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Chip } from '../../ui/chip.tsx';
 import { cx } from '../../ui/cx.ts';
+import { Chip } from '../../ui/display/chip.tsx';
 import { Section } from './section.tsx';
 import styles from './series.module.css';
 import { useSeriesPage } from './series-context.ts';

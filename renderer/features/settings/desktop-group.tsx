@@ -8,11 +8,11 @@ import {
 import type { Shell } from '../../platform/host.ts';
 import { useShellStatus } from '../../session/desktop/use-shell-status.ts';
 import type { Backups } from '../../session/library/backups.ts';
-import { Button } from '../../ui/button.tsx';
-import { keyNames } from '../../ui/kbd.tsx';
-import { Select } from '../../ui/select.tsx';
-import { Switch } from '../../ui/switch.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Select } from '../../ui/controls/select.tsx';
+import { Switch } from '../../ui/controls/switch.tsx';
+import { keyNames } from '../../ui/keyboard/kbd.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useTask } from './backups/use-task.ts';
 import { Group, Row } from './settings-rows.tsx';
 

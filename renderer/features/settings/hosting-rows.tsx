@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 
 import { useLan } from '../../session/access/use-lan.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { Row } from './settings-rows.tsx';
 
 export function LanRow(): ReactNode {

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
 import { allowNotices } from '../../platform/system-notice.ts';
 import { playTone } from '../../platform/tone.ts';
-import { Switch } from '../../ui/switch.tsx';
+import { Switch } from '../../ui/controls/switch.tsx';
 import type { PreferencesStore } from './preferences.ts';
 import { Group, Row } from './settings-rows.tsx';
 

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { REGION_OPTIONS, type Region, regionOf } from '../../../shared/domain/calendar/region.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { Select } from '../../ui/select.tsx';
+import { Select } from '../../ui/controls/select.tsx';
 import { LanguageRow } from './language-row.tsx';
 import type { PreferencesStore } from './preferences.ts';
 import { Group, Row } from './settings-rows.tsx';

@@ -4,7 +4,7 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { IconButton } from '../../ui/button.tsx';
+import { IconButton } from '../../ui/controls/button.tsx';
 import styles from './side-panel.module.css';
 import { useBesideClock } from './use-beside-clock.ts';
 

@@ -6,11 +6,11 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { relayName } from '../../platform/relay-places.ts';
 import { useSync, useSyncStatus } from '../../session/meeting/meeting-context.tsx';
 import type { SyncStatus } from '../../session/sync-types.ts';
-import { Button } from '../../ui/button.tsx';
-import { Strip } from '../../ui/strip.tsx';
-import { relayState } from './relay-words.ts';
-import { hintWords } from './sync-words.ts';
-import { useSyncDetails } from './use-sync-facts.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+import { relayState } from './network/relay-words.ts';
+import { hintWords } from './status/sync-words.ts';
+import { useSyncDetails } from './status/use-sync-facts.ts';
 import styles from './waiting-screen.module.css';
 
 export function WaitingScreen({ homeHref }: { readonly homeHref: string }) {

@@ -8,8 +8,8 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { whenIdle } from '../../session/when-idle.ts';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
-import { TicketsContext, TrackerDialogContext } from '../../ui/tickets.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
+import { TicketsContext, TrackerDialogContext } from '../../ui/text/tickets.tsx';
 import { createTicketFetcher, LASTING, type TicketFetcher } from './ticket-fetcher.ts';
 import { OPT_INS, type OptIn, optInOf, type TicketSource } from './ticket-source.ts';
 

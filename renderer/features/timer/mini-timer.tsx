@@ -12,7 +12,7 @@ import { numerals, timerName } from '../../session/meeting/run/clock-words.ts';
 import type { FollowedMeeting } from '../../session/meeting/run/follow-meeting.ts';
 import { useClock } from '../../session/meeting/run/use-clock.ts';
 import type { RunFacts } from '../../session/meeting/run/use-run-facts.ts';
-import { IconButton } from '../../ui/button.tsx';
+import { IconButton } from '../../ui/controls/button.tsx';
 import { RoomTime, useFollowedRun } from './followed-run.tsx';
 import styles from './mini-timer.module.css';
 import { useFollowed } from './use-followed.ts';

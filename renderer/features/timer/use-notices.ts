@@ -18,7 +18,7 @@ import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { callSpeakers, callsOf, startsToCome } from '../../session/meeting/run/calls.ts';
 import { watchPhases } from '../../session/meeting/run/watch-phases.ts';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 import { callWords, phaseNotice } from './notice-words.ts';
 
 export interface NoticeWishes {

@@ -15,7 +15,7 @@ import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { appendPress, hasJustMoved } from '../../session/meeting/run/press.ts';
 import { answerTimers } from '../../session/meeting/run/timer-line.ts';
 import { useServices } from '../../session/services.tsx';
-import { useToasts } from '../../ui/toast.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
 
 export function useTimersAnswered(): void {
   const open = useOpenMeeting();

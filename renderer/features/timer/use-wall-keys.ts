@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { shortcutKey } from '../../ui/bind-keys.ts';
+import { shortcutKey } from '../../ui/keyboard/bind-keys.ts';
 
 /** How long the pointer and the hint stay after the last move. */
 const HINTED_FOR = 2_000;

@@ -7,7 +7,7 @@ import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
-import type { StoredMeeting } from '../../storage/stored-meeting.ts';
+import type { StoredMeeting } from '../../storage/log/stored-meeting.ts';
 import { createExchange } from '../../sync/blobs/exchange.ts';
 import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import { RelayChange } from '../../sync/validation/peer-change.ts';

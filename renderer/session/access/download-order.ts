@@ -1,7 +1,7 @@
 // What a device fetches first: the meeting of its invite, the series document, the task list, then the newest meetings.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import type { SharedMeeting } from '../library/rooms/shared-meetings.ts';
 
 /** Above every date. Released apps give no ranks, and list a meeting when it is the next one. */

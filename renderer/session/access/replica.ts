@@ -4,8 +4,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import type { Refusal } from '../../../shared/relay/protocol.ts';
-import { filesOf } from '../../storage/derived.ts';
-import type { StoredMeeting } from '../../storage/stored-meeting.ts';
+import { filesOf } from '../../storage/lists/derived.ts';
+import type { StoredMeeting } from '../../storage/log/stored-meeting.ts';
 import { openBlobStore } from '../../sync/relay/blob-store.ts';
 import { createCoverage, restoreCoverage } from '../../sync/relay/coverage.ts';
 import { relayKeysOf } from '../../sync/relay/keys.ts';

@@ -11,7 +11,7 @@ import type { RoomAccess } from '../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import { readSecretOf } from '../../../shared/invite/room-keys.ts';
 import type { Library } from '../../storage/library.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import type { RoomMemory } from '../library/rooms/room-memory.ts';
 import { updateMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';

@@ -3,7 +3,7 @@
 import { randomBytes } from '@noble/hashes/utils.js';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { type Invite, type RoomAccess, SECRET_LENGTH } from '../../../shared/invite/invite.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
 import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import { RelayError } from '../../sync/relay/room-admin.ts';

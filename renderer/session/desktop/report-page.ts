@@ -6,8 +6,8 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { MAX_LABEL_LENGTH, MAX_RECENT, type PageState } from '../../../shared/ipc/shell.ts';
 import type { Shell } from '../../platform/host.ts';
 import type { Library } from '../../storage/library.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import { ROOMS } from '../../storage/meeting-rows.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
 import { enabledCommands } from './menu-commands.ts';
 
 /** A timer that nobody stopped must not hold back updates for ever. */

@@ -12,8 +12,8 @@ import type {
 } from '../../../shared/ipc/backups.ts';
 import { BackupError } from '../../storage/backups/backup-error.ts';
 import type { ReadBackup, Restored } from '../../storage/backups/restore.ts';
-import { updateIndex } from '../../storage/indexer.ts';
 import type { LibraryDb } from '../../storage/library-db.ts';
+import { updateIndex } from '../../storage/lists/indexer.ts';
 
 export interface BackupEntry extends MeetingBackups {
   readonly source: BackupSource;

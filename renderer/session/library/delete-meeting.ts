@@ -1,6 +1,6 @@
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { resolveMembership } from '../../../shared/domain/series/membership.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import type { Services } from '../services.tsx';
 import { listMeetings } from './read-library.ts';
 import { unsentIn } from './rooms/room-memory.ts';

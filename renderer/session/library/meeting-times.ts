@@ -9,7 +9,7 @@ import {
 import { addDays, instantOf, wallTime, zoneCity } from '../../../shared/domain/calendar/zones.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 
 /** "Mon 18:15–19:00 (10:15 Los Angeles)": in one's own zone, the meeting's in brackets when they differ. */
 export function whenOf(meeting: MeetingSummary, ownZone: TimeZone): string {

@@ -2,8 +2,8 @@
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Library } from '../../storage/library.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
-import type { AllRegisters } from '../../storage/registers.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
+import type { AllRegisters } from '../../storage/lists/registers.ts';
 
 /** Deleted meetings, series documents and task lists included. */
 export function listMeetings(library: Pick<Library, 'watch'>): Promise<readonly MeetingSummary[]> {

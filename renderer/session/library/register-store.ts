@@ -3,7 +3,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Library } from '../../storage/library.ts';
-import type { AllRegisters } from '../../storage/registers.ts';
+import type { AllRegisters } from '../../storage/lists/registers.ts';
 
 export interface RegisterStore extends StoreApi<{ readonly all: AllRegisters | null }> {
   /** They are followed for as long as anybody retains them, and `null` until the first answer. */

@@ -3,8 +3,8 @@
 
 import type * as Y from 'yjs';
 import type { Instant } from '../../../shared/domain/time.ts';
-import { derive } from '../../storage/derived.ts';
-import type { StoredMeeting } from '../../storage/stored-meeting.ts';
+import { derive } from '../../storage/lists/derived.ts';
+import type { StoredMeeting } from '../../storage/log/stored-meeting.ts';
 import { whenIdle } from '../when-idle.ts';
 
 export interface SummaryKeeper {

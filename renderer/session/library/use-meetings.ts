@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { DELETED_KEPT } from '../../storage/library.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import { useServices } from '../services.tsx';
 import { deletedWith } from './delete-meeting.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { AllRegisters } from '../../storage/registers.ts';
+import type { AllRegisters } from '../../storage/lists/registers.ts';
 import { useServices } from '../services.tsx';
 import { registerStoreOf } from './register-store.ts';
 

@@ -8,7 +8,7 @@ import type { MeetingSync, PersonHere, SyncStatus } from '../sync-types.ts';
 import type { Access } from './access.ts';
 import type { OpenMeeting } from './open-meeting.ts';
 import { steadyPeople } from './people/steady-people.ts';
-import type { SaveState } from './saving/calm-saving.ts';
+import type { SaveState } from './saving/save-state.ts';
 import type { UndoState } from './undo.ts';
 
 const MeetingContext = createContext<OpenMeeting | null>(null);

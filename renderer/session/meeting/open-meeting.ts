@@ -13,8 +13,8 @@ import type { Meeting } from '../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { OpenMode } from '../../storage/library.ts';
-import type { OpenError } from '../../storage/open-error.ts';
-import type { StoredMeeting } from '../../storage/stored-meeting.ts';
+import type { OpenError } from '../../storage/log/open-error.ts';
+import type { StoredMeeting } from '../../storage/log/stored-meeting.ts';
 import type { MeetingFiles } from '../library/files/files.ts';
 import { type Health, watchHealth } from '../library/health.ts';
 import { noteOwnWriting } from '../library/note-writer.ts';
@@ -28,7 +28,7 @@ import { type Access, type Spoilt, watchAccess } from './access.ts';
 import { keepDocument, takeDocument } from './recent-documents.ts';
 import { openSync, type SyncServices } from './room/meeting-sync.ts';
 import { takeBackPresses } from './run/press.ts';
-import { followSaving, type SaveState } from './saving/calm-saving.ts';
+import { type SaveState, watchSaveState } from './saving/save-state.ts';
 import { guardUnsaved } from './saving/unsaved-guard.ts';
 import { purgeExpired } from './text/deleted-text.ts';
 import { keepLinesApart } from './text/part-lines.ts';
@@ -216,7 +216,7 @@ function startSession(
   doc.on('update', onUpdate);
   off.add(() => doc.off('update', onUpdate));
 
-  const { saving, dispose } = followSaving(stored);
+  const { saving, dispose } = watchSaveState(stored);
   off.add(dispose);
 
   const undo = openUndo(doc, takeBack);

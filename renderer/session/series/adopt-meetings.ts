@@ -8,7 +8,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { nextMeetingId, seriesIdFrom, unusedMeetingId } from '../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../shared/domain/series/recurrence.ts';
 import { readSecretOf } from '../../../shared/invite/room-keys.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import { canExtendSeries, TAKEN } from '../access/series-link.ts';
 import { editStored } from '../library/edit-stored.ts';
 import { listMeetings } from '../library/read-library.ts';

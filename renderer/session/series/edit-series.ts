@@ -18,7 +18,7 @@ import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
 import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
 import type { RulePeriod } from '../../../shared/domain/series/series-plan.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import type { EditMeeting } from '../library/edit-stored.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { prepareOccurrence } from './occurrences.ts';

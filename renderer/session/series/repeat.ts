@@ -14,7 +14,7 @@ import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { Recurrence } from '../../../shared/domain/series/recurrence.ts';
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import { withStanding } from '../../../shared/domain/series/standing.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { isReadOnly } from '../library/rooms/room-memory.ts';
 import { readMemories } from '../library/rooms/shared-meetings.ts';

@@ -6,7 +6,7 @@ import { isDerivedId } from '../../../shared/domain/series/next-id.ts';
 import { nextMeeting, type Occurrence, occurrences } from '../../../shared/domain/series/schedule.ts';
 import { currentRule } from '../../../shared/domain/series/series-plan.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 
 export type { MeetingSummary };
 

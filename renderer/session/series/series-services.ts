@@ -3,7 +3,7 @@ import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
-import { derive } from '../../storage/derived.ts';
+import { derive } from '../../storage/lists/derived.ts';
 import { inheritSeries } from '../access/series-link.ts';
 import { type EditServices, editStored } from '../library/edit-stored.ts';
 import { listMeetings } from '../library/read-library.ts';

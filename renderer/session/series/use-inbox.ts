@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { type InboxTopic, inboxOf } from '../../../shared/domain/series/inbox.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import type { MeetingSummary } from '../../storage/meeting-summary.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 
 /** What people added, then what meetings left, each the latest first. `all`: the documents of this device, deleted ones included. */
 export function useInbox(

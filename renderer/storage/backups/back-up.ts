@@ -8,9 +8,9 @@ import {
   MAX_BACKUP_BYTES,
   type MeetingBackups,
 } from '../../../shared/ipc/backups.ts';
-import { crc32 } from '../checksum.ts';
 import { type LibraryDb, type MeetingRow, rowsAfter, snapshotsFrom } from '../library-db.ts';
-import { isVerified } from '../load-meeting.ts';
+import { crc32 } from '../log/checksum.ts';
+import { isVerified } from '../log/load-meeting.ts';
 import { roomKey } from '../meeting-rows.ts';
 import { encodeArchive, PART_BYTES, partNames } from './archive.ts';
 import { BackupError } from './backup-error.ts';

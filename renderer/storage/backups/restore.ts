@@ -6,10 +6,10 @@ import { detachFromSeries } from '../../../shared/doc/series/detach.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId, NewId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
-import { putBlob } from '../blobs.ts';
-import { crc32 } from '../checksum.ts';
+import { putBlob } from '../files/blobs.ts';
 import type { KeptRow, LibraryDb, MeetingRow, SnapshotRow } from '../library-db.ts';
-import { buildFacts } from '../meeting-summary.ts';
+import { buildFacts } from '../lists/meeting-summary.ts';
+import { crc32 } from '../log/checksum.ts';
 import { type Archive, decodeArchive, partNames } from './archive.ts';
 import { prepareSharing, type RestoredSharing } from './sharing.ts';
 

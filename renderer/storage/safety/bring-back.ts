@@ -1,6 +1,6 @@
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { crc32 } from '../checksum.ts';
 import type { LibraryDb } from '../library-db.ts';
+import { crc32 } from '../log/checksum.ts';
 import { aloneWithCopies, type CopyFolder } from './copy-folder.ts';
 import { decodeCopy, type SafetyCopy } from './copy-format.ts';
 import { OWN } from './copy-meetings.ts';

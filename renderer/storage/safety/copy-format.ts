@@ -2,8 +2,8 @@
 // document as a Yjs update (v1).
 
 import type { Instant } from '../../../shared/domain/time.ts';
-import { crc32 } from '../checksum.ts';
 import type { MeetingRow, SettingRow } from '../library-db.ts';
+import { crc32 } from '../log/checksum.ts';
 
 export interface SafetyCopy {
   readonly meeting: MeetingRow;

@@ -5,7 +5,7 @@ import * as Y from 'yjs';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { type LibraryDb, type MeetingRow, rowsAfter, snapshotsFrom } from '../library-db.ts';
-import { loadMeeting } from '../load-meeting.ts';
+import { loadMeeting } from '../log/load-meeting.ts';
 import { CHECKPOINTS, ROOMS, roomKey } from '../meeting-rows.ts';
 import type { CopyFolder } from './copy-folder.ts';
 import { encodeCopy } from './copy-format.ts';

@@ -4,9 +4,9 @@
 import { liveQuery } from 'dexie';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { stampOf } from '../derived.ts';
 import type { LibraryDb } from '../library-db.ts';
-import { membershipIn } from '../membership.ts';
+import { stampOf } from '../lists/derived.ts';
+import { membershipIn } from '../lists/membership.ts';
 import type { IndexedMeeting, PassageIndex } from './passage-index.ts';
 import type { SearchProgress } from './search-types.ts';
 import { withTranscripts } from './transcript-passages.ts';

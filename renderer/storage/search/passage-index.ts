@@ -3,7 +3,7 @@
 
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Passage } from '../../../shared/domain/search/passages.ts';
-import type { MeetingFacts } from '../meeting-summary.ts';
+import type { MeetingFacts } from '../lists/meeting-summary.ts';
 import type { HitKind } from './search-types.ts';
 import { createVocabulary, type Vocabulary } from './vocabulary.ts';
 

@@ -4,7 +4,7 @@
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
-import { openSearchDesk, type SearchDesk } from './search-desk.ts';
+import { openSearchEngine, type SearchEngine } from './search-engine.ts';
 import type { EarlierTalk, SearchAnswer, SearchProgress, SearchQuestion, Topic } from './search-types.ts';
 
 export interface Search {
@@ -24,7 +24,7 @@ export interface Search {
 }
 
 export interface SearchCall {
-  readonly ask: keyof SearchDesk;
+  readonly ask: keyof SearchEngine;
   readonly args: readonly unknown[];
 }
 
@@ -81,17 +81,17 @@ export function createSearch(db: LibraryDb): Search {
     }
   }
 
-  function ask<K extends keyof SearchDesk>(
+  function ask<K extends keyof SearchEngine>(
     name: K,
-    args: Parameters<SearchDesk[K]>,
+    args: Parameters<SearchEngine[K]>,
     signal?: AbortSignal,
-  ): Promise<ReturnType<SearchDesk[K]>> {
+  ): Promise<ReturnType<SearchEngine[K]>> {
     return new Promise<unknown>((resolve, reject) => {
       queue.push({ call: { ask: name, args }, signal, resolve, reject });
       if (queue.length === 1) sendNext();
     }).then((answer) => {
       signal?.throwIfAborted();
-      return answer as ReturnType<SearchDesk[K]>;
+      return answer as ReturnType<SearchEngine[K]>;
     });
   }
 
@@ -119,9 +119,9 @@ function hireClerk(db: LibraryDb, hear: (news: SearchNews) => void, fail: (error
   // Node (the tests) has no workers of this kind, and nobody typing.
   if (typeof Worker === 'undefined') {
     const onProgress = (progress: SearchProgress) => hear({ progress });
-    const { desk, close } = openSearchDesk(db, { onProgress, onError: fail });
+    const { engine, close } = openSearchEngine(db, { onProgress, onError: fail });
     const answer = ({ ask, args }: SearchCall) =>
-      (desk[ask] as (...args: readonly unknown[]) => unknown)(...args);
+      (engine[ask] as (...args: readonly unknown[]) => unknown)(...args);
     return { send: (call) => queueMicrotask(() => hear({ answer: answer(call) })), close };
   }
   const worker = new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module' });

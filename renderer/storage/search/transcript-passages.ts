@@ -2,7 +2,7 @@ import { splitTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Passage } from '../../../shared/domain/search/passages.ts';
 import { readTranscript } from '../../../shared/import/read-transcript.ts';
-import { getBlob } from '../blobs.ts';
+import { getBlob } from '../files/blobs.ts';
 import type { LibraryDb } from '../library-db.ts';
 
 /** Adds what was said in a meeting's transcripts, item by item, as far as their files are on this computer. */

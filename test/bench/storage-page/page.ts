@@ -1,12 +1,12 @@
 // The storage of the app alone on a page, with a document of one text: what it costs without any screen over it.
 
 import * as Y from 'yjs';
-import { createCompactor } from '../../../renderer/storage/compactor.ts';
 import { leaveOldLog } from '../../../renderer/storage/leave-old-log.ts';
 import { LibraryDb } from '../../../renderer/storage/library-db.ts';
-import { loadMeeting } from '../../../renderer/storage/load-meeting.ts';
-import { openStoredMeeting, type StoredMeeting } from '../../../renderer/storage/stored-meeting.ts';
-import { listVersions, thinVersions } from '../../../renderer/storage/versions.ts';
+import { createCompactor } from '../../../renderer/storage/log/compactor.ts';
+import { loadMeeting } from '../../../renderer/storage/log/load-meeting.ts';
+import { openStoredMeeting, type StoredMeeting } from '../../../renderer/storage/log/stored-meeting.ts';
+import { listVersions, thinVersions } from '../../../renderer/storage/versions/versions.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { writeWeeklyMeeting } from './weekly-meeting.ts';

@@ -2,9 +2,9 @@
 // day after. The clock is the test's own, so that a year goes by in minutes; everything else is the app's.
 
 import * as Y from 'yjs';
-import type { Compactor } from '../../../renderer/storage/compactor.ts';
 import type { LibraryDb } from '../../../renderer/storage/library-db.ts';
-import { openStoredMeeting, type StoredMeeting } from '../../../renderer/storage/stored-meeting.ts';
+import type { Compactor } from '../../../renderer/storage/log/compactor.ts';
+import { openStoredMeeting, type StoredMeeting } from '../../../renderer/storage/log/stored-meeting.ts';
 import { addBlock } from '../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../shared/doc/commands/items.ts';

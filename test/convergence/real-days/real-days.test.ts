@@ -3,7 +3,7 @@
 
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { timesRows } from '../../../renderer/features/run/times-rows.ts';
+import { timesRows } from '../../../renderer/features/run/times/times-rows.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { crc32 } from '../../../renderer/storage/checksum.ts';
+import { crc32 } from '../../../renderer/storage/log/checksum.ts';
 import { BROUGHT_BACK } from '../../../renderer/storage/safety/bring-back.ts';
 import { rootOf } from '../../../shared/doc/schema.ts';
 import { byRole, checkScreen, own, startTour, t, tourView } from '../support/tour.ts';

@@ -1,4 +1,4 @@
-import { type KEYS, shortcutsFor, toBinding } from '../../../renderer/ui/shortcuts.ts';
+import { type KEYS, shortcutsFor, toBinding } from '../../../renderer/ui/keyboard/shortcuts.ts';
 
 const IN_BROWSER = shortcutsFor({ isMac: process.platform === 'darwin', isDesktop: false });
 

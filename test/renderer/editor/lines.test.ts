@@ -1,7 +1,7 @@
 import { Editor, type JSONContent } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import { describe, expect, test } from 'vitest';
-import { leaveEmptyBullet, liftBullet } from '../../../renderer/editor/lift-bullet.ts';
+import { leaveEmptyBullet, liftBullet } from '../../../renderer/editor/keyboard/lift-bullet.ts';
 import { Lines } from '../../../renderer/editor/lines.ts';
 import { schemaExtensions } from '../../../renderer/editor/schema.ts';
 

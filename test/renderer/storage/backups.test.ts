@@ -16,15 +16,15 @@ import {
   scheduleBackups,
 } from '../../../renderer/session/library/backups.ts';
 import { PART_BYTES } from '../../../renderer/storage/backups/archive.ts';
-import { getBlob, putBlob } from '../../../renderer/storage/blobs.ts';
-import { crc32 } from '../../../renderer/storage/checksum.ts';
-import { compact } from '../../../renderer/storage/compaction.ts';
+import { getBlob, putBlob } from '../../../renderer/storage/files/blobs.ts';
 import { readSigningKeys } from '../../../renderer/storage/keys/signing-keys.ts';
 import { unlockKeys } from '../../../renderer/storage/keys/unlock-keys.ts';
 import type { LibraryDb } from '../../../renderer/storage/library-db.ts';
-import { loadMeeting } from '../../../renderer/storage/load-meeting.ts';
+import { crc32 } from '../../../renderer/storage/log/checksum.ts';
+import { compact } from '../../../renderer/storage/log/compaction.ts';
+import { loadMeeting } from '../../../renderer/storage/log/load-meeting.ts';
 import { createSettings } from '../../../renderer/storage/settings.ts';
-import { listVersions, readVersion } from '../../../renderer/storage/versions.ts';
+import { listVersions, readVersion } from '../../../renderer/storage/versions/versions.ts';
 import { createMeeting } from '../../../shared/doc/commands/meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import type { BackupChannel, BackupFolder } from '../../../shared/ipc/backups.ts';

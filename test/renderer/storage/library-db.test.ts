@@ -1,8 +1,8 @@
 import { Dexie } from 'dexie';
 import { expect, onTestFinished, test } from 'vitest';
 import * as Y from 'yjs';
-import { crc32 } from '../../../renderer/storage/checksum.ts';
 import { openLibrary } from '../../../renderer/storage/library.ts';
+import { crc32 } from '../../../renderer/storage/log/checksum.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { startOfMeeting } from '../../shared/doc/hostile.ts';
 import { newId } from '../../shared/doc/peers.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as Y from 'yjs';
-import { damageAdvice } from '../../../renderer/app/damage-advice.ts';
-import { compact } from '../../../renderer/storage/compaction.ts';
-import { derive } from '../../../renderer/storage/derived.ts';
+import { damageAdvice } from '../../../renderer/app/errors/damage-advice.ts';
 import { DELETED_KEPT, type Library, openLibrary } from '../../../renderer/storage/library.ts';
 import { type DatabasePlace, LibraryDb } from '../../../renderer/storage/library-db.ts';
-import type { MeetingSummary } from '../../../renderer/storage/meeting-summary.ts';
-import type { StoredMeeting } from '../../../renderer/storage/stored-meeting.ts';
+import { derive } from '../../../renderer/storage/lists/derived.ts';
+import type { MeetingSummary } from '../../../renderer/storage/lists/meeting-summary.ts';
+import { compact } from '../../../renderer/storage/log/compaction.ts';
+import type { StoredMeeting } from '../../../renderer/storage/log/stored-meeting.ts';
 import { addBlock } from '../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../shared/doc/commands/items.ts';

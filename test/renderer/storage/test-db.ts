@@ -4,11 +4,11 @@ import { Dexie } from 'dexie';
 import { IDBFactory, IDBKeyRange, IDBObjectStore } from 'fake-indexeddb';
 import { onTestFinished, vi } from 'vitest';
 import * as Y from 'yjs';
-import { crc32 } from '../../../renderer/storage/checksum.ts';
-import { compact } from '../../../renderer/storage/compaction.ts';
 import { type DatabaseOptions, type DatabasePlace, LibraryDb } from '../../../renderer/storage/library-db.ts';
-import { type LoadedMeeting, loadMeeting } from '../../../renderer/storage/load-meeting.ts';
-import { openStoredMeeting, type StoredMeeting } from '../../../renderer/storage/stored-meeting.ts';
+import { crc32 } from '../../../renderer/storage/log/checksum.ts';
+import { compact } from '../../../renderer/storage/log/compaction.ts';
+import { type LoadedMeeting, loadMeeting } from '../../../renderer/storage/log/load-meeting.ts';
+import { openStoredMeeting, type StoredMeeting } from '../../../renderer/storage/log/stored-meeting.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 

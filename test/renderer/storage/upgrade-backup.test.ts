@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { crc32 } from '../../../renderer/storage/checksum.ts';
 import type { LibraryDb } from '../../../renderer/storage/library-db.ts';
-import { loadMeeting } from '../../../renderer/storage/load-meeting.ts';
-import { listVersions, readVersion, thinVersions } from '../../../renderer/storage/versions.ts';
+import { crc32 } from '../../../renderer/storage/log/checksum.ts';
+import { loadMeeting } from '../../../renderer/storage/log/load-meeting.ts';
+import { listVersions, readVersion, thinVersions } from '../../../renderer/storage/versions/versions.ts';
 import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { metaOf, SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
 import { upgrade } from '../../../shared/doc/upgrade.ts';

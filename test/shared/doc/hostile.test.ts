@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { buildFacts } from '../../../renderer/storage/meeting-summary.ts';
+import { buildFacts } from '../../../renderer/storage/lists/meeting-summary.ts';
 import { readMeeting, watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { checkVersion } from '../../../shared/doc/upgrade.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { printedRecord } from '../../../renderer/features/history/printed-record.ts';
-import { timesRows } from '../../../renderer/features/run/times-rows.ts';
+import { timesRows } from '../../../renderer/features/run/times/times-rows.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { reportRun } from '../../../shared/domain/run/run-report.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { timesRows } from '../../../renderer/features/run/times-rows.ts';
+import { timesRows } from '../../../renderer/features/run/times/times-rows.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { registerLines } from '../../../shared/domain/registers/register-lines.ts';
 import { reportRun } from '../../../shared/domain/run/run-report.ts';

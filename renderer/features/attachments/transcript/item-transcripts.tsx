@@ -3,9 +3,9 @@ import { isTranscript, transcriptDay } from '../../../../shared/domain/files/tra
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useFileDesk } from '../../../session/meeting/files/file-desk.tsx';
+import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import styles from './transcript.module.css';
 import { TranscriptText } from './transcript-text.tsx';
 
@@ -17,7 +17,7 @@ export function ItemTranscripts({ item }: { readonly item: ItemId }) {
       return day && agendaItems([day]).some(({ id }) => id === item);
     }),
   );
-  const desk = useFileDesk();
+  const filesView = useFilesView();
   const [isOpen, setOpen] = useState(false);
   if (files.length === 0) return null;
   return (
@@ -27,7 +27,7 @@ export function ItemTranscripts({ item }: { readonly item: ItemId }) {
         files.map((file) => (
           <div key={file.id}>
             <TranscriptText file={file} item={item} />
-            <Button size="sm" onPress={() => desk.open(file.id)}>
+            <Button size="sm" onPress={() => filesView.open(file.id)}>
               {t('attachments.transcript.adjust')}
             </Button>
           </div>

@@ -1,9 +1,9 @@
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { isDateQuestion } from '../../../../shared/import/report/fidelity-report.ts';
-import { Checkbox } from '../../../ui/checkbox.tsx';
-import { Chip } from '../../../ui/chip.tsx';
-import { DateField } from '../../../ui/date-field.tsx';
+import { Checkbox } from '../../../ui/controls/checkbox.tsx';
+import { DateField } from '../../../ui/controls/date-field.tsx';
+import { Chip } from '../../../ui/display/chip.tsx';
 import { countWords } from '../count-words.ts';
 import { type Asking, answerDate } from '../date-questions.tsx';
 import { findingText } from '../finding-text.ts';

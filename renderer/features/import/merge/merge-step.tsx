@@ -7,7 +7,7 @@ import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { OpenedFile } from '../../../../shared/import/open-file.ts';
 import { findExisting, mergeHistory } from '../../../session/library/file-sync/merge-bundle.ts';
 import { type Services, useServices } from '../../../session/services.tsx';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { ImportPage } from '../import-page.tsx';
 import page from '../import-view.module.css';
 import { keepAttachments } from '../make-meeting.ts';

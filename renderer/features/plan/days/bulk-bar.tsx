@@ -6,7 +6,7 @@ import { useContext } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Button, IconButton } from '../../../ui/button.tsx';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
 import { canShift } from '../logic/shift-starts.ts';
 import styles from './bulk-bar.module.css';
 import { DayActsContext } from './day-acts.tsx';

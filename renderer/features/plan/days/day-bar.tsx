@@ -4,8 +4,8 @@ import { formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts'
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { IconButton } from '../../../ui/button.tsx';
-import { Segmented } from '../../../ui/segmented.tsx';
+import { IconButton } from '../../../ui/controls/button.tsx';
+import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from '../plan-view.module.css';
 import type { TimesShown } from './day-table.tsx';

@@ -25,10 +25,10 @@ import type { CalendarDate, TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Button } from '../../../ui/button.tsx';
-import { Chip } from '../../../ui/chip.tsx';
-import { Ellipsis } from '../../../ui/dots-icons.tsx';
-import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Chip } from '../../../ui/display/chip.tsx';
+import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
+import { MenuButton, type MenuEntry } from '../../../ui/overlays/menu.tsx';
 import { EditCell } from '../edit-cell.tsx';
 import { clockNotes } from '../logic/clock-notes.ts';
 import { firstStart } from '../logic/first-start.ts';
@@ -37,10 +37,10 @@ import { usePasteAgenda } from '../paste/paste-host.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { useStartDay } from '../start-day.tsx';
 import { useTicketEntries } from '../use-ticket-entries.tsx';
-import { BREAK_MINUTES } from './block-row.tsx';
-import { DateDialog } from './date-dialog.tsx';
 import { DayActsContext } from './day-acts.tsx';
 import styles from './day-table.module.css';
+import { DateDialog } from './dialogs/date-dialog.tsx';
+import { BREAK_MINUTES } from './rows/block-row.tsx';
 
 interface DayHeadProps {
   readonly day: Day;

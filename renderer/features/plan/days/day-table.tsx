@@ -24,14 +24,14 @@ import {
   PickedContext,
 } from './day-acts.tsx';
 import { DayHead } from './day-head.tsx';
-import { DayRows } from './day-rows.tsx';
 import styles from './day-table.module.css';
-import { ItemDialogs } from './item-dialogs.tsx';
+import { ItemDialogs } from './dialogs/item-dialogs.tsx';
+import { useDragItems } from './moving/use-drag-items.ts';
+import { useItemMoves } from './moving/use-item-moves.ts';
 import { focusMenu, handleRowKey, shiftClicks } from './row-keys.ts';
-import { useDragItems } from './use-drag-items.ts';
+import { DayRows } from './rows/day-rows.tsx';
+import { useIgnoredWarnings } from './rows/use-ignored-warnings.ts';
 import { useItemActs } from './use-item-acts.ts';
-import { useItemMoves } from './use-item-moves.ts';
-import { useLeftWarnings } from './use-left-warnings.ts';
 import { useRowFocus } from './use-row-focus.ts';
 import { useSelection } from './use-selection.ts';
 
@@ -82,7 +82,7 @@ export function DayTable(props: {
     () => (day && plan ? dayWarnings(day, plan, byId, zone) : []),
     [day, plan, byId, zone],
   );
-  const [open, leave] = useLeftWarnings(warnings);
+  const [open, leave] = useIgnoredWarnings(warnings);
   if (!day || !plan) return null;
 
   const shown = toOwn ? props.shown : 'meeting';

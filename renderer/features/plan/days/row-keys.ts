@@ -4,7 +4,7 @@
 import type { KeyboardEvent, MouseEvent } from 'react';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Step } from '../../../session/meeting/agenda/move-target.ts';
-import { shortcutKey } from '../../../ui/bind-keys.ts';
+import { shortcutKey } from '../../../ui/keyboard/bind-keys.ts';
 import type { Select } from './use-selection.ts';
 
 const STEPS: Readonly<Record<string, Step>> = {

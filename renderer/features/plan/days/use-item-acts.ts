@@ -14,7 +14,7 @@ import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
 import { findPlace } from '../../../session/meeting/agenda/move-target.ts';
 import { withCancelled, withoutItems } from '../../../session/meeting/agenda/moved-days.ts';
 import { type PinChange, pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
-import { announce } from '../../../ui/live-region.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
 import { shiftStarts } from '../logic/shift-starts.ts';
 import { usePlan } from '../plan-context.tsx';
 import { focusBeside } from './row-keys.ts';

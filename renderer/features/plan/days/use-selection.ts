@@ -6,7 +6,7 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
 import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { announce } from '../../../ui/live-region.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
 
 export interface Select {
   readonly toggle: (item: ItemId) => void;

@@ -8,7 +8,7 @@ import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { useSeriesMembers } from '../../../session/access/use-series-members.ts';
 import { useSync } from '../../../session/meeting/meeting-context.tsx';
 import type { Member } from '../../../session/sync-types.ts';
-import { Checkbox } from '../../../ui/checkbox.tsx';
+import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 
 const namesOf = (members: readonly Member[]): string =>
   formatList([...new Map(members.map(({ user, name }) => [user, shownName(name)])).values()]);

@@ -1,7 +1,7 @@
 // The pieces that the line of facts and the details are built from.
 
 import { type ReactNode, useId } from 'react';
-import { Button, type ButtonProps } from '../../../ui/button.tsx';
+import { Button, type ButtonProps } from '../../../ui/controls/button.tsx';
 import styles from './facts.module.css';
 
 export function LineButton(props: ButtonProps): ReactNode {

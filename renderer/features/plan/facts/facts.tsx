@@ -5,7 +5,7 @@ import { zoneCity } from '../../../../shared/domain/calendar/zones.ts';
 import { isImportSource } from '../../../../shared/domain/files/import-source.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useFileDesk } from '../../../session/meeting/files/file-desk.tsx';
+import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useSeriesOf } from '../../../session/series/use-series.ts';
 import { useServices } from '../../../session/services.tsx';
@@ -81,7 +81,7 @@ function Where(): ReactNode {
 }
 
 function Files(): ReactNode {
-  const { showAll } = useFileDesk();
+  const { showAll } = useFilesView();
   const count = useMeeting(({ attachments }) => attachments.filter((file) => !isImportSource(file)).length);
   return (
     count > 0 && (

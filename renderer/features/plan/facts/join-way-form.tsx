@@ -4,9 +4,9 @@ import { editJoinWay, moveJoinWay, removeJoinWay } from '../../../../shared/doc/
 import type { JoinWay, JoinWayKind } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Button, IconButton } from '../../../ui/button.tsx';
-import { Select } from '../../../ui/select.tsx';
-import { TextField } from '../../../ui/text-field.tsx';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
+import { TextField } from '../../../ui/controls/text-field.tsx';
 import { changedFields } from '../logic/changed-fields.ts';
 import { guessJoinKind } from '../logic/join-kind.ts';
 import { usePlan } from '../plan-context.tsx';

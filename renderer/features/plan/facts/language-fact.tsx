@@ -5,9 +5,9 @@ import { isLanguage, LANGUAGE_NAMES, LANGUAGES } from '../../../../shared/domain
 import { currentTranslator, t } from '../../../../shared/i18n/translate.ts';
 import { meetingLanguage } from '../../../../shared/publish/labels/meeting-language.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Button } from '../../../ui/button.tsx';
-import { Popover } from '../../../ui/popover.tsx';
-import { Select } from '../../../ui/select.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
+import { Popover } from '../../../ui/overlays/popover.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
 import styles from './facts.module.css';

@@ -11,9 +11,9 @@ import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { identify } from '../../../session/meeting/people/follow-people.ts';
 import { useClaims } from '../../../session/meeting/people/use-claims.ts';
 import { useServices } from '../../../session/services.tsx';
-import { Button } from '../../../ui/button.tsx';
-import { Select } from '../../../ui/select.tsx';
-import { useToasts } from '../../../ui/toast.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from './people.module.css';
 

@@ -8,7 +8,7 @@ import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t, translate } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
-import { Popover } from '../../../ui/popover.tsx';
+import { Popover } from '../../../ui/overlays/popover.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { LineButton, LineText } from './fact.tsx';
 import { RepeatForm } from './repeat-form.tsx';

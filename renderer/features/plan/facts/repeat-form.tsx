@@ -13,11 +13,11 @@ import { skipMeeting } from '../../../session/series/edit-series.ts';
 import { setRepeat } from '../../../session/series/repeat.ts';
 import { todayIn } from '../../../session/series/series-services.ts';
 import { useServices } from '../../../session/services.tsx';
-import { Button } from '../../../ui/button.tsx';
-import { Checkbox } from '../../../ui/checkbox.tsx';
-import { useRuleField } from '../../../ui/rule-field.tsx';
-import { Strip } from '../../../ui/strip.tsx';
-import { useToasts } from '../../../ui/toast.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Checkbox } from '../../../ui/controls/checkbox.tsx';
+import { useRuleField } from '../../../ui/controls/rule-field.tsx';
+import { Strip } from '../../../ui/display/strip.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { useBringAlong } from './bring-along.tsx';
 import styles from './facts.module.css';
 

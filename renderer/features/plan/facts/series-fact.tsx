@@ -5,10 +5,10 @@ import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-con
 import { leaveSeries, nameSeries } from '../../../session/series/repeat.ts';
 import { useEditableDocument, useEditableSeries, useSeriesOf } from '../../../session/series/use-series.ts';
 import { useServices } from '../../../session/services.tsx';
-import { IconButton } from '../../../ui/button.tsx';
-import { InlineText } from '../../../ui/inline-text.tsx';
-import { MenuButton } from '../../../ui/menu.tsx';
-import { useToasts } from '../../../ui/toast.tsx';
+import { IconButton } from '../../../ui/controls/button.tsx';
+import { InlineText } from '../../../ui/editing/inline-text.tsx';
+import { MenuButton } from '../../../ui/overlays/menu.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
 import styles from './facts.module.css';

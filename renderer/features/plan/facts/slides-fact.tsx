@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { addJoinWay, editJoinWay, removeJoinWay } from '../../../../shared/doc/commands/join-ways.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useFileDesk } from '../../../session/meeting/files/file-desk.tsx';
+import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Button } from '../../../ui/button.tsx';
-import { InlineText } from '../../../ui/inline-text.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { InlineText } from '../../../ui/editing/inline-text.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
 import styles from './facts.module.css';
@@ -20,7 +20,7 @@ export function SlidesFacts(): ReactNode {
       .filter((item) => item.cancelled === null && item.presenters.length > 0);
     return { due: items.length, present: items.filter(({ id }) => withFiles.has(id)).length };
   });
-  const { showAll } = useFileDesk();
+  const { showAll } = useFilesView();
   const setPolicy = (value: string) => {
     if (!policy) addJoinWay(doc, newId, { kind: 'slides', value });
     else if (value === '') removeJoinWay(doc, policy.id);

@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { Button } from '../../../ui/button.tsx';
-import { TrackerDialogContext, useTickets } from '../../../ui/tickets.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { TrackerDialogContext, useTickets } from '../../../ui/text/tickets.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { Fact } from './fact.tsx';
 import styles from './facts.module.css';

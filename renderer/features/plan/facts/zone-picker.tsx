@@ -1,10 +1,10 @@
 import { zoneCity, zoneLabel } from '../../../../shared/domain/calendar/zones.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { Button } from '../../../ui/button.tsx';
-import { announce } from '../../../ui/live-region.tsx';
-import { Popover } from '../../../ui/popover.tsx';
-import { ZoneBox } from '../../../ui/zone-box.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { ZoneBox } from '../../../ui/controls/zone-box.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
+import { Popover } from '../../../ui/overlays/popover.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from './facts.module.css';
 

@@ -2,9 +2,9 @@ import type { ReactNode } from 'react';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { PasteProblem } from '../../../../shared/import/paste/paste-text.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Strip } from '../../../ui/strip.tsx';
-import { TextField } from '../../../ui/text-field.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { TextField } from '../../../ui/controls/text-field.tsx';
+import { Strip } from '../../../ui/display/strip.tsx';
 import styles from './paste.module.css';
 
 export interface PasteFormProps {

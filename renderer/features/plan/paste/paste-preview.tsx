@@ -7,9 +7,9 @@ import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
 import { t, translate } from '../../../../shared/i18n/translate.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Chip } from '../../../ui/chip.tsx';
-import { KIND_NAMES } from '../days/item-row.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Chip } from '../../../ui/display/chip.tsx';
+import { KIND_NAMES } from '../days/rows/item-row.tsx';
 import styles from './paste.module.css';
 
 export interface PreviewDay {

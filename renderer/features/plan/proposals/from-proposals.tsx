@@ -4,7 +4,7 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { originWords, proposalsOf } from '../../../../shared/domain/plan/proposal-lineage.ts';
 import { translate } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { usePlanPeople } from '../plan-context.tsx';
 import { useShowProposal } from '../show-proposal.ts';
 import styles from './proposals.module.css';

@@ -1,7 +1,7 @@
 import { setProposalPresenters } from '../../../../shared/doc/commands/people.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { PeoplePicker } from '../people-picker.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from '../plan-view.module.css';

@@ -13,10 +13,10 @@ import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
 import { useServices } from '../../../session/services.tsx';
-import { Avatar } from '../../../ui/avatar.tsx';
-import { Button, IconButton } from '../../../ui/button.tsx';
-import { announce } from '../../../ui/live-region.tsx';
-import { TextField } from '../../../ui/text-field.tsx';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
+import { TextField } from '../../../ui/controls/text-field.tsx';
+import { Avatar } from '../../../ui/display/avatar.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from './comments.module.css';
 

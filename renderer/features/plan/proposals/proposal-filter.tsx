@@ -1,6 +1,6 @@
 import { t } from '../../../../shared/i18n/translate.ts';
-import { Select } from '../../../ui/select.tsx';
-import { TextField } from '../../../ui/text-field.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
+import { TextField } from '../../../ui/controls/text-field.tsx';
 import styles from './proposals.module.css';
 import type { Sort, Wanted } from './shown-proposals.ts';
 

@@ -7,8 +7,8 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import type { UndoStep } from '../../../session/meeting/undo.ts';
 import { cx } from '../../../ui/cx.ts';
-import { GripDots } from '../../../ui/dots-icons.tsx';
-import { announce } from '../../../ui/live-region.tsx';
+import { GripDots } from '../../../ui/display/dots-icons.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
 import styles from './proposals.module.css';
 import type { ProposalMoves } from './use-proposal-moves.ts';
 

@@ -3,7 +3,7 @@ import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting } from '../../../session/meeting/meeting-context.tsx';
-import { Kbd } from '../../../ui/kbd.tsx';
+import { Kbd } from '../../../ui/keyboard/kbd.tsx';
 import { usePlan } from '../plan-context.tsx';
 import type { ProposalGoal } from '../show-proposal.ts';
 import { handleCardKey } from './card-keys.ts';

@@ -7,9 +7,9 @@ import type { ProposalId } from '../../../../shared/domain/ids.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
 import type { RichDoc } from '../../../../shared/text/rich-text.ts';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
-import { RichTextView } from '../../../ui/rich-text-view.tsx';
+import { RichTextView } from '../../../ui/text/rich-text-view.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from './proposals.module.css';
 

@@ -6,10 +6,10 @@ import { searchPeople } from '../../../../shared/domain/people/person-search.ts'
 import { parseEstimate } from '../../../../shared/domain/plan/estimate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { TextField } from '../../../ui/controls/text-field.tsx';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
-import { announce } from '../../../ui/live-region.tsx';
-import { TextField } from '../../../ui/text-field.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from './proposals.module.css';
 

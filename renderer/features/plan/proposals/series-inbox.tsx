@@ -14,11 +14,11 @@ import { useInbox } from '../../../session/series/use-inbox.ts';
 import { useEditableDocument, useSeriesOf } from '../../../session/series/use-series.ts';
 import { useToday } from '../../../session/series/use-today.ts';
 import { useServices } from '../../../session/services.tsx';
-import { Button } from '../../../ui/button.tsx';
-import { announce } from '../../../ui/live-region.tsx';
-import { TicketText } from '../../../ui/tickets.tsx';
-import { useToasts } from '../../../ui/toast.tsx';
-import { TopicFacts } from '../../../ui/topic-facts.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { TopicFacts } from '../../../ui/display/topic-facts.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { TicketText } from '../../../ui/text/tickets.tsx';
 import { usePlan } from '../plan-context.tsx';
 import styles from './proposals.module.css';
 

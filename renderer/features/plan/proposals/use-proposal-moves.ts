@@ -6,7 +6,7 @@ import { moveProposal } from '../../../../shared/doc/commands/proposals.ts';
 import type { DayId, ItemId, ProposalId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { announce } from '../../../ui/live-region.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
 import { usePlan } from '../plan-context.tsx';
 import { useAddToDay } from '../use-schedule.ts';
 import { indexAmong } from './shown-proposals.ts';

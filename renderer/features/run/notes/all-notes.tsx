@@ -8,7 +8,7 @@ import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { cx } from '../../../ui/cx.ts';
-import page from '../item-page.module.css';
+import page from '../item/item-page.module.css';
 import { useRun } from '../run-context.tsx';
 import styles from './notes.module.css';
 import { NotesSection } from './notes-section.tsx';

@@ -8,17 +8,17 @@ import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
-import { useFileDesk } from '../../../session/meeting/files/file-desk.tsx';
+import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
 import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
 import { isToWrite } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
-import { Chip } from '../../../ui/chip.tsx';
-import { ItemTitle } from '../item-title.tsx';
-import { Preparation } from '../preparation.tsx';
-import { useCaretSource } from '../use-caret-source.ts';
+import { Chip } from '../../../ui/display/chip.tsx';
+import type { FocusMinutes } from '../controls/use-typing-focus.ts';
+import { ItemTitle } from '../item/item-title.tsx';
+import { Preparation } from '../item/preparation.tsx';
+import { useCaretSource } from '../item/use-caret-source.ts';
 import { useNames, usePeople } from '../use-names.ts';
-import type { FocusMinutes } from '../use-typing-focus.ts';
 import styles from './notes.module.css';
 
 interface SectionProps {
@@ -80,7 +80,7 @@ function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): 
   const people = usePeople();
   const presenters = useNames()(item.presenters);
   const carets = useCaretSource(item.id, 'minutes');
-  const { listOf } = useFileDesk();
+  const { listOf } = useFilesView();
   const prep = itemText(doc, item.id, 'prep');
   const minutes = itemText(doc, item.id, 'minutes');
   return (

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { Avatar } from '../../../ui/avatar.tsx';
-import styles from '../clock.module.css';
+import { Avatar } from '../../../ui/display/avatar.tsx';
+import styles from '../clock/clock.module.css';
 import type { Expected } from './expected-people.ts';
 import { PersonLine } from './person-line.tsx';
 

@@ -8,9 +8,9 @@ import { doingWords, doubtWords, itemOf } from '../../../session/meeting/people/
 import { markOf, useSeconds } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
 import type { PersonHere } from '../../../session/sync-types.ts';
-import { Avatar } from '../../../ui/avatar.tsx';
-import { Button } from '../../../ui/button.tsx';
-import styles from '../clock.module.css';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Avatar } from '../../../ui/display/avatar.tsx';
+import styles from '../clock/clock.module.css';
 import { useRun } from '../run-context.tsx';
 import { type Expected, partOf } from './expected-people.ts';
 import { PersonLine } from './person-line.tsx';

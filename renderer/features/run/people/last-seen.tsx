@@ -4,8 +4,8 @@ import { useIsOffline, usePeopleHere, useSyncStatus } from '../../../session/mee
 import { clockAt, type WhereAbouts, wasWords } from '../../../session/meeting/people/people-words.ts';
 import { useServices } from '../../../session/services.tsx';
 import type { PersonHere } from '../../../session/sync-types.ts';
-import { Avatar } from '../../../ui/avatar.tsx';
-import styles from '../clock.module.css';
+import { Avatar } from '../../../ui/display/avatar.tsx';
+import styles from '../clock/clock.module.css';
 import { useRun } from '../run-context.tsx';
 import { type Expected, partOf } from './expected-people.ts';
 import { PersonLine } from './person-line.tsx';

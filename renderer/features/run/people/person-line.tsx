@@ -1,5 +1,5 @@
 import { shownName } from '../../../../shared/i18n/display-names.ts';
-import styles from '../clock.module.css';
+import styles from '../clock/clock.module.css';
 
 /** One person in the column beside the minutes: who, and in one line what about them. */
 export function PersonLine(props: {

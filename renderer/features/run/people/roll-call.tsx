@@ -1,7 +1,7 @@
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Segmented } from '../../../ui/segmented.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Segmented } from '../../../ui/controls/segmented.tsx';
 import styles from './attendance.module.css';
 import { useConnected } from './use-connected.ts';
 import type { Taking } from './use-taking.ts';

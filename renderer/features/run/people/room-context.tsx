@@ -14,9 +14,9 @@ import { type Attendance, readAttendance } from '../../../../shared/domain/atten
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
-import { bindKeys } from '../../../ui/bind-keys.ts';
-import { KEYS, toBinding } from '../../../ui/shortcuts.ts';
-import { useOffered } from '../../../ui/view-commands.tsx';
+import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
+import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
+import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { useRun } from '../run-context.tsx';
 import type { Columns } from '../use-columns.ts';
 import { findSitting, type Sitting } from './sitting.ts';

@@ -4,7 +4,7 @@ import { timesOfItem } from '../../../../shared/domain/attendance/room-words.ts'
 import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { firstName } from '../../../session/meeting/people/people-words.ts';
 import { clockOf } from '../../../session/meeting/run/pace-words.ts';
-import { Button } from '../../../ui/button.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
 import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import styles from './attendance.module.css';

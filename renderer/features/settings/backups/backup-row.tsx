@@ -3,8 +3,8 @@ import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type BackupEntry, backupTime } from '../../../session/library/backups.ts';
-import { Button } from '../../../ui/button.tsx';
-import { Select } from '../../../ui/select.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
 import styles from './backups.module.css';
 
 export const backupTitle = ({ label }: BackupEntry): string =>

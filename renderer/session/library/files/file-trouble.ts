@@ -2,7 +2,7 @@
 
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { saveProblem } from '../../../storage/save-problem.ts';
+import { saveProblem } from '../../../storage/log/save-problem.ts';
 import type { FileTrouble } from '../../../sync/blobs/exchange-types.ts';
 
 export function troubleWords(trouble: FileTrouble): string {

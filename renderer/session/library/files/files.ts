@@ -6,8 +6,8 @@ import { createDisposer, type Dispose } from '../../../../shared/base/disposer.t
 import { isSha256, MAX_MEETING_FILES } from '../../../../shared/domain/files/file-pieces.ts';
 import type { Attachment, Meeting } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import type { KeptFiles } from '../../../storage/kept-files.ts';
-import type { MeetingShelf } from '../../../storage/meeting-shelf.ts';
+import type { KeptFiles } from '../../../storage/files/kept-files.ts';
+import type { MeetingShelf } from '../../../storage/files/meeting-files.ts';
 import type { Exchange, ExchangeOptions } from '../../../sync/blobs/exchange-types.ts';
 import type { MemoryKeeper } from '../rooms/memory-keeper.ts';
 import { type RoomMemory, withCopies } from '../rooms/room-memory.ts';

@@ -4,8 +4,8 @@ import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Invite } from '../../../../shared/invite/invite.ts';
 import type { Library } from '../../../storage/library.ts';
+import type { MeetingSummary } from '../../../storage/lists/meeting-summary.ts';
 import { ROOMS } from '../../../storage/meeting-rows.ts';
-import type { MeetingSummary } from '../../../storage/meeting-summary.ts';
 import type { Room } from '../../sync-types.ts';
 import { type RoomMemory, readRoomMemory, roomKey, sameInvite } from './room-memory.ts';
 

@@ -14,7 +14,7 @@ import { MAX_FILE_SIZE, MAX_MEETING_FILES } from '../../../../shared/domain/file
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { Attachment } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { saveProblem } from '../../../storage/save-problem.ts';
+import { saveProblem } from '../../../storage/log/save-problem.ts';
 import type { Services } from '../../services.tsx';
 import type { OpenMeeting } from '../open-meeting.ts';
 

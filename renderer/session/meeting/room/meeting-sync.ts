@@ -7,7 +7,7 @@ import type { Meeting } from '../../../../shared/domain/meeting.ts';
 import { message, UserError } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type Invite, MAX_TITLE, SECRET_LENGTH } from '../../../../shared/invite/invite.ts';
-import type { StoredMeeting } from '../../../storage/stored-meeting.ts';
+import type { StoredMeeting } from '../../../storage/log/stored-meeting.ts';
 import { waitsForSeries } from '../../access/series-link.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
 import { followFiles, type MeetingFiles } from '../../library/files/files.ts';

@@ -6,7 +6,7 @@ import { ok, type Result } from '../../../../shared/base/result.ts';
 import { watchMeeting } from '../../../../shared/doc/read-meeting.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
-import type { OpenError } from '../../../storage/open-error.ts';
+import type { OpenError } from '../../../storage/log/open-error.ts';
 import { readRoomMemory, roomKey } from '../../library/rooms/room-memory.ts';
 import type { Services } from '../../services.tsx';
 import { openTimerLine, type TimerLine } from './timer-line.ts';

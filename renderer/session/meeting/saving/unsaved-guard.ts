@@ -1,7 +1,7 @@
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { Host } from '../../../platform/host.ts';
-import type { SaveFailures } from '../../../storage/save-failures.ts';
-import type { StoredMeeting } from '../../../storage/stored-meeting.ts';
+import type { SaveFailures } from '../../../storage/log/save-failures.ts';
+import type { StoredMeeting } from '../../../storage/log/stored-meeting.ts';
 import { drafts, saveDrafts } from '../../../stores/drafts.ts';
 
 /** `saved` alternates with `saving` at every key; the host hears of it once the typing pauses. */

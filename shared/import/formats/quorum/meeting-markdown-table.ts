@@ -1,4 +1,4 @@
-// Tables that are HTML around cells of Markdown (shared/publish/markdown-table.ts): their tags come as blocks of HTML between
+// Tables that are HTML around cells of Markdown (shared/publish/markdown/markdown-table.ts): their tags come as blocks of HTML between
 // the blocks of the cells.
 
 import type { RichBlock } from '../../../text/rich-text.ts';

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { duplicateLines } from '../../../../renderer/editor/move/line-acts.ts';
 import { asOneStep } from '../../../../renderer/editor/undo.ts';
-import { RichTextView } from '../../../../renderer/ui/rich-text-view.tsx';
+import { RichTextView } from '../../../../renderer/ui/text/rich-text-view.tsx';
 import { duplicateItem } from '../../../../shared/doc/commands/duplicate-item.ts';
 import { returnToProposals } from '../../../../shared/doc/commands/postpone.ts';
 import { addProposal, scheduleProposal } from '../../../../shared/doc/commands/proposals.ts';

@@ -3,7 +3,7 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { renderOutput } from '../../../../electron/cli/render-output.ts';
-import { derive } from '../../../../renderer/storage/derived.ts';
+import { derive } from '../../../../renderer/storage/lists/derived.ts';
 import { changesBetween } from '../../../../shared/doc/changes-between.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { checkRichDoc } from '../../../../shared/text/rich-text-check.ts';

@@ -6,7 +6,7 @@ import { StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import * as Y from 'yjs';
 import { TextEditor } from '../../../../renderer/editor/text-editor.tsx';
-import { NO_IMAGE, type TextImages, TextImagesProvider } from '../../../../renderer/ui/text-images.tsx';
+import { NO_IMAGE, type TextImages, TextImagesProvider } from '../../../../renderer/ui/text/text-images.tsx';
 import type { AttachmentId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';

@@ -1,6 +1,6 @@
 // Registers for tests: action items of invented meetings, with only what matters said.
 
-import { type ActionEntry, actionEntries } from '../../../../renderer/features/actions/action-entry.ts';
+import { type ActionEntry, actionEntries } from '../../../../renderer/features/actions/model/action-entry.ts';
 import type { ActionId, ItemId, MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { ActionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';

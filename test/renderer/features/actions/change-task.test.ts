@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { type ActionEntry, actionEntries } from '../../../../renderer/features/actions/action-entry.ts';
+import { type ActionEntry, actionEntries } from '../../../../renderer/features/actions/model/action-entry.ts';
 import {
   type ActionChange,
   applyChanges,
   inverseOf,
   toStatus,
-} from '../../../../renderer/features/actions/change-action.ts';
-import { reviewedStatuses, withChangeNote } from '../../../../renderer/features/actions/change-note.ts';
-import { ambiguousName, readTask } from '../../../../renderer/features/actions/read-task.ts';
-import { peopleOf, teamRegisters } from '../../../../renderer/features/actions/team.ts';
+} from '../../../../renderer/features/actions/model/change-action.ts';
+import { reviewedStatuses, withChangeNote } from '../../../../renderer/features/actions/model/change-note.ts';
+import { ambiguousName, readTask } from '../../../../renderer/features/actions/model/read-task.ts';
+import { peopleOf, teamRegisters } from '../../../../renderer/features/actions/model/team.ts';
 import { appendActions } from '../../../../shared/doc/commands/append-action.ts';
 import { removeAction, restoreAction } from '../../../../shared/doc/commands/rewrite-action.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';

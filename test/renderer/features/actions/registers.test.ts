@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { actionEntries, isOverdue } from '../../../../renderer/features/actions/action-entry.ts';
+import { actionEntries, isOverdue } from '../../../../renderer/features/actions/model/action-entry.ts';
 import {
   arrangeActions,
   BY_DUE,
   type GroupBy,
   type Order,
-} from '../../../../renderer/features/actions/arrange-actions.ts';
-import { collectDecisions, earlierThan } from '../../../../renderer/features/actions/decision-entry.ts';
+} from '../../../../renderer/features/actions/model/arrange-actions.ts';
+import { collectDecisions, earlierThan } from '../../../../renderer/features/actions/model/decision-entry.ts';
 import {
   type ActionFilter,
   findActions,
@@ -14,7 +14,7 @@ import {
   ME,
   NOBODY,
   placeOf,
-} from '../../../../renderer/features/actions/find-actions.ts';
+} from '../../../../renderer/features/actions/model/find-actions.ts';
 import type { DecisionId, PersonId } from '../../../../shared/domain/ids.ts';
 import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
 import type { DecisionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';

@@ -3,12 +3,12 @@
 
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ReviewTasks } from '../../../../renderer/features/actions/review-tasks.tsx';
+import { ReviewTasks } from '../../../../renderer/features/actions/lists/review-tasks.tsx';
 import { roomKey } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { ServicesProvider } from '../../../../renderer/session/services.tsx';
-import { ToastProvider } from '../../../../renderer/ui/toast.tsx';
+import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';

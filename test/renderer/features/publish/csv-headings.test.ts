@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { actionCells } from '../../../../renderer/features/actions/action-cells.ts';
-import { timesRows } from '../../../../renderer/features/run/times-rows.ts';
+import { actionCells } from '../../../../renderer/features/actions/model/action-cells.ts';
+import { timesRows } from '../../../../renderer/features/run/times/times-rows.ts';
 import { forScripts } from '../../../../renderer/session/library/exports/script-headings.ts';
 import { ENGLISH } from '../../../../shared/i18n/message.ts';
 import { setTranslator, t } from '../../../../shared/i18n/translate.ts';

@@ -4,7 +4,7 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { LineText } from '../../../../renderer/features/actions/task-tickets.tsx';
+import { LineText } from '../../../../renderer/features/actions/details/task-tickets.tsx';
 import { EditCell } from '../../../../renderer/features/plan/edit-cell.tsx';
 import { PlanView } from '../../../../renderer/features/plan/plan-view.tsx';
 import { Fetching } from '../../../../renderer/features/tickets/fetching.tsx';
@@ -13,8 +13,8 @@ import { createTicketFetcher } from '../../../../renderer/features/tickets/ticke
 import type { TicketSource } from '../../../../renderer/features/tickets/ticket-source.ts';
 import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
 import { ServicesProvider } from '../../../../renderer/session/services.tsx';
-import { TicketText } from '../../../../renderer/ui/tickets.tsx';
-import { ToastProvider } from '../../../../renderer/ui/toast.tsx';
+import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
+import { TicketText } from '../../../../renderer/ui/text/tickets.tsx';
 import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../../shared/doc/commands/days.ts';
 import { addItem } from '../../../../shared/doc/commands/items.ts';

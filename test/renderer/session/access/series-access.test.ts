@@ -5,7 +5,7 @@ import { beginRestoring } from '../../../../renderer/session/library/restoring.t
 import { addTask } from '../../../../renderer/session/series/task-list.ts';
 import { backUpLibrary } from '../../../../renderer/storage/backups/back-up.ts';
 import { restoreMeeting } from '../../../../renderer/storage/backups/restore.ts';
-import { refreshIndex } from '../../../../renderer/storage/meeting-index.ts';
+import { refreshIndex } from '../../../../renderer/storage/lists/meeting-index.ts';
 import { post } from '../../../../renderer/sync/relay/room-admin.ts';
 import { accessForMeeting, writeSeriesEntry } from '../../../../renderer/sync/relay/series-entry.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';

@@ -12,7 +12,7 @@ import { spreadMerges } from '../../../../renderer/session/meeting/people/spread
 import { spreadClaims } from '../../../../renderer/session/series/keep-listed.ts';
 import { setRepeat } from '../../../../renderer/session/series/repeat.ts';
 import { addTask } from '../../../../renderer/session/series/task-list.ts';
-import { derive } from '../../../../renderer/storage/derived.ts';
+import { derive } from '../../../../renderer/storage/lists/derived.ts';
 import { appendAction } from '../../../../shared/doc/commands/append-action.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import {

@@ -1,8 +1,8 @@
 // Computers that exchange files in one process: real exchanges over real libraries, and lines between them that are cut,
 // replaced and lied over.
 import { onTestFinished, vi } from 'vitest';
+import type { MeetingShelf } from '../../../../renderer/storage/files/meeting-files.ts';
 import { type Library, openLibrary } from '../../../../renderer/storage/library.ts';
-import type { MeetingShelf } from '../../../../renderer/storage/meeting-shelf.ts';
 import { createExchange } from '../../../../renderer/sync/blobs/exchange.ts';
 import type { Exchange } from '../../../../renderer/sync/blobs/exchange-types.ts';
 import { type FileMessage, readFileMessage } from '../../../../renderer/sync/blobs/file-message.ts';

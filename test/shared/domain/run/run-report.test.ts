@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { timesRows, timesWord } from '../../../../renderer/features/run/times-rows.ts';
+import { timesRows, timesWord } from '../../../../renderer/features/run/times/times-rows.ts';
 import { endWord } from '../../../../renderer/session/meeting/run/pace-words.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { minutesOf, reportRun } from '../../../../shared/domain/run/run-report.ts';

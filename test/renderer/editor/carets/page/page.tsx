@@ -15,7 +15,7 @@ import type {
   PeerCaret,
 } from '../../../../../renderer/editor/carets/caret-source.ts';
 import { TextEditor } from '../../../../../renderer/editor/text-editor.tsx';
-import sheet from '../../../../../renderer/features/run/item-page.module.css';
+import sheet from '../../../../../renderer/features/run/item/item-page.module.css';
 import run from '../../../../../renderer/features/run/run-view.module.css';
 import type { PersonId } from '../../../../../shared/domain/ids.ts';
 import type { Person } from '../../../../../shared/domain/meeting.ts';

@@ -19,8 +19,8 @@ import { MeetingProvider } from '../../../../../renderer/session/meeting/meeting
 import { openMeeting } from '../../../../../renderer/session/meeting/open-meeting.ts';
 import { ServicesProvider } from '../../../../../renderer/session/services.tsx';
 import { openLibrary } from '../../../../../renderer/storage/library.ts';
-import { LiveRegion } from '../../../../../renderer/ui/live-region.tsx';
-import { ToastProvider } from '../../../../../renderer/ui/toast.tsx';
+import { LiveRegion } from '../../../../../renderer/ui/overlays/live-region.tsx';
+import { ToastProvider } from '../../../../../renderer/ui/overlays/toast.tsx';
 import { writeRecord } from '../../../../../shared/doc/record.ts';
 import type { ItemId } from '../../../../../shared/domain/ids.ts';
 import type { TimeZone } from '../../../../../shared/domain/time.ts';

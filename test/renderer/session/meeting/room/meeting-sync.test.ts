@@ -2,7 +2,7 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as Y from 'yjs';
-import { stripWords } from '../../../../../renderer/features/share/strip-words.ts';
+import { stripWords } from '../../../../../renderer/features/share/merges/strip-words.ts';
 import { readRoomMemory, roomKey } from '../../../../../renderer/session/library/rooms/room-memory.ts';
 import { type OpenMeeting, openMeeting } from '../../../../../renderer/session/meeting/open-meeting.ts';
 import { encodeClock } from '../../../../../renderer/session/meeting/room/clock-wire.ts';

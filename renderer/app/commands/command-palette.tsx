@@ -1,0 +1,147 @@
+// Ctrl K: commands, meetings, series, in a meeting its agenda items, and below them whatever was ever written. What is found in
+// texts comes a moment later, and stands last: nothing moves under the cursor.
+
+import { Calendar, CornerDownLeft, ListOrdered, Repeat, Search, Zap } from 'lucide-react';
+import { type KeyboardEvent, type ReactNode, useMemo, useState } from 'react';
+import { Autocomplete } from 'react-aria-components/Autocomplete';
+import { Header } from 'react-aria-components/Header';
+import { Input } from 'react-aria-components/Input';
+import { Menu, MenuItem, MenuSection } from 'react-aria-components/Menu';
+import { TextField } from 'react-aria-components/TextField';
+import { t } from '../../../shared/i18n/translate.ts';
+import { useKeptMeetings } from '../../session/library/use-meetings.ts';
+import { Kbd } from '../../ui/keyboard/kbd.tsx';
+import { useViewCommands } from '../../ui/keyboard/view-commands.tsx';
+import { Dialog } from '../../ui/overlays/dialog.tsx';
+import styles from './command-palette.module.css';
+import { type Command, findCommands } from './commands.ts';
+import {
+  type PaletteGoal,
+  useItemDestinations,
+  usePaletteDestinations,
+  useSeriesDestinations,
+} from './use-palette-destinations.ts';
+import { usePaletteHits } from './use-palette-hits.tsx';
+
+const MOST_OF_A_KIND = 8;
+
+export interface CommandPaletteProps {
+  readonly commands: readonly Command[];
+  readonly onGo: (path: string) => void;
+  readonly onClose: () => void;
+}
+
+interface Line {
+  readonly id: string;
+  readonly label: string;
+  /** The label as it is seen, where that is more than its words. */
+  readonly marked?: ReactNode;
+  readonly detail?: string | undefined;
+  readonly keys?: string | undefined;
+  readonly icon: ReactNode;
+  readonly run: () => void;
+}
+
+/**
+ * At once: `autoFocus` of react-aria can be a frame late, and what is typed until then went to the page. Over another dialog,
+ * which does not let go of the focus before, that is still what moves it.
+ */
+const takeFocus = (field: HTMLInputElement | null): void => field?.focus();
+
+export function CommandPalette(props: CommandPaletteProps) {
+  const { commands, onGo, onClose } = props;
+  const kept = useKeptMeetings();
+  const meetings = usePaletteDestinations(kept?.meetings ?? null);
+  const series = useSeriesDestinations(kept?.all);
+  const items = useItemDestinations();
+  const here = useViewCommands();
+  const [text, setText] = useState('');
+  const texts = usePaletteHits(text);
+  const groups = useMemo(() => {
+    const goals = (list: readonly PaletteGoal[], icon: ReactNode): readonly Line[] =>
+      findCommands(list, text)
+        .slice(0, MOST_OF_A_KIND)
+        .map((goal) => ({ ...goal, icon, run: () => onGo(goal.path) }));
+    const asked = (group: Command['group']): readonly Line[] =>
+      findCommands(
+        commands.filter((command) => command.group === group && !command.keysOnly),
+        text,
+      ).map((command) => ({
+        id: command.id,
+        label: command.label,
+        keys: command.keys?.[0],
+        icon: group === 'action' ? <Zap /> : <CornerDownLeft />,
+        run: command.run,
+      }));
+    const offered: readonly Line[] = findCommands(here, text).map((act) => ({ ...act, icon: <Zap /> }));
+    const written: readonly Line[] = texts.map((line) => ({ ...line, run: () => onGo(line.path) }));
+    return [
+      { name: t('app.palette.thisView'), lines: offered },
+      { name: t('app.palette.items'), lines: text ? goals(items, <ListOrdered />) : [] },
+      { name: t('library.meetings'), lines: goals(meetings, <Calendar />) },
+      { name: t('app.nav.series'), lines: text ? goals(series, <Repeat />) : [] },
+      { name: t('app.palette.goTo'), lines: asked('navigation') },
+      { name: t('app.palette.commands'), lines: asked('action') },
+      { name: t('app.palette.matches'), lines: written },
+    ].filter((group) => group.lines.length > 0);
+  }, [text, commands, meetings, series, items, texts, here, onGo]);
+
+  /** Until the list has pointed at its first line, which takes it a moment after each letter, Enter is for that one. */
+  const takeFirst = (event: KeyboardEvent) => {
+    const pointed = event.target instanceof Element && event.target.getAttribute('aria-activedescendant');
+    const first = groups[0]?.lines[0];
+    if (event.key !== 'Enter' || event.nativeEvent.isComposing || !text || !first) return;
+    if (pointed && document.getElementById(pointed)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    onClose();
+    first.run();
+  };
+
+  return (
+    <Dialog title={t('app.palette.title')} isOpen onOpenChange={(open) => !open && onClose()} bare size="md">
+      {/* What is found is decided above, by words; the filter of Autocomplete would only see labels. */}
+      <Autocomplete inputValue={text} onInputChange={setText}>
+        <div className={styles.head} onKeyDownCapture={takeFirst}>
+          <Search />
+          <TextField aria-label={t('app.palette.field')} autoFocus className={styles.field ?? ''}>
+            <Input ref={takeFocus} className={styles.input ?? ''} placeholder={t('app.palette.field')} />
+          </TextField>
+        </div>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and what is in it has the focus of the field */}
+        <div className={styles.scroller} tabIndex={0}>
+          <Menu
+            aria-label={t('app.palette.results')}
+            className={styles.list ?? ''}
+            renderEmptyState={() => <div className={styles.none}>{t('common.nothingFound')}</div>}
+          >
+            {groups.map((group) => (
+              <MenuSection key={group.name} id={group.name}>
+                <Header className={styles.group ?? ''}>{group.name}</Header>
+                {group.lines.map((line) => (
+                  <MenuItem
+                    key={line.id}
+                    id={line.id}
+                    textValue={line.label}
+                    className={styles.entry ?? ''}
+                    onAction={() => {
+                      onClose();
+                      line.run();
+                    }}
+                  >
+                    {line.icon}
+                    <span className={styles.label}>
+                      {line.marked ?? line.label}{' '}
+                      {line.detail && <span className={styles.detail}>{line.detail}</span>}
+                    </span>
+                    {line.keys && <Kbd keys={line.keys} />}
+                  </MenuItem>
+                ))}
+              </MenuSection>
+            ))}
+          </Menu>
+        </div>
+      </Autocomplete>
+    </Dialog>
+  );
+}

@@ -1,0 +1,43 @@
+import { useEffect } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { bindKeys } from '../../ui/keyboard/bind-keys.ts';
+import { IS_MAC } from '../../ui/keyboard/shortcuts.ts';
+import { announce } from '../../ui/overlays/live-region.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
+import { hasTextFocus, isInRichText } from '../focus/text-focus.ts';
+
+/**
+ * Undo and redo of what was done to the meeting. A text that has the focus keeps these keys for itself, but for what was done
+ * after all that was typed: whoever moves on from within the minutes takes that back, and no words.
+ */
+export function useMeetingKeys(): void {
+  const { undo } = useOpenMeeting();
+  const { drop, show } = useToasts();
+  useEffect(() => {
+    const step = (way: 'undo' | 'redo', done: string) => (event: KeyboardEvent) => {
+      const isTexts = hasTextFocus() && !(isInRichText() && undo.isNewest(way));
+      if (event.defaultPrevented || isTexts) return;
+      event.preventDefault();
+      event.stopPropagation();
+      const { canUndo, canRedo } = undo.state.getState();
+      if (undo[way]()) {
+        // Its offer to undo is taken.
+        drop('meeting');
+        announce(done);
+      } else if (way === 'undo' ? canUndo : canRedo) {
+        show({ text: t(way === 'undo' ? 'common.cannotUndo' : 'app.cannotRedo') });
+      }
+    };
+    const redo = step('redo', t('app.redone'));
+    return bindKeys(
+      {
+        '$mod+z': step('undo', t('common.undone')),
+        '$mod+Shift+z': redo,
+        ...(!IS_MAC && { '$mod+y': redo }),
+      },
+      // Before the editor sees them.
+      { capture: true, repeat: false },
+    );
+  }, [undo, drop, show]);
+}

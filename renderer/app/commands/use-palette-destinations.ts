@@ -1,0 +1,66 @@
+import { useMemo } from 'react';
+import { formatDate, formatDateRange } from '../../../shared/domain/calendar/display.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import type { MeetingSummary } from '../../features/library/meeting-summary.ts';
+import { listSeries } from '../../session/series/series-list.ts';
+import { useCurrentMeeting } from '../meeting/current-meeting.tsx';
+import { meetingPath, seriesPath } from '../routes/paths.ts';
+
+/** Something to go to. */
+export interface PaletteGoal {
+  readonly id: string;
+  readonly label: string;
+  readonly detail: string;
+  readonly path: string;
+}
+
+/** The agenda items of the open meeting; none outside of one. */
+export function useItemDestinations(): readonly PaletteGoal[] {
+  const open = useCurrentMeeting();
+  return useMemo(() => {
+    if (!open) return [];
+    const { days } = open.meeting.getState();
+    return days.flatMap((day) =>
+      day.blocks
+        .flatMap((block) => block.items)
+        .map((item) => ({
+          id: item.id,
+          label: item.title,
+          detail: formatDate(day.date, 'short'),
+          path: meetingPath(open.id, 'run', item.id),
+        })),
+    );
+  }, [open]);
+}
+
+/** `all`: every document of this device. */
+export function useSeriesDestinations(all: readonly MeetingSummary[] | undefined): readonly PaletteGoal[] {
+  return useMemo(
+    () =>
+      listSeries(all ?? []).map(({ key, name }) => ({
+        id: `series/${key}`,
+        label: name || t('common.untitledMeeting'),
+        detail: t('common.series'),
+        path: seriesPath(key),
+      })),
+    [all],
+  );
+}
+
+/** The meetings as places to go to. */
+export function usePaletteDestinations(meetings: readonly MeetingSummary[] | null): readonly PaletteGoal[] {
+  return useMemo(
+    () =>
+      (meetings ?? []).map((meeting) => ({
+        id: meeting.id,
+        label: meeting.title || t('common.untitledMeeting'),
+        detail: meeting.template
+          ? t('library.template')
+          : meeting.firstDay && meeting.lastDay
+            ? formatDateRange(meeting.firstDay, meeting.lastDay)
+            : t('search.noDate'),
+        path: meetingPath(meeting.id, meeting.live ? 'run' : 'plan'),
+      })),
+    [meetings],
+  );
+}

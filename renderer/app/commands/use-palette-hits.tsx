@@ -1,0 +1,60 @@
+import { TextSearch } from 'lucide-react';
+import { type ReactNode, useMemo } from 'react';
+import { t } from '../../../shared/i18n/translate.ts';
+import { KINDS } from '../../features/search/kinds.tsx';
+import { Marked } from '../../features/search/marked.tsx';
+import { writeQuery } from '../../features/search/search-query.ts';
+import { useSearch } from '../../session/library/use-search.ts';
+import { useCurrentMeeting } from '../meeting/current-meeting.tsx';
+import { hitPath } from '../routes/hit-path.ts';
+import { searchPath } from '../routes/paths.ts';
+
+/** One line of the palette that leads into a text. */
+export interface TextLine {
+  readonly id: string;
+  readonly label: string;
+  /** The label with what was asked for marked in it. */
+  readonly marked?: ReactNode;
+  readonly detail?: string;
+  readonly icon: ReactNode;
+  readonly path: string;
+}
+
+const MOST = 5;
+/** Fewer letters begin too many words. */
+const SHORTEST = 2;
+
+/** The best of what was ever written about `text`, and the way to all of it. What the palette finds by name is left out. */
+export function usePaletteHits(text: string): readonly TextLine[] {
+  const open = useCurrentMeeting();
+  const words = text.trim();
+  const question = useMemo(() => (words.length < SHORTEST ? null : { words, limit: 3 * MOST }), [words]);
+  const { answer } = useSearch(question);
+  return useMemo(() => {
+    if (!question) return [];
+    // With only some of the words it is a guess: the search page makes it, and says so.
+    const meetings = answer && answer.match !== 'some' ? answer.meetings : [];
+    const hits = meetings.flatMap((of) =>
+      of.hits
+        .filter(({ kind, meeting, excerpt }) => {
+          const hasOnlyName = excerpt.marks.length === 0 && meeting === open?.id;
+          return kind !== 'meeting' && !hasOnlyName;
+        })
+        .map((hit) => ({ hit, of })),
+    );
+    const lines = hits.slice(0, MOST).map(({ hit, of }, index): TextLine => {
+      const { text, marks } = hit.excerpt.marks.length > 0 ? hit.excerpt : hit.title;
+      return {
+        id: `text ${index}`,
+        label: text,
+        marked: <Marked text={text} marks={marks} />,
+        detail: `${t(KINDS[hit.kind].name)}, ${of.title || t('common.untitledMeeting')}`,
+        icon: KINDS[hit.kind].icon,
+        path: hitPath(hit),
+      };
+    });
+    const all = writeQuery({ words: question.words, kind: null, person: null, series: null, time: null });
+    const label = t('app.palette.searchAll', { query: question.words });
+    return [...lines, { id: 'text all', label, icon: <TextSearch />, path: searchPath(all) }];
+  }, [question, answer, open]);
+}

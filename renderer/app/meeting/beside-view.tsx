@@ -1,0 +1,74 @@
+import type { ItemId } from '../../../shared/domain/ids.ts';
+import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import type { BesideMeeting } from './beside.ts';
+
+const SHARE = lazyCode(
+  async () => (await import('../../features/share/invite/share-dialog.tsx')).ShareDialog,
+);
+const CONNECTION = lazyCode(
+  async () => (await import('../../features/share/status/connection-panel.tsx')).ConnectionPanel,
+);
+const MERGED = lazyCode(
+  async () => (await import('../../features/share/merges/merged-panel.tsx')).MergedPanel,
+);
+
+/** Fetches what a press in the top bar shows, so that it is there at once, and without a network too. */
+export function preloadBeside(): void {
+  SHARE.preload();
+  CONNECTION.preload();
+  MERGED.preload();
+}
+
+export function BesideView(
+  props: BesideMeeting & {
+    /** The relay for new invites; '' when none is set. */
+    readonly relay: string;
+    readonly onRelay: (relay: string) => void;
+    readonly onName: (name: string) => void;
+    readonly itemHref: (item: ItemId) => string;
+  },
+) {
+  const { beside, show } = props;
+  const onClose = () => {
+    show(null);
+    requestAnimationFrame(keepFocus);
+  };
+  switch (beside?.kind) {
+    case 'share':
+      return (
+        <LazyView
+          code={SHARE}
+          props={{ relay: props.relay, onRelay: props.onRelay, onName: props.onName, onClose }}
+          waiting={null}
+        />
+      );
+    case 'connection':
+      return (
+        <LazyView
+          code={CONNECTION}
+          props={{
+            onClose,
+            onShare: () => show({ kind: 'share' }),
+            onShowMerge: (id: string) => show({ kind: 'merge', id }),
+          }}
+          waiting={null}
+        />
+      );
+    case 'merge':
+      return (
+        <LazyView
+          code={MERGED}
+          props={{ merge: beside.id, itemHref: props.itemHref, onClose }}
+          waiting={null}
+        />
+      );
+    default:
+      return null;
+  }
+}
+
+/** What was opened from the palette has nothing to give the focus back to: it goes to the chip, not to the page. */
+function keepFocus(): void {
+  if (document.activeElement !== document.body) return;
+  document.querySelector<HTMLElement>('[data-connection-chip]')?.focus();
+}

@@ -1,0 +1,220 @@
+// Opens one meeting and keeps it open while the address stays in it; over its views stand the top bar and at most one
+// strip. Does not know what the views show.
+
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { useLocation } from 'wouter';
+import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
+import { deriveRun } from '../../../shared/domain/run/run-state.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { FilesProvider, preloadFiles } from '../../features/attachments/files-provider.tsx';
+import { WhoAreYou } from '../../features/join/who-are-you.tsx';
+import type { LibraryActs } from '../../features/library/use-library-acts.ts';
+import { FollowProvider } from '../../features/presence/follow-provider.tsx';
+import { MovedOnStrip } from '../../features/presence/moved-on.tsx';
+import { PresentColoursProvider } from '../../features/presence/present-colours.tsx';
+import type { PreferencesStore } from '../../features/settings/preferences.ts';
+import { SyncStrips } from '../../features/share/merges/sync-strips.tsx';
+import { MeetingTickets } from '../../features/tickets/meeting-tickets.tsx';
+import { useNotices } from '../../features/timer/use-notices.ts';
+import { useTaskbar } from '../../features/timer/use-taskbar.ts';
+import { useTimersAnswered } from '../../features/timer/use-timers-answered.ts';
+import {
+  MeetingProvider,
+  useAccess,
+  useMeeting,
+  useOpenMeeting,
+  useSync,
+} from '../../session/meeting/meeting-context.tsx';
+import { useKeptAwake } from '../../session/meeting/run/use-kept-awake.ts';
+import { EarlierTalkProvider } from '../../session/meeting/text/earlier-talk.tsx';
+import { useServices } from '../../session/services.tsx';
+import { whenIdle } from '../../session/when-idle.ts';
+import { BarSlotProvider } from '../../ui/bar-slot.tsx';
+import { DraftHistoryContext } from '../../ui/editing/use-draft.ts';
+import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import styles from '../app.module.css';
+import { useMeetingKeys } from '../commands/use-meeting-keys.ts';
+import { ErrorBoundary } from '../errors/error-boundary.tsx';
+import { NotOpened } from '../errors/not-opened.tsx';
+import { MeetingStrips } from '../notices/meeting-strips.tsx';
+import { MeetingNotice } from '../notices/series-notices.tsx';
+import { TwinSlotsNotice } from '../notices/twin-slots-notice.tsx';
+import { useConfidentialNotice } from '../notices/use-confidential-notice.ts';
+import { useUnknownItemNotice } from '../notices/use-unknown-item-notice.ts';
+import { PdfOffer } from '../offline/pdf-offer.tsx';
+import { Busy } from '../routes/busy.tsx';
+import { HOME, historyPath, type MeetingPlace, meetingPath, openingPath } from '../routes/paths.ts';
+import { usePageTitle } from '../routes/use-page-title.ts';
+import { viewOfDay } from '../routes/view-of-day.ts';
+import type { BesideMeeting } from './beside.ts';
+import { BesideView, preloadBeside } from './beside-view.tsx';
+import { useAsCurrent } from './current-meeting.tsx';
+import { preloadView, VIEWS } from './meeting-code.ts';
+import { MeetingPrint } from './meeting-print.tsx';
+import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
+import { TopBar } from './top-bar.tsx';
+import { useOpening } from './use-opening.ts';
+import { useScrollToLine } from './use-scroll-to-line.ts';
+
+const WAITING = lazyCode(async () => (await import('../../features/share/waiting-screen.tsx')).WaitingScreen);
+
+/** A meeting's views, the likeliest first. */
+export function preloadAll(): void {
+  preloadView('plan');
+  preloadView('run');
+  preloadBeside();
+  preloadFiles();
+  WAITING.preload();
+  preloadView('actions');
+  preloadView('publish');
+  preloadView('history');
+}
+
+export interface MeetingFrameProps extends MeetingViewProps {
+  readonly acts: LibraryActs;
+  readonly preferences: PreferencesStore;
+  readonly beside: BesideMeeting;
+}
+
+export function MeetingFrame(props: MeetingFrameProps) {
+  const { place } = props;
+  const { opening, reopen } = useOpening(place.id);
+  // While the document is read, not after it.
+  useEffect(() => preloadView(place.view), [place.view]);
+  if (opening.kind === 'busy') return <Busy />;
+  if (opening.kind === 'failed') return <NotOpened error={opening.error} onReopen={reopen} />;
+  return (
+    <MeetingProvider open={opening.open}>
+      <DraftHistoryContext value={opening.open.undo}>
+        <BarSlotProvider>
+          <Entrance {...props} />
+        </BarSlotProvider>
+      </DraftHistoryContext>
+    </MeetingProvider>
+  );
+}
+
+/** A meeting that was joined has nothing to show until the first copy has come; then it opens where its day asks for. */
+function Entrance(props: MeetingFrameProps) {
+  const { ofDay = false } = props.place;
+  const { id, meeting, sync } = useOpenMeeting();
+  const { now, ownZone } = useServices();
+  const [, go] = useLocation();
+  const isWaiting = useAccess().kind === 'waiting';
+  const [hasWaited, setHasWaited] = useState(isWaiting);
+  const [firstView] = useState(props.place.view);
+  // Any earlier, compiling the other views would slow this one down.
+  useEffect(() => {
+    const later = (): void => whenIdle(preloadAll);
+    VIEWS[firstView].fetch().then(later, later);
+  }, [firstView]);
+  // Before anything is painted: the view that the address had would only be made to be thrown away (100 ms at 40 items).
+  useLayoutEffect(() => {
+    if (isWaiting) setHasWaited(true);
+    else if (hasWaited || ofDay) {
+      setHasWaited(false);
+      go(openingPath(id, viewOfDay(meeting.getState(), now(), ownZone)), { replace: true });
+    }
+  }, [isWaiting, hasWaited, ofDay, id, meeting, now, ownZone, go]);
+  if (!isWaiting && !hasWaited) {
+    return ofDay ? null : (
+      <FollowProvider>
+        <EarlierTalkProvider>
+          <FilesProvider>
+            <PresentColoursProvider>
+              <MeetingTickets>
+                <OpenFrame {...props} />
+              </MeetingTickets>
+            </PresentColoursProvider>
+          </FilesProvider>
+        </EarlierTalkProvider>
+      </FollowProvider>
+    );
+  }
+  return <Waiting title={sync.room.getState().room?.invite.title ?? ''} />;
+}
+
+function Waiting({ title }: { readonly title: string }) {
+  usePageTitle(title || t('library.state.waiting'));
+  return <LazyView code={WAITING} props={{ homeHref: `#${HOME}` }} waiting={<Busy />} />;
+}
+
+function OpenFrame(props: MeetingFrameProps) {
+  const { place, beside } = props;
+  const relay = useStore(props.preferences, (chosen) => chosen.relay);
+  const [, go] = useLocation();
+  usePlaceTold(place);
+  useScrollToLine(place);
+  useUnknownItemNotice(place);
+  const isOutOfPlace =
+    useMeeting((meeting) => meeting.meta.template) && place.view !== 'plan' && place.view !== 'history';
+  // A template has nothing to run, to follow up or to publish.
+  useLayoutEffect(() => {
+    if (isOutOfPlace) go(meetingPath(place.id, 'plan'), { replace: true });
+  }, [isOutOfPlace, place.id, go]);
+  const title = useMeeting((meeting) => meeting.meta.title);
+  usePageTitle(`${title || t('common.untitledMeeting')}, ${t(`common.view.${place.view}`)}`);
+  useMeetingKeys();
+  useConfidentialNotice();
+  useTimersAnswered();
+  useTaskbar();
+  useNotices(
+    useStore(
+      props.preferences,
+      useShallow(({ sound, notices }) => ({ sound, system: notices })),
+    ),
+  );
+  useAsCurrent();
+  return (
+    <div className={styles.meeting}>
+      <KeptAwake />
+      <MeetingPrint place={place} />
+      <TopBar place={place} acts={props.acts} beside={beside} />
+      <div>
+        <MeetingStrips onShowHistory={() => go(historyPath(place.id))}>
+          <MovedOnStrip shown={place.view === 'run' ? place.item : null}>
+            <SyncStrips
+              onShowMerge={(id) => beside.show({ kind: 'merge', id })}
+              onShowConnection={() => beside.show({ kind: 'connection' })}
+              otherwise={
+                <TwinSlotsNotice>
+                  <MeetingNotice>
+                    <PdfOffer />
+                  </MeetingNotice>
+                </TwinSlotsNotice>
+              }
+            />
+          </MovedOnStrip>
+        </MeetingStrips>
+        <WhoAreYou />
+      </div>
+      <div className={styles.view}>
+        <ErrorBoundary resetKey={`${place.id}/${place.view}`}>
+          {!isOutOfPlace && <MeetingViewOf {...props} />}
+        </ErrorBoundary>
+      </div>
+      <BesideView
+        {...beside}
+        relay={relay}
+        onRelay={(chosen) => props.preferences.setState({ relay: chosen })}
+        onName={(name) => props.preferences.setState({ name })}
+        itemHref={(item) => `#${meetingPath(place.id, 'run', item)}`}
+      />
+    </div>
+  );
+}
+
+/** Whichever view is open. Apart, so that a press in the log renders nothing else here. */
+function KeptAwake(): null {
+  const run = useMeeting((meeting) => meeting.run);
+  useKeptAwake(useMemo(() => deriveRun(run).phase === 'running', [run]));
+  return null;
+}
+
+/** Tells the others where one is. Which row of the plan one is at, the plan tells; its address names a proposal. */
+function usePlaceTold({ view, item: named }: MeetingPlace): void {
+  const sync = useSync();
+  const item = view === 'plan' ? null : named;
+  useEffect(() => sync.setPlace({ view, item }), [sync, view, item]);
+}

@@ -1,0 +1,109 @@
+import { CircleQuestionMark, Copy, History, LayoutTemplate, Link2, Redo2, Trash, Undo2 } from 'lucide-react';
+import { useLocation } from 'wouter';
+import { t } from '../../../shared/i18n/translate.ts';
+import { openHelp } from '../../features/help/help-store.ts';
+import type { LibraryActs } from '../../features/library/use-library-acts.ts';
+import {
+  useMeeting,
+  useOpenMeeting,
+  useReadOnly,
+  useUndoState,
+} from '../../session/meeting/meeting-context.tsx';
+import { useCopyLink } from '../../session/meeting/use-copy-link.ts';
+import { Ellipsis } from '../../ui/display/dots-icons.tsx';
+import { KEYS } from '../../ui/keyboard/shortcuts.ts';
+import { MenuButton } from '../../ui/overlays/menu.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
+import { HOME, historyPath, type MeetingPlace } from '../routes/paths.ts';
+
+/** The menu of the meeting one is in, at the end of the top bar. */
+export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; readonly acts: LibraryActs }) {
+  const { undo, meeting } = useOpenMeeting();
+  const isTemplate = useMeeting((open) => open.meta.template);
+  const isSeries = useMeeting(({ meta }) => meta.kind !== undefined && meta.seriesId === place.id);
+  const readOnly = useReadOnly();
+  const { canUndo, canRedo } = useUndoState();
+  const copyLink = useCopyLink(useToasts().show);
+  const [path, go] = useLocation();
+  return (
+    <MenuButton
+      label={t('app.menu.label')}
+      icon={<Ellipsis />}
+      items={[
+        {
+          id: 'undo',
+          label: t('common.undo'),
+          icon: <Undo2 />,
+          shortcut: 'Ctrl Z',
+          disabled: readOnly || !canUndo,
+          onAction: () => void undo.undo(),
+        },
+        {
+          id: 'redo',
+          label: t('app.redo'),
+          icon: <Redo2 />,
+          shortcut: 'Ctrl Shift Z',
+          disabled: readOnly || !canRedo,
+          onAction: () => void undo.redo(),
+        },
+        {
+          id: 'history',
+          label: t('common.view.history'),
+          icon: <History />,
+          shortcut: KEYS.history,
+          onAction: () => go(historyPath(place.id)),
+        },
+        {
+          id: 'link',
+          label: t('app.menu.copyLink'),
+          icon: <Link2 />,
+          separated: true,
+          onAction: () => copyLink(path),
+        },
+        ...(isTemplate
+          ? [
+              {
+                id: 'copy',
+                label: t('common.duplicate'),
+                icon: <Copy />,
+                onAction: () => acts.adaptTemplate({ kind: 'own', id: place.id }),
+              },
+            ]
+          : [
+              {
+                id: 'duplicate',
+                label: t('library.duplicate'),
+                icon: <Copy />,
+                onAction: () => acts.duplicate(place.id),
+              },
+              {
+                id: 'template',
+                label: t('library.saveAsTemplate'),
+                icon: <LayoutTemplate />,
+                onAction: () => acts.saveAsTemplate(place.id),
+              },
+            ]),
+        {
+          id: 'help',
+          label: t('app.help'),
+          icon: <CircleQuestionMark />,
+          shortcut: 'F1',
+          separated: true,
+          onAction: openHelp,
+        },
+        {
+          id: 'delete',
+          label: t('common.delete'),
+          icon: <Trash />,
+          danger: true,
+          separated: true,
+          onAction: () => {
+            const { title } = meeting.getState().meta;
+            go(HOME);
+            acts.remove(place.id, title);
+          },
+        },
+      ].filter(({ id }) => !(isSeries && ['copy', 'delete'].includes(id)))}
+    />
+  );
+}

@@ -1,0 +1,105 @@
+// The five views of a meeting: what each is given. Those that show the texts of all items get the
+// whole record.
+
+import { useLocation } from 'wouter';
+import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
+import { ReviewContext } from '../../session/meeting/review-slot.tsx';
+import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import { Busy } from '../routes/busy.tsx';
+import {
+  asksToSend,
+  historyPath,
+  lineHref,
+  type MeetingPlace,
+  meetingPath,
+  REPORT,
+} from '../routes/paths.ts';
+import { VIEWS } from './meeting-code.ts';
+import { useRecord } from './use-record.ts';
+
+const REVIEW = lazyCode(
+  async () => (await import('../../features/actions/lists/review-tasks.tsx')).ReviewTasks,
+);
+const review = <LazyView code={REVIEW} props={{ lineHref }} waiting={null} />;
+
+export interface MeetingViewProps {
+  readonly place: MeetingPlace;
+  /** A PDF was asked for; Publish makes it. */
+  readonly pdfWished: boolean;
+  readonly onPdfAnswered: () => void;
+}
+
+/** The view that the address names. */
+export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewProps) {
+  const [, go] = useLocation();
+  const itemPath = (item: ItemId) => `#${meetingPath(place.id, 'run', item)}`;
+  switch (place.view) {
+    case 'plan':
+      return (
+        <LazyView code={VIEWS.plan} props={place.item ? { target: place.item } : {}} waiting={<Busy />} />
+      );
+    case 'run':
+      return (
+        <ReviewContext value={review}>
+          <LazyView code={VIEWS.run} props={place.item ? { item: place.item } : {}} waiting={<Busy />} />
+        </ReviewContext>
+      );
+    case 'actions':
+      return <Actions />;
+    case 'publish':
+      return (
+        <Publish
+          itemPath={itemPath}
+          changesHref={(version) => `#${historyPath(place.id, `now-${version}`)}`}
+          sendsMinutes={asksToSend(place, location.search)}
+          // The empty query clears `send=1`, so that a reload does not open the dialog again.
+          onSendClosed={() => go(`${meetingPath(place.id, 'publish')}?`, { replace: true })}
+          pdfWished={pdfWished}
+          onPdfAnswered={onPdfAnswered}
+        />
+      );
+    case 'history':
+      return <History place={place} itemPath={itemPath} />;
+  }
+}
+
+interface RecordViewProps {
+  readonly itemPath: (item: ItemId) => string;
+}
+
+function Actions() {
+  const record = useRecord();
+  return (
+    <LazyView code={VIEWS.actions} props={{ record, lineHref, allHref: `#${REPORT}` }} waiting={<Busy />} />
+  );
+}
+
+function Publish(
+  props: RecordViewProps & {
+    readonly changesHref: (version: string) => string;
+    readonly sendsMinutes: boolean;
+    readonly onSendClosed: () => void;
+  } & Pick<MeetingViewProps, 'pdfWished' | 'onPdfAnswered'>,
+) {
+  const record = useRecord();
+  return <LazyView code={VIEWS.publish} props={{ ...props, record }} waiting={<Busy />} />;
+}
+
+function History(props: RecordViewProps & { readonly place: MeetingPlace }) {
+  const { id, shown = '' } = props.place;
+  const [, go] = useLocation();
+  const record = useRecord();
+  return (
+    <LazyView
+      code={VIEWS.history}
+      props={{
+        record,
+        shown,
+        itemPath: props.itemPath,
+        onShow: (next: string) => go(historyPath(id, next), { replace: shown !== '' }),
+        onCopied: (copy: MeetingId) => go(meetingPath(copy, 'plan')),
+      }}
+      waiting={<Busy />}
+    />
+  );
+}

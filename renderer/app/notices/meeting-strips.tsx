@@ -1,0 +1,127 @@
+// At most one strip under the top bar. What is not saved comes first, and is the only alert; then what keeps the meeting
+// from being edited; what is to be said of others (`children`) last.
+
+import { Check, Lock, TriangleAlert } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { useAccess, useOpenMeeting, useSaveState } from '../../session/meeting/meeting-context.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
+import { rich } from '../../ui/rich-message.ts';
+import { ExportCopy, SaveFailureStrip } from '../saving/save-failure.tsx';
+
+const strong = (text: ReactNode): ReactNode => <strong>{text}</strong>;
+
+export function MeetingStrips(props: { readonly onShowHistory: () => void; readonly children: ReactNode }) {
+  const [repaired, setRepaired] = useState(false);
+  const access = useAccess();
+  const { state, problem, retry } = useSaveState();
+  const { doc } = useOpenMeeting();
+  const { drop } = useToasts();
+  // An undo that is offered after the meeting was left would reach nothing.
+  useEffect(() => () => drop('meeting'), [drop]);
+  if (state === 'failed' && problem) return <SaveFailureStrip doc={doc} problem={problem} retry={retry} />;
+  if (access.kind === 'read-only' && access.reason === 'spoilt')
+    return (
+      <Notice>
+        {access.repairable ? (
+          <SpoiltStrip problem={access.problem} onRepaired={() => setRepaired(true)} />
+        ) : (
+          <CameSpoilt problem={access.problem} />
+        )}
+      </Notice>
+    );
+  if (access.kind === 'read-only') {
+    return (
+      <Notice>
+        <Strip tone={access.reason === 'view-only' ? 'neutral' : 'warn'} icon={<Lock />}>
+          {t(`app.readOnly.${access.reason}`)}
+        </Strip>
+      </Notice>
+    );
+  }
+  if (repaired) {
+    const close = () => setRepaired(false);
+    const showHistory = () => {
+      close();
+      props.onShowHistory();
+    };
+    return (
+      <Notice>
+        <RepairedStrip onShowHistory={showHistory} onClose={close} />
+      </Notice>
+    );
+  }
+  return props.children;
+}
+
+/** Part of no other region of the page, and found as one. */
+function Notice({ children }: { readonly children: ReactNode }) {
+  return <section aria-label={t('app.notice')}>{children}</section>;
+}
+
+function RepairedStrip(props: { readonly onShowHistory: () => void; readonly onClose: () => void }) {
+  return (
+    <Strip
+      tone="ok"
+      role="status"
+      icon={<Check />}
+      actions={
+        <>
+          <Button size="sm" onPress={props.onShowHistory}>
+            {t('common.view.history')}
+          </Button>
+          <Button size="sm" variant="quiet" onPress={props.onClose}>
+            {t('common.close')}
+          </Button>
+        </>
+      }
+    >
+      <strong>{t('app.repair.done')}</strong> {t('app.repair.doneHint')}
+    </Strip>
+  );
+}
+
+/** Repairing it here would undo what those who had it whole still know. */
+function CameSpoilt({ problem }: { readonly problem: string }) {
+  const { doc } = useOpenMeeting();
+  return (
+    <Strip tone="warn" icon={<TriangleAlert />} actions={<ExportCopy doc={doc} />}>
+      {rich('app.repair.received', { problem, b: strong })}
+    </Strip>
+  );
+}
+
+/** What somebody did to this meeting, and the way back. */
+function SpoiltStrip(props: { readonly problem: string; readonly onRepaired: () => void }) {
+  const { problem, onRepaired } = props;
+  const { doc, repair } = useOpenMeeting();
+  const [failed, setFailed] = useState('');
+  const run = async () => {
+    setFailed('');
+    try {
+      if (await repair()) onRepaired();
+      else setFailed(t('app.repair.incomplete'));
+    } catch (error) {
+      setFailed(errorText(error));
+    }
+  };
+  return (
+    <Strip
+      tone="warn"
+      icon={<TriangleAlert />}
+      actions={
+        <>
+          <ExportCopy doc={doc} />
+          <Button size="sm" onPress={() => void run()}>
+            {t('app.repair.action')}
+          </Button>
+        </>
+      }
+    >
+      {rich('app.repair.needed', { problem, b: strong })}
+      {failed && ` ${failed}`}
+    </Strip>
+  );
+}

@@ -1,0 +1,214 @@
+// Which place the address asks for. Home and the lists are part of the first load; all else comes when it is asked for.
+
+import { type ReactNode, useMemo } from 'react';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import type { OpenedFile } from '../../../shared/ipc/contract.ts';
+import { type LibraryPlace, LibraryView } from '../../features/library/library-view.tsx';
+import type { LibraryActs } from '../../features/library/use-library-acts.ts';
+import type { PreferencesStore } from '../../features/settings/preferences.ts';
+import { useKeptMeetings } from '../../session/library/use-meetings.ts';
+import { findSeries, listSeries } from '../../session/series/series-list.ts';
+import { useServices } from '../../session/services.tsx';
+import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import styles from '../app.module.css';
+import { Failure } from '../errors/failure.tsx';
+import type { BesideMeeting } from '../meeting/beside.ts';
+import { preloadView } from '../meeting/meeting-code.ts';
+import { HomeNotices } from '../notices/series-notices.tsx';
+import { useBackupOffer } from '../saving/use-backup-offer.tsx';
+import { Busy } from './busy.tsx';
+import { HomeTasks } from './home-tasks.tsx';
+import {
+  DELETED,
+  HOME,
+  IMPORT,
+  JOIN,
+  lineHref,
+  MEETINGS,
+  type MeetingPlace,
+  openingPath,
+  REPORT,
+  readJoinPath,
+  readSearchPath,
+  readSeriesPath,
+  SETTINGS,
+  seriesPath,
+  TEMPLATES,
+} from './paths.ts';
+import { PlaceNav } from './place-nav.tsx';
+import type { GivenInvite } from './use-given-invite.ts';
+import { usePageTitle } from './use-page-title.ts';
+
+const MEETING = lazyCode(async () => (await import('../meeting/meeting-frame.tsx')).MeetingFrame);
+const IMPORTING = lazyCode(async () => (await import('../../features/import/import-view.tsx')).ImportView);
+const JOINING = lazyCode(async () => (await import('../../features/join/join-view.tsx')).JoinView);
+const REPORTING = lazyCode(async () => (await import('../../features/actions/report-view.tsx')).ReportView);
+const SEARCHING = lazyCode(async () => (await import('./search-place.tsx')).SearchPlace);
+const SERIES = lazyCode(async () => (await import('./series-place.tsx')).SeriesPlace);
+const SETTING = lazyCode(
+  async () => (await import('../../features/settings/settings-view.tsx')).SettingsView,
+);
+
+/** Fetches the code of the meeting place that is being opened, or with `null`, of any that may be opened next. */
+export function preloadMeeting(place: MeetingPlace | null): void {
+  MEETING.preload();
+  if (place) preloadView(place.view);
+  else
+    import('../meeting/meeting-frame.tsx').then(
+      ({ preloadAll }) => requestIdleCallback(preloadAll),
+      console.warn,
+    );
+}
+
+export interface PlacesProps {
+  readonly path: string;
+  readonly place: MeetingPlace | null;
+  readonly preferences: PreferencesStore;
+  /** What waits to be imported. */
+  readonly source: OpenedFile | null;
+  readonly acts: LibraryActs;
+  readonly onImported: (id: MeetingId) => void;
+  readonly invite: GivenInvite;
+  readonly onJoined: (id: MeetingId) => void;
+  readonly beside: BesideMeeting;
+  readonly onSearch: () => void;
+  /** A PDF was asked for; Publish makes it. */
+  readonly pdfWished: boolean;
+  readonly onPdfAnswered: () => void;
+}
+
+export function Places(props: PlacesProps) {
+  const { path, place, acts, preferences, invite, beside, pdfWished, onPdfAnswered } = props;
+  if (place) {
+    return (
+      <LazyView
+        key={place.id}
+        code={MEETING}
+        props={{ place, acts, preferences, beside, pdfWished, onPdfAnswered }}
+        waiting={<Busy />}
+      />
+    );
+  }
+  if (path === IMPORT) {
+    return (
+      <Single title={t('library.import')}>
+        <LazyView
+          code={IMPORTING}
+          props={{
+            source: props.source,
+            homeHref: `#${HOME}`,
+            seriesHref: (series: string) => `#${series === '' ? MEETINGS : seriesPath(series)}`,
+            onChooseFile: acts.importFile,
+            onImported: props.onImported,
+          }}
+          waiting={<Busy />}
+        />
+      </Single>
+    );
+  }
+  if (path === JOIN || readJoinPath(path) !== null) {
+    return (
+      <Single title={t('app.joinTitle')}>
+        <LazyView
+          key={invite.key}
+          code={JOINING}
+          props={{
+            given: invite.text,
+            homeHref: `#${HOME}`,
+            onName: (name: string) => preferences.setState({ name }),
+            onJoined: props.onJoined,
+          }}
+          waiting={<Busy />}
+        />
+      </Single>
+    );
+  }
+  if (path === SETTINGS) {
+    return (
+      <Single title={t('common.settings')}>
+        <LazyView code={SETTING} props={{ preferences, homeHref: `#${HOME}` }} waiting={<Busy />} />
+      </Single>
+    );
+  }
+  return <LibraryPlaces {...props} />;
+}
+
+/** A place that fills the window. */
+function Single(props: { readonly title: string; readonly children: ReactNode }) {
+  usePageTitle(props.title);
+  return <div className={styles.single}>{props.children}</div>;
+}
+
+const PLACE_TITLES = {
+  home: 'common.home',
+  meetings: 'library.meetings',
+  templates: 'library.templates',
+  deleted: 'library.deleted.title',
+} as const;
+
+/** `null` for an address that is none of the library's. */
+function libraryPlace(path: string): LibraryPlace | null {
+  if (path === HOME) return { kind: 'home' };
+  if (path === MEETINGS) return { kind: 'meetings' };
+  if (path === DELETED) return { kind: 'deleted' };
+  return path === TEMPLATES ? { kind: 'templates' } : null;
+}
+
+function LibraryPlaces(props: PlacesProps) {
+  const { path } = props;
+  const { me } = useServices();
+  const kept = useKeptMeetings();
+  const meetings = kept?.meetings;
+  const restore = useBackupOffer(meetings?.every(({ template }) => template) ?? false);
+  const series = useMemo(() => listSeries(kept?.all ?? []), [kept]);
+  const place = libraryPlace(path);
+  const key = readSeriesPath(path);
+  const listed = useMemo(
+    () => (kept && key !== null ? findSeries(kept.all, series, key) : null),
+    [kept, series, key],
+  );
+  const asked = readSearchPath(path);
+  usePageTitle(listed?.name || (asked === null ? titleOf(path, place) : t('search.title')));
+  return (
+    <div className={styles.library}>
+      <PlaceNav
+        meetings={meetings ?? []}
+        series={series}
+        path={listed ? seriesPath(listed.key) : path}
+        name={me.name}
+        onSearch={props.onSearch}
+      />
+      {asked !== null ? (
+        <LazyView code={SEARCHING} props={{ asked, meetings: meetings ?? [] }} waiting={<Busy />} />
+      ) : path === REPORT ? (
+        <LazyView code={REPORTING} props={{ lineHref }} waiting={<Busy />} />
+      ) : kept && listed ? (
+        <LazyView code={SERIES} props={{ listed, all: kept.all }} waiting={<Busy />} />
+      ) : !place && key === null ? (
+        <Failure title={t('app.notFound.title')} text={t('app.notFound.text')} />
+      ) : kept && place ? (
+        <LibraryView
+          {...kept}
+          place={place}
+          acts={props.acts}
+          meetingHref={(meeting, view) => `#${openingPath(meeting.id, view)}`}
+          allHref={`#${MEETINGS}`}
+          deletedHref={`#${DELETED}`}
+          offer={restore.offer}
+          notices={place.kind === 'home' && <HomeNotices all={kept.all} />}
+          tasks={place.kind === 'home' && <HomeTasks />}
+        />
+      ) : (
+        <Busy text={t('app.loadingMeetings')} />
+      )}
+      {restore.dialog}
+    </div>
+  );
+}
+
+function titleOf(path: string, place: LibraryPlace | null): string {
+  if (path === REPORT) return t('app.nav.report');
+  if (place === null) return 'Quorum';
+  return t(PLACE_TITLES[place.kind]);
+}

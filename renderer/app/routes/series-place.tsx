@@ -1,0 +1,33 @@
+import { type ReactNode, useMemo } from 'react';
+import { useLocation } from 'wouter';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { SeriesTasks } from '../../features/actions/lists/series-tasks.tsx';
+import type { SeriesLinks } from '../../features/series/series-context.ts';
+import { SeriesView, type SeriesViewProps } from '../../features/series/series-view.tsx';
+import { SeriesArchive } from '../../features/share/invite/series-archive.tsx';
+import { SeriesTickets } from '../../features/tickets/series-tickets.tsx';
+import { NotHere } from '../errors/not-here.tsx';
+import { dayPath, HOME, lineHref, meetingPath } from './paths.ts';
+
+export function SeriesPlace({ listed, all }: Pick<SeriesViewProps, 'listed' | 'all'>): ReactNode {
+  const [, go] = useLocation();
+  const links = useMemo<SeriesLinks>(
+    () => ({
+      meetingHref: (id, view) => `#${view ? meetingPath(id, view) : dayPath(id)}`,
+      lineHref,
+      onPlan: (id) => go(meetingPath(id, 'plan')),
+      onDeleted: () => go(HOME),
+    }),
+    [go],
+  );
+  const tasks = useMemo(() => <SeriesTasks seriesId={listed.key} lineHref={lineHref} />, [listed.key]);
+  const isKnown = all.some(({ id, seriesId, series }) => [id, seriesId, series].includes(listed.key));
+  if (!isKnown && listed.meetings.length === 0) return <NotHere title={t('app.open.seriesNotFound')} />;
+  const sharing = listed.document && <SeriesArchive seriesId={listed.document.id} />;
+  return (
+    <SeriesTickets key={listed.key} id={listed.key as MeetingId}>
+      <SeriesView listed={listed} all={all} links={links} tasks={tasks} sharing={sharing} />
+    </SeriesTickets>
+  );
+}

@@ -1,0 +1,99 @@
+import { type Editor, posToDOMRect } from '@tiptap/core';
+import { useRef, useState } from 'react';
+import { Dialog } from 'react-aria-components/Dialog';
+import { Popover } from 'react-aria-components/Popover';
+import { t } from '../../../shared/i18n/translate.ts';
+import { safeHref } from '../../../shared/text/safe-href.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { TextField } from '../../ui/controls/text-field.tsx';
+import { useUnsubmitted } from '../../ui/editing/use-draft.ts';
+import styles from '../editor.module.css';
+
+/** Asks, below the caret, for the address of a link: of the selected text, of the link at the caret, or of a new one. */
+export function LinkField(props: { readonly editor: Editor; readonly onClose: () => void }) {
+  const { editor } = props;
+  const text = useRef<Element>(editor.view.dom);
+  const [current] = useState(() => String(editor.getAttributes('link').href ?? ''));
+  const [address, setAddress] = useState(current);
+  const [error, setError] = useState('');
+  useUnsubmitted(address.trim() !== current);
+
+  const close = () => {
+    props.onClose();
+    editor.commands.focus();
+  };
+  const set = () => {
+    const href = readAddress(address);
+    if (!href) {
+      setError(t('editor.link.invalid'));
+      return;
+    }
+    const chain = editor.chain().focus();
+    const { empty, to } = editor.state.selection;
+    if (current) chain.extendMarkRange('link').setLink({ href }).run();
+    else if (!empty) chain.setLink({ href }).setTextSelection(to).unsetMark('link').run();
+    else
+      chain
+        .insertContent([{ type: 'text', text: address.trim(), marks: [{ type: 'link', attrs: { href } }] }])
+        .run();
+    props.onClose();
+  };
+
+  return (
+    <Popover
+      triggerRef={text}
+      getTargetRect={() =>
+        posToDOMRect(editor.view, editor.state.selection.head, editor.state.selection.head)
+      }
+      isOpen
+      onOpenChange={(open) => !open && close()}
+      placement="bottom start"
+      offset={4}
+      className={styles.popover ?? ''}
+    >
+      <Dialog aria-label={t('editor.link.title')} className={styles.linkForm ?? ''}>
+        <TextField
+          label={t('editor.link.address')}
+          hideLabel
+          autoFocus
+          placeholder={t('editor.link.placeholder')}
+          value={address}
+          error={error}
+          onChange={(text) => {
+            setAddress(text);
+            setError('');
+          }}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter') return;
+            event.preventDefault();
+            set();
+          }}
+        />
+        <Button variant="primary" onPress={set}>
+          {t('editor.link.apply')}
+        </Button>
+        {current && (
+          <Button
+            variant="quiet"
+            onPress={() => {
+              editor.chain().focus().extendMarkRange('link').unsetLink().run();
+              props.onClose();
+            }}
+          >
+            {t('common.remove')}
+          </Button>
+        )}
+      </Dialog>
+    </Popover>
+  );
+}
+
+/** What people type for an address: "example.org" and "mara@example.org" are understood. */
+export function readAddress(text: string): string | null {
+  const address = text.trim();
+  if (/^[^\s@/:]+@[^\s@/:]+\.[^\s@/:]+$/.test(address)) return safeHref(`mailto:${address}`);
+  return (
+    safeHref(address) ??
+    (/^[\w-]+(\.[\w-]+)+(?:[/?#:]|$)/.test(address) ? safeHref(`https://${address}`) : null)
+  );
+}

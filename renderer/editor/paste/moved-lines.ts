@@ -1,0 +1,65 @@
+// Lines that were cut and stand nowhere now. The first paste puts them back as what they were, with their ids, also into
+// another text of the meeting; each further paste, and every copy, makes new ones.
+
+import { Fragment, type Node, Slice } from '@tiptap/pm/model';
+import { TextSelection } from '@tiptap/pm/state';
+import type { EditorView } from '@tiptap/pm/view';
+import type * as Y from 'yjs';
+import { hasLine } from '../../../shared/doc/line-ids.ts';
+import { sharedTextOf } from '../binding/sync-state.ts';
+import { lineAt } from '../line-nodes.ts';
+
+const cut = new WeakMap<Y.Doc, ReadonlySet<string>>();
+
+/**
+ * What is copied or cut by a selection of text, as those mean it who select whole lines: a line that is selected from its
+ * first letter to beyond its end is taken as a whole, and the line at whose very start the selection ends is no part of it.
+ * ProseMirror would pour the words of the one into the line where they are pasted, and make what follows like the other.
+ */
+export function wholeLines(slice: Slice, { state }: EditorView): Slice {
+  const { selection, doc } = state;
+  const { $from, $to, from, to } = selection;
+  if (!(selection instanceof TextSelection)) return slice;
+  const next = $from.sharedDepth(to) + 1;
+  const endsAtStart = $to.depth >= next && to === $to.start(next) + $to.depth - next;
+  const end = endsAtStart ? $to.before(next) : to;
+  const taken = endsAtStart ? doc.slice(from, end, true) : slice;
+  const line = lineAt($from);
+  const isWhole = line?.start === from && to >= line.pos + line.node.nodeSize;
+  const lines = isWhole ? doc.slice(line.pos, end) : taken;
+  if (isWhole && lines.openStart === 0) return lines;
+  const content = withStart(taken.content);
+  // Words of a nested bullet are just words: they do not bring an empty outline along.
+  if ($from.sameParent($to) && content.size > taken.content.size)
+    return new Slice(Fragment.from($from.parent.cut($from.parentOffset, $to.parentOffset)), 1, 1);
+  return isWhole || content.size > taken.content.size ? new Slice(content, 0, taken.openEnd) : taken;
+}
+
+/** A list item that was entered behind its paragraph gets an empty one: ProseMirror's paste would fail on it. */
+function withStart(content: Fragment): Fragment {
+  const first = content.firstChild;
+  if (!first || first.isTextblock) return content;
+  const inner = withStart(first.content);
+  const missing = first.type.contentMatch.fillBefore(inner);
+  return content.replaceChild(0, first.copy(missing ? missing.append(inner) : inner));
+}
+
+/** To be called before the selection is cut. */
+export function noteCut(view: EditorView): void {
+  const ids = new Set<string>();
+  view.state.selection.content().content.descendants((node) => {
+    if (node.attrs.id) ids.add(String(node.attrs.id));
+  });
+  const doc = docOf(view);
+  if (doc) cut.set(doc, ids);
+}
+
+/** Whether a pasted line is the one that was cut. */
+export function isMoved(view: EditorView, { attrs }: Node): boolean {
+  const doc = docOf(view);
+  return doc !== null && cut.get(doc)?.has(String(attrs.id)) === true && !hasLine(doc, String(attrs.id));
+}
+
+function docOf(view: EditorView): Y.Doc | null {
+  return sharedTextOf(view.state)?.doc ?? null;
+}

@@ -1,0 +1,247 @@
+// What is copied is readable elsewhere (copy/), and what is pasted becomes text of our schema (paste/). Actions, decisions and
+// remarks that are copied are new ones; those that are cut or dragged stay the same.
+
+import { Extension, isMacOS } from '@tiptap/core';
+import { Fragment, type Node, Slice } from '@tiptap/pm/model';
+import { Plugin, Selection, TextSelection } from '@tiptap/pm/state';
+import type { EditorView } from '@tiptap/pm/view';
+import type { AttachmentId, NewId } from '../../../shared/domain/ids.ts';
+import { NODES_WITH_ID } from '../../../shared/text/nodes-with-id.ts';
+import { nodeRule } from '../../../shared/text/rich-text-check.ts';
+import type { TextImages } from '../../ui/text/text-images.tsx';
+import { CopiedHtml } from '../copy/copied-html.ts';
+import { copiedText } from '../copy/copied-text.ts';
+import { withDisputeLabels } from '../copy/disputes.ts';
+import { withShownNumbers } from '../copy/numbers.ts';
+import { withNames, withPeople } from '../copy/people.ts';
+import { buildLine, lineAt, onlyWords } from '../line-nodes.ts';
+import { imagesIn, pastedImages } from '../nodes/image.ts';
+import { pasteCells } from '../table/paste-cells.ts';
+import type { PeopleHost } from '../typed/people-choices.ts';
+import { pasteIntoList } from './into-list.ts';
+import { isMoved, noteCut, wholeLines } from './moved-lines.ts';
+import { storeThenPaste, warnOfMissing } from './paste-pictures.ts';
+import type { Pictures } from './pictures.ts';
+import { plainHtml } from './plain-html.ts';
+import { textBlocks } from './text-blocks.ts';
+
+interface PasteHost extends Omit<PeopleHost, 'here'> {
+  readonly newId: NewId;
+  readonly images: TextImages | null;
+}
+
+export const PasteAsText = Extension.create<PasteHost>({
+  name: 'pasteAsText',
+  addOptions: () => {
+    const missing = () => {
+      throw new Error('PasteAsText needs newId and addPerson');
+    };
+    return { people: () => [], newId: missing, addPerson: missing, images: null };
+  },
+  addProseMirrorPlugins() {
+    const { newId, people, addPerson, images } = this.options;
+    const html = new CopiedHtml(this.editor.schema);
+    /** Copied in another app. */
+    let isForeign = false;
+    /** What is cut or moved gets no label for a dispute. */
+    let [isCut, unlabelled] = [false, Fragment.empty];
+    /** The HTML that is being pasted or dropped. */
+    let arriving: { readonly html: string; readonly pictures: Pictures } | null = null;
+    /** Set while a paste is repeated with its pictures stored. */
+    let kept: ReadonlyMap<string, AttachmentId> | null = null;
+    /** True where the paste has to wait. */
+    const waitsForPictures = (mayWait: boolean): boolean => {
+      if (!arriving || !images) return false;
+      const { html, pictures } = arriving;
+      if (!mayWait || kept || pictures.embedded.size === 0) {
+        warnOfMissing(images, pictures);
+        return false;
+      }
+      storeThenPaste(this.editor, images, pictures, (stored) => {
+        kept = stored;
+        this.editor.view.pasteHTML(html);
+        kept = null;
+      }).catch(console.error);
+      return true;
+    };
+    return [
+      new Plugin({
+        props: {
+          transformPastedHTML: (html) => {
+            isForeign = !html.includes('data-pm-slice');
+            const { plain, pictures } = plainHtml(html, people(), kept ?? new Map());
+            arriving = { html, pictures };
+            return plain;
+          },
+          transformPastedText: (text) => {
+            arriving = null;
+            return text;
+          },
+          clipboardTextParser: (text, _context, isPlain, { state: { schema } }) => {
+            isForeign = true;
+            const blocks = isPlain ? null : textBlocks(text);
+            const nodes = blocks?.map((block) => schema.nodeFromJSON(block));
+            // "Nothing" is what leaves it to the editor, though the type does not say so.
+            return (nodes ? Slice.maxOpen(Fragment.from(nodes)) : null) as Slice;
+          },
+          transformCopied: (selected, view) => {
+            const { content, openStart, openEnd } = withShownNumbers(
+              wholeLines(selected, view),
+              view.state.selection.$from,
+            );
+            const copied = isCut ? content : withDisputeLabels(content, view.state.schema);
+            [isCut, unlabelled] = [false, content];
+            html.slice = new Slice(withNames(copied, people()), openStart, openEnd);
+            return html.slice;
+          },
+          clipboardSerializer: html,
+          clipboardTextSerializer: copiedText,
+          transformPasted: (slice, view) => {
+            if (view.dragging?.move) return new Slice(unlabelled, slice.openStart, slice.openEnd);
+            const lines = withPeople(slice.content, people(), isPoured(slice, view) ? null : addPerson);
+            const content = fresh(lines, newId, (node) => isMoved(view, node));
+            const pasted = new Slice(content, slice.openStart, slice.openEnd);
+            return isForeign ? withWholeLines(pasted) : pasted;
+          },
+          handlePaste: (view, event, slice) => {
+            if (pastedImages(event.clipboardData).length === 0 && waitsForPictures(true)) return true;
+            arriving = null;
+            clearLines(view);
+            if (pasteCells(view, slice) || (isForeign && pasteIntoList(view, slice))) return true;
+            const placed = withLineBelow(slice);
+            return pasteAtLine(view, placed) || (placed !== slice && put(view, placed));
+          },
+          handleDrop: (view, event) => {
+            if (!view.dragging && imagesIn(event.dataTransfer).length === 0) waitsForPictures(false);
+            arriving = null;
+            return false;
+          },
+          handleDOMEvents: {
+            cut: (view) => {
+              noteCut(view);
+              isCut = !view.state.selection.empty;
+              return false;
+            },
+            // The key that copies counts as it is at the drop.
+            drop: ({ dragging }, { altKey, ctrlKey }) => {
+              if (dragging) dragging.move = !(isMacOS() ? altKey : ctrlKey);
+              return false;
+            },
+          },
+        },
+      }),
+    ];
+  },
+});
+
+/** Whether words go into a line that says something: whom their own line concerned does not come along. */
+function isPoured({ content, openStart }: Slice, { state }: EditorView): boolean {
+  const { $from } = state.selection;
+  const isInLine = $from.parentOffset > 0 || lineAt($from) !== null;
+  return openStart > 0 && isInLine && onlyWords(content) !== null;
+}
+
+/** Lines that are pasted over go first, so that what is pasted has a caret to go to. */
+function clearLines(view: EditorView): void {
+  const { selection, tr } = view.state;
+  if (!selection.$from.sameParent(selection.$to) || !selection.$from.parent.isTextblock)
+    view.dispatch(tr.deleteSelection());
+}
+
+/**
+ * Into a decision, action item or remark go words. Whole lines would make two of it: they stand below, or above when the
+ * caret is at its start. One that says nothing yet gives way to them.
+ */
+function pasteAtLine(view: EditorView, slice: Slice): boolean {
+  const { selection, tr } = view.state;
+  const { $from, empty } = selection;
+  const line = lineAt($from);
+  if (!line || !empty || slice.content.firstChild?.isInline) return false;
+  const words = slice.openStart > 0 ? onlyWords(slice.content) : null;
+  if (words) tr.replaceSelection(new Slice(words, 0, 0));
+  else if (line.node.textContent === '') {
+    const { nodes } = buildLine(tr.doc.type.schema, line.node, 'paragraph', { id: '', status: 'open' });
+    tr.replaceWith(line.pos, line.pos + line.node.nodeSize, nodes);
+    view.dispatch(tr.setSelection(TextSelection.create(tr.doc, line.pos + 1)));
+    return false;
+  } else {
+    const at = line.start === $from.pos ? line.pos : line.pos + line.node.nodeSize;
+    tr.replace(at, at, slice);
+    tr.setSelection(Selection.near(tr.doc.resolve(tr.mapping.map(at)), -1));
+  }
+  view.dispatch(tr.scrollIntoView().setMeta('paste', true));
+  return true;
+}
+
+/**
+ * Behind a table one goes on below it, and not in its last cell: there stands what was behind the caret, or an empty line.
+ * Words that were copied in a cell come with the table around them, and are none.
+ */
+function withLineBelow(slice: Slice): Slice {
+  const { content, openStart, openEnd } = slice;
+  const table = content.lastChild;
+  if (table?.type.name !== 'table' || (openEnd > 0 && content.childCount === 1)) return slice;
+  const line = table.type.schema.node('paragraph');
+  return new Slice(
+    content.replaceChild(content.childCount - 1, complete(table)).addToEnd(line),
+    openStart,
+    1,
+  );
+}
+
+function put(view: EditorView, slice: Slice): boolean {
+  const tr = view.state.tr.replaceSelection(slice).scrollIntoView();
+  view.dispatch(tr.setMeta('paste', true).setMeta('uiEvent', 'paste'));
+  return true;
+}
+
+/** Words of a task, table or numbered list at an edge would be poured into the line where they are pasted, and be none any more. */
+function withWholeLines({ content, openStart, openEnd }: Slice): Slice {
+  const isLine = (node: Node | null) =>
+    node !== null && [...NODES_WITH_ID, 'table', 'orderedList'].includes(node.type.name);
+  const [first, last] = [isLine(content.firstChild), isLine(content.lastChild)];
+  const nodes = content.content.map((node) => (isLine(node) ? complete(node) : node));
+  const end = content.lastChild;
+  // The paste would end with a picture selected, and the next key would replace it.
+  if (end?.type.name === 'image')
+    return new Slice(Fragment.from([...nodes, end.type.schema.node('paragraph')]), first ? 0 : openStart, 1);
+  return new Slice(Fragment.from(nodes), first ? 0 : openStart, last ? 0 : openEnd);
+}
+
+/** With what it has to hold and the clipboard left out, as it may at its edges: the line of an empty task. */
+function complete(node: Node): Node {
+  if (node.isLeaf) return node;
+  const inside = Fragment.from(node.children.map(complete));
+  const missing = node.type.contentMatch.fillBefore(inside, true);
+  return node.copy(missing ? missing.append(inside) : inside);
+}
+
+/** The same nodes, each action, decision and remark with an id of its own, except those that `keep` theirs. */
+export function fresh(
+  content: Fragment,
+  newId: NewId,
+  keep: (node: Node) => boolean = () => false,
+): Fragment {
+  const nodes: Node[] = [];
+  content.forEach((node) => {
+    if (node.isText) {
+      nodes.push(node);
+      return;
+    }
+    const isOwn = NODES_WITH_ID.includes(node.type.name) && !keep(node);
+    const attrs = { ...safeAttrs(node), ...(isOwn && { id: newId() }) };
+    nodes.push(node.type.create(attrs, fresh(node.content, newId, keep), node.marks));
+  });
+  return Fragment.from(nodes);
+}
+
+/** The clipboard can claim to come from an editor like ours, and bring any attributes. */
+function safeAttrs({ type, attrs }: Node): Readonly<Record<string, unknown>> {
+  const rules = nodeRule(type.name)?.attrs ?? {};
+  return Object.fromEntries(
+    Object.entries(rules).map(([name, rule]) => [
+      name,
+      rule.check(attrs[name]) ? attrs[name] : rule.fallback,
+    ]),
+  );
+}

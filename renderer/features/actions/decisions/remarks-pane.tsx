@@ -1,0 +1,135 @@
+// Questions that wait for an answer and topics that were parked, of one meeting or of all.
+
+import { MessageCircleQuestionMark } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { settleRemark } from '../../../../shared/doc/commands/actions.ts';
+import { formatDateRange } from '../../../../shared/domain/calendar/display.ts';
+import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
+import type { MeetingRegister, RemarkLine } from '../../../../shared/domain/registers/register-lines.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { LINE_KINDS, needsFollowUp } from '../../../../shared/text/line-kinds.ts';
+import type { EditMeeting } from '../../../session/library/edit-stored.ts';
+import { Tick } from '../../../ui/controls/tick.tsx';
+import { Empty } from '../../../ui/display/empty.tsx';
+import { settledLabel } from '../../../ui/text/line-labels.ts';
+import { FromLink } from '../details/from-link.tsx';
+import { LineText } from '../details/task-tickets.tsx';
+import { useLineEdit } from '../editing/use-line-edit.ts';
+import { itemWords } from '../model/action-entry.ts';
+import { holdsAll, wordsOf } from '../model/find-actions.ts';
+import { useRegister } from '../register-context.ts';
+import bar from '../table/filter-bar.module.css';
+import { FindField } from '../table/filter-bar.tsx';
+import table from '../table/register-table.module.css';
+import { RegisterTable } from '../table/register-table.tsx';
+import { useSentRows } from '../table/use-sent-rows.ts';
+
+interface RemarkEntry extends RemarkLine {
+  readonly key: string;
+  readonly of: MeetingRegister;
+}
+
+/** Open ones first. Information waits for nothing. */
+export function remarkEntries(registers: readonly MeetingRegister[]): readonly RemarkEntry[] {
+  return registers
+    .flatMap((of) => of.remarks.map((line) => ({ ...line, key: `${of.meeting}/${line.id}`, of })))
+    .filter(({ kind }) => needsFollowUp(kind))
+    .sort((a, b) => Number(a.settled) - Number(b.settled));
+}
+
+function saidOf(entry: RemarkEntry): string {
+  return `${entry.text} ${itemWords(entry)} ${entry.of.title}`;
+}
+
+export function RemarksPane(props: {
+  readonly entries: readonly RemarkEntry[];
+  readonly write: EditMeeting;
+}) {
+  const { entries } = props;
+  const { isReport } = useRegister();
+  const edit = useLineEdit(props.write);
+  const [text, setText] = useState('');
+  const shown = useMemo(() => {
+    const words = wordsOf(text);
+    return entries.filter((entry) => holdsAll(entry, words, saidOf));
+  }, [entries, text]);
+  useSentRows(() => shown);
+  const settle = (entry: RemarkEntry, settled: boolean): void => {
+    const { item, id, kind } = entry;
+    const state = settled ? settledLabel(kind) : t('actions.remarks.reopened');
+    void edit(
+      entry,
+      t('actions.labelled', { label: state, text: entry.text }),
+      (doc) => settleRemark(doc, item, id, settled),
+      (doc) => settleRemark(doc, item, id, !settled),
+    );
+  };
+  return (
+    <>
+      <div className={bar.bar}>
+        <FindField label={t('actions.remarks.find')} value={text} onChange={setText} />
+      </div>
+      <RegisterTable
+        rows={shown}
+        heads={[
+          { name: t('actions.remarks.resolved'), width: table.box, isHidden: true },
+          { name: t('actions.remarks.column') },
+          { name: t('actions.remarks.type'), width: table.state },
+          { name: t('common.date'), width: table.when },
+          { name: isReport ? t('common.meeting') : t('actions.from'), width: table.place },
+        ]}
+        empty={
+          <Empty
+            icon={<MessageCircleQuestionMark size={20} />}
+            title={entries.length > 0 ? t('common.nothingFound') : t('actions.remarks.empty')}
+            text={t('actions.remarks.emptyHint')}
+          />
+        }
+        isOver={({ settled }) => settled}
+      >
+        {(entry) => <RemarkRow entry={entry} onSettle={(settled) => settle(entry, settled)} />}
+      </RegisterTable>
+    </>
+  );
+}
+
+function RemarkRow(props: { readonly entry: RemarkEntry; readonly onSettle: (settled: boolean) => void }) {
+  const { entry } = props;
+  const { readOnly } = useRegister();
+  const { kind, settled, text } = entry;
+  const { letter } = LINE_KINDS[kind];
+  const done = settledLabel(kind);
+  return (
+    <>
+      <td>
+        <Tick
+          label={t('actions.labelled', { label: done, text })}
+          checked={settled}
+          isDisabled={readOnly}
+          onChange={props.onSettle}
+        />
+      </td>
+      <td>
+        <div className={table.text}>
+          <span className={table.number}>
+            {letter}
+            {numberText(entry)}
+          </span>
+          <span className={table.words}>
+            <LineText of={entry.of} text={text || t('actions.untitled')} />
+          </span>
+        </div>
+      </td>
+      <td>
+        <div className={table.text}>{t(`editor.kind.${kind}`)}</div>
+        {settled && <span className={table.aside}>{done}</span>}
+      </td>
+      <td>
+        <div className={table.text}>{formatDateRange(entry.day, entry.day)}</div>
+      </td>
+      <td>
+        <FromLink entry={entry} />
+      </td>
+    </>
+  );
+}

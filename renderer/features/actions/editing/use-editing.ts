@@ -1,0 +1,89 @@
+// Changes rows of a register where they stand in the minutes, at once on the screen, and offers the way back. Where the
+// minutes are (in the open meeting, in one that is closed) is the affair of `write`.
+
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import { t } from '../../../../shared/i18n/translate.ts';
+import type { EditMeeting } from '../../../session/library/edit-stored.ts';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { type ActionEntry, meetingTitle } from '../model/action-entry.ts';
+import { type ActionChange, applyChanges, changedLine, inverseOf } from '../model/change-action.ts';
+
+/** `words` say what was done, for the offer to undo it; '' is the undoing itself. */
+export type Edit = (changes: readonly ActionChange[], words: string) => void;
+
+/** Shown, and not yet in the rows that come from the minutes. */
+interface Waiting {
+  readonly key: string;
+  readonly line: Partial<ActionEntry>;
+  readonly written: boolean;
+}
+
+/** `onApplied` is called as changes enter their document, before any list shows them. */
+export function useEditing(
+  entries: readonly ActionEntry[],
+  write: EditMeeting,
+  onApplied?: (changes: readonly ActionChange[], isUndo: boolean) => void,
+): { readonly entries: readonly ActionEntry[]; readonly edit: Edit } {
+  const { show } = useToasts();
+  const [waiting, setWaiting] = useState<readonly Waiting[]>([]);
+  useEffect(() => {
+    setWaiting((list) => {
+      const left = list.filter((one) => !one.written && !hasCome(one, entries));
+      return left.length === list.length ? list : left;
+    });
+  }, [entries]);
+
+  const edit = useCallback<Edit>(
+    (changes, words) => {
+      const lines = changes.map((change) => ({
+        key: change.entry.key,
+        line: changedLine(change),
+        written: false,
+      }));
+      setWaiting((list) => [...list, ...lines]);
+      const meetings = [...new Set(changes.map(({ entry }) => entry.of))];
+      const written = meetings.map(async (of) => {
+        const own = changes.filter(({ entry }) => entry.of === of);
+        const result = await write(of.meeting, (doc) => {
+          const found = applyChanges(doc, own);
+          if (found) onApplied?.(own, words === '');
+          return found;
+        });
+        const isOwn = (one: Waiting) => lines.includes(one) && own.some(({ entry }) => entry.key === one.key);
+        if (!result.ok) {
+          setWaiting((list) => list.filter((one) => !isOwn(one)));
+          show({ text: `${meetingTitle(of)}: ${result.error}`, tone: 'warn' });
+          return { own: [], shared: false };
+        }
+        setWaiting((list) => list.map((one) => (isOwn(one) ? { ...one, written: true } : one)));
+        return { own, shared: result.value.shared };
+      });
+      void Promise.all(written).then((parts) => {
+        const done = parts.flatMap(({ own }) => own);
+        if (done.length === 0 || words === '') return;
+        const text = parts.some(({ shared }) => shared) ? t('actions.syncsLater', { change: words }) : words;
+        const subject = done.map(({ entry }) => entry.key).join(' ');
+        show({ text, subject, undo: () => edit(done.map(inverseOf), '') });
+      });
+    },
+    [write, show, onApplied],
+  );
+  const shown = useMemo(() => withWaiting(entries, waiting), [entries, waiting]);
+  return { entries: shown, edit };
+}
+
+function withWaiting(entries: readonly ActionEntry[], waiting: readonly Waiting[]): readonly ActionEntry[] {
+  if (waiting.length === 0) return entries;
+  return entries.map((entry) => {
+    const lines = waiting.filter(({ key }) => key === entry.key).map(({ line }) => line);
+    return lines.length === 0 ? entry : Object.assign({}, entry, ...lines);
+  });
+}
+
+function hasCome({ key, line }: Waiting, entries: readonly ActionEntry[]): boolean {
+  const entry = entries.find((row) => row.key === key);
+  const names = Object.keys(line).filter((name) => name !== 'of') as (keyof ActionEntry)[];
+  return (
+    entry === undefined || names.every((name) => JSON.stringify(entry[name]) === JSON.stringify(line[name]))
+  );
+}

@@ -1,0 +1,27 @@
+import { useEffect, useMemo, useRef } from 'react';
+import { type EditMeeting, editOpen, editStored } from '../../../session/library/edit-stored.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useServices } from '../../../session/services.tsx';
+
+/** For any meeting, open or not. */
+export function useWriteStored(): EditMeeting {
+  const { library, now, newId, me } = useServices();
+  return useMemo(() => editStored({ library, now, newId, me }), [library, now, newId, me]);
+}
+
+/** For the open meeting, and others. An offer to undo outlives the screen, and may outlive the session: then the disk is the way. */
+export function useWriteOpen(): EditMeeting {
+  const { id, doc } = useOpenMeeting();
+  const stored = useWriteStored();
+  const left = useRef(false);
+  useEffect(() => {
+    left.current = false;
+    return () => {
+      left.current = true;
+    };
+  }, []);
+  return useMemo(() => {
+    const open = editOpen(doc);
+    return (meeting, act) => (left.current || meeting !== id ? stored : open)(meeting, act);
+  }, [id, doc, stored]);
+}

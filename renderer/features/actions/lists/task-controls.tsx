@@ -1,0 +1,82 @@
+// Ticking, rewording and deleting one task, wherever it is listed.
+
+import { Trash2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import {
+  type RemovedAction,
+  removeAction,
+  restoreAction,
+} from '../../../../shared/doc/commands/rewrite-action.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Tick } from '../../../ui/controls/tick.tsx';
+import { InlineText } from '../../../ui/editing/inline-text.tsx';
+import { useLineEdit } from '../editing/use-line-edit.ts';
+import { useWriteStored } from '../editing/use-write.ts';
+import type { ActionEntry } from '../model/action-entry.ts';
+import { toStatus } from '../model/change-action.ts';
+import { useRegister } from '../register-context.ts';
+import styles from './task-list.module.css';
+
+interface Props {
+  readonly entry: ActionEntry;
+}
+
+export function TaskTick({ entry }: Props): ReactNode {
+  const { edit, readOnly } = useRegister();
+  const { text, later } = entry;
+  const task = later ? { ...entry, of: later.of, item: later.line.item } : entry;
+  return (
+    <Tick
+      label={t('actions.labelled', { label: t('common.status.done'), text })}
+      checked={entry.status === 'done'}
+      isDisabled={readOnly}
+      onChange={(done) => {
+        const status = done ? 'done' : 'open';
+        edit([toStatus(task, status)], t('actions.labelled', { label: t(`common.status.${status}`), text }));
+      }}
+    />
+  );
+}
+
+export function TaskWords({ entry, as }: Props & { readonly as?: 'h2' }): ReactNode {
+  const { edit, readOnly } = useRegister(entry);
+  return (
+    <InlineText
+      as={as}
+      label={t('actions.task')}
+      value={entry.text}
+      placeholder={t('actions.untitled')}
+      multiline
+      autosave={false}
+      readOnly={readOnly}
+      onCommit={(typed) => {
+        const text = typed.replace(/\s+/gu, ' ').trim();
+        if (text !== '' && text !== entry.text)
+          edit([{ entry, patch: { text } }], t('actions.labelled', { label: t('actions.reworded'), text }));
+      }}
+    />
+  );
+}
+
+/** For a task of a task list. One of a meeting is deleted in its minutes. */
+export function DeleteTask({ entry }: Props): ReactNode {
+  const editLine = useLineEdit(useWriteStored());
+  const remove = (): void => {
+    let removed: RemovedAction | null = null;
+    void editLine(
+      entry,
+      t('actions.deleted', { text: entry.text }),
+      (doc) => {
+        removed = removeAction(doc, entry.item, entry.id);
+        return removed !== null;
+      },
+      (doc) => removed !== null && restoreAction(doc, entry.item, removed),
+    );
+  };
+  return (
+    <Button variant="quiet" size="sm" className={styles.more} icon={<Trash2 size={14} />} onPress={remove}>
+      {t('actions.delete')}
+    </Button>
+  );
+}

@@ -1,0 +1,101 @@
+import { Lock, MessageSquareText } from 'lucide-react';
+import { memo, type ReactNode, useState } from 'react';
+import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { cx } from '../../../ui/cx.ts';
+import { Chip } from '../../../ui/display/chip.tsx';
+import { DueCell } from '../details/due-cell.tsx';
+import { PeopleCell } from '../details/people-cell.tsx';
+import { StatusCell } from '../details/status-cell.tsx';
+import { TaskTickets } from '../details/task-tickets.tsx';
+import {
+  type ActionEntry,
+  isOverdue,
+  isTaskList,
+  meetingTitle,
+  taskReference,
+} from '../model/action-entry.ts';
+import { isPrivateList } from '../model/mine.ts';
+import { useRegister } from '../register-context.ts';
+import { DeleteTask, TaskTick, TaskWords } from './task-controls.tsx';
+import styles from './task-list.module.css';
+import { TaskNotes } from './task-notes.tsx';
+
+export const TaskRow = memo(function TaskRow(props: {
+  readonly entry: ActionEntry;
+  /** Its meeting cannot be edited here, though others in the list can. */
+  readonly isViewOnly: boolean;
+  readonly isMine: boolean;
+}): ReactNode {
+  const { entry, isMine } = props;
+  const { today, readOnly, reviewing } = useRegister();
+  const [isExpanded, setExpanded] = useState(false);
+  const { text, status, statusThen = status, progress } = entry;
+  return (
+    <li className={cx(styles.row, entry.confidential && styles.confidential)}>
+      <TaskTick entry={entry} />
+      <div className={cx(styles.words, isClosed(entry) && styles.closed)}>
+        <TaskWords entry={entry} />
+        {entry.confidential && <Lock size={13} role="img" aria-label={t('run.confidential')} />}
+        <TaskTickets entry={entry} />
+      </div>
+      <Button
+        variant="quiet"
+        size="sm"
+        className={styles.notes}
+        aria-label={t('actions.notesOf', { count: progress.length, text })}
+        aria-expanded={isExpanded}
+        isDisabled={readOnly && progress.length === 0}
+        icon={<MessageSquareText size={14} />}
+        onPress={() => setExpanded(!isExpanded)}
+      >
+        {progress.length || ''}
+      </Button>
+      <div className={styles.facts}>
+        <Origin entry={entry} withTitle={isMine} />
+        {!isMine && <PeopleCell entry={entry} />}
+        <DueCell entry={entry} />
+        {isOverdue(entry, today) && (
+          <span className={styles.overdue} aria-hidden>
+            {t('actions.overdue')}
+          </span>
+        )}
+        <StatusCell
+          entry={entry}
+          onChosen={(next) => (next === 'deferred' || next === 'cancelled') && setExpanded(true)}
+        />
+        {reviewing?.isFinal && statusThen !== status && (
+          <Chip>{t('actions.review.then', { status: t(`common.status.${statusThen}`) })}</Chip>
+        )}
+        {props.isViewOnly && <Chip>{t('actions.viewOnly')}</Chip>}
+      </div>
+      {isExpanded && (
+        <div className={styles.details}>
+          <TaskNotes entry={entry} />
+          {!readOnly && isTaskList(entry.of) && <DeleteTask entry={entry} />}
+        </div>
+      )}
+    </li>
+  );
+});
+
+function Origin({
+  entry,
+  withTitle,
+}: {
+  readonly entry: ActionEntry;
+  readonly withTitle: boolean;
+}): ReactNode {
+  const { lineHref, today } = useRegister();
+  const { of, line } = entry.origin;
+  const words = isPrivateList(of)
+    ? t('actions.mine.private')
+    : `${withTitle ? `${of.series || meetingTitle(of)}, ` : ''}${taskReference(entry, today)}`;
+  if (isTaskList(of)) return <span className={styles.origin}>{words}</span>;
+  return (
+    <a href={lineHref(of.meeting, line.item, line.id)} className={styles.origin}>
+      {words}
+    </a>
+  );
+}

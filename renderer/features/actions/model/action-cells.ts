@@ -1,0 +1,47 @@
+// Registers as rows of cells, for spreadsheets.
+
+import type { Cell } from '../../../../shared/domain/files/csv.ts';
+import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import type { MessageKey } from '../../../../shared/i18n/message.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { type ActionEntry, isTaskList, itemWords, meetingTitle, namesOf } from './action-entry.ts';
+
+const HEAD: readonly MessageKey[] = [
+  'actions.number',
+  'actions.action',
+  'actions.assignedTo',
+  'actions.with',
+  'actions.due',
+  'actions.status',
+  'actions.deferredTo',
+  'run.item',
+  'common.date',
+  'common.meeting',
+  'common.series',
+  'actions.progress',
+];
+
+/** A head, and a row for each. */
+export function actionCells(entries: readonly ActionEntry[]): readonly (readonly Cell[])[] {
+  return [
+    HEAD.map((key) => t(key)),
+    ...entries.map((entry) => [
+      `A${numberText(entry)}`,
+      entry.text,
+      namesOf(entry, entry.assignees).join(', '),
+      namesOf(entry, entry.helpers).join(', '),
+      entry.due,
+      t(`common.status.${entry.status}`),
+      entry.deferredTo,
+      ...(isTaskList(entry.of) ? ['', null] : [itemWords(entry), entry.day]),
+      meetingTitle(entry.of),
+      entry.of.series,
+      entry.progress.map(({ date, text }) => dated(date, text)).join('\n'),
+    ]),
+  ];
+}
+
+function dated(date: CalendarDate | null, text: string): string {
+  return date === null ? text : `${date}: ${text}`;
+}

@@ -1,0 +1,108 @@
+// An action item as a row of a register, with the meeting it is of. Pure.
+
+import { dateLocale } from '../../../../shared/domain/calendar/display.ts';
+import type { PersonId } from '../../../../shared/domain/ids.ts';
+import { foldName } from '../../../../shared/domain/people/person-search.ts';
+import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
+import { referenceOf } from '../../../../shared/domain/registers/references.ts';
+import type { ActionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import {
+  type ActionPlace,
+  copiedTasks,
+  type Task,
+  tasksOf,
+} from '../../../../shared/domain/registers/tasks.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import type { ActionStatus } from '../../../../shared/text/rich-text.ts';
+
+export interface ActionEntry extends Task {
+  /** Of all rows of all meetings. */
+  readonly key: string;
+  /** Where the task is tracked, if this line is only its history. */
+  readonly later?: ActionPlace;
+  /** In a review: as that meeting left it. */
+  readonly statusThen?: ActionStatus;
+}
+
+const known = new WeakMap<Task, ActionEntry>();
+
+/** A task that is still the same gives the same entry: rows and searches keep what they made of it. */
+export function entryOf(task: Task): ActionEntry {
+  const entry = known.get(task) ?? { ...task, key: `${task.of.meeting}/${task.id}` };
+  known.set(task, entry);
+  return entry;
+}
+
+/** Each task of `registers` once. One that is tracked in a meeting of `others` says so. */
+export function actionEntries(
+  registers: readonly MeetingRegister[],
+  others: readonly MeetingRegister[] = [],
+): readonly ActionEntry[] {
+  const copied = others.length === 0 ? null : copiedTasks([...registers, ...others]);
+  return tasksOf(registers).map((own) => {
+    const task = copied?.get(own.id) ?? own;
+    return registers.includes(task.of) ? entryOf(task) : historyEntry(own, task);
+  });
+}
+
+/** Stands where the line does, and says what the task does. */
+function historyEntry(own: Task, task: Task): ActionEntry {
+  const { text, status, due, deferredTo, progress, origin } = task;
+  const here = (id: PersonId): PersonId => {
+    const name = foldName(task.of.people.find((person) => person.id === id)?.name ?? '');
+    const { people } = own.of;
+    return (
+      (people.find((one) => one.id === id) ?? people.find((one) => name && foldName(one.name) === name))
+        ?.id ?? id
+    );
+  };
+  return {
+    ...entryOf(own),
+    ...{ text, status, due, deferredTo, progress, origin },
+    ...{ assignees: task.assignees.map(here), helpers: task.helpers.map(here) },
+    ...(task.confidential && { confidential: true }),
+    later: { of: task.of, line: task },
+  };
+}
+
+/** A task list has no minutes to open. */
+export function isTaskList({ kind }: Pick<MeetingRegister, 'kind'>): boolean {
+  return kind === 'tasks';
+}
+
+/** "2 Feb A6" in a series, whose meetings all have an A6; else "A6". */
+export function taskReference(task: Task, today?: CalendarDate): string {
+  return task.of.seriesId || task.of.series ? referenceOf(task, dateLocale(), today) : `A${numberText(task)}`;
+}
+
+export function isOpen({ status }: Pick<ActionLine, 'status'>): boolean {
+  return status === 'open' || status === 'in-progress';
+}
+
+export function isOverdue(entry: Pick<ActionLine, 'status' | 'due'>, today: CalendarDate): boolean {
+  return isOpen(entry) && entry.due !== null && entry.due < today;
+}
+
+/** In the order given; who is no longer listed in the meeting is said to be so. */
+export function namesOf(
+  { of, later }: Pick<ActionEntry, 'of' | 'later'>,
+  ids: readonly PersonId[],
+): readonly string[] {
+  const people = later ? [...of.people, ...later.of.people] : of.people;
+  return ids.map((id) => {
+    const person = people.find((one) => one.id === id);
+    return person ? shownName(person.currentName ?? person.name) : t('actions.formerParticipant');
+  });
+}
+
+/** "2.3 Search index trial" */
+export function itemWords({ itemNumber, itemTitle }: Pick<ActionLine, 'itemNumber' | 'itemTitle'>): string {
+  return `${itemNumber} ${itemTitle || t('common.untitledItem')}`.trim();
+}
+
+export function meetingTitle(of: Pick<MeetingRegister, 'title' | 'kind' | 'series' | 'seriesId'>): string {
+  if (isTaskList(of)) return of.seriesId ? of.series || t('common.series') : t('actions.mine.title');
+  return of.title || t('common.untitledMeeting');
+}

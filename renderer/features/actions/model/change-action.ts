@@ -1,0 +1,76 @@
+// Changes of action items as values: written into a document, shown before they are there, and turned round to undo them.
+
+import {
+  type ActionPatch,
+  editAction,
+  noteProgress,
+  takeBackProgress,
+} from '../../../../shared/doc/commands/actions.ts';
+import { addPerson } from '../../../../shared/doc/commands/people.ts';
+import { rewordAction } from '../../../../shared/doc/commands/rewrite-action.ts';
+import { command } from '../../../../shared/doc/entity.ts';
+import { findEntity } from '../../../../shared/doc/locate.ts';
+import type { PersonLine, ProgressLine } from '../../../../shared/domain/registers/register-lines.ts';
+import type { ActionStatus, RichInline } from '../../../../shared/text/rich-text.ts';
+import type { ActionEntry } from './action-entry.ts';
+
+type TaskPatch = ActionPatch & { readonly text?: string };
+
+export interface ActionChange {
+  /** As it was. */
+  readonly entry: ActionEntry;
+  readonly patch?: TaskPatch;
+  /** The patch's text with its formatting. */
+  readonly formatted?: readonly RichInline[];
+  /** Somebody whom the patch names and the task's meeting does not list. */
+  readonly newcomer?: PersonLine;
+  /** A progress note to add. */
+  readonly note?: ProgressLine;
+  /** A progress note to take back. */
+  readonly unnote?: ProgressLine;
+}
+
+type Document = Parameters<typeof editAction>[0];
+
+/** One step of undo. False where none of them is in the document any more. */
+export function applyChanges(doc: Document, changes: readonly ActionChange[]): boolean {
+  return command(doc, () => changes.map((change) => applyChange(doc, change)).some(Boolean));
+}
+
+/** The formatted words that a change has replaced, for its undo. */
+const replaced = new WeakMap<ActionChange, readonly RichInline[]>();
+
+function applyChange(doc: Document, change: ActionChange): boolean {
+  const { entry, patch: { text, ...attrs } = {}, formatted, newcomer, note, unnote } = change;
+  const { item, id } = entry;
+  if (!editAction(doc, item, id, attrs)) return false;
+  if (newcomer && !findEntity(doc, 'people', newcomer.id))
+    addPerson(doc, () => newcomer.id, { name: newcomer.name, kind: 'named' });
+  const before = text !== undefined && rewordAction(doc, item, id, formatted ?? text);
+  if (before) replaced.set(change, before);
+  if (note) noteProgress(doc, item, id, note);
+  if (unnote) takeBackProgress(doc, item, id, unnote);
+  return true;
+}
+
+/** What the row says once it is done. */
+export function changedLine({ entry, patch, newcomer, note, unnote }: ActionChange): Partial<ActionEntry> {
+  return {
+    ...patch,
+    ...(newcomer && { of: { ...entry.of, people: [...entry.of.people, newcomer] } }),
+    ...((note || unnote) && { progress: note ? [...entry.progress, note] : entry.progress }),
+  };
+}
+
+export function inverseOf(change: ActionChange): ActionChange {
+  const { entry, patch, note } = change;
+  const names = Object.keys(patch ?? {}) as (keyof TaskPatch)[];
+  const before: TaskPatch = Object.fromEntries(names.map((name) => [name, entry[name]]));
+  const formatted = replaced.get(change);
+  return { entry, patch: before, ...(formatted && { formatted }), ...(note && { unnote: note }) };
+}
+
+/** What it is deferred to goes with another state. */
+export function toStatus(entry: ActionEntry, status: ActionStatus): ActionChange {
+  return { entry, patch: { status, deferredTo: status === 'deferred' ? entry.deferredTo : null } };
+}

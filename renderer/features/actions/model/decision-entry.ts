@@ -1,0 +1,75 @@
+// Decisions as rows of a register: which earlier one each replaces, and which later one replaced it. Pure.
+
+import { describeAttendance } from '../../../../shared/domain/attendance/room-words.ts';
+import type { DecisionId } from '../../../../shared/domain/ids.ts';
+import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
+import type { DecisionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import type { TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
+import { clockAt } from '../../../session/meeting/people/people-words.ts';
+import { itemWords, meetingTitle } from './action-entry.ts';
+import { holdsAll, isIn, wordsOf } from './find-actions.ts';
+
+export interface DecisionEntry extends DecisionLine {
+  readonly key: string;
+  readonly of: MeetingRegister;
+}
+
+export interface Decisions {
+  /** The latest meeting first, in agenda order. */
+  readonly entries: readonly DecisionEntry[];
+  readonly byId: ReadonlyMap<DecisionId, DecisionEntry>;
+  /** By the one that no longer holds. */
+  readonly replacedBy: ReadonlyMap<DecisionId, DecisionEntry>;
+}
+
+export function collectDecisions(registers: readonly MeetingRegister[]): Decisions {
+  const entries = registers.flatMap((of) =>
+    of.decisions.map((line) => ({ ...line, key: `${of.meeting}/${line.id}`, of })),
+  );
+  return {
+    entries,
+    byId: new Map(entries.map((entry) => [entry.id, entry])),
+    replacedBy: new Map(
+      entries.flatMap((entry) => (entry.replaces === null ? [] : [[entry.replaces, entry] as const])),
+    ),
+  };
+}
+
+export function findDecisions(
+  entries: readonly DecisionEntry[],
+  { text, place }: { readonly text: string; readonly place: string },
+): readonly DecisionEntry[] {
+  const words = wordsOf(text);
+  const saidOf = (entry: DecisionEntry) =>
+    `d${numberText(entry)} ${entry.text} ${itemWords(entry)} ${entry.of.title}`;
+  return entries.filter((entry) => (place === '' || isIn(entry, place)) && holdsAll(entry, words, saidOf));
+}
+
+/** What a decision may replace: earlier ones of its meeting and of earlier meetings of its series, the latest first. */
+export function earlierThan(entry: DecisionEntry, { entries }: Decisions): readonly DecisionEntry[] {
+  const { of } = entry;
+  // By its place: a number says when it was published.
+  const place = entries.findIndex(({ key }) => key === entry.key);
+  const isEarlier = (other: DecisionEntry, index: number): boolean =>
+    other.of.meeting === of.meeting
+      ? index < place
+      : of.series !== '' && other.of.series === of.series && (other.of.firstDay ?? '') <= (of.firstDay ?? '');
+  return entries.filter(isEarlier);
+}
+
+/** "14 present, without Wanda Ferro"; '' if attendance was not taken. */
+export function decisionAttendance({ room }: DecisionEntry): string {
+  if (!room) return '';
+  const zone = room.zone ?? ('UTC' as TimeZone);
+  return describeAttendance(room, (at) => clockAt(at, zone) + (room.zone ? '' : ` ${zone}`), shownPhrases());
+}
+
+/** "D3", and of another meeting "D3 of Platform leads, winter review". */
+export function decisionName(entry: DecisionEntry, seenFrom: MeetingRegister | null): string {
+  const name = `D${numberText(entry)}`;
+  return seenFrom?.meeting === entry.of.meeting
+    ? name
+    : t('actions.decision.ofMeeting', { name, meeting: meetingTitle(entry.of) });
+}

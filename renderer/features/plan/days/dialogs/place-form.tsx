@@ -1,0 +1,53 @@
+import { useState } from 'react';
+import type { BlockPlace } from '../../../../../shared/doc/commands/item-places.ts';
+import { formatDate } from '../../../../../shared/domain/calendar/display.ts';
+import type { DayId, ItemId } from '../../../../../shared/domain/ids.ts';
+import { t } from '../../../../../shared/i18n/translate.ts';
+import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
+import { Button } from '../../../../ui/controls/button.tsx';
+import { Select } from '../../../../ui/controls/select.tsx';
+import styles from '../../plan-view.module.css';
+import { PlaceSelect, useUsualPlace } from './place-select.tsx';
+
+/** Chooses a day and a place in it: what dragging does, without dragging. */
+export function PlaceForm(props: {
+  /** The items that are moved; none for one that comes new. */
+  readonly moving: readonly ItemId[];
+  readonly startDay: DayId | null;
+  readonly verb: string;
+  readonly onPlace: (place: BlockPlace, day: DayId | null) => void;
+}) {
+  const { moving } = props;
+  const days = useMeeting((meeting) => meeting.days);
+  const [day, setDay] = useState(props.startDay);
+  const [chosen, setChosen] = useState<BlockPlace | null>(null);
+  const usual = useUsualPlace(day, moving);
+  const place = chosen ?? usual;
+  return (
+    <form
+      className={styles.form}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (place) props.onPlace(place, day);
+      }}
+    >
+      {days.length > 1 && (
+        <Select
+          label={t('plan.day.label')}
+          items={days.map(({ id, date }) => ({ id, label: formatDate(date, 'weekday') }))}
+          value={day}
+          onChange={(id) => {
+            setDay(id);
+            setChosen(null);
+          }}
+        />
+      )}
+      <PlaceSelect day={day} moving={moving} value={place} onChange={setChosen} />
+      <div className={styles.formFoot}>
+        <Button type="submit" variant="primary" isDisabled={!place}>
+          {props.verb}
+        </Button>
+      </div>
+    </form>
+  );
+}

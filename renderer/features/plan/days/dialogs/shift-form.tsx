@@ -1,0 +1,53 @@
+import { useState } from 'react';
+import { dayClock } from '../../../../../shared/domain/calendar/day-clock.ts';
+import { formatClock } from '../../../../../shared/domain/calendar/display.ts';
+import type { ItemId } from '../../../../../shared/domain/ids.ts';
+import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
+import { t } from '../../../../../shared/i18n/translate.ts';
+import { dayPlan } from '../../../../session/meeting/agenda/day-plan.ts';
+import { useMeeting } from '../../../../session/meeting/meeting-context.tsx';
+import { Button } from '../../../../ui/controls/button.tsx';
+import { TextField } from '../../../../ui/controls/text-field.tsx';
+import { parseShift } from '../../logic/shift-starts.ts';
+import styles from '../../plan-view.module.css';
+import { useItemActs } from '../use-item-acts.ts';
+
+/** Asks by how much items are to begin earlier or later, and says when the first of them then does. */
+export function ShiftForm(props: { readonly items: readonly ItemId[]; readonly onDone: () => void }) {
+  const { items, onDone } = props;
+  const { shift } = useItemActs();
+  const [text, setText] = useState('15');
+  const by = parseShift(text);
+  const start = useMeeting((meeting) => {
+    const day = findItem(meeting.days, items[0] ?? null)?.day;
+    const zone = meeting.meta.timeZone;
+    const from = day && items[0] && (dayPlan(day, zone).slots.get(items[0])?.from ?? null);
+    return day && typeof from === 'number'
+      ? formatClock(dayClock(day.date, zone).shown(from + (by ?? 0)))
+      : '';
+  });
+  return (
+    <form
+      className={styles.form}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (by === null) return;
+        onDone();
+        shift(items, by);
+      }}
+    >
+      <TextField
+        label={t('plan.shift.minutes')}
+        value={text}
+        onChange={setText}
+        autoFocus
+        description={by === null ? t('plan.shift.hint') : t('plan.shift.preview', { time: start })}
+      />
+      <div className={styles.formFoot}>
+        <Button type="submit" variant="primary" isDisabled={by === null}>
+          {by !== null && by < 0 ? t('plan.shift.earlier') : t('plan.shift.later')}
+        </Button>
+      </div>
+    </form>
+  );
+}

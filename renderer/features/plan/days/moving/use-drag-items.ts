@@ -1,0 +1,126 @@
+// Dragging with the pointer: items within their day and, over the bar of days, into another; proposals into any. Shows
+// where the drop would go; the drop itself is the same command the keys and the menus use.
+
+import { type DragEvent, useCallback, useEffect, useMemo, useState } from 'react';
+import type { Place } from '../../../../../shared/doc/commands/item-places.ts';
+import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
+import type { Day, Meeting } from '../../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../../shared/domain/plan/find-item.ts';
+import type { TimeZone } from '../../../../../shared/domain/time.ts';
+import { t } from '../../../../../shared/i18n/translate.ts';
+import { isSamePlace } from '../../../../session/meeting/agenda/move-target.ts';
+import { announce } from '../../../../ui/overlays/live-region.tsx';
+import { type Dragged, type DragPreview, previewMove, previewProposal } from '../../logic/drag-preview.ts';
+import { firstStart } from '../../logic/first-start.ts';
+import { usePlan } from '../../plan-context.tsx';
+import { useSchedule } from '../../use-schedule.ts';
+import type { Select } from '../use-selection.ts';
+import type { ItemMoves } from './use-item-moves.ts';
+
+export function useDragItems(
+  day: Day | null,
+  zone: TimeZone | null,
+  moves: ItemMoves,
+  groupOf: Select['groupOf'],
+) {
+  const { drag, read } = usePlan();
+  const schedule = useSchedule();
+  const [target, setTarget] = useState<{ readonly dragged: Dragged; readonly place: Place } | null>(null);
+  // Of the day as it is by now: others write in it too.
+  const preview = useMemo(
+    () => day && target && previewDrop(read(), day, zone, target.dragged, target.place),
+    [day, read, target, zone],
+  );
+
+  const stop = useCallback(() => {
+    drag.current = null;
+    setTarget(null);
+  }, [drag]);
+  // A drag that ends outside of the table (or of the window) ends here too.
+  useEffect(() => {
+    document.addEventListener('dragend', stop);
+    return () => document.removeEventListener('dragend', stop);
+  }, [stop]);
+
+  const handlers = useMemo(() => {
+    const follow = (event: DragEvent<HTMLElement>) => {
+      const dragged = drag.current;
+      const place = dragged && placeUnder(event, dragged, read().days);
+      if (!dragged || !place) return;
+      event.preventDefault();
+      event.dataTransfer.dropEffect = 'move';
+      setTarget((last) => (last && isSamePlace(last.place, place) ? last : { dragged, place }));
+    };
+    return {
+      onDragStart: (event: DragEvent<HTMLElement>) => {
+        const row = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-item]') : null;
+        const id = row?.dataset.item as ItemId | undefined;
+        if (!row || id === undefined) return;
+        event.dataTransfer.setDragImage(row, 16, 16);
+        event.dataTransfer.effectAllowed = 'move';
+        event.dataTransfer.setData('text/plain', row.textContent ?? '');
+        drag.current = { kind: 'items', items: groupOf(id) };
+        // While another day is shown the row is in no page, and the end of its drag reaches no document.
+        event.target.addEventListener('dragend', stop, { once: true });
+      },
+      onDragEnter: follow,
+      onDragOver: follow,
+      onDragLeave: (event: DragEvent<HTMLElement>) => {
+        // A row that slides away under the pointer is left too; only leaving the table ends the preview.
+        const box = event.currentTarget.getBoundingClientRect();
+        const { clientX: x, clientY: y } = event;
+        if (x >= box.left && x < box.right && y >= box.top && y < box.bottom) return;
+        setTarget(null);
+      },
+      onDrop: (event: DragEvent<HTMLElement>) => {
+        const dragged = drag.current;
+        const place = dragged && placeUnder(event, dragged, read().days);
+        stop();
+        if (!dragged || !place) return;
+        event.preventDefault();
+        if (dragged.kind === 'items') moves.moveTo(dragged.items, place);
+        else if ('block' in place && schedule(dragged.proposal, place)) announce(t('proposals.dropped'));
+      },
+    };
+  }, [drag, groupOf, moves, read, schedule, stop]);
+  return { preview, handlers };
+}
+
+/** The place under the pointer: before or behind the row it is over, by the half it is in. */
+function placeUnder(event: DragEvent<HTMLElement>, dragged: Dragged, days: readonly Day[]): Place | null {
+  if (!(event.target instanceof Element)) return null;
+  const row = event.target.closest<HTMLElement>('[data-block]');
+  const { block, round } = (row?.dataset ?? {}) as { block?: BlockId; round?: ItemId };
+  if (!row || block === undefined) return null;
+  const moving: readonly string[] = dragged.kind === 'items' ? dragged.items : [dragged.proposal];
+  const indexAmong = (selector: string) => {
+    const rows = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)].filter(
+      (row) => !moving.includes(row.dataset.item ?? ''),
+    );
+    const index = rows.findIndex((row) => {
+      const box = row.getBoundingClientRect();
+      return event.clientY < box.top + box.height / 2;
+    });
+    return index < 0 ? rows.length : index;
+  };
+  const isRound = (id: ItemId) => findItem(days, id)?.item.kind === 'round';
+  if (round !== undefined && dragged.kind === 'items' && !dragged.items.some(isRound))
+    return { round, index: indexAmong(`[data-item][data-round="${CSS.escape(round)}"]`) };
+  return { block, index: indexAmong(`[data-item][data-block="${CSS.escape(block)}"]:not([data-slot])`) };
+}
+
+function previewDrop(
+  { days, proposals }: Meeting,
+  day: Day,
+  zone: TimeZone | null,
+  dragged: Dragged,
+  place: Place,
+): DragPreview | null {
+  if (dragged.kind === 'proposal') {
+    const proposal = proposals.find(({ id }) => id === dragged.proposal);
+    if (!proposal || !('block' in place)) return null;
+    return previewProposal(day, zone, proposal, place, firstStart(days, day, zone));
+  }
+  const items = dragged.items.flatMap((id) => findItem(days, id)?.item ?? []);
+  return items.length === 0 ? null : previewMove(day, zone, items, place);
+}

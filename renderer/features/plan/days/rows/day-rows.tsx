@@ -1,0 +1,142 @@
+// The rows of a day: of each block its head, its items with what does not fit under them, the slots of rounds, and the
+// lines that add to each. They are one list: a row that goes to another block or into a round is the same row there, with
+// the focus and what is being typed in it.
+
+import { memo } from 'react';
+import type { ItemId } from '../../../../../shared/domain/ids.ts';
+import type { AgendaItem, Block, Day } from '../../../../../shared/domain/meeting.ts';
+import type { DayPlan, PlannedStretch } from '../../../../../shared/domain/plan/plan-times.ts';
+import type { TimeZone } from '../../../../../shared/domain/time.ts';
+import { blockBudget } from '../../logic/block-budget.ts';
+import type { DragPreview } from '../../logic/drag-preview.ts';
+import { type DayWarning, warningKey } from '../../logic/warning.ts';
+import { usePlan } from '../../plan-context.tsx';
+import { moveInPlace } from '../moving/move-in-place.ts';
+import { BlockRow } from './block-row.tsx';
+import { ItemRow } from './item-row.tsx';
+import { QuickEntryRow } from './quick-entry-row.tsx';
+import { WarningRow } from './warning-row.tsx';
+
+export interface DayRowsProps {
+  readonly day: Day;
+  readonly plan: DayPlan;
+  readonly zone: TimeZone | null;
+  /** What the reader's clocks show after so many real minutes of the day; `null` where they show the same. */
+  readonly toOwn: ((elapsed: number) => number) | null;
+  readonly mine: boolean;
+  readonly warnings: readonly DayWarning[];
+  readonly onLeave: (warning: DayWarning) => void;
+  readonly fresh: ItemId | null;
+  /** Shown in place of the day as it is. */
+  readonly drag: DragPreview | null;
+  readonly selected: readonly ItemId[];
+}
+
+export const DayRows = memo(function DayRows(props: DayRowsProps) {
+  const { zone, toOwn, mine, drag, selected } = props;
+  const { day, plan } = drag ?? props;
+  const { readOnly } = usePlan();
+  const ownAt = (elapsed: number | null | undefined) =>
+    toOwn && typeof elapsed === 'number' ? toOwn(elapsed) : null;
+  /** The start as the first column shows it. */
+  const startOf = (stretch: PlannedStretch | null | undefined) =>
+    (mine ? ownAt(stretch?.from) : null) ?? stretch?.start ?? null;
+
+  const isBlank = isBlankDay(props.day);
+  const headOf = (block: Block, index: number) => {
+    if (isBlank) return null;
+    const budget = blockBudget(day, index, plan);
+    return (
+      <BlockRow
+        key={block.id}
+        day={day.id}
+        block={block.id}
+        title={block.title}
+        moderators={block.moderators}
+        index={index}
+        isLast={index === day.blocks.length - 1}
+        start={startOf(plan.blocks.get(block.id))}
+        available={budget?.available ?? null}
+        used={budget?.used ?? 0}
+        usedAtMost={budget?.usedAtMost ?? 0}
+      />
+    );
+  };
+
+  const linesOf = (item: AgendaItem, block: Block, round: ItemId | null) => {
+    const slot = plan.slots.get(item.id);
+    const isDragged = drag?.items.includes(item.id) ?? false;
+    const warnings = isDragged ? [] : props.warnings.filter((warning) => warning.item === item.id);
+    return [
+      <ItemRow
+        key={item.id}
+        item={item}
+        block={block.id}
+        round={round}
+        start={slot?.start ?? null}
+        end={slot?.end ?? null}
+        ownStart={ownAt(slot?.from)}
+        ownEnd={ownAt(slot?.to)}
+        pinned={slot?.pinned ?? false}
+        zone={zone}
+        mine={mine}
+        hasWarning={warnings.length > 0}
+        isNew={props.fresh === item.id}
+        dragged={isDragged}
+        together={selected.includes(item.id) ? selected.length : 0}
+        wasStart={startOf(drag?.was.get(item.id))}
+      />,
+      ...warnings.map((warning) => (
+        <WarningRow
+          key={warningKey(warning)}
+          warning={warning}
+          item={item}
+          block={block.id}
+          onLeave={props.onLeave}
+        />
+      )),
+    ];
+  };
+
+  const rowsOf = (
+    items: readonly AgendaItem[],
+    block: Block,
+    round: ItemId | null,
+  ): readonly React.ReactNode[] => [
+    ...items.flatMap((item) => [
+      ...linesOf(item, block, round),
+      ...(item.kind === 'round' ? rowsOf(item.slots, block, item.id) : []),
+    ]),
+    !readOnly && (
+      <QuickEntryRow
+        key={`add to ${round ?? block.id}`}
+        block={block.id}
+        round={round}
+        isFirst={isBlank}
+        date={day.date}
+        zone={zone}
+        to={endOf(items, plan) ?? (round && plan.slots.get(round)?.from) ?? null}
+      />
+    ),
+  ];
+
+  return (
+    <tbody ref={moveInPlace}>
+      {day.blocks.flatMap((block, index) => [headOf(block, index), ...rowsOf(block.items, block, null)])}
+    </tbody>
+  );
+});
+
+/** Nothing is planned yet, so the line for the first item stands alone. */
+function isBlankDay({ blocks }: Day): boolean {
+  return (
+    blocks.length === 1 &&
+    blocks.every(({ title, moderators, items }) => title === '' && moderators.length + items.length === 0)
+  );
+}
+
+/** When the last of some items that take time ends. */
+function endOf(items: readonly AgendaItem[], plan: DayPlan): number | null {
+  const last = items.findLast(({ cancelled }) => cancelled === null);
+  return (last && plan.slots.get(last.id)?.to) ?? null;
+}

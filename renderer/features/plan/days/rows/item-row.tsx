@@ -1,0 +1,200 @@
+// One row of a day's table: an item, a break or the sub-slot of a round. Memoised: it draws again only when its own
+// item, its own times or the people change.
+
+import { Lock, Pin } from 'lucide-react';
+import { memo, useContext, useEffect } from 'react';
+import { editItem } from '../../../../../shared/doc/commands/items.ts';
+import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
+import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
+import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
+import { itemEstimate } from '../../../../../shared/domain/plan/plan-times.ts';
+import { isReviewItem } from '../../../../../shared/domain/series/standing.ts';
+import { MINUTE } from '../../../../../shared/domain/time.ts';
+import { t } from '../../../../../shared/i18n/translate.ts';
+import { nameItem } from '../../../../session/meeting/agenda/name-item.ts';
+import { usePeopleAt } from '../../../../session/meeting/people/use-people.ts';
+import { cx } from '../../../../ui/cx.ts';
+import { Chip } from '../../../../ui/display/chip.tsx';
+import { PeerDots } from '../../../../ui/display/peer-dots.tsx';
+import { TicketName } from '../../../../ui/text/tickets.tsx';
+import { EditCell } from '../../edit-cell.tsx';
+import { formatSlot, type RowTimes, shortMinutes } from '../../logic/slot-words.ts';
+import { usePlan } from '../../plan-context.tsx';
+import { FromProposals } from '../../proposals/from-proposals.tsx';
+import { DayActsContext } from '../day-acts.tsx';
+import styles from '../day-table.module.css';
+import { Grip } from '../moving/grip.tsx';
+import { ItemMenu } from './item-menu.tsx';
+import { PresentersCell } from './presenters-cell.tsx';
+import { ReviewCount } from './review-count.tsx';
+import { TimeCell } from './time-cell.tsx';
+import { UsualTime } from './usual-time.tsx';
+
+export interface ItemRowProps extends RowTimes {
+  readonly item: AgendaItem;
+  /** Which clocks are the first column: the meeting's, or with `mine` the reader's. */
+  readonly mine: boolean;
+  readonly hasWarning: boolean;
+  readonly isNew: boolean;
+  readonly block: BlockId;
+  /** The round it is a slot of. */
+  readonly round: ItemId | null;
+  /** It is where it would be dropped. */
+  readonly dragged: boolean;
+  /** Of how many selected rows it is one; 0 when it is not. */
+  readonly together: number;
+  /** When it starts now, in the first column, while something is dragged that would change it. */
+  readonly wasStart: number | null;
+}
+
+export const KIND_NAMES = {
+  topic: 'plan.topic',
+  round: 'plan.round',
+  break: 'common.kind.break',
+  close: 'common.kind.close',
+} as const;
+
+export const ItemRow = memo(function ItemRow(props: ItemRowProps) {
+  const { item, mine, round, together, isNew } = props;
+  const isSlot = round !== null;
+  const { doc, newId, readOnly } = usePlan();
+  const { startTitle } = useContext(DayActsContext);
+  // Once: a row that comes back from another day is made anew, and would take the caret from wherever it is then.
+  useEffect(() => {
+    if (isNew) startTitle(null);
+  }, [isNew, startTitle]);
+  const isCut = item.cancelled !== null;
+  const name = item.title || (item.kind === 'topic' ? t('common.untitledItem') : t(KIND_NAMES[item.kind]));
+  return (
+    <tr
+      data-item={item.id}
+      data-files-of={item.id}
+      data-block={props.block}
+      data-slot={isSlot || undefined}
+      data-round={round ?? undefined}
+      data-dragged={props.dragged || undefined}
+      aria-selected={together > 0 || undefined}
+      className={cx(
+        styles.row,
+        item.kind === 'break' && styles.break,
+        isCut && styles.cut,
+        props.hasWarning && styles.warned,
+        isSlot && styles.slot,
+        together > 0 && styles.selected,
+      )}
+    >
+      <td className={styles.grip}>
+        {readOnly ? (
+          props.pinned && <Pin size={14} aria-hidden />
+        ) : (
+          <Grip item={item} name={name} pinned={props.pinned} isSelected={together > 0} />
+        )}
+      </td>
+      <Cell className={styles.time}>
+        <TimeCell
+          item={item}
+          name={name}
+          times={props}
+          own={mine && props.ownStart !== null}
+          wasStart={props.wasStart}
+        />
+      </Cell>
+      <Cell className={styles.own}>{formatSlot(props.ownStart, null)}</Cell>
+      <Cell className={styles.minutes}>
+        <MinutesCell item={item} name={name} />
+      </Cell>
+      <Cell className={styles.topic}>
+        <h3 className={styles.title}>
+          <EditCell
+            cell="title"
+            label={t('plan.topic')}
+            spoken={isCut ? t('plan.item.cancelledName', { name }) : name}
+            value={item.title}
+            startEditing={isNew}
+            autosave={item.title !== ''}
+            onCommit={(title) => {
+              nameItem(doc, newId, item, title);
+              return null;
+            }}
+            readOnly={readOnly}
+            placeholder={item.kind === 'break' ? t('common.kind.break') : t('plan.topic')}
+          >
+            {name}
+          </EditCell>
+        </h3>
+        <RowPeople item={item.id} />
+        {item.kind === 'round' && <Chip>{t('plan.round')}</Chip>}
+        {item.confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
+        {isReviewItem(item) && <ReviewCount item={item.id} />}
+        <FromProposals item={item.id} />
+        <UsualTime item={item} />
+        {isCut && (
+          <Chip className={styles.reason}>
+            {item.cancelled
+              ? t('plan.item.cancelledBecause', { reason: item.cancelled })
+              : t('plan.item.cancelled')}
+          </Chip>
+        )}
+        {item.tickets.map((ticket) => (
+          <span key={ticket} className={styles.ticket}>
+            <TicketName name={ticket} />
+          </span>
+        ))}
+      </Cell>
+      <Cell className={styles.who}>
+        <PresentersCell item={item} name={name} />
+      </Cell>
+      <Cell className={styles.menu}>
+        <ItemMenu item={item} name={name} isSlot={isSlot} together={Math.max(1, together)} />
+      </Cell>
+    </tr>
+  );
+});
+
+/** Who is at this row; apart, so that comings and goings draw no row. */
+const RowPeople = memo(function RowPeople({ item }: { readonly item: ItemId }) {
+  return <PeerDots people={usePeopleAt(item, 'plan')} />;
+});
+
+function Cell(props: { readonly className: string | undefined; readonly children: React.ReactNode }) {
+  return <td className={props.className}>{props.children}</td>;
+}
+
+/** The length as it was written; a round without one shows the sum of its sub-slots in brackets. */
+const MinutesCell = memo(function MinutesCell(props: { readonly item: AgendaItem; readonly name: string }) {
+  const { item, name } = props;
+  const { doc, readOnly } = usePlan();
+  const written = item.duration.trim();
+  const estimate = itemEstimate(item);
+  const derived = written === '' && estimate ? `(${Math.round(estimate.low / MINUTE)})` : '–';
+  const seen = shortMinutes(written) || derived;
+  return (
+    <EditCell
+      cell="minutes"
+      autosave={false}
+      label={t('plan.duration.of', { name })}
+      spoken={speakMinutes(item, seen)}
+      value={written}
+      onCommit={(duration) => {
+        editItem(doc, item.id, { duration });
+        return null;
+      }}
+      onClear={written === '' ? undefined : () => editItem(doc, item.id, { duration: '' })}
+      readOnly={readOnly}
+      placeholder="30"
+    >
+      {seen}
+    </EditCell>
+  );
+});
+
+/** "45–60 minutes", "60 minutes, uncertain" for 60?. */
+function speakMinutes(item: AgendaItem, seen: string): string {
+  const estimate = itemEstimate(item);
+  if (!estimate)
+    return item.duration.trim() === ''
+      ? t('plan.duration.none')
+      : t('plan.duration.invalid', { text: item.duration });
+  const sure = parseEstimate(item.duration)?.sure ?? estimate.sure;
+  return t('plan.duration.spoken', { minutes: seen.replace(/[()?]/g, ''), sure });
+}

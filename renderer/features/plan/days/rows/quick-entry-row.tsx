@@ -1,0 +1,179 @@
+// The line at the end of a block that becomes an item: understood as you type, shown as chips, added by Enter. Several
+// lines that are pasted here are shown as an agenda first; in a round they become slots at once.
+
+import { Plus } from 'lucide-react';
+import { type ClipboardEvent, type KeyboardEvent, memo, useId, useState } from 'react';
+import { addItem } from '../../../../../shared/doc/commands/items.ts';
+import { addPerson } from '../../../../../shared/doc/commands/people.ts';
+import { LOCAL } from '../../../../../shared/doc/origins.ts';
+import { dayClock } from '../../../../../shared/domain/calendar/day-clock.ts';
+import { formatDate } from '../../../../../shared/domain/calendar/display.ts';
+import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
+import { namesOf } from '../../../../../shared/domain/people/person-search.ts';
+import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
+import { pinnedFrom } from '../../../../../shared/domain/plan/plan-times.ts';
+import { type CalendarDate, MINUTE, type TimeZone } from '../../../../../shared/domain/time.ts';
+import { formatList, t } from '../../../../../shared/i18n/translate.ts';
+import { parseQuickEntry, type QuickEntry } from '../../../../session/meeting/agenda/quick-entry.ts';
+import { useKeptEntry } from '../../../../session/meeting/saving/use-kept-entry.ts';
+import { cx } from '../../../../ui/cx.ts';
+import { Chip } from '../../../../ui/display/chip.tsx';
+import { announce } from '../../../../ui/overlays/live-region.tsx';
+import { firstStart } from '../../logic/first-start.ts';
+import { indexByTime } from '../../logic/index-by-time.ts';
+import { formatSlot } from '../../logic/slot-words.ts';
+import { usePasteAgenda } from '../../paste/paste-host.tsx';
+import { usePlan, usePlanPeople } from '../../plan-context.tsx';
+import { addSlots } from '../add-slots.ts';
+import { KIND_NAMES } from './item-row.tsx';
+import styles from './quick-entry.module.css';
+
+export const QuickEntryRow = memo(function QuickEntryRow(props: {
+  readonly block: BlockId;
+  /** The round that gets a slot; `null` adds an item to the block. */
+  readonly round: ItemId | null;
+  /** It stands alone, and asks for the first item. */
+  readonly isFirst: boolean;
+  readonly date: CalendarDate;
+  readonly zone: TimeZone | null;
+  /** Real minutes of the day until the block ends so far: where an entry without a start would begin. */
+  readonly to: number | null;
+}) {
+  const { list } = usePlanPeople();
+  const { doc, newId, read } = usePlan();
+  const { round } = props;
+  const addEntry = useAddEntry(props.block);
+  const paste = usePasteAgenda();
+  // Of several pasted lines those that are not clear yet wait behind the one in the field.
+  const [lines, setLines] = useKeptEntry(round ?? props.block);
+  const [text = '', ...waiting] = lines;
+  const [focused, setFocused] = useState(false);
+  const hintId = useId();
+  const isSlot = round !== null;
+  const hint = isSlot ? t('plan.entry.slotExample') : t('plan.entry.itemExample');
+  const label = t(isSlot ? 'plan.entry.addSlot' : 'plan.entry.addItem');
+  const placeholder = props.isFirst ? t('plan.entry.firstItem') : focused ? hint : label;
+  const entry = text.trim() === '' ? null : parseQuickEntry(text, list);
+
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
+    if (event.nativeEvent.isComposing) return;
+    if (event.key === 'Escape' && lines.join('') !== '') {
+      event.stopPropagation();
+      setLines(waiting);
+    }
+    if (event.key !== 'Enter' || !entry) return;
+    event.preventDefault();
+    const [doubt] = entry.unclear;
+    if (doubt) {
+      announce(t('plan.entry.ambiguous', { typed: doubt.typed, names: eitherName(doubt.candidates) }));
+      return;
+    }
+    if (round === null) addEntry(entry);
+    else addSlots(doc, newId, round, [text], list);
+    announce(t('plan.entry.added', { title: entry.title || t('plan.item.label') }));
+    setLines(waiting);
+  };
+  const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
+    const pasted = event.clipboardData.getData('text/plain');
+    if (!pasted.trim().includes('\n')) return;
+    event.preventDefault();
+    const day = read().days.find(({ blocks }) => blocks.some(({ id }) => id === props.block));
+    if (round !== null) {
+      const typed = pasted.split(/\r?\n/).filter((line) => line.trim() !== '');
+      const left = addSlots(doc, newId, round, typed, list);
+      setLines([...lines.filter((line) => line.trim() !== ''), ...left]);
+      announce(t('plan.entry.slotsAdded', { count: typed.length - left.length, left: left.length }));
+    } else if (day) paste(day.id, pasted);
+  };
+  return (
+    <tr
+      className={cx(styles.row, isSlot && styles.slot, props.isFirst && styles.first)}
+      data-block={props.block}
+      data-round={round ?? undefined}
+    >
+      <td className={styles.cell}>
+        <Plus size={14} aria-hidden className={styles.icon} />
+        <input
+          type="text"
+          data-cell="quick"
+          className={styles.input}
+          aria-label={label}
+          aria-describedby={hintId}
+          placeholder={placeholder}
+          value={text}
+          onChange={(event) => setLines([event.target.value, ...waiting])}
+          onFocus={() => setFocused(true)}
+          onBlur={() => setFocused(false)}
+          onKeyDown={onKeyDown}
+          onPaste={onPaste}
+        />
+        <span id={hintId} className="visually-hidden">
+          {t('plan.entry.hint')}
+        </span>
+      </td>
+      {entry && (
+        <td className={styles.chips} aria-live="polite">
+          <EntryChips entry={entry} date={props.date} zone={props.zone} to={props.to} />
+        </td>
+      )}
+    </tr>
+  );
+});
+
+function EntryChips(props: {
+  readonly entry: QuickEntry;
+  readonly date: CalendarDate;
+  readonly zone: TimeZone | null;
+  readonly to: number | null;
+}) {
+  const { entry, date, zone, to } = props;
+  const { byId } = usePlanPeople();
+  const clock = dayClock(date, zone);
+  const from = entry.start === null ? to : pinnedFrom(entry.start, to, clock);
+  const estimate = parseEstimate(entry.duration);
+  const length = estimate ? Math.round(estimate.low / MINUTE) : null;
+  const weekday = formatDate(date, 'day');
+  const range =
+    from === null ? null : `${weekday} ${formatSlot(clock.shown(from), clock.shown(from + (length ?? 0)))}`;
+  return (
+    <>
+      {range !== null && <Chip tone={entry.start === null ? 'neutral' : 'accent'}>{range}</Chip>}
+      {length !== null && (from === null || !estimate?.sure) && <Chip>{entry.duration}</Chip>}
+      {entry.kind !== 'topic' && <Chip>{t(KIND_NAMES[entry.kind])}</Chip>}
+      {entry.title !== '' && <Chip>{entry.title}</Chip>}
+      {entry.presenters.length > 0 && <Chip>{namesOf(entry.presenters, byId).join(', ')}</Chip>}
+      {entry.newPeople.map((name) => (
+        <Chip key={name} tone="accent">
+          {t('plan.entry.newPerson', { name })}
+        </Chip>
+      ))}
+      {entry.unclear.map(({ typed, candidates }) => (
+        <Chip key={typed} tone="warn">
+          {t('plan.entry.which', { names: eitherName(candidates) })}
+        </Chip>
+      ))}
+      {entry.tickets.map((ticket) => (
+        <Chip key={ticket}>#{ticket}</Chip>
+      ))}
+    </>
+  );
+}
+
+function eitherName(people: readonly { readonly name: string }[]): string {
+  const names = people.map(({ name }) => name);
+  return formatList(names, 'disjunction');
+}
+
+function useAddEntry(block: BlockId): (entry: QuickEntry) => void {
+  const { doc, newId, read } = usePlan();
+  return ({ newPeople, unclear: _, ...entry }) => {
+    const { days, meta } = read();
+    const day = days.find(({ blocks }) => blocks.some(({ id }) => id === block));
+    const start = entry.start ?? (day ? firstStart(days, day, meta.timeZone) : null);
+    doc.transact(() => {
+      const added = newPeople.map((name) => addPerson(doc, newId, { name, kind: 'attendee' }));
+      const fields = { ...entry, start, presenters: [...entry.presenters, ...added] };
+      addItem(doc, newId, block, fields, day && indexByTime(day, meta.timeZone, block, entry.start));
+    }, LOCAL);
+  };
+}

@@ -1,0 +1,114 @@
+// The ways out of a warning, at most three. Each is one step of undo; what it does is seen in the table at once.
+
+import { type ReactNode, useContext } from 'react';
+import { editItem } from '../../../../../shared/doc/commands/items.ts';
+import { setPresenters } from '../../../../../shared/doc/commands/people.ts';
+import { LOCAL } from '../../../../../shared/doc/origins.ts';
+import { formatClock } from '../../../../../shared/domain/calendar/display.ts';
+import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
+import { timeOfDay } from '../../../../../shared/domain/time.ts';
+import { t } from '../../../../../shared/i18n/translate.ts';
+import { Button } from '../../../../ui/controls/button.tsx';
+import type { DayWarning, OverlapWarning, PresenterWarning } from '../../logic/warning.ts';
+import { usePlan } from '../../plan-context.tsx';
+import { DayActsContext } from '../day-acts.tsx';
+
+const USUAL_LENGTHS = ['15', '30', '60'];
+
+export function WarningFixes({
+  warning,
+  item,
+}: {
+  readonly warning: DayWarning;
+  readonly item: AgendaItem;
+}): ReactNode {
+  const { doc } = usePlan();
+  switch (warning.kind) {
+    case 'overlap':
+      return <OverlapFixes warning={warning} item={item} />;
+    case 'round':
+      return <Fix onPress={() => editItem(doc, item.id, { duration: '' })}>{t('plan.fix.fitSlots')}</Fix>;
+    case 'unread-length':
+      return USUAL_LENGTHS.map((duration) => (
+        <Fix key={duration} onPress={() => editItem(doc, item.id, { duration })}>
+          {t('plan.duration.minutes', { minutes: duration })}
+        </Fix>
+      ));
+    case 'absent':
+    case 'twice':
+    case 'night':
+      return <PresenterFixes warning={warning} item={item} />;
+  }
+}
+
+function Fix(props: { readonly onPress: () => void; readonly children: ReactNode }) {
+  return (
+    <Button size="sm" onPress={props.onPress}>
+      {props.children}
+    </Button>
+  );
+}
+
+function OverlapFixes({ warning, item }: { readonly warning: OverlapWarning; readonly item: AgendaItem }) {
+  const { doc } = usePlan();
+  const { fits, next, nextStart, by, together } = warning;
+  const lengths = together?.lengths;
+  const moved = timeOfDay(nextStart + by);
+  return (
+    <>
+      {fits !== null && (
+        <Fix onPress={() => editItem(doc, item.id, { duration: String(fits) })}>
+          {t('plan.fix.shorten', { minutes: fits })}
+        </Fix>
+      )}
+      {lengths && (
+        <Fix
+          onPress={() =>
+            doc.transact(() => {
+              for (const [id, length] of lengths) editItem(doc, id, { duration: String(length) });
+            }, LOCAL)
+          }
+        >
+          {t('plan.fix.shortenAll', { count: lengths.size })}
+        </Fix>
+      )}
+      <Fix onPress={() => editItem(doc, next.id, { start: moved })}>
+        {next.kind === 'break' ? t('plan.fix.moveBreak') : t('plan.fix.moveTo', { time: formatClock(moved) })}
+      </Fix>
+    </>
+  );
+}
+
+function PresenterFixes({
+  warning,
+  item,
+}: {
+  readonly warning: PresenterWarning;
+  readonly item: AgendaItem;
+}) {
+  const { doc } = usePlan();
+  const { moves, openDialog } = useContext(DayActsContext);
+  const isPlaced = moves.placeOf(item.id) !== null;
+  const better = warning.kind === 'night' ? warning.better : null;
+  const others = item.presenters.filter((id) => id !== warning.person.id);
+  return (
+    <>
+      {better && (
+        <Fix
+          onPress={() => {
+            const place = moves.placeOf(better.item);
+            if (place) moves.moveTo([item.id], place);
+          }}
+        >
+          {t('plan.fix.moveTo', { time: formatClock(better.start) })}
+        </Fix>
+      )}
+      {(others.length > 0 || warning.kind !== 'night') && (
+        <Fix onPress={() => setPresenters(doc, item.id, others)}>{t('plan.fix.removePresenter')}</Fix>
+      )}
+      {isPlaced && !better && (
+        <Fix onPress={() => openDialog('move', [item.id])}>{t('plan.item.moveTo', { count: 1 })}</Fix>
+      )}
+    </>
+  );
+}

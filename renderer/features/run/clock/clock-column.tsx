@@ -1,0 +1,54 @@
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useSaveWords } from '../../../session/meeting/saving/use-save-words.ts';
+import { cx } from '../../../ui/cx.ts';
+import { Kbd } from '../../../ui/keyboard/kbd.tsx';
+import { NextToSpeak } from '../people/next-to-speak.tsx';
+import { PeopleHere } from '../people/people-here.tsx';
+import { useRun } from '../run-context.tsx';
+import styles from './clock.module.css';
+import { ClockControls } from './clock-controls.tsx';
+import { ClockFace } from './clock-face.tsx';
+import { Pace } from './pace.tsx';
+import { Roles } from './roles.tsx';
+import { TimerButton } from './timer-button.tsx';
+
+/** The right column: the clock, how the day is doing, who is expected, what is saved. */
+export function ClockColumn(props: { readonly withClock: boolean }) {
+  const { isReading, state } = useRun();
+  // Whoever reads the notes of a past meeting that was never timed has no use for a clock.
+  const hasFace = props.withClock && !(isReading && state.phase === 'before');
+  return (
+    <aside aria-label={t('run.sidebar')} className={styles.side} data-clock-region>
+      <h2 className="visually-hidden">{t('run.sidebar')}</h2>
+      <div className={styles.sideBody}>
+        {hasFace && (
+          <div className={styles.clock}>
+            <ClockFace />
+            <TimerButton />
+          </div>
+        )}
+        <ClockControls />
+        <Pace only={props.withClock ? undefined : 'late'} />
+        <Roles />
+        <PeopleHere />
+        <NextToSpeak />
+      </div>
+      <SavedFoot />
+    </aside>
+  );
+}
+
+/** What is not saved is an alert of the app's; here it is only said. */
+function SavedFoot() {
+  const { state, words } = useSaveWords();
+  return (
+    <div className={styles.foot} data-saving={state}>
+      <span
+        className={cx(styles.saved, state === 'failed' && styles.failed, state === 'saving' && styles.saving)}
+      >
+        {words}
+      </span>
+      <Kbd keys="Ctrl K" />
+    </div>
+  );
+}

@@ -1,0 +1,122 @@
+import { Pause, Play, Send, Square, StepForward } from 'lucide-react';
+import { Link } from 'wouter';
+import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
+import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
+import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import button from '../../../ui/controls/button.module.css';
+import { Button } from '../../../ui/controls/button.tsx';
+import { cx } from '../../../ui/cx.ts';
+import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
+import { Kbd } from '../../../ui/keyboard/kbd.tsx';
+import { MenuButton } from '../../../ui/overlays/menu.tsx';
+import { useLeadsMeeting } from '../controls/use-leads-meeting.ts';
+import { useRunCommands } from '../controls/use-run-commands.ts';
+import { useRun } from '../run-context.tsx';
+import styles from './clock.module.css';
+
+const ICON = { size: 16, strokeWidth: 1.75 } as const;
+
+/** The controls: the largest names what it will do, the rarer ones are in the menu. */
+export function ClockControls() {
+  const { state, days, live, next, readOnly, controls } = useRun();
+  const acts = useRunCommands();
+  const paused = state.phase === 'paused';
+  const isTimed = live !== null && itemEstimate(live.item) !== null;
+  return (
+    <div className={styles.controls}>
+      <MainPress />
+      {isMeetingOver(days, state) && next && (
+        <Button
+          variant="quiet"
+          isDisabled={readOnly}
+          className={styles.wide}
+          icon={<Play {...ICON} />}
+          onPress={controls.next}
+        >
+          <span className={styles.mainName}>{t('run.startNamed', { title: shownTitle(next.item) })}</span>
+        </Button>
+      )}
+      {state.item !== null && (
+        <Button
+          isDisabled={readOnly}
+          icon={paused ? <Play {...ICON} /> : <Pause {...ICON} />}
+          className={isTimed ? undefined : styles.wide}
+          onPress={controls.pauseOrResume}
+        >
+          {paused ? t('run.resume') : t('run.pause')}
+        </Button>
+      )}
+      {isTimed && (
+        <>
+          <Button
+            isDisabled={readOnly}
+            aria-label={t('run.minutes', { count: '+1' })}
+            onPress={() => controls.extend(1)}
+          >
+            +1
+          </Button>
+          <Button isDisabled={readOnly} onPress={() => controls.extend(5)}>
+            {t('run.minutes', { count: '+5' })}
+          </Button>
+        </>
+      )}
+      {state.phase !== 'before' && (
+        <MenuButton
+          label={t('run.moreControls')}
+          icon={<Ellipsis {...ICON} />}
+          variant="secondary"
+          isDisabled={readOnly}
+          items={acts.map(({ id, label, keys, run }) => ({
+            id,
+            label,
+            shortcut: keys,
+            onAction: () => run(),
+          }))}
+        />
+      )}
+    </div>
+  );
+}
+
+/** Start, Next, End or Send minutes: whatever moves the meeting on from here. */
+export function MainPress(props: { readonly short?: boolean }) {
+  const { state, days, next, readOnly, controls } = useRun();
+  const { id } = useOpenMeeting();
+  const leads = useLeadsMeeting();
+  if (isMeetingOver(days, state)) {
+    const look = leads && cx(button.primary, !props.short && button.lg);
+    return (
+      <Link href={`/m/${id}/publish/send`} className={cx(button.button, look, !props.short && styles.main)}>
+        <Send {...ICON} />
+        {t('run.send')}
+      </Link>
+    );
+  }
+  const isLive = state.item !== null;
+  if (!isLive && !next) return null;
+  const [icon, verb] = !isLive
+    ? ([<Play key="start" {...ICON} />, t('run.start')] as const)
+    : next
+      ? ([<StepForward key="next" {...ICON} />, t('run.next')] as const)
+      : ([<Square key="end" {...ICON} />, t('run.end', { unit: runUnit(days) })] as const);
+  const named = next
+    ? t(isLive ? 'run.nextNamed' : 'run.startNamed', { title: shownTitle(next.item) })
+    : verb;
+  return (
+    <Button
+      variant={leads ? 'primary' : 'quiet'}
+      size={props.short || !leads ? 'md' : 'lg'}
+      isDisabled={readOnly}
+      icon={icon}
+      {...(props.short && { 'aria-label': named })}
+      className={props.short ? undefined : styles.main}
+      onPress={controls.next}
+    >
+      <span className={styles.mainName}>{props.short ? verb : named}</span>
+      {!props.short && leads && <Kbd keys="Ctrl ↵" inherit />}
+    </Button>
+  );
+}

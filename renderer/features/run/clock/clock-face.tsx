@@ -1,0 +1,152 @@
+// The one large thing of the screen: numerals, phase in a word, bar. Renders once a second and nothing around it does.
+
+import { useEffect, useRef } from 'react';
+import { type Clock, formatTimer } from '../../../../shared/domain/run/run-clock.ts';
+import type { Duration } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { clockBar } from '../../../session/meeting/run/clock-bar.ts';
+import {
+  clockTone,
+  countingWord,
+  numerals,
+  phaseWord,
+  spokenPhase,
+  timerName,
+} from '../../../session/meeting/run/clock-words.ts';
+import { isOver, startWord, untilWord } from '../../../session/meeting/run/moment-words.ts';
+import { type LiveClock, useClock } from '../../../session/meeting/run/use-clock.ts';
+import { useTick } from '../../../session/meeting/run/use-tick.ts';
+import { cx } from '../../../ui/cx.ts';
+import { Chip } from '../../../ui/display/chip.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
+import { useRun } from '../run-context.tsx';
+import styles from './clock.module.css';
+import { useCounting } from './use-counting.ts';
+
+/** "1:00:00" still fits the column at full size. */
+const MAX_LARGE_DIGITS = 7;
+
+export function ClockFace() {
+  const run = useRun();
+  const clock = useClock(run);
+  const [counting, setCounting] = useCounting();
+  const chip = useChip(clock);
+  useSpokenPhases(clock);
+  const tone = clockTone(clock);
+  const other = counting === 'remaining' ? 'elapsed' : 'remaining';
+  if (isOver(run)) return <Ended className={styles.ended} />;
+  return (
+    <div className={cx(styles.face, styles[clock.phase])}>
+      <div className={styles.faceHead}>
+        <span>{countingWord(clock, counting)}</span>
+        {chip && <Chip tone={tone}>{chip}</Chip>}
+      </div>
+      <div role="timer" aria-label={timerName(clock)}>
+        <button
+          type="button"
+          className={cx(styles.big, numerals(clock, counting).length > MAX_LARGE_DIGITS && styles.long)}
+          title={t('timer.toggle', { mode: other })}
+          onClick={() => setCounting(other)}
+        >
+          {numerals(clock, counting)}
+        </button>
+      </div>
+      <ClockBar clock={clock} />
+      {clock.length !== null && clock.phase !== 'before' && (
+        <div className={styles.faceFoot}>
+          <LengthWord length={clock.length} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** The length of the live item is changed where it stands. */
+function LengthWord({ length }: { readonly length: Duration }) {
+  const { readOnly, ask } = useRun();
+  const words = t('timer.ofTotal', { time: formatTimer(length) });
+  if (readOnly) return <span>{words}</span>;
+  return (
+    <button
+      type="button"
+      className={styles.length}
+      title={t('run.duration.title')}
+      onClick={() => ask('length')}
+    >
+      {words}
+    </button>
+  );
+}
+
+/** For narrow windows: the clock in one line. */
+export function ClockLine() {
+  const run = useRun();
+  const clock = useClock(run);
+  const chip = useChip(clock);
+  const [counting] = useCounting();
+  if (isOver(run)) return <Ended className={styles.small} />;
+  return (
+    <>
+      <div role="timer" aria-label={timerName(clock)} className={cx(styles.small, styles[clock.phase])}>
+        <span aria-hidden>{numerals(clock, counting)}</span>
+      </div>
+      {chip && (
+        <Chip tone={clockTone(clock)} className={styles.phase}>
+          {chip}
+        </Chip>
+      )}
+      <ClockBar clock={clock} />
+    </>
+  );
+}
+
+function Ended({ className }: { readonly className: string | undefined }) {
+  return (
+    <div role="timer" aria-label={t('timer.ended')} className={className}>
+      {t('timer.ended')}
+    </div>
+  );
+}
+
+function ClockBar({ clock }: { readonly clock: Clock }) {
+  const { isOver: isOverrun, filled, marks, end } = clockBar(clock);
+  if (clock.length === null) return null;
+  return (
+    <div
+      aria-hidden
+      className={cx(
+        styles.bar,
+        styles[`bar_${isOverrun ? 'over' : clockTone(clock)}`],
+        clock.phase === 'paused' && styles.barPaused,
+      )}
+    >
+      {filled !== null && <i style={{ width: `${filled}%` }} />}
+      {marks.map((at) => (
+        <b key={at} style={{ left: `${at}%` }} />
+      ))}
+      {end !== null && <b className={styles.barEnd} style={{ left: `${end}%` }} />}
+    </div>
+  );
+}
+
+function useChip(clock: LiveClock): string | null {
+  const run = useRun();
+  const waiting = useTick((now) => (clock.phase === 'before' ? startWord(run, now) : null));
+  if (clock.phase === 'before') return waiting;
+  return phaseWord(clock, clock.paused, clock.phase === 'break' ? untilWord(run, clock) : null);
+}
+
+/** Phases are said once, politely; seconds never are. */
+function useSpokenPhases(clock: Clock): void {
+  const { state } = useRun();
+  const said = useRef('');
+  const words = spokenPhase(clock);
+  const key = `${state.startEvent} ${clock.phase}`;
+  useEffect(() => {
+    if (said.current === key) return;
+    // What is on screen when the view opens is read with it; only what changes is said.
+    const isNew = said.current !== '';
+    said.current = key;
+    if (isNew && words) announce(words);
+  }, [key, words]);
+}

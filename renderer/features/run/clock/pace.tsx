@@ -1,0 +1,76 @@
+// The one warning about the day's pace, with what can be done about it. Shows nothing while all is well.
+
+import { type ReactNode, useEffect } from 'react';
+import { type PaceWarning, paceWarning } from '../../../../shared/domain/run/pace-warning.ts';
+import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
+import { MINUTE } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { clockOf, minutesWord } from '../../../session/meeting/run/pace-words.ts';
+import { useProjection, useProjectionTime } from '../../../session/meeting/run/use-projection.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
+import { useRun } from '../run-context.tsx';
+import styles from './pace.module.css';
+
+interface Props {
+  /** In a narrow window the two kinds have different places. */
+  readonly only?: PaceWarning['kind'] | undefined;
+  /** A delay in a few words, without its button. */
+  readonly brief?: boolean;
+}
+
+export function Pace(props: Props): ReactNode {
+  const { live } = useRun();
+  return live && <PaceOf {...props} live={live} />;
+}
+
+function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
+  const { day } = props.live;
+  const run = useRun();
+  const { state, plans, zone, readOnly, controls, ask } = run;
+  const [now, projection, plan] = [useProjectionTime(), useProjection(run, day), plans.get(day.id)];
+  const warning = plan && paceWarning({ day, plan, run: state, zone, now }, projection);
+  const missed = warning?.kind === 'late' && props.only !== 'off-plan' ? warning.missed : null;
+  const due =
+    missed &&
+    t('run.pace.due', {
+      title: itemTitle([day], missed.item) ?? '',
+      time: clockOf(missed.at, zone),
+      past: missed.isPast,
+    });
+  useEffect(() => {
+    if (due) announce(due);
+  }, [due]);
+  if (!warning || warning.kind !== (props.only ?? warning.kind)) return null;
+
+  if (warning.kind === 'off-plan') {
+    const { minutes } = warning;
+    return (
+      !readOnly && (
+        <section aria-label={t('run.pace.title')} className={styles.pace}>
+          <p>{t('run.pace.offPlan', { duration: minutesWord(minutes * MINUTE), late: minutes > 0 })}</p>
+          <Button size="sm" onPress={() => controls.shift(day.id, minutes)}>
+            {t('run.pace.move')}
+          </Button>
+          <Button size="sm" variant="quiet" onPress={() => controls.shift(day.id, 0)}>
+            {t('run.pace.keep')}
+          </Button>
+        </section>
+      )
+    );
+  }
+  const behind = warning.behind !== null && t('run.pace.behind', { duration: minutesWord(warning.behind) });
+  if (props.brief) return <p className={styles.brief}>{behind || due}</p>;
+  return (
+    <section aria-label={t('run.pace.title')} className={styles.pace} data-late>
+      {behind && <p>{behind}</p>}
+      {due && <p>{due}</p>}
+      {!readOnly && (
+        <Button size="sm" onPress={() => ask('replan')}>
+          {t('run.replan.open')}
+        </Button>
+      )}
+    </section>
+  );
+}

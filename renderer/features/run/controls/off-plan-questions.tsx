@@ -1,0 +1,138 @@
+// Presses that are asked about: they may be one press too many, or hours late, and would spoil what is known of a day.
+
+import { useState } from 'react';
+import { readItemFate } from '../../../../shared/doc/item-fate.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import type { Day } from '../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import type { Gap, Move } from '../../../../shared/domain/run/off-plan.ts';
+import { runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useOpenMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import { useRun } from '../run-context.tsx';
+import { MomentForm, momentWord } from '../times/moment-form.tsx';
+import form from './length-dialog.module.css';
+
+export function StartQuestion({ item, onClose }: { readonly item: ItemId; readonly onClose: () => void }) {
+  const { days, zone, controls } = useRun();
+  const { now } = useSync().clock;
+  const found = findItem(days, item);
+  if (!found) return null;
+  const day = formatDate(found.day.date, 'weekday');
+  return (
+    <Dialog
+      title={t('run.otherDate.title', { unit: runUnit(days), date: day })}
+      role="alertdialog"
+      isOpen
+      onOpenChange={(isOpen) => !isOpen && onClose()}
+      size="sm"
+      footer={
+        <>
+          <Button onPress={onClose}>{t('common.cancel')}</Button>
+          <Button
+            variant="primary"
+            onPress={() => {
+              onClose();
+              controls.start(item, true);
+            }}
+          >
+            {t('run.otherDate.confirm')}
+          </Button>
+        </>
+      }
+    >
+      {t('run.otherDate.text', {
+        title: shownTitle(found.item),
+        date: day,
+        today: formatDate(wallTime(now(), zone).date, 'weekday'),
+      })}
+    </Dialog>
+  );
+}
+
+/** Asked at the start of a day whose timer was tried before its date. */
+export function RehearsalQuestion(props: {
+  readonly day: Day;
+  readonly item: ItemId;
+  readonly onClose: () => void;
+}) {
+  const { day, item, onClose } = props;
+  const { state, zone, next, controls, ask } = useRun();
+  const close = (act: () => void) => () => {
+    onClose();
+    act();
+  };
+  // What would come next is what comes after the rehearsal; an item that somebody picked is meant as it is.
+  const first = item === next?.item.id ? (runOrder([day])[0]?.item.id ?? item) : item;
+  const keep = () =>
+    findItem([day], item) ? controls.start(item, true) : ask({ start: item, rehearsed: null });
+  const last = state.stays.at(-1);
+  return (
+    <Dialog
+      title={t('run.rehearsal.title')}
+      role="alertdialog"
+      isOpen
+      onOpenChange={(isOpen) => !isOpen && onClose()}
+      size="sm"
+      footer={
+        <>
+          <Button onPress={close(keep)}>{t('run.rehearsal.keep')}</Button>
+          <Button variant="primary" onPress={close(() => controls.reset(first))}>
+            {t('run.rehearsal.reset')}
+          </Button>
+        </>
+      }
+    >
+      {last && t('run.rehearsal.text', { when: momentWord(last.start, zone) })}
+    </Dialog>
+  );
+}
+
+/** Asked before moving on from an item whose timer was left running or paused. */
+export function GapQuestion(props: { readonly move: Move; readonly gap: Gap; readonly onClose: () => void }) {
+  const { move, gap, onClose } = props;
+  const { state, days, zone, controls } = useRun();
+  const { doc, sync } = useOpenMeeting();
+  // Once, at the opening: the range does not change under anybody's hands.
+  const [now] = useState(sync.clock.now);
+  const item = findItem(days, state.item)?.item ?? (state.item && readItemFate(doc, state.item));
+  const title = item ? shownTitle(item) : '';
+  const isPaused = state.pausedAt === gap.suggested;
+  const [isEnd, unit] = [move.type === 'end', runUnit(days)];
+  const answer = (endedAt?: Instant) => {
+    onClose();
+    controls.answer(move, endedAt);
+  };
+  return (
+    <Dialog
+      title={isEnd ? t('run.leftRunning.title', { unit }) : t('run.leftRunning.itemTitle')}
+      isOpen
+      onOpenChange={(isOpen) => !isOpen && onClose()}
+      size="sm"
+    >
+      <div className={form.form}>
+        <p>
+          {isPaused
+            ? t('run.leftRunning.paused', { title, when: momentWord(gap.suggested, zone) })
+            : t('run.leftRunning.text', { title, when: momentWord(gap.since, zone) })}
+        </p>
+        <MomentForm
+          label={t('run.leftRunning.endedAt')}
+          act={isEnd ? t('run.end', { unit }) : t('run.leftRunning.continue')}
+          zone={zone}
+          range={{ from: gap.since, until: now, near: gap.suggested, at: gap.suggested }}
+          onAct={answer}
+        >
+          <Button onPress={() => answer()}>{t('run.leftRunning.justNow')}</Button>
+        </MomentForm>
+      </div>
+    </Dialog>
+  );
+}

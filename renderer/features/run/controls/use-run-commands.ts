@@ -1,0 +1,50 @@
+// The rarer things that can be done to the run right now, once for the clock's menu and for the palette.
+
+import { useMemo } from 'react';
+import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
+import { keptOffset } from '../../../../shared/domain/run/pace-warning.ts';
+import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import type { ViewCommand } from '../../../ui/keyboard/view-commands.tsx';
+import { useRun } from '../run-context.tsx';
+import { TIMES } from '../times/times-view.tsx';
+
+export function useRunCommands(): readonly ViewCommand[] {
+  const { state, days, plans, zone, live, next, previous, readOnly, controls, ask, show } = useRun();
+  const plan = live && plans.get(live.day.id);
+  const offset = live && plan ? keptOffset({ day: live.day, plan, run: state, zone }) : null;
+  return useMemo(() => {
+    const times = { id: 'run-times', label: t('run.times.title'), run: () => show(TIMES) };
+    if (readOnly || state.phase === 'before') return [times];
+    const reset = { id: 'run-reset', label: t('run.reset'), run: () => controls.reset() };
+    if (state.phase === 'ended') return [times, reset];
+    return [
+      previous && {
+        id: 'run-back',
+        label: t('run.backTo', { title: shownTitle(previous.item) }),
+        keys: 'Ctrl Shift ↵',
+        run: controls.back,
+      },
+      next && {
+        id: 'run-skip',
+        label: t('run.skipNamed', { title: shownTitle(next.item) }),
+        keys: 'Ctrl Shift .',
+        run: () => controls.skip(next.item.id),
+      },
+      live &&
+        itemEstimate(live.item) && {
+          id: 'run-length',
+          label: t('run.duration.open'),
+          run: () => ask('length'),
+        },
+      live && { id: 'run-replan', label: t('run.replan.open'), run: () => ask('replan') },
+      live && offset !== null
+        ? { id: 'run-shift', label: t('run.pace.move'), run: () => controls.shift(live.day.id, offset) }
+        : null,
+      next && { id: 'run-end', label: t('run.end', { unit: runUnit(days) }), run: controls.endDay },
+      times,
+      reset,
+    ].filter((act) => act !== null);
+  }, [state.phase, days, live, offset, next, previous, readOnly, controls, ask, show]);
+}

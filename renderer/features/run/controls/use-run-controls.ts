@@ -1,0 +1,208 @@
+// The chair's controls. Each appends one event to the run log, and those that move the meeting on offer Undo in a toast.
+// Only two ask first, because a slip would spoil the record: starting on another date, and moving on after a long gap.
+
+import { useMemo } from 'react';
+import { LOCAL } from '../../../../shared/doc/origins.ts';
+import type { DayId, EventId, ItemId, PersonId } from '../../../../shared/domain/ids.ts';
+import type { Day } from '../../../../shared/domain/meeting.ts';
+import { findItem } from '../../../../shared/domain/plan/find-item.ts';
+import { pressesToReset } from '../../../../shared/domain/run/corrections.ts';
+import { sittingsByDay } from '../../../../shared/domain/run/held-times.ts';
+import {
+  type Gap,
+  gapBefore,
+  isOtherDate,
+  type Move,
+  rehearsedDay,
+} from '../../../../shared/domain/run/off-plan.ts';
+import type { LengthChange, RunRole } from '../../../../shared/domain/run/run-event.ts';
+import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
+import { runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import {
+  appendPress,
+  hasJustMoved,
+  makeMove,
+  type Press,
+  resetPresses,
+} from '../../../session/meeting/run/press.ts';
+import { editTimes } from '../../../session/meeting/run/timer-memory.ts';
+import type { RunFacts } from '../../../session/meeting/run/use-run-facts.ts';
+import { useServices } from '../../../session/services.tsx';
+import { useTell } from './use-tell.ts';
+import type { FocusMinutes } from './use-typing-focus.ts';
+
+export interface RunControls {
+  /** Starts `item`, or asks first where its day is another; with something live, moves on to it. */
+  readonly start: (item: ItemId, isAsked?: boolean) => void;
+  readonly next: () => void;
+  /** Makes a move whose gap was asked about: the live item ended at `endedAt`, or without it just now. */
+  readonly answer: (move: Move, endedAt?: Instant) => void;
+  /** Returns to the item that was left last. */
+  readonly back: () => void;
+  /** Passes over an item that had no time, or brings back one that was passed over. */
+  readonly skip: (item: ItemId) => void;
+  readonly pauseOrResume: () => void;
+  /** More minutes for the live item, or with a negative number less. */
+  readonly extend: (minutes: number) => void;
+  /** New lengths, and what else `act` does to the agenda, as one thing to undo. */
+  readonly replan: (changes: readonly LengthChange[], act: (() => void) | null) => void;
+  /** Runs a day so many minutes later than planned; 0 keeps its planned times. */
+  readonly shift: (day: DayId, minutes: number) => void;
+  readonly handOver: (role: RunRole, person: PersonId, name: string) => void;
+  readonly endDay: () => void;
+  /** Clears the times of the day that was timed last, and starts `item` if one is given. */
+  readonly reset: (item?: ItemId) => void;
+}
+
+/** `start`: whether an item is meant that is of another date, or of a day that was rehearsed. `move`: when the live item ended. */
+export type RunQuestion =
+  | 'length'
+  | 'replan'
+  | { readonly start: ItemId; readonly rehearsed: Day | null }
+  | { readonly move: Move; readonly gap: Gap; readonly turn: EventId | null };
+
+export function useRunControls(deps: {
+  readonly facts: RunFacts;
+  readonly previous: RunItem | null;
+  readonly show: (item: ItemId) => void;
+  readonly ask: (question: RunQuestion) => void;
+  readonly focusMinutes: FocusMinutes;
+}): RunControls {
+  const open = useOpenMeeting();
+  const services = useServices();
+  const tell = useTell();
+  const { facts, previous, show, ask, focusMinutes } = deps;
+
+  return useMemo(() => {
+    const { state, live, next, days, zone } = facts;
+    const { doc, meeting, access, sync, undo } = open;
+    const append = (press: Press): EventId => {
+      focusMinutes(press.type === 'start');
+      return appendPress(open, services, press);
+    };
+    const blocked = () => access.getState().kind !== 'edit';
+    const justMoved = () => hasJustMoved(state, sync.clock.now());
+    const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item) ?? '';
+
+    /** For the way back, which leads to what was live. */
+    const toLive = () => state.item && show(state.item);
+
+    const make = (move: Move, endedAt?: Instant) => {
+      if (blocked() || state.item === null) return;
+      focusMinutes(move.type !== 'resume');
+      makeMove(open, services, state.item, move, endedAt);
+      if (move.type === 'end') tell(t('run.toast.ended', { unit: runUnit(days) }), toLive);
+      else if ('to' in move) {
+        tell(
+          t(move.type === 'next' ? 'run.toast.movedOn' : 'run.backTo', { title: titleOf(move.to) }),
+          toLive,
+        );
+        show(move.to);
+      } else if (endedAt) tell(t('run.toast.started', { title: titleOf(state.item) }));
+    };
+    const move = (wanted: Move) => {
+      if (blocked()) return;
+      const gap = gapBefore(
+        wanted,
+        meeting.getState(),
+        zone,
+        sync.clock.now(),
+        editTimes(open.id).read() ?? [],
+      );
+      if (gap) ask({ move: wanted, gap, turn: state.startEvent });
+      else make(wanted);
+    };
+    const start = (item: ItemId, isAsked = false) => {
+      if (blocked() || item === state.item) return;
+      if (state.item !== null) return move({ type: 'next', to: item });
+      const [day, now] = [findItem(days, item)?.day, sync.clock.now()];
+      const rehearsed = rehearsedDay(days, state, zone, now);
+      if (!isAsked && (rehearsed || (day && isOtherDate(day, state, zone, now))))
+        return ask({ start: item, rehearsed });
+      append({ type: 'start', item });
+      tell(t('run.toast.started', { title: titleOf(item) }));
+      show(item);
+    };
+    const endDay = () => move({ type: 'end' });
+    return {
+      start,
+      endDay,
+      // Resuming "just now" begins a new turn too, so that the same gap is not asked about again.
+      answer: (asked, endedAt) =>
+        make(asked, endedAt ?? (asked.type === 'resume' ? sync.clock.now() : undefined)),
+      reset: (item) => {
+        if (blocked()) return;
+        const timed = sittingsByDay(days, state, zone).at(-1)?.day;
+        doc.transact(() => {
+          resetPresses(open, services, pressesToReset(meeting.getState(), zone));
+          if (item) append({ type: 'start', item });
+        }, LOCAL);
+        tell(t('run.toast.reset'), toLive);
+        const first = item ?? runOrder(timed ? [timed] : [])[0]?.item.id;
+        if (first) show(first);
+      },
+      next: () => {
+        if (justMoved()) return;
+        if (next) start(next.item.id);
+        else endDay();
+      },
+      pauseOrResume: () => {
+        if (blocked()) return;
+        if (state.phase === 'running') append({ type: 'pause', from: state.item });
+        else if (state.phase === 'paused') move({ type: 'resume' });
+        else if (next) start(next.item.id);
+      },
+      back: () => {
+        if (!justMoved() && previous) move({ type: 'back', to: previous.item.id });
+      },
+      skip: (item) => {
+        if (blocked()) return;
+        const skipped = state.skipped.get(item);
+        append(skipped === undefined ? { type: 'skip', item } : { type: 'undo', event: skipped });
+        tell(
+          t(skipped === undefined ? 'run.toast.skipped' : 'run.toast.unskipped', { title: titleOf(item) }),
+        );
+      },
+      extend: (minutes) => {
+        if (blocked() || !live || minutes === 0) return;
+        append({ type: 'extend', item: live.item.id, minutes });
+        // Its undo does not stand in for that of moving on, a moment before.
+        tell(
+          minutes > 0
+            ? t('run.toast.extended', { count: minutes })
+            : t('run.toast.shortened', { count: -minutes }),
+          null,
+          'length',
+        );
+      },
+      replan: (changes, act) => {
+        if (blocked()) return;
+        const before = undo.last();
+        doc.transact(() => {
+          act?.();
+          if (changes.length > 0) append({ type: 'replan', after: state.lastReplan, changes });
+        }, LOCAL);
+        if (undo.last() !== before) tell(t('run.toast.replanned'));
+      },
+      shift: (day, minutes) => {
+        if (blocked()) return;
+        append({ type: 'shift', day, minutes });
+        tell(t('run.toast.shifted', { count: minutes }), null, 'shift');
+      },
+      handOver: (role, person, name) => {
+        if (blocked()) return;
+        append({ type: 'hand-over', role, person });
+        tell(handOverWords(role, name), null, role);
+      },
+    };
+  }, [open, services, tell, facts, previous, show, ask, focusMinutes]);
+}
+
+export function handOverWords(role: RunRole, name: string): string {
+  return role === 'chair' ? t('run.toast.chair', { name }) : t('run.toast.noteTaker', { name });
+}

@@ -1,0 +1,85 @@
+// The keys of the Run view. They work while the minutes have the focus, so they are taken before the editor sees them;
+// a dialog that is open keeps its keys.
+
+import { useEffect } from 'react';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
+import { clockAt } from '../../../../shared/domain/run/run-clock.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { timerName } from '../../../session/meeting/run/clock-words.ts';
+import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
+import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
+import { announce } from '../../../ui/overlays/live-region.tsx';
+import { canSkip } from '../rail/rail-menu.tsx';
+import { useRun } from '../run-context.tsx';
+import type { Columns } from '../use-columns.ts';
+
+export function useRunKeys(columns: Columns): void {
+  const run = useRun();
+  const { meeting, sync } = useOpenMeeting();
+  const { now } = sync.clock;
+
+  useEffect(() => {
+    const { controls, state, live, next, shown, days, show } = run;
+    const step = (by: 1 | -1) => {
+      const lines = agendaItems(days);
+      const at = lines.findIndex(({ id }) => id === shown?.item.id);
+      const next = lines[at + by];
+      if (next) show(next.id);
+    };
+    const skip = () => {
+      const isOnScreen = shown !== null && canSkip(run, shown.item.id);
+      const item = isOnScreen ? shown.item.id : next?.item.id;
+      if (item) controls.skip(item);
+    };
+    const pause = () => {
+      controls.pauseOrResume();
+      if (!live) return;
+      const { item } = live;
+      const clock = clockAt(
+        deriveRun(meeting.getState().run),
+        itemEstimate(item)?.low ?? null,
+        item.kind,
+        now(),
+      );
+      announce(`${timerName(clock)}.`);
+    };
+    const key = (act: () => void) => (event: KeyboardEvent) => {
+      const inDialog =
+        event.target instanceof Element && event.target.closest('[role="dialog"], [role="alertdialog"]');
+      if (event.defaultPrevented || event.repeat || inDialog) return;
+      event.preventDefault();
+      event.stopPropagation();
+      act();
+    };
+    return bindKeys(
+      {
+        [toBinding(KEYS.next)]: key(controls.next),
+        [toBinding(KEYS.back)]: key(controls.back),
+        [toBinding(KEYS.skip)]: key(skip),
+        [toBinding(KEYS.pause)]: key(pause),
+        [toBinding(KEYS.addFive)]: key(() => controls.extend(5)),
+        [toBinding(KEYS.takeFive)]: key(() => controls.extend(-5)),
+        [toBinding(KEYS.addOne)]: key(() => controls.extend(1)),
+        [toBinding(KEYS.takeOne)]: key(() => controls.extend(-1)),
+        [toBinding(KEYS.liveItem)]: key(() => state.item && show(state.item)),
+        [toBinding(KEYS.itemAbove)]: key(() => step(-1)),
+        [toBinding(KEYS.itemBelow)]: key(() => step(1)),
+        [toBinding(KEYS.leftColumn)]: key(() => columns.toggle('rail')),
+        [toBinding(KEYS.rightColumn)]: key(() => columns.toggle('side')),
+      },
+      { capture: true },
+    );
+  }, [run, columns, meeting, now]);
+
+  const { closeDrawers, width } = columns;
+  useEffect(() => {
+    if (width === 'wide') return;
+    const close = (event: KeyboardEvent) => {
+      if (event.key === 'Escape' && !event.defaultPrevented) closeDrawers();
+    };
+    window.addEventListener('keydown', close);
+    return () => window.removeEventListener('keydown', close);
+  }, [closeDrawers, width]);
+}

@@ -1,0 +1,79 @@
+// After a run control is used, typing goes into the minutes. A clicked button would otherwise keep the focus, swallow the
+// letters and be pressed again by every space. People who reach a control by Tab keep their place.
+
+import { useCallback, useEffect, useRef } from 'react';
+import { focusText } from '../../../editor/focus-text.ts';
+
+const OVERLAY = '[role$="dialog"], [role="menu"], [role="listbox"]';
+const CONTROLS = '[data-run] > :not(main), [data-toasts]';
+// i18n-ignore: a selector
+const FIELD = 'input, textarea, select, [contenteditable="true"]';
+/** A menu has to close, or the editor to load, before the minutes can take the focus. */
+const MAX_FRAMES = 120;
+
+/** `changesItem`: another item comes on screen, so keyboard users are taken to its minutes too. */
+export type FocusMinutes = (changesItem: boolean) => void;
+
+export function useTypingFocus(): FocusMinutes {
+  const state = useRef({ input: 'keyboard', redirects: false, frame: 0 }).current;
+
+  useEffect(() => {
+    const onPointer = (event: PointerEvent): void => {
+      cancelAnimationFrame(state.frame);
+      state.input = event.pointerType;
+      if (!isIn(event, OVERLAY)) state.redirects = isIn(event, CONTROLS);
+    };
+    const onKey = (event: KeyboardEvent): void => {
+      state.input = 'keyboard';
+      if (isIn(event, OVERLAY)) return;
+      if (isIn(event, FIELD) || /^(?:Tab|F6|Arrow)/.test(event.key)) {
+        state.redirects = false;
+        cancelAnimationFrame(state.frame);
+      }
+      if (!state.redirects || !isTyping(event) || !focusMinutes()) return;
+      // The browser inserts the character wherever the focus is after this event.
+      event.stopPropagation();
+      if (event.key === 'Enter') event.preventDefault();
+    };
+    window.addEventListener('pointerdown', onPointer, true);
+    window.addEventListener('keydown', onKey, true);
+    return () => {
+      cancelAnimationFrame(state.frame);
+      window.removeEventListener('pointerdown', onPointer, true);
+      window.removeEventListener('keydown', onKey, true);
+    };
+  }, [state]);
+
+  return useCallback(
+    (changesItem) => {
+      // On a phone the on-screen keyboard would cover the meeting.
+      if (state.input === 'touch' || (state.input === 'keyboard' && !changesItem)) return;
+      state.redirects = true;
+      const attempt = (left: number): void => {
+        cancelAnimationFrame(state.frame);
+        state.frame = requestAnimationFrame(() => {
+          if (!focusMinutes() && left > 0) attempt(left - 1);
+        });
+      };
+      attempt(MAX_FRAMES);
+    },
+    [state],
+  );
+}
+
+function focusMinutes(): boolean {
+  return (
+    !document.activeElement?.closest(OVERLAY) && focusText(document.querySelector('[data-current-minutes]'))
+  );
+}
+
+function isIn({ target }: Event, selector: string): boolean {
+  return target instanceof Element && target.closest(selector) !== null;
+}
+
+function isTyping(event: KeyboardEvent): boolean {
+  if ((event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState('AltGraph')) return false;
+  // Anywhere but on a button, a reader scrolls with the space bar.
+  if (event.key === ' ' || event.key === 'Enter') return isIn(event, 'button');
+  return event.key.length === 1 || event.key === 'Dead' || event.key === 'Process';
+}

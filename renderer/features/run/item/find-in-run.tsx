@@ -1,0 +1,75 @@
+// Finding words in the item on screen and in all others: the keys, and the bar above the texts.
+
+import { createContext, type ReactNode, type RefObject, useContext, useEffect, useState } from 'react';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import type { FindQuery } from '../../../editor/find/find-words.ts';
+import { whenIdle } from '../../../session/when-idle.ts';
+import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
+import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
+import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
+import { useCountWords } from '../clock/use-count-words.ts';
+import { useRun } from '../run-context.tsx';
+
+const BAR = lazyCode(async () => (await import('../../../editor/find/find-bar.tsx')).FindBar);
+
+const IsFinding = createContext(false);
+
+/** Whether texts that are folded away are to be seen, because something is looked for in them. */
+export const useIsFinding = (): boolean => useContext(IsFinding);
+
+/** In `scroller`, above the texts that it scrolls. */
+export function FindInRun(props: {
+  readonly scroller: RefObject<HTMLElement | null>;
+  readonly item: ItemId;
+  readonly children: ReactNode;
+}) {
+  const { scroller, item } = props;
+  const { show } = useRun();
+  const count = useCountWords();
+  const [finding, setFinding] = useState<{ readonly asked: number; readonly replacing: boolean } | null>(
+    null,
+  );
+  const [query, setQuery] = useState<FindQuery>({
+    words: '',
+    matchCase: false,
+    wholeWord: false,
+    matchAccents: false,
+  });
+
+  useEffect(() => whenIdle(BAR.preload), []);
+  useEffect(() => {
+    const open = (replacing: boolean) => (event: KeyboardEvent) => {
+      const target = event.target instanceof Element ? event.target : null;
+      const isInBar = target?.closest('search') != null;
+      if (event.defaultPrevented || target?.closest('[role="dialog"]')) return;
+      // Once more, and the browser looks through the whole page.
+      if (isInBar && !replacing) return;
+      event.preventDefault();
+      const words = isInBar ? '' : (getSelection()?.toString() ?? '');
+      if (words !== '' && !words.includes('\n')) setQuery((last) => ({ ...last, words }));
+      // What is typed until the bar is here must not end up in the text.
+      if (!BAR.loaded && document.activeElement instanceof HTMLElement) document.activeElement.blur();
+      setFinding((now) => ({ replacing, asked: (now?.asked ?? 0) + 1 }));
+    };
+    const keys = { [toBinding(KEYS.find)]: open(false), [toBinding(KEYS.replace)]: open(true) };
+    return bindKeys(keys);
+  }, []);
+
+  const bar = finding && {
+    scroller,
+    item,
+    count,
+    show: (found: string) => show(found as ItemId),
+    ...finding,
+    query,
+    onQuery: setQuery,
+    onReplacing: (replacing: boolean) => setFinding({ ...finding, replacing }),
+    onEnd: () => setFinding(null),
+  };
+  return (
+    <>
+      {bar && <LazyView code={BAR} props={bar} waiting={null} />}
+      <IsFinding value={finding !== null}>{props.children}</IsFinding>
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+// In place of an item that somebody removed while one was in it. Nothing else is shown by itself: the next words would be
+// written there.
+
+import { CalendarX2 } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { useLocation } from 'wouter';
+import { bringBackItem } from '../../../../shared/doc/commands/items.ts';
+import { type ItemFate, readItemFate } from '../../../../shared/doc/item-fate.ts';
+import { shownName, shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { toWrite } from '../../../session/meeting/run/to-write.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Empty } from '../../../ui/display/empty.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
+import { useRun } from '../run-context.tsx';
+
+export function GoneItem({ fate }: { readonly fate: ItemFate }) {
+  const { item, own } = fate;
+  const { id, doc } = useOpenMeeting();
+  const { readOnly } = useRun();
+  const [, navigate] = useLocation();
+  const [by, setBy] = useState(fate.by);
+  useEffect(() => {
+    const look = () => setBy(readItemFate(doc, item)?.by ?? '');
+    doc.on('update', look);
+    return () => doc.off('update', look);
+  }, [doc, item]);
+  const words = t('run.removed.title', { own, name: shownName(by), title: shownTitle(fate) });
+  useEffect(() => announce(`${words}.`), [words]);
+  const bringBack = () => {
+    navigate(`/m/${id}/run/${item}`, { replace: true, state: toWrite(item) });
+    bringBackItem(doc, item);
+  };
+  return (
+    <Empty
+      icon={<CalendarX2 size={20} />}
+      title={words}
+      text={t('run.removed.hint')}
+      action={
+        !readOnly && (
+          <Button variant="primary" onPress={bringBack}>
+            {t('run.removed.restore')}
+          </Button>
+        )
+      }
+    />
+  );
+}

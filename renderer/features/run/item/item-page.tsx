@@ -1,0 +1,179 @@
+// The item on screen: its facts, the preparation, the minutes. Shows one item at a time, so at most two editors live.
+
+import { CircleSlash, Clock, Lock, Play, Ticket } from 'lucide-react';
+import { type ReactNode, useMemo } from 'react';
+import { editItem } from '../../../../shared/doc/commands/items.ts';
+import { itemText } from '../../../../shared/doc/texts.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { Person } from '../../../../shared/domain/meeting.ts';
+import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
+import { heldOn } from '../../../../shared/domain/run/held-times.ts';
+import { runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { TextEditor } from '../../../editor/text-editor.tsx';
+import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
+import { clockOf, plannedWord } from '../../../session/meeting/run/pace-words.ts';
+import { isToWrite } from '../../../session/meeting/run/to-write.ts';
+import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Avatar } from '../../../ui/display/avatar.tsx';
+import { Chip } from '../../../ui/display/chip.tsx';
+import { useOffered, type ViewCommand } from '../../../ui/keyboard/view-commands.tsx';
+import { TicketName, useTicketsIn } from '../../../ui/text/tickets.tsx';
+import { RoomFact } from '../people/room-fact.tsx';
+import { useRun } from '../run-context.tsx';
+import { usePeople } from '../use-names.ts';
+import { DiscussedBefore } from './discussed-before.tsx';
+import { FromProposals } from './from-proposals.tsx';
+import styles from './item-page.module.css';
+import { ItemTitle } from './item-title.tsx';
+import { Preparation } from './preparation.tsx';
+import { RoundOffer } from './round-offer.tsx';
+import { useCaretKept } from './use-caret-kept.ts';
+import { useCaretSource } from './use-caret-source.ts';
+
+export function ItemPage({ found }: { readonly found: FoundItem }) {
+  const { item } = found;
+  const { doc } = useOpenMeeting();
+  const services = useTextServices();
+  const { readOnly, focusMinutes } = useRun();
+  const people = usePeople();
+  const prep = itemText(doc, item.id, 'prep');
+  const minutes = itemText(doc, item.id, 'minutes');
+  const caret = useCaretKept(item.id);
+  const carets = useCaretSource(item.id, 'minutes');
+  const title = shownTitle(item);
+  const { listOf } = useFilesView();
+  useOffered(useItemCommands(found));
+  return (
+    <article className={styles.sheet} data-files-of={item.id}>
+      <ItemTitle key={item.id} item={item} onRenamed={() => focusMinutes(true)} />
+      <Facts found={found} people={people} />
+      {prep && <Preparation key={`prep ${item.id}`} item={item} text={prep} people={people} />}
+      <ReviewSlot item={item.id} />
+      {minutes && (
+        <section
+          ref={caret.place}
+          className={styles.minutes}
+          aria-label={t('common.minutes')}
+          data-current-minutes
+        >
+          <TextEditor
+            key={item.id}
+            autoFocus={isToWrite(item.id)}
+            onReady={caret.onReady}
+            text={minutes}
+            carets={carets}
+            label={t('run.minutesOf', { title })}
+            heading={<h2 className={styles.heading}>{t('common.minutes')}</h2>}
+            placeholder={t('run.minutesHint')}
+            people={people}
+            {...services}
+            toolbar
+            readOnly={readOnly}
+          />
+        </section>
+      )}
+      {listOf(item.id)}
+    </article>
+  );
+}
+
+/** For the palette: what is confidential is often found out while it is said. */
+function useItemCommands({ item, block }: FoundItem): readonly ViewCommand[] {
+  const { doc } = useOpenMeeting();
+  const { readOnly } = useRun();
+  const { id, confidential } = item;
+  const isTalk = block.items.includes(item) && (item.kind === 'topic' || item.kind === 'round');
+  return useMemo(() => {
+    if (readOnly || !isTalk) return [];
+    const label = confidential ? t('run.unmarkConfidential') : t('run.markConfidential');
+    return [
+      { id: 'item-confidential', label, run: () => editItem(doc, id, { confidential: !confidential }) },
+    ];
+  }, [doc, readOnly, isTalk, id, confidential]);
+}
+
+function Facts({ found, people }: { readonly found: FoundItem; readonly people: readonly Person[] }) {
+  const { item, day } = found;
+  const named = useTicketsIn(item.title);
+  const { state, plans, zone, floating, ownZone } = useRun();
+  const slot = plans.get(day.id)?.slots.get(item.id);
+  const planned = slot && plannedWord(slot, day.date, floating ? null : zone, ownZone);
+  const run = state.done.get(item.id);
+  const isLive = state.item === item.id && state.startedAt !== null;
+  const started = run?.start ?? (isLive ? state.startedAt : null);
+  const date = heldOn(day, state, zone);
+  const otherDate = date === day.date ? '' : `${formatDate(date, 'short')}, `;
+  const start = started === null ? null : otherDate + clockOf(started, zone, date);
+  const presenters = item.presenters.flatMap((id) => people.find((person) => person.id === id) ?? []);
+  return (
+    <ul className={styles.facts}>
+      {presenters.map((person) => (
+        <li key={person.id}>
+          <Avatar name={person.name} size="sm" />
+          {person.name}
+        </li>
+      ))}
+      {item.presenterNote && <li>{item.presenterNote}</li>}
+      {item.cancelled !== null && (
+        <Fact icon={<CircleSlash {...ICON} />}>
+          {item.cancelled ? t('run.cancelledBecause', { reason: item.cancelled }) : t('run.cancelled')}
+        </Fact>
+      )}
+      {planned && start === null && (
+        <Fact icon={<Clock {...ICON} />}>{floating ? t('run.noTimeZone', { time: planned }) : planned}</Fact>
+      )}
+      {start !== null && (
+        <Fact icon={<Play {...ICON} />}>
+          {run && !isLive
+            ? t('run.startedAndEnded', { start, end: clockOf(run.end, zone, date) })
+            : t('run.startedAt', { start })}
+        </Fact>
+      )}
+      {item.confidential && <Fact icon={<Lock {...ICON} />}>{t('run.confidential')}</Fact>}
+      <RoomFact item={item} />
+      {[...new Set([...item.tickets, ...named])].map((ticket) => (
+        <li key={ticket}>
+          <Chip icon={<Ticket aria-label={t('run.ticket')} />}>
+            <TicketName name={ticket} />
+          </Chip>
+        </li>
+      ))}
+      <FromProposals item={item.id} people={people} />
+      <DiscussedBefore item={item.id} />
+      <StartThis found={found} />
+      <RoundOffer found={found} />
+    </ul>
+  );
+}
+
+/** Out of turn: for an item that is neither live nor what the large press would make live. */
+function StartThis({ found }: { readonly found: FoundItem }) {
+  const { item, day } = found;
+  const { state, next, readOnly, controls } = useRun();
+  const canRun = runOrder([day]).some((each) => each.item.id === item.id);
+  if (readOnly || !canRun || item.id === state.item || item.id === next?.item.id) return null;
+  const again = state.done.has(item.id);
+  return (
+    <li>
+      <Button size="sm" icon={<Play {...ICON} size={14} />} onPress={() => controls.start(item.id)}>
+        {again ? t('run.resumeItem') : state.item === null ? t('run.startItem') : t('run.moveToItem')}
+      </Button>
+    </li>
+  );
+}
+
+const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+function Fact(props: { readonly icon: ReactNode; readonly children: ReactNode }) {
+  return (
+    <li>
+      {props.icon}
+      <span>{props.children}</span>
+    </li>
+  );
+}

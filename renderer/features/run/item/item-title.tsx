@@ -1,0 +1,38 @@
+import type { ReactNode } from 'react';
+import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { nameItem } from '../../../session/meeting/agenda/name-item.ts';
+import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { useServices } from '../../../session/services.tsx';
+import { InlineText } from '../../../ui/editing/inline-text.tsx';
+import { useIsFinding } from './find-in-run.tsx';
+
+/** The heading of an item, renamed in place. */
+export function ItemTitle(props: {
+  readonly item: AgendaItem;
+  readonly as?: 'h1' | 'h2';
+  readonly onRenamed: () => void;
+}): ReactNode {
+  const { item, as: Heading = 'h1' } = props;
+  const { doc } = useOpenMeeting();
+  const { newId } = useServices();
+  const readOnly = useReadOnly();
+  const isFinding = useIsFinding();
+  const title = shownTitle(item);
+  if (readOnly || isFinding || item.cancelled !== null) {
+    return <Heading data-findable>{item.cancelled === null ? title : <s>{title}</s>}</Heading>;
+  }
+  return (
+    <InlineText
+      key={item.id}
+      as={Heading}
+      label={t('run.itemTitle')}
+      value={item.title}
+      placeholder={shownTitle({ ...item, title: '' })}
+      autosave={item.title !== ''}
+      onCommit={(text) => nameItem(doc, newId, item, text)}
+      onKeyExit={props.onRenamed}
+    />
+  );
+}

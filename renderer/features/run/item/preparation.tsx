@@ -1,0 +1,83 @@
+// The preparation notes: quiet, foldable, an editor only on demand. Open until the item starts, then as it was left.
+
+import { ChevronDown, ChevronRight, Pencil } from 'lucide-react';
+import { useId, useState } from 'react';
+import type { AgendaItem, Person } from '../../../../shared/domain/meeting.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { TextEditor } from '../../../editor/text-editor.tsx';
+import type { TextEditorProps } from '../../../editor/text-editor-props.ts';
+import { useIsEmpty } from '../../../editor/use-is-empty.ts';
+import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
+import { useRun } from '../run-context.tsx';
+import styles from './item-page.module.css';
+import { useCaretSource } from './use-caret-source.ts';
+import { useFolded } from './use-folded.ts';
+
+export function Preparation(props: {
+  readonly item: AgendaItem;
+  readonly text: TextEditorProps['text'];
+  readonly people: readonly Person[];
+  /** One of many on a page: no landmark, and hidden when empty. */
+  readonly isCompact?: boolean;
+}) {
+  const { item, text, people } = props;
+  const services = useTextServices();
+  const { state, readOnly } = useRun();
+  const [writing, setWriting] = useState(false);
+  const hasBegun = state.done.has(item.id) || state.item === item.id;
+  const [folded, setFolded] = useFolded(item.id, hasBegun);
+  const empty = useIsEmpty(text);
+  const carets = useCaretSource(item.id, 'prep');
+  const id = useId();
+
+  if (empty && !writing) {
+    if (readOnly || props.isCompact) return null;
+    return (
+      <div className={styles.noPrep}>
+        <Button variant="quiet" size="sm" icon={<Pencil size={14} />} onPress={() => setWriting(true)}>
+          {t('run.prep.add')}
+        </Button>
+      </div>
+    );
+  }
+  return (
+    <section className={styles.prep} aria-labelledby={props.isCompact ? undefined : id}>
+      <div className={styles.prepHead}>
+        <h2 className={styles.heading} id={id}>
+          <button type="button" data-folds-text aria-expanded={!folded} onClick={() => setFolded(!folded)}>
+            {t('run.prep.title')}
+            {folded ? <ChevronRight size={16} aria-hidden /> : <ChevronDown size={16} aria-hidden />}
+          </button>
+        </h2>
+        {!folded && !writing && !readOnly && (
+          <IconButton
+            size="sm"
+            label={t('run.prep.edit')}
+            icon={<Pencil size={14} />}
+            onPress={() => setWriting(true)}
+          />
+        )}
+        {writing && !folded && (
+          <Button size="sm" variant="quiet" onPress={() => setWriting(false)}>
+            {t('common.done')}
+          </Button>
+        )}
+      </div>
+      {!folded && (
+        <div className={styles.prepText}>
+          <TextEditor
+            text={text}
+            carets={carets}
+            label={t('run.prep.label', { title: item.title })}
+            placeholder={t('run.prep.hint')}
+            people={people}
+            {...services}
+            readOnly={!writing}
+            autoFocus={writing}
+          />
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,31 @@
+import { memo, type ReactNode } from 'react';
+import type { DayId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
+import { TextField } from '../../../ui/controls/text-field.tsx';
+import styles from './rail.module.css';
+import { useAgendaEdits } from './use-agenda-edits.ts';
+
+/** Memoised: the agenda around it renders again as time passes. */
+export const AddItemField = memo(function AddItemField({ day }: { readonly day: DayId }): ReactNode {
+  const { add } = useAgendaEdits();
+  const [[text = ''], setLines] = useKeptEntry(day);
+  return (
+    <form
+      className={styles.add}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (text.trim() !== '') add(day, text);
+        setLines([]);
+      }}
+    >
+      <TextField
+        label={t('run.newItem')}
+        hideLabel
+        placeholder={t('run.newItemHint')}
+        value={text}
+        onChange={(typed) => setLines([typed])}
+      />
+    </form>
+  );
+});

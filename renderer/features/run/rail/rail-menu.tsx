@@ -1,0 +1,57 @@
+// What can be done with the agenda item that one looks at, apart from writing: at its row in the rail.
+
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { runOrder } from '../../../../shared/domain/run/run-order.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { Ellipsis } from '../../../ui/display/dots-icons.tsx';
+import { MenuButton } from '../../../ui/overlays/menu.tsx';
+import { type Run, useRun } from '../run-context.tsx';
+import styles from './rail.module.css';
+import { useAgendaEdits } from './use-agenda-edits.ts';
+
+export function RailMenu({ item, title }: { readonly item: ItemId; readonly title: string }) {
+  const run = useRun();
+  const { state, readOnly, controls } = run;
+  const { canMove, move } = useAgendaEdits();
+  if (readOnly) return null;
+  const start = {
+    id: 'start',
+    label: state.item === null ? t('run.startItem') : t('run.moveToItem'),
+    onAction: () => controls.start(item),
+  };
+  const skip = {
+    id: 'skip',
+    label: state.skipped.has(item) ? t('run.agenda.unskip') : t('run.agenda.skip'),
+    shortcut: 'Ctrl Shift .',
+    onAction: () => controls.skip(item),
+  };
+  return (
+    <MenuButton
+      label={t('run.optionsFor', { name: title })}
+      icon={<Ellipsis size={14} />}
+      size="sm"
+      className={styles.menu}
+      items={() => [
+        ...(canSkip(run, item) ? [skip] : []),
+        ...(canStart(run, item) ? [start] : []),
+        ...(['up', 'down'] as const).map((step) => ({
+          id: step,
+          label: t(step === 'up' ? 'common.moveUp' : 'common.moveDown'),
+          disabled: !canMove(item, step),
+          onAction: () => move(item, step),
+        })),
+      ]}
+    />
+  );
+}
+
+/** What is still to come can be skipped, and what was skipped brought back. */
+export function canSkip(run: Run, item: ItemId): boolean {
+  return canStart(run, item) && (run.state.skipped.has(item) || !run.passed.has(item));
+}
+
+/** What could be live and had no time yet. */
+function canStart({ state, days }: Run, item: ItemId): boolean {
+  if (item === state.item || state.done.has(item)) return false;
+  return runOrder(days).some((each) => each.item.id === item);
+}

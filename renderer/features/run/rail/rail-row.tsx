@@ -1,0 +1,92 @@
+// One line of the agenda rail. What it shows is worked out as plain text first, so that a tick of the clock renders
+// no line again.
+
+import { Check, Pin } from 'lucide-react';
+import { memo } from 'react';
+import { Link } from 'wouter';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import type { AgendaItem, Day } from '../../../../shared/domain/meeting.ts';
+import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
+import { heldOn } from '../../../../shared/domain/run/held-times.ts';
+import type { ProjectedItem } from '../../../../shared/domain/run/project-day.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { usePeopleAt } from '../../../session/meeting/people/use-people.ts';
+import { cx } from '../../../ui/cx.ts';
+import { PeerDots } from '../../../ui/display/peer-dots.tsx';
+import { useRun } from '../run-context.tsx';
+import styles from './rail.module.css';
+import { type RailLine, railLine } from './rail-line.ts';
+import { RailMenu } from './rail-menu.tsx';
+
+export function RailRow(props: {
+  readonly item: AgendaItem;
+  readonly day: Day;
+  readonly isSlot: boolean;
+  readonly projected: ProjectedItem | undefined;
+}) {
+  const { item, day, projected } = props;
+  const { id } = useOpenMeeting();
+  const { state, passed, plans, zone, shown } = useRun();
+  const slot = plans.get(day.id)?.slots.get(item.id);
+  const date = heldOn(day, state, zone);
+  const isTimed = hasPlannedLength(day);
+  const line = railLine({ item, date, isTimed, slot, state, passed, zone, projected });
+  return (
+    <li className={styles.place} data-files-of={item.id}>
+      <Row
+        {...line}
+        id={item.id}
+        href={`/m/${id}/run/${item.id}`}
+        isSlot={props.isSlot}
+        isShown={shown?.item.id === item.id}
+      />
+      {shown?.item.id === item.id && <RailMenu item={item.id} title={line.title} />}
+    </li>
+  );
+}
+
+interface RowProps extends RailLine {
+  readonly id: ItemId;
+  readonly href: string;
+  readonly isSlot: boolean;
+  readonly isShown: boolean;
+}
+
+const Row = memo(function Row(props: RowProps) {
+  const { state } = props;
+  return (
+    <Link
+      href={props.href}
+      className={cx(
+        styles.row,
+        styles[state],
+        props.isBreak && styles.break,
+        props.isSlot && styles.slot,
+        props.isShown && styles.shown,
+      )}
+      {...(props.isShown && { 'aria-current': 'true' as const })}
+    >
+      <span className={styles.time}>{props.time}</span>
+      <span className={styles.title}>
+        {state === 'cancelled' ? <s>{props.title}</s> : props.title}
+        <PeopleThere item={props.id} />
+      </span>
+      <span className={styles.end}>
+        <RowEnd {...props} />
+      </span>
+      {state === 'live' && <span className="visually-hidden">{t('run.agenda.live')}</span>}
+      {props.note && <span className={styles.second}>{props.note}</span>}
+    </Link>
+  );
+});
+
+function PeopleThere({ item }: { readonly item: ItemId }) {
+  return <PeerDots people={usePeopleAt(item, 'run')} />;
+}
+
+function RowEnd(props: RowProps) {
+  if (props.state === 'done') return <Check size={14} aria-label={t('common.status.done')} />;
+  if (props.isPinned) return <Pin size={14} aria-label={t('run.agenda.fixed')} />;
+  return props.length;
+}

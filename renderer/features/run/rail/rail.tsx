@@ -1,0 +1,127 @@
+// The agenda at the left: what is done, what is live, what is to come and when. To click is to look at an
+// item; it never moves the clock.
+
+import { Check, Undo2 } from 'lucide-react';
+import { useState } from 'react';
+import { Link } from 'wouter';
+import { formatDayOfMonth } from '../../../../shared/domain/calendar/display.ts';
+import type { DayId } from '../../../../shared/domain/ids.ts';
+import type { Day } from '../../../../shared/domain/meeting.ts';
+import { agendaItems, agendaLines } from '../../../../shared/domain/plan/find-item.ts';
+import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { endOfDay } from '../../../session/meeting/run/moment-words.ts';
+import { useProjection } from '../../../session/meeting/run/use-projection.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Segmented } from '../../../ui/controls/segmented.tsx';
+import { useRun } from '../run-context.tsx';
+import { TIMES } from '../times/times-view.tsx';
+import { useNames } from '../use-names.ts';
+import { AddItemField } from './add-item-field.tsx';
+import styles from './rail.module.css';
+import { RailRow } from './rail-row.tsx';
+
+export function Rail() {
+  const { days, shown } = useRun();
+  const [picked, setPicked] = useState<{ readonly day: DayId; readonly at: DayId | undefined } | null>(null);
+  // A day that was picked stays until the item on screen changes day.
+  const wanted = picked && picked.at === shown?.day.id ? picked.day : shown?.day.id;
+  const day = days.find(({ id }) => id === wanted) ?? days[0];
+  if (!day) return null;
+  return (
+    <nav aria-label={t('common.agenda')} className={styles.rail}>
+      {days.length > 1 && <DayTabs day={day} onDay={(id) => setPicked({ day: id, at: shown?.day.id })} />}
+      <DayLines day={day} />
+      <RailFoot day={day} />
+    </nav>
+  );
+}
+
+function DayTabs(props: { readonly day: Day; readonly onDay: (day: DayId) => void }) {
+  const { days, state } = useRun();
+  const isDone = (day: Day) => {
+    const lines = agendaItems([day]);
+    return lines.some(({ id }) => state.done.has(id)) && !lines.some(({ id }) => id === state.item);
+  };
+  const options = days.map((day) => ({
+    id: day.id,
+    label: formatDayOfMonth(day.date),
+    icon: isDone(day) ? <Check size={14} aria-label={t('common.status.done')} /> : undefined,
+  }));
+  return (
+    <Segmented
+      label={t('run.day')}
+      options={options}
+      value={props.day.id}
+      onChange={props.onDay}
+      className={styles.days}
+    />
+  );
+}
+
+function DayLines({ day }: { readonly day: Day }) {
+  const names = useNames();
+  const { days, readOnly } = useRun();
+  const projection = useProjection(useRun(), day);
+  return (
+    <div className={styles.lines}>
+      {day.blocks.map((block, index) => {
+        const moderators = names(block.moderators);
+        const title =
+          block.title ||
+          (day.blocks.length > 1
+            ? t('run.agenda.block', { unit: runUnit(days), number: index + 1 })
+            : t('common.agenda'));
+        return (
+          <section key={block.id} aria-label={title}>
+            <div className={styles.block}>
+              <h2>{title}</h2>
+              {moderators && <span title={t('run.moderator')}>{moderators}</span>}
+            </div>
+            <ul>
+              {agendaLines(block).map((item) => (
+                <RailRow
+                  key={item.id}
+                  item={item}
+                  day={day}
+                  isSlot={!block.items.includes(item)}
+                  projected={projection.items.get(item.id)}
+                />
+              ))}
+            </ul>
+          </section>
+        );
+      })}
+      {!readOnly && <AddItemField day={day.id} />}
+    </div>
+  );
+}
+
+function RailFoot({ day }: { readonly day: Day }) {
+  const open = useOpenMeeting();
+  const run = useRun();
+  const { live, shown, show, state } = run;
+  const ends = endOfDay(run, day, useProjection(run, day).end);
+  const isAway = live !== null && state.item !== null && shown?.item.id !== state.item;
+  return (
+    <div className={styles.foot}>
+      {isAway && (
+        <Button size="sm" icon={<Undo2 size={14} />} onPress={() => state.item && show(state.item)}>
+          {t('run.goToCurrent')}
+        </Button>
+      )}
+      {state.done.size > 0 && (
+        <Link href={`/m/${open.id}/run/${TIMES}`} className={styles.times}>
+          {t('run.times.title')}
+        </Link>
+      )}
+      {ends && (
+        <p className={styles.ends}>
+          <span>{ends.verb}</span>
+          <b>{ends.time}</b>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+// Changing the agenda without leaving Run.
+
+import { addItem, editItem } from '../../../../shared/doc/commands/items.ts';
+import { moveItems } from '../../../../shared/doc/commands/move-items.ts';
+import { addPerson } from '../../../../shared/doc/commands/people.ts';
+import { lastBlockOf } from '../../../../shared/doc/commands/quick-start.ts';
+import { command } from '../../../../shared/doc/entity.ts';
+import type { DayId, ItemId } from '../../../../shared/domain/ids.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { beforeClose } from '../../../session/meeting/agenda/before-close.ts';
+import { stepTarget } from '../../../session/meeting/agenda/move-target.ts';
+import { withMove } from '../../../session/meeting/agenda/moved-days.ts';
+import { pinsAfterMove } from '../../../session/meeting/agenda/pins-after-move.ts';
+import { parseQuickEntry } from '../../../session/meeting/agenda/quick-entry.ts';
+import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useServices } from '../../../session/services.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
+
+export interface AgendaEdits {
+  /** `text` as in Plan: "Budget 10m @sam". */
+  readonly add: (day: DayId, text: string) => void;
+  readonly canMove: (item: ItemId, step: 'up' | 'down') => boolean;
+  readonly move: (item: ItemId, step: 'up' | 'down') => void;
+}
+
+export function useAgendaEdits(): AgendaEdits {
+  const { doc, meeting } = useOpenMeeting();
+  const { newId } = useServices();
+  return {
+    add: (dayId, text) => {
+      const { days, people } = meeting.getState();
+      const day = days.find(({ id }) => id === dayId);
+      if (!day) return;
+      const { kind, start, duration, title, tickets, ...named } = parseQuickEntry(text, people);
+      command(doc, () => {
+        const block = lastBlockOf(doc, newId, day);
+        const added = named.newPeople.map((name) => addPerson(doc, newId, { name, kind: 'named' }));
+        const fields = { kind, start, duration, title, tickets, presenters: [...named.presenters, ...added] };
+        if (block) addItem(doc, newId, block, fields, beforeClose(day.blocks.at(-1)?.items ?? []));
+      });
+      announce(t('run.agenda.added', { title }));
+    },
+    canMove: (item, step) => stepTarget(meeting.getState().days, [item], step) !== null,
+    move: (item, step) => {
+      const { days } = meeting.getState();
+      const place = stepTarget(days, [item], step);
+      if (!place) return;
+      command(doc, () => {
+        moveItems(doc, [item], place);
+        for (const pin of pinsAfterMove(days, withMove(days, [item], place), [item]))
+          editItem(doc, pin.item, { start: pin.start });
+      });
+      announce(t('run.agenda.moved', { step }));
+    },
+  };
+}

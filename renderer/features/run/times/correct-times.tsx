@@ -1,0 +1,89 @@
+// Presses that were made early or late, put right afterwards: when an item really began, when the day really ended.
+
+import { useState } from 'react';
+import { readItemFate } from '../../../../shared/doc/item-fate.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { EventId } from '../../../../shared/domain/ids.ts';
+import type { Day } from '../../../../shared/domain/meeting.ts';
+import { type Correctable, turnsOf } from '../../../../shared/domain/run/corrections.ts';
+import type { CalendarDate, Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import { shownTitle } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { useMeeting, useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { appendPress } from '../../../session/meeting/run/press.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
+import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import form from '../controls/length-dialog.module.css';
+import { useTell } from '../controls/use-tell.ts';
+import { MomentForm, momentWord } from './moment-form.tsx';
+import styles from './times-view.module.css';
+
+export function CorrectTimes(props: {
+  readonly day: Day;
+  /** The date it was held on. */
+  readonly date: CalendarDate;
+  readonly zone: TimeZone;
+}) {
+  const { day, date, zone } = props;
+  const [isOpen, setOpen] = useState(false);
+  const isReadOnly = useReadOnly();
+  if (isReadOnly) return null;
+  return (
+    <>
+      <Button
+        size="sm"
+        aria-label={t('run.correct.forDate', { date: formatDate(date, 'short') })}
+        className={styles.correct}
+        onPress={() => setOpen(true)}
+      >
+        {t('run.correct.open')}
+      </Button>
+      {isOpen && <CorrectDialog day={day} zone={zone} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; readonly onClose: () => void }) {
+  const { day, zone, onClose } = props;
+  const open = useOpenMeeting();
+  const services = useServices();
+  const tell = useTell();
+  const run = useMeeting((meeting) => meeting.run);
+  const days = useMeeting((meeting) => meeting.days);
+  const turns = turnsOf(day, { days, run }, zone, open.sync.clock.now());
+  const [chosen, choose] = useState<EventId | null>(null);
+  const turn = turns.find(({ press }) => press === chosen) ?? turns.at(-1);
+  if (!turn) return null;
+  const wordsOf = ({ item, isEnd }: Correctable, at: Instant): string =>
+    t(isEnd ? 'run.correct.ended' : 'run.correct.started', {
+      title: shownTitle(readItemFate(open.doc, item) ?? { title: '', kind: 'topic' }),
+      when: momentWord(at, zone),
+    });
+  return (
+    <Dialog title={t('run.correct.title')} isOpen onOpenChange={(isOpen) => !isOpen && onClose()} size="sm">
+      <div className={form.form}>
+        <Select
+          label={t('run.correct.which')}
+          items={turns.map((each) => ({
+            id: each.press,
+            label: wordsOf(each, each.at),
+          }))}
+          value={turn.press}
+          onChange={choose}
+        />
+        <MomentForm
+          key={turn.press}
+          {...{ label: t('run.correct.actual'), act: t('common.save'), zone }}
+          range={turn}
+          onAct={(to) => {
+            onClose();
+            appendPress(open, services, { type: 'backdate', event: turn.press, to });
+            tell(wordsOf(turn, to));
+          }}
+        />
+      </div>
+    </Dialog>
+  );
+}

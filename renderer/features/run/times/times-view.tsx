@@ -1,0 +1,190 @@
+// What was planned against what it took, for every day that had time. For looking back, and for planning the next one.
+
+import { ChevronLeft } from 'lucide-react';
+import { Fragment, useMemo } from 'react';
+import { Link } from 'wouter';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
+import {
+  deltaWord,
+  heldDays,
+  minutesOf,
+  type ReportDay,
+  type ReportLine,
+  reportRun,
+} from '../../../../shared/domain/run/run-report.ts';
+import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
+import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { datedName } from '../../../../shared/publish/dated-name.ts';
+import { redactReport } from '../../../../shared/publish/redact-rows.ts';
+import { useTableExport } from '../../../session/library/exports/use-table-export.tsx';
+import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { clockOf, endWord } from '../../../session/meeting/run/pace-words.ts';
+import { useServices } from '../../../session/services.tsx';
+import { cx } from '../../../ui/cx.ts';
+import { Empty } from '../../../ui/display/empty.tsx';
+import { MenuButton } from '../../../ui/overlays/menu.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { useIsPrinting } from '../../../ui/printing.ts';
+import { CorrectTimes } from './correct-times.tsx';
+import { timesRows, timesWord } from './times-rows.ts';
+import styles from './times-view.module.css';
+
+/** Stands in the address where an item's id would. */
+export const TIMES = 'times' as ItemId;
+
+export function TimesView() {
+  const { id } = useOpenMeeting();
+  const { ownZone } = useServices();
+  const days = useMeeting((meeting) => meeting.days);
+  const events = useMeeting((meeting) => meeting.run);
+  const zone = useMeeting((meeting) => meeting.meta.timeZone) ?? ownZone;
+  const run = useMemo(() => deriveRun(events), [events]);
+  const report = useMemo(() => heldDays(reportRun(days, run, zone)), [days, run, zone]);
+  const isPrinting = useIsPrinting();
+  return (
+    <main className={styles.page} aria-label={t('run.times.title')}>
+      <div className={styles.sheet}>
+        <Link href={`/m/${id}/run`} className={styles.back}>
+          <ChevronLeft size={16} /> {t('run.times.back')}
+        </Link>
+        <div className={styles.head}>
+          <h1>{t('run.times.title')}</h1>
+          {report.length > 0 && <Ways report={report} zone={zone} />}
+        </div>
+        {report.length === 0 && <Empty title={t('run.times.empty')} text={t('run.times.emptyHint')} />}
+        {(isPrinting ? redactReport(report) : report).map((day) => (
+          <Fragment key={day.day.id}>
+            <DayTimes report={day} zone={zone} />
+            {!isPrinting && <CorrectTimes day={day.day} date={day.date} zone={zone} />}
+          </Fragment>
+        ))}
+      </div>
+    </main>
+  );
+}
+
+function Ways({ report, zone }: { readonly report: readonly ReportDay[]; readonly zone: TimeZone }) {
+  const title = useMeeting(({ meta, days }) =>
+    datedName(meta.title, days[0]?.date, t('common.untitledMeeting')),
+  );
+  const count = (days: readonly ReportDay[]): number =>
+    days.flatMap(({ blocks }) => blocks.flatMap(({ lines }) => lines)).length;
+  const items = useTableExport({
+    name: t('run.times.fileName', { title }),
+    table: 'times',
+    cells: () => timesRows(report, zone),
+    hidden: () => count(report) - count(redactReport(report)),
+    show: useToasts().show,
+  });
+  return (
+    <span className={styles.ways}>
+      <MenuButton label={t('actions.export.menu')} items={items} />
+    </span>
+  );
+}
+
+function DayTimes({ report, zone }: { readonly report: ReportDay; readonly zone: TimeZone }) {
+  const { blocks, date, late, sums } = report;
+  const lines = blocks.flatMap((block) => block.lines);
+  const longest = Math.max(1, ...lines.flatMap((line) => [line.planned ?? 0, line.spent ?? 0]));
+  const isTimed = hasPlannedLength(report.day);
+  const word = late === null ? null : endWord(late);
+  return (
+    <table className={styles.table}>
+      <caption>
+        <h2>{formatDate(date, 'weekday')}</h2>
+        <span>
+          {timesWord(report, (at) => clockOf(at, zone, date))}
+          {word && (
+            <>
+              {' · '}
+              <b className={styles[word.tone]}>{word.text}</b>
+            </>
+          )}
+        </span>
+      </caption>
+      <thead>
+        <tr>
+          <th scope="col">{t('run.times.started')}</th>
+          <th scope="col">{t('run.item')}</th>
+          <th scope="col">{t('run.planned')}</th>
+          <th scope="col">{t('run.times.actual')}</th>
+          <th scope="col">{t('run.times.over')}</th>
+          <td aria-hidden />
+        </tr>
+      </thead>
+      {blocks.map(({ block, lines: own, over: blockOver }, index) => (
+        <tbody key={block.id}>
+          <tr className={styles.block}>
+            <th scope="rowgroup" colSpan={4}>
+              {block.title ||
+                (blocks.length > 1
+                  ? t('run.agenda.block', { unit: 'meeting', number: index + 1 })
+                  : t('common.agenda'))}
+            </th>
+            <td>{isTimed && own.some(({ over: each }) => each !== null) && deltaWord(blockOver)}</td>
+            <td aria-hidden />
+          </tr>
+          {own.map((line) => (
+            <Line key={line.item} report={report} line={line} zone={zone} longest={longest} />
+          ))}
+        </tbody>
+      ))}
+      <tfoot>
+        {sums.map(({ kind, planned, spent, over }) => (
+          <tr key={kind} className={styles.sum}>
+            <td />
+            <th scope="row">{t(`run.times.sum.${kind}`)}</th>
+            <td>{minutesOf(planned)}</td>
+            <td>{minutesOf(spent)}</td>
+            <td>{isTimed && deltaWord(over)}</td>
+            <td aria-hidden />
+          </tr>
+        ))}
+      </tfoot>
+    </table>
+  );
+}
+
+function Line(props: {
+  readonly report: ReportDay;
+  readonly line: ReportLine;
+  readonly zone: TimeZone;
+  readonly longest: number;
+}) {
+  const { line, zone, longest } = props;
+  const { day, date, moved } = props.report;
+  const { plannedStart, start, planned, isLive, spent } = line;
+  const over = hasPlannedLength(day) ? line.over : null;
+  const part = (length: number | null) => `${((length ?? 0) / longest) * 100}%`;
+  const isOver = over !== null && over > 0;
+  return (
+    <tr className={cx(spent === null && styles.open)}>
+      <td>
+        {start === null
+          ? plannedStart && clockOf((plannedStart + moved) as Instant, zone)
+          : clockOf(start, zone, date)}
+      </td>
+      <th scope="row">{itemTitle([day], line.item)}</th>
+      <td>{planned === null ? '' : minutesOf(planned)}</td>
+      <td>
+        {isLive ? t('run.times.running') : spent === null ? t('run.times.notStarted') : minutesOf(spent)}
+      </td>
+      <td className={cx(over !== null && (isOver ? styles.over : styles.ok))}>
+        {over !== null && deltaWord(over)}
+      </td>
+      <td aria-hidden className={styles.chart}>
+        {spent !== null && (
+          <span>
+            <i className={cx(isOver && styles.long)} style={{ width: part(spent) }} />
+            {planned !== null && <b style={{ left: part(planned) }} />}
+          </span>
+        )}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,31 @@
+import { inviteLink } from '../../../../shared/invite/find-invite.ts';
+import type { Invite } from '../../../../shared/invite/invite.ts';
+import { isLoopback, relayPage } from '../../../platform/relay-places.ts';
+
+/** Where this page came from, when that server is one of the room's relays. */
+export interface OwnPage {
+  readonly relay: string;
+  readonly page: string;
+}
+
+/**
+ * The invite as a link that opens in a browser: at this page's own server if it is a relay of the room, else at the first
+ * relay that others can reach. With no such page the app itself opens it (`quorum:`).
+ */
+export function addressOfInvite(invite: Invite, own: OwnPage | null): string {
+  return inviteLink(invite, pageOfInvite(invite, own)?.page ?? 'quorum:');
+}
+
+/** The page that the link opens, and the relay that serves it. */
+export function pageOfInvite({ relays }: Invite, own: OwnPage | null): OwnPage | null {
+  if (own && relays.includes(own.relay) && !isLoopback(own.relay)) return own;
+  const relay =
+    relays.find((each) => !isLoopback(each) && relayPage(each) !== null) ?? relays.find(relayPage);
+  const page = relay && relayPage(relay);
+  return relay && page ? { relay, page } : null;
+}
+
+/** Nobody on another computer gets anywhere with it. */
+export function isOnlyLocal(invite: Invite): boolean {
+  return invite.relays.every(isLoopback);
+}

@@ -1,0 +1,182 @@
+import { Check, Copy, Globe, Monitor, Shield } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { type Invite, roleOf, withSeries } from '../../../../shared/invite/invite.ts';
+import { copyText } from '../../../platform/copy-text.ts';
+import { useLan } from '../../../session/access/use-lan.ts';
+import { useSync } from '../../../session/meeting/meeting-context.tsx';
+import type { LinkChoice, Room } from '../../../session/sync-types.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
+import { TextField } from '../../../ui/controls/text-field.tsx';
+import { keyNames } from '../../../ui/keyboard/kbd.tsx';
+import { announce } from '../../../ui/overlays/live-region.tsx';
+import { failureWords } from '../members/access-words.ts';
+import { addressOfInvite, isOnlyLocal, type OwnPage } from './invite-address.ts';
+import { linkReach } from './link-reach.ts';
+import { QrCode } from './qr-code.tsx';
+import { ArchiveOffer } from './series-archive.tsx';
+import styles from './share-dialog.module.css';
+import type { SeriesChoice } from './use-series-choice.ts';
+
+const COPIED_MS = 2_500;
+
+/** The link to hand out, and what it allows. */
+export function InvitePart(props: {
+  readonly room: Room;
+  readonly own: OwnPage | null;
+  readonly series: SeriesChoice;
+}) {
+  const { room, own, series } = props;
+  const sync = useSync();
+  const hosted = useLan().state;
+  const [role, setRole] = useState(roleOf(room.invite));
+  const [chosen, setChosen] = useState<LinkChoice['scope']>();
+  const scope = chosen ?? series.scope;
+  const { invite, problem } = useInvite(room.invite, role, scope);
+  const [failure, setFailure] = useState('');
+  /** A preselected series link gives nothing away until it is handed out. */
+  const handOut = (what = scope): void => {
+    if (what === 'series')
+      sync.inviteFor({ role, scope: what }).then(
+        () => setFailure(''),
+        (error: unknown) => setFailure(failureWords(error)),
+      );
+  };
+  const link = invite ? addressOfInvite(invite, own) : '';
+  const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
+  const [copied, setCopied] = useState<string | null>(null);
+  const [refused, setRefused] = useState(false);
+  useEffect(() => {
+    if (!copied) return;
+    const timer = setTimeout(() => setCopied(null), COPIED_MS);
+    return () => clearTimeout(timer);
+  }, [copied]);
+  const copy = async () => {
+    handOut();
+    const done = await copyText(link);
+    setRefused(!done);
+    if (!done) return field.current?.select();
+    setCopied(link);
+    announce(t('share.link.copiedAnnouncement'));
+  };
+  return (
+    <section aria-label={t('share.invite')} className={styles.invite}>
+      <div className={styles.choices}>
+        <Select
+          label={t('share.link.role')}
+          items={[
+            { id: 'edit', label: t('share.role.edit') },
+            { id: 'view', label: t('share.role.view') },
+          ]}
+          value={role}
+          isDisabled={roleOf(room.invite) === 'view'}
+          onChange={setRole}
+        />
+        <Select
+          label={t('share.link.scope')}
+          items={[
+            { id: 'meeting', label: t('share.link.meeting') },
+            { id: 'series', label: t('share.link.series') },
+          ]}
+          value={scope ?? 'meeting'}
+          isDisabled={!series.canChoose}
+          onChange={(next) => {
+            setChosen(next);
+            handOut(next);
+          }}
+        />
+      </div>
+      <div className={styles.linkRow} onCopy={() => handOut()}>
+        <TextField
+          label={t('share.link.label')}
+          value={link}
+          isReadOnly
+          inputRef={field}
+          onFocus={() => field.current?.select()}
+          className={styles.linkField}
+        />
+        <Button
+          variant="primary"
+          icon={copied === link ? <Check /> : <Copy />}
+          isDisabled={!invite}
+          className={styles.copy}
+          onPress={() => void copy()}
+        >
+          {copied === link ? t('share.link.copied') : t('share.link.copy')}
+        </Button>
+      </div>
+      {(refused || problem || failure) && (
+        <p className={styles.refused} role="status">
+          {problem || failure || t('share.link.copyBlocked', { keys: keyNames('Ctrl C') })}
+        </p>
+      )}
+      <ul className={styles.notes}>
+        <li className={isOnlyLocal(room.invite) ? styles.warning : styles.reach}>
+          {isOnlyLocal(room.invite) ? <Monitor /> : <Globe />}
+          <div aria-live="polite">
+            {linkReach(room.invite, own, hosted).map((line) => (
+              <p key={line}>{line}</p>
+            ))}
+          </div>
+        </li>
+        <li>
+          <Shield />
+          <span>
+            {t('share.link.encrypted')} {t('share.link.confidential')}
+            {scope === 'series' && ` ${t('share.link.pastMeetings')}`}
+            {scope === 'series' && series.addsMeeting && ` ${t('share.link.addsMeeting')}`}
+          </span>
+        </li>
+      </ul>
+      {scope === 'series' && series.seriesId && (
+        <ArchiveOffer
+          seriesId={series.seriesId}
+          archive={series.archive}
+          link={async () => {
+            const shared = await sync.inviteFor({ role: 'edit', scope });
+            return series.link ?? { ...room, invite: shared };
+          }}
+        />
+      )}
+      {!isOnlyLocal(room.invite) && (
+        <details
+          className={styles.disclosure}
+          onToggle={({ currentTarget }) => currentTarget.open && handOut()}
+        >
+          <summary>{t('share.link.qr')}</summary>
+          {invite && <QrCode text={link} label={t('share.link.qrLabel')} />}
+        </details>
+      )}
+    </section>
+  );
+}
+
+interface MadeInvite {
+  readonly invite: Invite | null;
+  readonly problem: string;
+}
+
+/** No invite while one is being made: the previous choice's link must not be copied under the new label. */
+function useInvite(held: Invite, role: LinkChoice['role'], scope: LinkChoice['scope'] | null): MadeInvite {
+  const sync = useSync();
+  const [made, setMade] = useState<MadeInvite & { readonly request: string }>();
+  const isHeld = scope === 'meeting' && role === roleOf(held);
+  const request = JSON.stringify([withSeries(held, undefined), role, scope]);
+  // Copying a link puts the series into `held`. The link stays meanwhile, so that the button keeps the focus.
+  const series = held.series?.secret.join();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `inviteFor` reads the series' keys itself
+  useEffect(() => {
+    if (isHeld || !scope) return;
+    let current = true;
+    sync.inviteFor({ role, scope }, 'preview').then(
+      (invite) => current && setMade({ request, invite, problem: '' }),
+      (error: unknown) => current && setMade({ request, invite: null, problem: failureWords(error) }),
+    );
+    return () => {
+      current = false;
+    };
+  }, [sync, role, scope, isHeld, request, series]);
+  if (isHeld) return { invite: withSeries(held, undefined), problem: '' };
+  return made?.request === request ? made : { invite: null, problem: '' };
+}

@@ -1,0 +1,37 @@
+// Where an invite link works, and what has to stay on for that, in words.
+
+import { t } from '../../../../shared/i18n/translate.ts';
+import type { Invite } from '../../../../shared/invite/invite.ts';
+import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
+import type { LanState } from '../../../../shared/ipc/contract.ts';
+import { isLoopback, relayName } from '../../../platform/relay-places.ts';
+import { isOnlyLocal, type OwnPage, pageOfInvite } from './invite-address.ts';
+
+type Reach = 'networkHere' | 'network' | 'internetHere' | 'internet' | 'server';
+
+/** Private, shared and link-local IP addresses. */
+const PRIVATE_IP =
+  /^(?:(?:10\.\d+|172\.(?:1[6-9]|2\d|3[01])|192\.168|169\.254|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\.\d+\.\d+$|\[(?:f[cd]..|fe80):)/i;
+/** Names that only a local network resolves. */
+const LOCAL_NAME = /^[\w-]+$|\.(?:local|lan|internal|home\.arpa)$/i;
+
+function reachOf(relay: string, hosted: LanState | null): Reach {
+  if (isPeerAddress(relay)) return relay === hosted?.peer?.address ? 'internetHere' : 'internet';
+  if (hosted?.addresses.some((address) => address.relay === relay)) return 'networkHere';
+  const host = relayName(relay).replace(/:\d+$/, '');
+  return PRIVATE_IP.test(host) || LOCAL_NAME.test(host) ? 'network' : 'server';
+}
+
+/** One line for each kind of way to the meeting. A browser can take only the one whose page the link opens. */
+export function linkReach(invite: Invite, own: OwnPage | null, hosted: LanState | null): readonly string[] {
+  if (isOnlyLocal(invite)) return [t('share.reach.device')];
+  const opened = pageOfInvite(invite, own)?.relay;
+  const lines = new Map<Reach, string>();
+  for (const relay of opened ? [opened, ...invite.relays] : invite.relays) {
+    const reach = reachOf(relay, hosted);
+    if (isLoopback(relay) || lines.has(reach)) continue;
+    const where = t(`share.reach.${reach}`, { server: relayName(relay) });
+    lines.set(reach, `${where} ${t(relay === opened ? 'share.reach.browser' : 'share.reach.app')}`);
+  }
+  return [...lines.values()];
+}

@@ -1,0 +1,48 @@
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { currentRule } from '../../../../shared/domain/series/series-plan.ts';
+import { documentsOf, findLink, outsideLink, sharedWith } from '../../../session/access/series-sharing.ts';
+import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
+import { type KeptMeetings, useKeptMeetings } from '../../../session/library/use-meetings.ts';
+import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { useServices } from '../../../session/services.tsx';
+import type { LinkChoice, Room } from '../../../session/sync-types.ts';
+import { isOwner } from '../members/access-words.ts';
+
+/** What the Share dialog may offer of the open meeting's series. */
+export interface SeriesChoice {
+  /** What is preselected; `null` until the series is known. */
+  readonly scope: LinkChoice['scope'] | null;
+  readonly canChoose: boolean;
+  readonly seriesId: MeetingId | undefined;
+  /** The room that carries the series link, if there is one. */
+  readonly link: Room | null;
+  /** The members of the series get this meeting once its series link is handed out. */
+  readonly addsMeeting: boolean;
+  /** What stays private even then. */
+  readonly archive: KeptMeetings['all'];
+}
+
+export function useSeriesChoice(room: Room | null): SeriesChoice {
+  const { id } = useOpenMeeting();
+  const { now } = useServices();
+  const meta = useMeeting((meeting) => meeting.meta);
+  const all = useKeptMeetings()?.all;
+  const memoryOf = useSharingStates();
+  const own = all?.find((each) => each.id === id);
+  const seriesId = own?.seriesId;
+  const documents = documentsOf(all ?? [], seriesId);
+  const link = room?.invite.series ? room : findLink(documents, memoryOf);
+  const mayGive = room !== null && (link !== null || isOwner(room));
+  const plan = documents.find((each) => each.id === seriesId)?.plan;
+  const repeats = meta.kind !== undefined || (plan !== undefined && currentRule(plan) !== null);
+  const outside = room && mayGive ? outsideLink(documents, memoryOf, link ?? room) : [];
+  const joining = new Set(own && sharedWith(own, outside, { isNewLink: !link, now: now() }));
+  return {
+    scope: !all && meta.seriesId ? null : mayGive && repeats ? 'series' : 'meeting',
+    canChoose: mayGive && !meta.kind,
+    seriesId,
+    link,
+    addsMeeting: link !== null && own !== undefined && joining.has(own),
+    archive: outside.filter((each) => !joining.has(each)),
+  };
+}

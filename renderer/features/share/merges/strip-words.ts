@@ -1,0 +1,56 @@
+import type { Instant } from '../../../../shared/domain/time.ts';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { nameList } from '../../../session/meeting/people/people-words.ts';
+import type { BanReason, Merge } from '../../../session/sync-types.ts';
+
+export type SyncStrip =
+  | { readonly kind: 'offline'; readonly since: Instant | null }
+  | { readonly kind: 'merged'; readonly merge: Merge; readonly disputed?: readonly string[] }
+  | { readonly kind: 'dropped'; readonly device: string; readonly name: string; readonly reason: BanReason }
+  | { readonly kind: 'version'; readonly name: string; readonly version: 'older' | 'newer' };
+
+export interface StripWords {
+  /** Set off from the rest; '' for none. */
+  readonly lead: string;
+  readonly text: string;
+}
+
+/** Show changes lists them all. */
+const MAX_REPLACED = 3;
+
+export function stripWords(strip: SyncStrip): StripWords {
+  switch (strip.kind) {
+    case 'offline':
+      return {
+        lead: t('share.notice.offline'),
+        text: t('share.notice.offlineHint'),
+      };
+    case 'merged': {
+      const { authors, returned, changes: list } = strip.merge;
+
+      // Where they are the ones who came back, it is clear whose changes these are.
+      const people = authors.length > returned.length ? authors.length : 0;
+      const merged = t('share.notice.merged', { count: list.length, people });
+      const [disputed, replaced] = [strip.disputed ?? [], strip.merge.replaced ?? []];
+      return {
+        lead:
+          returned.length > 0
+            ? t('share.notice.returned', { names: nameList(returned), count: returned.length })
+            : t('share.notice.backOnline'),
+        text: [
+          merged,
+          ...(disputed.length > 0 ? [t('share.notice.conflicts', { items: nameList(disputed) })] : []),
+          ...replaced.slice(0, MAX_REPLACED).map((one) => t('share.notice.replaced', { ...one })),
+        ].join(' '),
+      };
+    }
+    case 'dropped':
+      return {
+        lead: t(`share.blocked.${strip.reason}`, { name: shownName(strip.name) }),
+        text: t('share.notice.blockedHint'),
+      };
+    case 'version':
+      return { lead: '', text: t(`share.notice.version.${strip.version}`, { name: shownName(strip.name) }) };
+  }
+}

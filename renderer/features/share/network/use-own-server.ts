@@ -1,0 +1,31 @@
+import { useEffect, useState } from 'react';
+import { checkRelay } from '../../../platform/check-relay.ts';
+import { relayOfPage } from '../../../platform/relay-places.ts';
+import type { OwnPage } from '../invite/invite-address.ts';
+
+export interface MeetingPoint {
+  /** The server of this page, if it is one; `null` in the desktop app. */
+  readonly own: OwnPage | null;
+  /** Whether that server is a relay: it has to answer as one. `no-word`: it is, for those who know its word. */
+  readonly ownState: 'none' | 'asking' | 'answers' | 'no-word' | 'no-relay';
+}
+
+/** Finds out whether the server that this page came from is a place to meet. */
+export function useOwnServer(): MeetingPoint {
+  const [own] = useState(readOwn);
+  const [ownState, setState] = useState<MeetingPoint['ownState']>(own ? 'asking' : 'none');
+  useEffect(() => {
+    if (!own) return;
+    const stop = new AbortController();
+    checkRelay(own.relay, stop.signal).then(({ state }) => {
+      if (!stop.signal.aborted) setState(state === 'answers' || state === 'no-word' ? state : 'no-relay');
+    });
+    return () => stop.abort();
+  }, [own]);
+  return { own, ownState };
+}
+
+function readOwn(): OwnPage | null {
+  const relay = relayOfPage(location);
+  return relay === null ? null : { relay, page: location.origin + location.pathname };
+}

@@ -1,0 +1,25 @@
+// Lets any view show the files of the open meeting without importing the attachments feature, which provides this.
+
+import { createContext, type ReactNode, useContext } from 'react';
+import type { AttachmentId, ItemId } from '../../../../shared/domain/ids.ts';
+
+export interface FilesView {
+  /** The files of an item, with all that can be done to them. */
+  readonly listOf: (item: ItemId) => ReactNode;
+  /** Shows all files of the meeting. */
+  readonly showAll: () => void;
+  /** Shows one: inside the app where that is possible, else as the host can. */
+  readonly open: (file: AttachmentId) => void;
+}
+
+const NO_FILES: FilesView = { listOf: () => null, showAll: () => {}, open: () => {} };
+
+const FilesViewContext = createContext(NO_FILES);
+
+export function FilesViewProvider(props: { readonly filesView: FilesView; readonly children: ReactNode }) {
+  return <FilesViewContext value={props.filesView}>{props.children}</FilesViewContext>;
+}
+
+export function useFilesView(): FilesView {
+  return useContext(FilesViewContext);
+}

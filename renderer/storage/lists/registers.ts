@@ -1,0 +1,101 @@
+// The registers of all meetings, live: what is kept beside the documents, without those that were deleted. A change of one
+// meeting reads its register alone; those of the others stay the same objects, for screens to tell by.
+
+import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { withCurrentNames } from '../../../shared/domain/people/current-names.ts';
+import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import type { Registers } from '../../../shared/domain/series/series-registers.ts';
+import type { LibraryDb } from '../library-db.ts';
+import { stampOf } from './derived.ts';
+import { membershipIn } from './membership.ts';
+import { type IndexRows, watchIndex } from './watch-index.ts';
+
+export interface AllRegisters extends Registers {
+  /** Meetings that are still to be read, after an update of Quorum or a crash. */
+  readonly missing: number;
+}
+
+interface Held {
+  readonly stamp: string;
+  readonly register: MeetingRegister;
+}
+
+/** What was read last, so that the next screen reads only what has changed since. */
+const lastRead = new WeakMap<LibraryDb, ReadonlyMap<MeetingId, Held>>();
+
+/** Calls with them now, and whenever they say something else. The latest meeting is first; templates are left out. */
+export function watchRegisters(
+  db: LibraryDb,
+  onChange: (all: AllRegisters) => void,
+  onError: (error: unknown) => void,
+): Dispose {
+  let held: ReadonlyMap<MeetingId, Held> | undefined;
+  let told: AllRegisters | null = null;
+  return watchIndex(
+    db,
+    (rows) => readRegisters(db, rows, held ?? lastRead.get(db) ?? new Map()),
+    ({ read, missing }) => {
+      held = read;
+      lastRead.set(db, read);
+      const all = { ...listed(read), missing };
+      if (told && isSame(told, all)) return;
+      told = all;
+      onChange(all);
+    },
+    onError,
+  );
+}
+
+async function readRegisters(
+  db: LibraryDb,
+  { meetings, summaries }: IndexRows,
+  held: ReadonlyMap<MeetingId, Held>,
+): Promise<{ readonly read: ReadonlyMap<MeetingId, Held>; readonly missing: number }> {
+  const membershipOf = membershipIn(meetings, summaries);
+  const states = new Map(
+    summaries.map((row) => {
+      const membership = membershipOf(row.summary);
+      return [row.id, { membership, stamp: stampOf(row)?.concat(JSON.stringify(membership)) }];
+    }),
+  );
+  const here = meetings.filter(({ deletedAt }) => deletedAt === null);
+  const due = here.filter(({ id }) => states.get(id)?.stamp && states.get(id)?.stamp !== held.get(id)?.stamp);
+  const rows = await db.registers.bulkGet(due.map(({ id }) => id));
+  const lines = new Map(rows.flatMap((row) => (row ? [[row.id, row.register]] : [])));
+  const read = new Map<MeetingId, Held>();
+  for (const { id, invitedAs = '' } of here) {
+    const [{ stamp, membership } = {}, before, now] = [states.get(id), held.get(id)?.register, lines.get(id)];
+    const register = now ? { ...now, ...membership, title: now.title || invitedAs, meeting: id } : before;
+    if (stamp && register)
+      read.set(id, { stamp, register: before && says(before, register) ? before : register });
+  }
+  return { read, missing: here.length - read.size };
+}
+
+/** Most changes of a meeting are words that its register has not. */
+function says(a: MeetingRegister, b: MeetingRegister): boolean {
+  return a === b || JSON.stringify(a) === JSON.stringify(b);
+}
+
+function listed(held: ReadonlyMap<MeetingId, Held>): Registers {
+  const all = [...held.values()].map(({ register }) => register);
+  const series = all.filter(({ kind }) => kind === 'series');
+  const documents = new Map<string | undefined, MeetingRegister>(series.map((each) => [each.meeting, each]));
+  return {
+    registers: all
+      .filter(({ template, kind, isUntouched }) => kind === 'tasks' || !(template || isUntouched))
+      .map((register) => withCurrentNames(register, documents.get(register.seriesId)))
+      .sort((a, b) => (b.firstDay ?? '').localeCompare(a.firstDay ?? '')),
+    series,
+  };
+}
+
+function isSame(a: AllRegisters, b: AllRegisters): boolean {
+  const [first, second] = [a, b].map(({ registers, series }) => [...registers, ...series]);
+  return (
+    a.missing === b.missing &&
+    first?.length === second?.length &&
+    (first ?? []).every((register, at) => register === second?.[at])
+  );
+}

@@ -1,0 +1,35 @@
+// Where questions are answered: the index, behind functions that take and give plain data. Lives in the worker of search
+// or, where there are no workers (the tests), beside the caller.
+
+import type { Dispose } from '../../../shared/base/disposer.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import type { LibraryDb } from '../library-db.ts';
+import { findEarlierTalk } from './earlier-talk.ts';
+import { findHits } from './find-hits.ts';
+import { type FollowOptions, followLibrary } from './follow-library.ts';
+import { listPeople } from './list-people.ts';
+import { createPassageIndex } from './passage-index.ts';
+import type { EarlierTalk, SearchAnswer, SearchQuestion, Topic } from './search-types.ts';
+
+export interface SearchEngine {
+  find(question: SearchQuestion): SearchAnswer;
+  /** In the order of `topics`. */
+  earlier(meeting: MeetingId, topics: readonly Topic[]): readonly (readonly EarlierTalk[])[];
+  people(): readonly string[];
+}
+
+export function openSearchEngine(
+  db: LibraryDb,
+  options: FollowOptions,
+): { readonly engine: SearchEngine; readonly close: Dispose } {
+  const index = createPassageIndex();
+  const close = followLibrary(db, index, options);
+  const today = () => new Date().toISOString().slice(0, 10) as CalendarDate;
+  const engine: SearchEngine = {
+    find: (question) => findHits(index, question, today()),
+    earlier: (meeting, topics) => findEarlierTalk(index, meeting, topics),
+    people: () => listPeople(index),
+  };
+  return { engine, close };
+}

@@ -1,0 +1,37 @@
+import { Lock } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
+import { formatEstimate, parseEstimate } from '../../../shared/domain/plan/estimate.ts';
+import type { InboxTopic } from '../../../shared/domain/series/inbox.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { Chip } from './chip.tsx';
+
+/** Where a topic of the inbox came from, how long it should take, and whether it is confidential. */
+export function TopicFacts(props: {
+  readonly topic: InboxTopic;
+  readonly today: CalendarDate;
+  readonly href?: string | undefined;
+}): ReactNode {
+  const { topic, href } = props;
+  const estimate = parseEstimate(topic.estimate ?? '');
+  const origin = topicOrigin(topic, props.today);
+  return (
+    <>
+      {href ? <a href={href}>{origin}</a> : origin}
+      {estimate && ` · ${formatEstimate(estimate)}`}{' '}
+      {topic.confidential && <Chip icon={<Lock aria-hidden />}>{t('plan.item.confidential')}</Chip>}
+    </>
+  );
+}
+
+function topicOrigin({ id, kind, of, requestedBy: name }: InboxTopic, today: CalendarDate): string {
+  if (of.kind === 'series') return name ? t('series.inbox.askedBy', { name }) : t('series.inbox.added');
+  const remark = kind === 'remark' ? of.remarks.find((each) => each.id === id) : undefined;
+  const date = formatNearDate(remark?.day ?? of.firstDay ?? today, today);
+  if (remark)
+    return t(remark.kind === 'question' ? 'series.inbox.question' : 'series.inbox.parked', { date });
+  if (kind === 'proposal')
+    return name ? t('series.inbox.proposedBy', { name, date }) : t('series.inbox.proposed', { date });
+  return t(of.isSkipped ? 'series.inbox.skipped' : 'series.inbox.notReached', { date });
+}

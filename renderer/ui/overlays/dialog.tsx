@@ -1,0 +1,92 @@
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Dialog as RacDialog } from 'react-aria-components/Dialog';
+import { Heading } from 'react-aria-components/Heading';
+import { Modal, ModalOverlay } from 'react-aria-components/Modal';
+import { t } from '../../../shared/i18n/translate.ts';
+import { IconButton } from '../controls/button.tsx';
+import { cx } from '../cx.ts';
+import styles from './dialog.module.css';
+
+export interface DialogProps {
+  readonly title: string;
+  readonly isOpen: boolean;
+  readonly onOpenChange: (isOpen: boolean) => void;
+  readonly children: ReactNode;
+  readonly footer?: ReactNode;
+  readonly size?: 'sm' | 'md' | 'lg' | 'xl' | 'full' | undefined;
+  /** `alertdialog` for the few that ask before something is lost. */
+  readonly role?: 'dialog' | 'alertdialog' | undefined;
+  /** No head and no padding, near the top of the window: the command palette. The title stays as its name. */
+  readonly bare?: boolean | undefined;
+}
+
+/** Traps focus, gives it back, closes on Escape and on a press beside it. */
+export function Dialog(props: DialogProps) {
+  const { title, size = 'md', bare } = props;
+  return (
+    <ModalOverlay
+      isOpen={props.isOpen}
+      onOpenChange={props.onOpenChange}
+      isDismissable={props.role !== 'alertdialog'}
+      className={cx(styles.scrim, bare && styles.top)}
+    >
+      <Modal className={cx(styles.modal, styles[size])}>
+        <RacDialog
+          ref={keepFocus}
+          className={styles.dialog ?? ''}
+          role={props.role ?? 'dialog'}
+          {...(bare && { 'aria-label': title })}
+        >
+          {bare ? (
+            props.children
+          ) : (
+            <>
+              <div className={styles.head}>
+                <Heading slot="title" level={2}>
+                  {title}
+                </Heading>
+                <IconButton
+                  label={t('common.close')}
+                  icon={<X size={16} />}
+                  hideTooltip
+                  onPress={() => props.onOpenChange(false)}
+                />
+              </div>
+              <div className={styles.body}>{props.children}</div>
+              {props.footer && <div className={styles.foot}>{props.footer}</div>}
+            </>
+          )}
+        </RacDialog>
+      </Modal>
+    </ModalOverlay>
+  );
+}
+
+/**
+ * What has the focus may go away, as a button that has done its work: then Esc would be pressed outside the dialog. A list
+ * that was opened is no part of the dialog, and gives the focus back itself, but only with the next frame.
+ */
+function keepFocus(dialog: HTMLElement | null): (() => void) | undefined {
+  if (!dialog) return undefined;
+  let last = document.activeElement;
+  const note = () => {
+    last = document.activeElement;
+  };
+  const changed = new MutationObserver(() => {
+    if (document.activeElement === document.body && !last?.isConnected) dialog.focus({ preventScroll: true });
+  });
+  const forwardEscape = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || event.target !== document.body || dialog.closest('[inert]')) return;
+    event.stopImmediatePropagation();
+    dialog.dispatchEvent(new KeyboardEvent(event.type, event));
+  };
+  dialog.addEventListener('focusin', note);
+  document.addEventListener('keydown', forwardEscape, true);
+  changed.observe(dialog, { subtree: true, childList: true });
+  return () => {
+    dialog.removeEventListener('focusin', note);
+    document.removeEventListener('keydown', forwardEscape, true);
+    changed.disconnect();
+  };
+}

@@ -1,0 +1,238 @@
+// Preparation notes and minutes as plain elements, read-only: no editor is loaded for it. Links leave through
+// safeHref, so a text from a peer cannot carry a script. It does not know where the text is kept.
+
+import { Circle, CircleCheck, Diamond } from 'lucide-react';
+import { Fragment, type ReactNode } from 'react';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import type { Person } from '../../../shared/domain/meeting.ts';
+import { findPerson } from '../../../shared/domain/people/aliases.ts';
+import { type LinkedText, withMentions } from '../../../shared/domain/tickets/mentions.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { remarkState } from '../../../shared/text/line-kinds.ts';
+import { STYLE_TAGS } from '../../../shared/text/marks.ts';
+import type {
+  ActionItemNode,
+  RemarkNode,
+  RichBlock,
+  RichDoc,
+  RichInline,
+  RichMark,
+  Table,
+} from '../../../shared/text/rich-text.ts';
+import { safeHref } from '../../../shared/text/safe-href.ts';
+import { cx } from '../cx.ts';
+import { Chip, type Tone } from '../display/chip.tsx';
+import { REMARK_ICONS } from './line-icons.ts';
+import { remarkLabel } from './line-labels.ts';
+import styles from './rich-text-view.module.css';
+import { TextImageView } from './text-images.tsx';
+import { TicketLink, useTickets } from './tickets.tsx';
+
+export function RichTextView(props: {
+  readonly doc: RichDoc;
+  readonly people: readonly Person[];
+  readonly className?: string | undefined;
+}) {
+  return (
+    <div className={cx(styles.doc, props.className)}>
+      <Blocks blocks={props.doc.content} people={props.people} />
+    </div>
+  );
+}
+
+interface BlocksProps {
+  readonly blocks: readonly RichBlock[];
+  readonly people: readonly Person[];
+}
+
+function Blocks({ blocks, people }: BlocksProps) {
+  // Read-only and replaced as a whole: the place in the list is the only identity a line of text has.
+  // biome-ignore lint/suspicious/noArrayIndexKey: see above
+  return blocks.map((block, index) => <BlockView key={index} block={block} people={people} />);
+}
+
+function BlockView({ block, people }: { readonly block: RichBlock; readonly people: readonly Person[] }) {
+  switch (block.type) {
+    case 'paragraph':
+      return <p>{inline(block.content)}</p>;
+    case 'heading': {
+      const Tag = (['h4', 'h5', 'h6'] as const)[block.attrs.level - 1] ?? 'h6';
+      return <Tag>{inline(block.content)}</Tag>;
+    }
+    case 'bulletList':
+      return <ul>{listItems(block.content, people)}</ul>;
+    case 'orderedList':
+      return <ol start={block.attrs.start}>{listItems(block.content, people)}</ol>;
+    case 'blockquote':
+      return (
+        <blockquote dir="auto">
+          <Blocks blocks={block.content} people={people} />
+        </blockquote>
+      );
+    case 'codeBlock':
+      return (
+        <pre>
+          <code>{block.content?.map(({ text }) => text).join('')}</code>
+        </pre>
+      );
+    case 'table':
+      return <TableView table={block} people={people} />;
+    case 'horizontalRule':
+      return <hr />;
+    case 'image':
+      return <TextImageView {...block.attrs} />;
+    case 'decision':
+      return (
+        <div className={cx(styles.line, styles.decision)} dir="auto">
+          <Diamond size={14} />
+          <div>
+            <bdi className={styles.kind}>{t('common.decision')}</bdi> {inline(block.content)}
+          </div>
+        </div>
+      );
+    case 'actionItem':
+      return <ActionLine action={block} people={people} />;
+    case 'remark':
+      return <RemarkLine remark={block} />;
+    default:
+      return null;
+  }
+}
+
+function TableView({ table, people }: { readonly table: Table; readonly people: readonly Person[] }) {
+  const rows = table.content.map((row, index) => {
+    const Cell = table.attrs.header && index === 0 ? 'th' : 'td';
+    return (
+      // biome-ignore lint/suspicious/noArrayIndexKey: read-only text, see Blocks
+      <tr key={index}>
+        {row.content.map((cell, column) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: read-only text, see Blocks
+          <Cell key={column} scope={Cell === 'th' ? 'col' : undefined}>
+            <Blocks blocks={cell.content} people={people} />
+          </Cell>
+        ))}
+      </tr>
+    );
+  });
+  return (
+    <table>
+      <tbody>{rows}</tbody>
+    </table>
+  );
+}
+
+function RemarkLine({ remark }: { readonly remark: RemarkNode }) {
+  const state = remarkState(remark.attrs);
+  const Icon = state === '' ? REMARK_ICONS[remark.attrs.kind].Icon : CircleCheck;
+  return (
+    <div className={cx(styles.line, styles.remark)} dir="auto">
+      <Icon size={16} />
+      <div>
+        <bdi className={styles.kind}>{remarkLabel(remark.attrs)}</bdi> {inline(remark.content)}
+      </div>
+    </div>
+  );
+}
+
+const TONES: Readonly<Record<ActionItemNode['attrs']['status'], Tone>> = {
+  open: 'neutral',
+  'in-progress': 'accent',
+  done: 'ok',
+  deferred: 'warn',
+  cancelled: 'neutral',
+};
+
+function ActionLine({
+  action,
+  people,
+}: {
+  readonly action: ActionItemNode;
+  readonly people: readonly Person[];
+}) {
+  const { assignees, helpers, due, status } = action.attrs;
+  const names = (ids: readonly string[]) =>
+    ids.flatMap((id) => findPerson(people, id)?.name ?? []).join(', ');
+  const who = names(assignees);
+  const helped = names(helpers);
+  return (
+    <div className={styles.line} dir="auto">
+      {status === 'done' ? <CircleCheck /> : <Circle />}
+      <div>
+        <bdi>
+          {who && <span className={styles.who}>{who}</span>}
+          {helped && `, ${t('common.with', { names: helped })}`}
+        </bdi>
+        {(who || helped) && ': '}
+        {action.content.map((part, index) =>
+          part.type === 'paragraph' ? (
+            // biome-ignore lint/suspicious/noArrayIndexKey: read-only text, see Blocks
+            <Fragment key={index}>{inline(part.content)}</Fragment>
+          ) : (
+            // biome-ignore lint/suspicious/noArrayIndexKey: read-only text, see Blocks
+            <div key={index} className={styles.note}>
+              {part.attrs.date && <bdi>{formatDate(part.attrs.date, 'short')}</bdi>}
+              {part.attrs.date && ': '}
+              {inline(part.content)}
+            </div>
+          ),
+        )}
+      </div>
+      {status === 'open' && due ? (
+        <Chip>{formatDate(due, 'short')}</Chip>
+      ) : (
+        <Chip tone={TONES[status]}>{t(`common.status.${status}`)}</Chip>
+      )}
+    </div>
+  );
+}
+
+function listItems(items: readonly { readonly content: readonly RichBlock[] }[], people: readonly Person[]) {
+  return items.map((item, index) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: read-only text, see Blocks
+    <li key={index} dir="auto">
+      <Blocks blocks={item.content} people={people} />
+    </li>
+  ));
+}
+
+function inline(content: readonly RichInline[] | undefined): ReactNode {
+  return content && <Inline content={content} />;
+}
+
+function Inline({ content }: { readonly content: readonly RichInline[] }): ReactNode {
+  return withMentions(content, useTickets().tracker).map((node, index) =>
+    // biome-ignore lint/suspicious/noArrayIndexKey: read-only text, see Blocks
+    node.type === 'hardBreak' ? <br key={index} /> : <Fragment key={index}>{marked(node)}</Fragment>,
+  );
+}
+
+function marked(node: LinkedText): ReactNode {
+  let text: ReactNode = node.ticket ? <TicketLink href={node.ticket}>{node.text}</TicketLink> : node.text;
+  for (const mark of (node.marks ?? []).toReversed()) text = withMark(mark, text);
+  return text;
+}
+
+const TAGS = { ...STYLE_TAGS, bold: 'strong', italic: 'em' } as const;
+
+function withMark(mark: RichMark, inner: ReactNode): ReactNode {
+  if (mark.type === 'disputed') {
+    // The label is real text here, so that the browser copies it with the words.
+    return (
+      <>
+        <span data-disputed="">{inner}</span>
+        <small data-disputed-label>{` [${t('editor.review.disputed')}]`}</small>
+      </>
+    );
+  }
+  if (mark.type !== 'link') {
+    const Tag = TAGS[mark.type];
+    return <Tag>{inner}</Tag>;
+  }
+  const href = safeHref(mark.attrs.href);
+  if (!href) return inner;
+  return (
+    <a href={href} target="_blank" rel="noopener noreferrer">
+      {inner}
+    </a>
+  );
+}

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { railLine } from '../../../../../renderer/features/run/rail/rail-line.ts';
+import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
+import { hasPlannedLength, planDay } from '../../../../../shared/domain/plan/plan-times.ts';
+import { projectDay } from '../../../../../shared/domain/run/project-day.ts';
+import { deriveRun } from '../../../../../shared/domain/run/run-state.ts';
+import { usualPace } from '../../../../../shared/domain/run/usual-pace.ts';
+import type { Instant, TimeZone } from '../../../../../shared/domain/time.ts';
+import { A, start } from '../../../../shared/domain/presses.ts';
+import { day, item } from '../../plan/builders.ts';
+
+const zone = 'UTC' as TimeZone;
+const at = (minutes: number) => Date.UTC(2026, 2, 10, 10, minutes, 5) as Instant;
+
+/** Time and note of each row, so many minutes after 10:00; the first item began at `since`. */
+function rows(items: readonly AgendaItem[], since: number, now: number): readonly string[] {
+  const today = day('d', items);
+  const [state, plan] = [deriveRun([start('1', at(since), A)]), planDay(today, zone)];
+  const projection = projectDay(today, plan, state, zone, at(now), usualPace([today], state));
+  return items.map((each) => {
+    const { time, note } = railLine({
+      ...{ item: each, date: today.date, isTimed: hasPlannedLength(today), state, zone, passed: new Set() },
+      ...{ slot: plan.slots.get(each.id), projected: projection.items.get(each.id) },
+    });
+    return time + note;
+  });
+}
+
+const timed = [item('a', { at: '10:00', duration: '30' }), item('b', { duration: '30' })];
+
+test('a row has one time: the planned one while that holds, else the expected one', () => {
+  const three = [...timed, item('c', { duration: '30' })];
+  expect(rows(three, 0, 0)).toEqual(['10:00', '10:30', '11:00']);
+  expect(rows(three, 7, 8)).toEqual(['10:07', '10:37', '11:07']);
+});
+
+test('a fixed start holds until it has passed, and what cannot begin before it says so', () => {
+  const fixed = [...timed, item('c', { at: '10:35', duration: '10' })];
+  expect(rows(fixed, 10, 11)).toEqual(['10:10', 'Won’t fit', '10:35']);
+  expect(rows(fixed, 10, 36)).toEqual(['10:10', '10:40', '11:10']);
+});
+
+test('what waits for an item without a time limit has no time, unless that is fixed', () => {
+  const open = [item('a', { at: '10:00' }), item('b', { duration: '10' }), item('c', { at: '11:00' })];
+  expect(rows(open, 0, 20)).toEqual(['10:00', '', '11:00']);
+});
