@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import { conflictingRules } from '../../../shared/domain/series/conflicts.ts';
 import type { RulePeriod, SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
+import { nextDates } from '../../../shared/domain/series/series-registers.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { chooseRules } from '../../session/series/edit-series.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
@@ -12,7 +13,7 @@ import { Chip } from '../../ui/display/chip.tsx';
 import { Section } from './section.tsx';
 import styles from './series.module.css';
 import { useReport, useSeriesPage } from './series-context.ts';
-import { nextDates, ruleWords } from './series-outline.ts';
+import { ruleWords } from './series-outline.ts';
 
 /** Changes of the rule that were made apart, until an editor keeps one. */
 export function RuleConflict(props: {

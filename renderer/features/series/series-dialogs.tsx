@@ -4,6 +4,7 @@ import { daysBetween } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { nextFirstDay } from '../../../shared/domain/series/series.ts';
 import { currentRule, regularDates, type SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
+import { nextDates } from '../../../shared/domain/series/series-registers.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { errorText, formatList, t } from '../../../shared/i18n/translate.ts';
 import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
@@ -19,7 +20,6 @@ import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import styles from './series.module.css';
 import { useReport, useSeriesPage } from './series-context.ts';
-import { nextDates } from './series-outline.ts';
 
 interface Props {
   readonly listed: ListedSeries;

@@ -6,7 +6,7 @@ import type { DecisionLine, MeetingRegister } from '../../../shared/domain/regis
 import { taskListId } from '../../../shared/domain/series/next-id.ts';
 import { describeRecurrence, type Recurrence } from '../../../shared/domain/series/recurrence.ts';
 import { nextMeeting, occurrences } from '../../../shared/domain/series/schedule.ts';
-import { EMPTY_PLAN, regularDates, type SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
+import { EMPTY_PLAN, type SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
 import {
   inOrder,
   type Registers,
@@ -60,21 +60,6 @@ export function upcomingOf(
     later: beyond ? later.slice(0, later.indexOf(beyond)) : later,
     hasMore: beyond !== undefined,
   };
-}
-
-/** The first three regular dates from `first` on whose meeting is still to come. */
-export function nextDates(
-  plan: Pick<SeriesPlan, 'rules' | 'skipped'>,
-  meetings: readonly MeetingSummary[],
-  first: CalendarDate,
-): readonly CalendarDate[] {
-  const dates: CalendarDate[] = [];
-  for (const date of regularDates(plan, first)) {
-    const held = meetings.filter(({ occurrence, firstDay }) => occurrence === date || firstDay === date);
-    const isOver = held.length > 0 && held.every((each) => each.isOver);
-    if (!isOver && !plan.skipped.includes(date) && dates.push(date) === 3) break;
-  }
-  return dates;
 }
 
 /** The latest first. */

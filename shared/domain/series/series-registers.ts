@@ -3,7 +3,7 @@
 import type { MeetingId } from '../ids.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import type { CalendarDate } from '../time.ts';
-import { EMPTY_PLAN, type SeriesPlan } from './series-plan.ts';
+import { EMPTY_PLAN, regularDates, type SeriesPlan } from './series-plan.ts';
 
 export interface Registers {
   /** Of meetings and task lists. */
@@ -54,6 +54,21 @@ export function inOrder(a: MeetingRegister, b: MeetingRegister): number {
 
 function compare(a: string, b: string): number {
   return a < b ? -1 : Number(a > b);
+}
+
+/** The first three regular dates from `first` on whose meeting is still to come. */
+export function nextDates(
+  plan: Pick<SeriesPlan, 'rules' | 'skipped'>,
+  meetings: readonly Pick<MeetingRegister, 'occurrence' | 'firstDay' | 'isOver'>[],
+  first: CalendarDate,
+): readonly CalendarDate[] {
+  const dates: CalendarDate[] = [];
+  for (const date of regularDates(plan, first)) {
+    const held = meetings.filter(({ occurrence, firstDay }) => occurrence === date || firstDay === date);
+    const isOver = held.length > 0 && held.every((each) => each.isOver);
+    if (!isOver && !plan.skipped.includes(date) && dates.push(date) === 3) break;
+  }
+  return dates;
 }
 
 export function isPast({ isOver, lastDay }: MeetingRegister, today: CalendarDate): boolean {

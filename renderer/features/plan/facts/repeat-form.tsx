@@ -4,7 +4,7 @@ import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import { advance, type Recurrence } from '../../../../shared/domain/series/recurrence.ts';
-import type { Series } from '../../../../shared/domain/series/series-registers.ts';
+import { nextDates, type Series } from '../../../../shared/domain/series/series-registers.ts';
 import { isReviewItem } from '../../../../shared/domain/series/standing.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
@@ -46,7 +46,9 @@ export function RepeatForm(props: {
   const own = series?.all.find(({ meeting }) => meeting === open.id);
   const hasStarted = useMeeting(({ run }) => run.length > 0);
   const regular = useMeeting(({ meta }) => meta.occurrence) ?? own?.occurrence ?? date;
-  const next = rule && advance(rule, date, regular, addDays(todayIn(services, timeZone), -1)).anchor;
+  const from = rule && advance(rule, date, regular, addDays(todayIn(services, timeZone), -1)).anchor;
+  const skipped = series?.plan.skipped ?? [];
+  const [next] = from ? nextDates({ rules: [{ from, rule }], skipped }, series?.all ?? [], from) : [];
 
   const run = async (act: () => Promise<unknown>): Promise<void> => {
     setBusy(true);

@@ -4,7 +4,6 @@ import * as Y from 'yjs';
 import {
   latestDecisions,
   missingCount,
-  nextDates,
   pastOf,
   registersOf,
   ruleWords,
@@ -38,6 +37,7 @@ import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
+import { nextDates } from '../../../../shared/domain/series/series-registers.ts';
 import { TASKS, taskListRecord } from '../../../../shared/domain/series/task-list.ts';
 import { action, decision, remark } from '../../../shared/publish/sample-record.ts';
 import { date, NEWS, retype, rewrite, startDesk, weekly } from '../../session/series/desk.ts';
