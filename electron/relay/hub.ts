@@ -2,7 +2,7 @@
 // writes down no topic and no address.
 
 import type { RawData, WebSocket } from 'ws';
-import { type Allowance, createAllowance } from './allowance.ts';
+import { TokenBucket } from '../../shared/base/token-bucket.ts';
 import { type ClientMessage, readClientMessage } from './client-message.ts';
 import { type IceOptions, iceServers, turnUserOf } from './ice-servers.ts';
 import type { Limits } from './limits.ts';
@@ -33,9 +33,9 @@ export interface Hub {
 interface Client {
   readonly socket: WebSocket;
   readonly turnUser: string;
-  readonly messages: Allowance;
-  readonly bytes: Allowance;
-  readonly strikes: Allowance;
+  readonly messages: TokenBucket;
+  readonly bytes: TokenBucket;
+  readonly strikes: TokenBucket;
   /** Has said something since the last ping. */
   alive: boolean;
 }
@@ -79,15 +79,14 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
   };
 
   const strike = (client: Client, weight: number) => {
-    if (client.strikes.take(weight, performance.now())) return;
+    if (client.strikes.take(weight)) return;
     refuse(client.socket, 'rate');
     leave(client);
   };
 
   const isAllowed = (client: Client, bytes: number): boolean => {
     if (!clients.has(client)) return false;
-    const now = performance.now();
-    if (client.messages.take(1, now) && client.bytes.take(bytes, now)) return true;
+    if (client.messages.take() && client.bytes.take(bytes)) return true;
     strike(client, 1);
     return false;
   };
@@ -149,13 +148,13 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
 
   return {
     add: (socket, address) => {
-      const now = performance.now();
+      const now = (): number => performance.now();
       const client: Client = {
         socket,
         turnUser: turnUserOf(ice, address),
-        messages: createAllowance(limits.messageBurst, limits.messagesPerSecond, now),
-        bytes: createAllowance(limits.byteBurst, limits.bytesPerSecond, now),
-        strikes: createAllowance(limits.strikes, limits.strikes / FORGIVEN_S, now),
+        messages: new TokenBucket(limits.messageBurst, limits.messagesPerSecond, now),
+        bytes: new TokenBucket(limits.byteBurst, limits.bytesPerSecond, now),
+        strikes: new TokenBucket(limits.strikes, limits.strikes / FORGIVEN_S, now),
         alive: true,
       };
       clients.add(client);

@@ -7,8 +7,8 @@ import { createServer as createHttps, type Server as SecureServer } from 'node:h
 import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
-import { createAddressBook } from './address-book.ts';
 import { clientAddress } from './client-address.ts';
+import { createConnectionLimiter } from './connection-limiter.ts';
 import { createAnswerer } from './http-answers.ts';
 import { createHub } from './hub.ts';
 import type { IceOptions } from './ice-servers.ts';
@@ -74,10 +74,10 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
   );
   // A client uses both routes, so each has the connection limits to itself.
   const routes = new Map([
-    ['/signal', { hub, book: createAddressBook(limits), count: () => hub.counts().connections }],
-    ['/sync', { hub: sync, book: createAddressBook(limits), count: () => sync.connections }],
+    ['/signal', { hub, limiter: createConnectionLimiter(limits), count: () => hub.counts().connections }],
+    ['/sync', { hub: sync, limiter: createConnectionLimiter(limits), count: () => sync.connections }],
   ]);
-  const visits = createAddressBook({
+  const visits = createConnectionLimiter({
     connectionsPerAddress: 2 * limits.connectionsPerAddress + VISITS_PER_ADDRESS,
     openBurst: 2 * VISITS_PER_ADDRESS,
     opensPerSecond: VISITS_PER_ADDRESS,
@@ -128,7 +128,7 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
   // Behind a proxy every connection is the proxy's own.
   if (!options.behindProxy) {
     server.on('connection', (socket: Socket) => {
-      const entry = visits.enter(clientAddress(socket.remoteAddress, undefined), performance.now());
+      const entry = visits.enter(clientAddress(socket.remoteAddress, undefined));
       if (entry === null) socket.destroy();
       else socket.once('close', entry.leave);
     });
@@ -152,7 +152,7 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
     const route = routes.get(url.split(/[?#]/, 1)[0] ?? '');
     if (!route) return turnAway(socket, '404 Not Found');
     const address = addressOf(request);
-    const entry = route.book.enter(address, performance.now());
+    const entry = route.limiter.enter(address);
     if (entry === null) return turnAway(socket, '429 Too Many Requests');
     socket.once('close', entry.leave);
     sockets.handleUpgrade(request, socket, head, (client) => {
@@ -164,8 +164,8 @@ export async function startRelay(options: RelayOptions): Promise<Relay> {
   });
 
   const sweeping = setInterval(() => {
-    for (const { book } of routes.values()) book.sweep(performance.now());
-    visits.sweep(performance.now());
+    for (const { limiter } of routes.values()) limiter.sweep();
+    visits.sweep();
   }, limits.pingMs);
   try {
     await listen(server, options);

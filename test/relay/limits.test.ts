@@ -1,66 +1,33 @@
-import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createAddressBook } from '../../electron/relay/address-book.ts';
-import { createAllowance } from '../../electron/relay/allowance.ts';
 import { clientAddress } from '../../electron/relay/client-address.ts';
+import { createConnectionLimiter } from '../../electron/relay/connection-limiter.ts';
 
-describe('an allowance', () => {
-  test('gives so much at once and so much a second', () => {
-    const allowance = createAllowance(3, 2, 0);
-    expect([0, 0, 0, 0, 400, 500, 501].map((now) => allowance.take(1, now))).toEqual([
-      true,
-      true,
-      true,
-      false,
-      false,
-      true,
-      false,
-    ]);
-    expect(allowance.isWhole(1_900)).toBe(false);
-    expect(allowance.isWhole(3_000)).toBe(true);
-  });
-
-  test('never gives more over any time than its burst and its rate', () => {
-    const gaps = fc.array(fc.integer({ min: 0, max: 500 }), { minLength: 1, maxLength: 200 });
-    fc.assert(
-      fc.property(gaps, (waits) => {
-        const allowance = createAllowance(10, 20, 0);
-        let now = 0;
-        let taken = 0;
-        for (const wait of waits) {
-          now += wait;
-          if (allowance.take(1, now)) taken += 1;
-          expect(taken).toBeLessThanOrEqual(10 + (now * 20) / 1_000 + 1e-6);
-        }
-      }),
-    );
-  });
-});
-
-describe('the book of addresses', () => {
+describe('the connection limiter', () => {
   const LIMITS = { connectionsPerAddress: 2, openBurst: 5, opensPerSecond: 1 };
+  let now = 0;
 
   test('lets one address have its number of connections, and others theirs', () => {
-    const book = createAddressBook(LIMITS);
-    const first = book.enter('a', 0);
-    expect(book.enter('a', 0)).not.toBeNull();
-    expect(book.enter('a', 0)).toBeNull();
-    expect(book.enter('b', 0)).not.toBeNull();
+    const limiter = createConnectionLimiter(LIMITS, () => now);
+    const first = limiter.enter('a');
+    expect(limiter.enter('a')).not.toBeNull();
+    expect(limiter.enter('a')).toBeNull();
+    expect(limiter.enter('b')).not.toBeNull();
     first?.leave();
     first?.leave();
-    expect(book.enter('a', 0)).not.toBeNull();
-    expect(book.enter('a', 0)).toBeNull();
+    expect(limiter.enter('a')).not.toBeNull();
+    expect(limiter.enter('a')).toBeNull();
   });
 
   test('slows down who opens and closes without end', () => {
-    const book = createAddressBook(LIMITS);
-    const entered = Array.from({ length: 100 }, () => book.enter('a', 0)).map((entry) => {
+    const limiter = createConnectionLimiter(LIMITS, () => now);
+    const entered = Array.from({ length: 100 }, () => limiter.enter('a')).map((entry) => {
       entry?.leave();
       return entry !== null;
     });
     expect(entered.filter(Boolean)).toHaveLength(2);
-    const later = Array.from({ length: 10 }, (_, second) => {
-      const entry = book.enter('a', (second + 1) * 1_000);
+    const later = Array.from({ length: 10 }, () => {
+      now += 1_000;
+      const entry = limiter.enter('a');
       entry?.leave();
       return entry !== null;
     });
@@ -68,13 +35,15 @@ describe('the book of addresses', () => {
   });
 
   test('forgets an address once it is gone and quiet', () => {
-    const book = createAddressBook(LIMITS);
-    const entry = book.enter('a', 0);
-    book.sweep(60_000);
-    expect(book.size).toBe(1);
+    const limiter = createConnectionLimiter(LIMITS, () => now);
+    const entry = limiter.enter('a');
+    now += 60_000;
+    limiter.sweep();
+    expect(limiter.size).toBe(1);
     entry?.leave();
-    book.sweep(60_000);
-    expect(book.size).toBe(0);
+    now += 60_000;
+    limiter.sweep();
+    expect(limiter.size).toBe(0);
   });
 });
 

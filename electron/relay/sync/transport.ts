@@ -3,6 +3,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { WebSocket } from 'ws';
+import { TokenBucket } from '../../../shared/base/token-bucket.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
 import { createReassembler, toFrames } from '../../../shared/relay/frames.ts';
 import {
@@ -12,7 +13,6 @@ import {
   type ServerMessage,
 } from '../../../shared/relay/messages.ts';
 import type { Refusal } from '../../../shared/relay/protocol.ts';
-import { createAllowance } from '../allowance.ts';
 import type { Limits } from '../limits.ts';
 
 const HIGH_WATER_BYTES = 256 * 1024;
@@ -48,7 +48,7 @@ export function sayGoodbye(socket: WebSocket, reason: Refusal): void {
 }
 
 export function createTransport(socket: WebSocket, limits: Limits, events: TransportEvents): Transport {
-  const rate = createAllowance(limits.syncFrameBurst, limits.syncFramesPerSecond, performance.now());
+  const rate = new TokenBucket(limits.syncFrameBurst, limits.syncFramesPerSecond, () => performance.now());
   const reassemble = createReassembler();
   const inbox: Buffer[] = [];
   const waiting: (() => void)[] = [];
@@ -61,7 +61,7 @@ export function createTransport(socket: WebSocket, limits: Limits, events: Trans
   };
 
   const handle = async (frame: Buffer): Promise<void> => {
-    while (!rate.take(1, performance.now())) await delay(THROTTLE_MS);
+    while (!rate.take()) await delay(THROTTLE_MS);
     silentBeats = 0;
     partialBytes += frame.length;
     events.onHeld(frame.length);
@@ -94,7 +94,7 @@ export function createTransport(socket: WebSocket, limits: Limits, events: Trans
     silentBeats = 0;
   });
   socket.on('ping', (data) => {
-    if (!transport.congested && rate.take(1, performance.now())) socket.pong(data);
+    if (!transport.congested && rate.take()) socket.pong(data);
   });
   socket.on('close', wake);
 

@@ -111,7 +111,7 @@ export function createExchange(options: ExchangeOptions): Exchange {
 
   /** An honest answer comes unasked where another path took the place of the one on which it was asked for. */
   function unasked(from: Other): void {
-    if (!from.maySpeak()) way.strike(from.hello, 'bad file message');
+    if (!from.maySpeak.take()) way.strike(from.hello, 'bad file message');
   }
 
   async function take(
@@ -136,7 +136,7 @@ export function createExchange(options: ExchangeOptions): Exchange {
     const from = others.get(hello.session);
     const message = readFileMessage(bytes);
     if (!from) return;
-    if (message?.kind === 'have' && from.maySpeak()) {
+    if (message?.kind === 'have' && from.maySpeak.take()) {
       from.has = new Set(message.files);
       if (message.asks) offer(from, false);
       goOn();

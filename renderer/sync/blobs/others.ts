@@ -1,7 +1,7 @@
 // The other computers of the room, as far as files go: what each has, what it was asked for, and what it asks.
 
+import { TokenBucket } from '../../../shared/base/token-bucket.ts';
 import type { Hello } from '../link/link-types.ts';
-import { createTokenBucket } from '../validation/token-bucket.ts';
 
 export interface Other {
   readonly hello: Hello;
@@ -12,7 +12,7 @@ export interface Other {
   /** When it last answered. */
   answeredAt: number;
   /** False: it says what it has more often than any honest app. */
-  readonly maySpeak: () => boolean;
+  readonly maySpeak: TokenBucket;
   /** Answers one question after the other. False: it has asked for more than it takes. */
   attend(answer: () => Promise<void>): boolean;
 }
@@ -34,7 +34,7 @@ export function createOther(hello: Hello, now: () => number): Other {
     has: null,
     asked: new Map(),
     answeredAt: 0,
-    maySpeak: createTokenBucket(SPEAKS_PER_SECOND, BURST, now),
+    maySpeak: new TokenBucket(BURST, SPEAKS_PER_SECOND, now),
     attend: (answer) => {
       if (waiting >= MAX_QUESTIONS) return false;
       waiting += 1;

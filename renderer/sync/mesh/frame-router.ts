@@ -45,7 +45,7 @@ export function createFrameRouter({
         presence.take(wire, body);
         return done();
       case 'step1':
-        if (!wire.mayAsk()) return banList.strike(hello, 'too many requests');
+        if (!wire.mayAsk.take()) return banList.strike(hello, 'too many requests');
         if (!isStateVector(body)) return banList.strike(hello, 'bad frame');
         wire.peer.emit('data', writePart({ kind, body }));
         return done();

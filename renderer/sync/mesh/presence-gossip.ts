@@ -95,7 +95,7 @@ export function createPresenceGossip(options: PresenceOptions): PresenceGossip {
   return {
     take: (wire, body) => {
       if (!wire.open) return;
-      if (!wire.maySendPresence()) return banList.refuse('presence too often');
+      if (!wire.maySendPresence.take()) return banList.refuse('presence too often');
       const entries = readPresence(body);
       if (!entries) return banList.strike(wire.open.hello, 'bad presence');
       const accepted = entries.filter((entry) => accepts(wire, entry));

@@ -1,8 +1,8 @@
 // One link and what the mesh knows of its other end.
 
+import { TokenBucket } from '../../../shared/base/token-bucket.ts';
 import type { Hello, Link } from '../link/link-types.ts';
 import type { PeerChange } from '../validation/peer-change.ts';
-import { createTokenBucket } from '../validation/token-bucket.ts';
 import type { Peer } from '../y-webrtc/peer.ts';
 import { type AckTracker, createAckTracker } from './ack-tracker.ts';
 import { writeFrame } from './frame.ts';
@@ -28,8 +28,8 @@ export interface Wire extends Lane {
   readonly names: Map<number, Hello>;
   readonly introduced: Set<number>;
   readonly sync: SyncState;
-  readonly mayAsk: () => boolean;
-  readonly maySendPresence: () => boolean;
+  readonly mayAsk: TokenBucket;
+  readonly maySendPresence: TokenBucket;
   /** Frames go out over it. `version`: own changes that are in them. */
   post(parts: readonly Uint8Array[], version: number | null, whole?: boolean): void;
 }
@@ -69,8 +69,8 @@ export function createWire(
     names: new Map(),
     introduced: new Set(),
     sync: freshSync(),
-    mayAsk: createTokenBucket(ASKS_PER_SECOND, 5, now),
-    maySendPresence: createTokenBucket(PRESENCE_PER_SECOND, PRESENCE_PER_SECOND * BURST, now),
+    mayAsk: new TokenBucket(5, ASKS_PER_SECOND, now),
+    maySendPresence: new TokenBucket(PRESENCE_PER_SECOND * BURST, PRESENCE_PER_SECOND, now),
     post: (parts, version, whole = false) => {
       if (!wire.link || !wire.open) return;
       const bytes = writeFrame(wire.acks.stamp(version, whole), parts);
