@@ -19,7 +19,9 @@ export type OnElectron =
   | { readonly command: readonly string[]; readonly files: readonly string[]; readonly dist: string }
   | { readonly missing: true; readonly reason: string };
 
-export function testsOnSpareElectron(): OnElectron {
+/** `null` where the project's own Electron is installed. */
+export function testsOnSpareElectron(): OnElectron | null {
+  if ('path' in installedElectron()) return null;
   const reason = obstacle();
   if (reason) return { missing: true, reason };
   const dist = join(CACHE, 'dist');
@@ -34,8 +36,8 @@ export function testsOnSpareElectron(): OnElectron {
 }
 
 function obstacle(): string | null {
-  if ('path' in installedElectron()) return 'they did already';
-  if (process.platform !== 'linux' || process.arch !== 'x64' || !canInstall()) return 'this is no CI machine';
+  if (process.platform !== 'linux' || process.arch !== 'x64' || !canInstall())
+    return 'a spare one is fetched only as root on Debian x64';
   if (!which(['micromamba'])) return 'there is no micromamba to fetch one with';
   const [command = '', ...args] = AS_USER;
   return spawnSync(command, [...args, 'true']).status === 0 ? null : 'Electron does not run as root';

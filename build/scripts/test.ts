@@ -8,7 +8,7 @@ import { CHECK_STEPS, runSteps } from './check-steps.ts';
 import { bin, type Command, ROOT, run } from './project.ts';
 import { installRecipientTools } from './recipient-tools.ts';
 import { type OnElectron, testsOnSpareElectron } from './spare-electron.ts';
-import { ensureTestTools } from './tools.ts';
+import { ensureTestTools, reportMissing } from './tools.ts';
 
 interface Report {
   readonly numPassedTests: number;
@@ -27,6 +27,14 @@ interface FileReport {
   readonly message: string;
   readonly assertionResults: readonly { fullName: string; failureMessages: readonly string[] | null }[];
 }
+
+const BROKEN_RUN: Report = {
+  numPassedTests: 0,
+  numFailedTests: 0,
+  numPendingTests: 0,
+  numTotalTests: 0,
+  success: false,
+};
 
 /** Tier -> its vitest projects. */
 const TIERS: Readonly<Record<string, readonly string[]>> = {
@@ -93,8 +101,13 @@ function printFailures(runs: readonly Report[]): void {
 /** The shell's tests on a real Electron, where the first run had none and one can be had. */
 async function runShellOnElectron(electron: OnElectron): Promise<readonly Report[]> {
   if ('missing' in electron) {
-    console.log(`The shell's tests did not run on a spare Electron, because ${electron.reason}.`);
-    return [];
+    try {
+      reportMissing(`a real Electron, and there is none because ${electron.reason}`);
+      return [];
+    } catch (error) {
+      console.log(`FAILED ${error}`);
+      return [BROKEN_RUN];
+    }
   }
   process.env.ELECTRON_OVERRIDE_DIST_PATH = electron.dist;
   return [
@@ -121,7 +134,7 @@ async function runTests(vitest: Command, files: readonly string[]): Promise<Repo
     return { ...report, success: report.success && code === 0 && report.numTotalTests > 0 };
   } catch (error) {
     console.error('The test run gave no report:', error);
-    return { numPassedTests: 0, numFailedTests: 0, numPendingTests: 0, numTotalTests: 0, success: false };
+    return BROKEN_RUN;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

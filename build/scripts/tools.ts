@@ -16,6 +16,8 @@ export const CHROMIUM_FLAGS: readonly string[] = [
   '--disable-sync',
 ];
 
+export const DICTIONARY = '/usr/share/hunspell/en_US.dic';
+
 /** The Chromium to drive: `QUORUM_CHROMIUM`, or an installed one; `null` when there is none. */
 export function findChromium(): string | null {
   const named = process.env.QUORUM_CHROMIUM;
@@ -56,14 +58,25 @@ export function ensureTestTools(): void {
   if (installs && !which(['python3'])) missing.push('python3');
   // A display for the Electron of spare-electron.ts.
   if (installs && which(['micromamba']) && !which(['xvfb-run'])) missing.push('xvfb', 'xauth', 'libgtk-3-0');
-  if (installs && !existsSync('/usr/share/hunspell/en_US.dic')) missing.push('hunspell-en-us');
+  if (installs && !existsSync(DICTIONARY)) missing.push('hunspell-en-us');
   if (missing.length > 0) install(missing);
 }
 
-/** A program that few tests need: installs its Debian packages where allowed. `null` when it cannot be had. */
-export function optionalTool(names: readonly string[], packages: readonly string[]): string | null {
-  if (!which(names) && canInstall()) install(packages);
-  return which(names);
+/** Says that tests are skipped for want of something. Under `.ci/run`, which sets the variable, it throws instead. */
+export function reportMissing(what: string): null {
+  if (process.env.QUORUM_REQUIRE_TOOLS) throw new Error(`CI needs ${what}.`);
+  console.warn(`SKIPPED: some tests need ${what}.`);
+  return null;
+}
+
+/** A program that few tests need: installs its Debian packages where allowed, or else reports it missing. */
+export function optionalTool(
+  names: readonly string[],
+  packages: readonly string[],
+  find = (): string | null => which(names),
+): string | null {
+  if (!find() && canInstall()) install(packages);
+  return find() ?? reportMissing(`${names.join(' or ')} (on Debian: ${packages.join(', ')})`);
 }
 
 function install(packages: readonly string[]): void {

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
+import { DICTIONARY, reportMissing } from '../../build/scripts/tools.ts';
 import { type LaunchedApp, launchApp, SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 
 const renderer = join(ROOT, 'dist', 'renderer');
@@ -22,7 +23,7 @@ describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', () => {
     expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt);
   });
 
-  test.runIf(existsSync('/usr/share/hunspell/en_US.dic'))(
+  test.runIf(existsSync(DICTIONARY) || reportMissing(DICTIONARY))(
     "spelling is checked with the system's dictionary",
     async () => {
       app = await launchApp({ renderer: join(ROOT, 'test', 'electron', 'page') });

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { makeDeb, makeTarball } from '../../build/scripts/linux-packages.ts';
-import { which } from '../../build/scripts/tools.ts';
+import { optionalTool } from '../../build/scripts/tools.ts';
 
-test.runIf(which(['dpkg-deb']))(
+test.runIf(optionalTool(['dpkg-deb'], ['dpkg']))(
   'the deb and the tar.gz hold the app and its desktop files, readable by all',
   () => {
     const output = mkdtempSync(join(tmpdir(), 'quorum packages '));

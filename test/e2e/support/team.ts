@@ -7,7 +7,7 @@ import type { Locator, Page } from 'playwright-core';
 import { ROOT } from '../../../build/scripts/project.ts';
 import type { ServedApp } from '../../../build/scripts/serve.ts';
 import { serveApp } from '../../../build/scripts/serve.ts';
-import { which } from '../../../build/scripts/tools.ts';
+import { optionalTool } from '../../../build/scripts/tools.ts';
 import { startRelay } from '../../../electron/relay/server.ts';
 import { openSqliteStore } from '../../../electron/relay/store/sqlite.ts';
 import { removeTemporaryDatabases, temporaryDatabase } from '../../relay/support/temporary.ts';
@@ -19,12 +19,9 @@ import { minutesOf } from './meeting.ts';
 /** Mapped to loopback. A relay at a loopback address would be this computer's own disk, and never "Synced". */
 const HOST = 'relay.test';
 
-/** The app and its relay on one HTTPS port, with a self-signed certificate. */
+/** The app and its relay on one HTTPS port, with a self-signed certificate. Plain HTTP without openssl. */
 export async function serveOverHttps(): Promise<ServedApp> {
-  if (!which(['openssl'])) {
-    console.warn('openssl is missing: the relay is tested over plain HTTP.');
-    return serveApp(0);
-  }
+  if (!optionalTool(['openssl'], ['openssl'])) return serveApp(0);
   const database = temporaryDatabase();
   const [key, cert] = [`${database}.key`, `${database}.crt`];
   execFileSync(

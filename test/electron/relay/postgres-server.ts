@@ -23,8 +23,7 @@ export interface Postgres {
 /** The folder of PostgreSQL's programs; `null` when it is missing and cannot be installed. */
 export function findPostgres(): string | null {
   const find = (): string | null => globSync('/usr/lib/postgresql/*/bin/initdb').at(-1) ?? which(['initdb']);
-  if (!find()) optionalTool(['initdb'], ['postgresql']);
-  const initdb = find();
+  const initdb = optionalTool(['initdb'], ['postgresql'], find);
   return initdb ? dirname(realpathSync(initdb)) : null;
 }
 

@@ -9,7 +9,6 @@ import { findPostgres, type Postgres, startPostgres } from './postgres-server.ts
 import { type StartedRelay, spawnRelay } from './relay-process.ts';
 
 const programs = findPostgres();
-if (programs === null) console.warn('SKIPPED: install PostgreSQL and put its initdb on PATH.');
 
 describe.skipIf(programs === null)('two relays on one PostgreSQL', () => {
   let postgres: Postgres;

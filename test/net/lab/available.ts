@@ -1,5 +1,6 @@
 // Tests in the laboratory: which of them were asked for, and what becomes of them where there is none.
 import { type TestContext, test } from 'vitest';
+import { reportMissing } from '../../../build/scripts/tools.ts';
 import { LAB_PROBLEM } from './problem.ts';
 
 /** `npm run test:net` sets `QUORUM_NET=full`: every row of every matrix. Without it the quick ones run, in minutes. */
@@ -12,7 +13,7 @@ export function labTest(name: string, timeout: number, body: (context: TestConte
     return;
   }
   test(name, ({ skip }) => {
-    console.warn(`SKIPPED, no network laboratory here (${LAB_PROBLEM}): ${name}`);
+    reportMissing(`the network laboratory (${LAB_PROBLEM})`);
     skip(LAB_PROBLEM ?? '');
   });
 }
