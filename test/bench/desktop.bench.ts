@@ -44,7 +44,7 @@ function electronCommand(): readonly string[] | null {
   const installed = installedElectron();
   if ('path' in installed) return [installed.path];
   const spare = testsOnSpareElectron();
-  if ('missing' in spare) return null;
+  if (!spare || 'missing' in spare) return null;
   return [
     ...AS_USER,
     'xvfb-run',
