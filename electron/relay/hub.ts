@@ -2,6 +2,7 @@
 // writes down no topic and no address.
 
 import type { RawData, WebSocket } from 'ws';
+import { throttle } from '../../shared/base/debounce.ts';
 import { TokenBucket } from '../../shared/base/token-bucket.ts';
 import { type ClientMessage, readClientMessage } from './client-message.ts';
 import { type IceOptions, iceServers, turnUserOf } from './ice-servers.ts';
@@ -44,7 +45,6 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
   const rooms = createRooms<Client>(limits);
   const clients = new Set<Client>();
   const changed = new Set<string>();
-  let telling: NodeJS.Timeout | null = null;
 
   const send = (client: Client, text: string) => {
     if (client.socket.readyState !== client.socket.OPEN) return;
@@ -63,14 +63,15 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
     for (const client of to) send(client, text);
   };
 
+  const tellChanges = throttle(() => {
+    const topics = [...changed];
+    changed.clear();
+    for (const each of topics) tellMembers(each, rooms.members(each));
+  }, MEMBERS_MS);
+
   const noteChange = (topic: string) => {
     changed.add(topic);
-    telling ??= setTimeout(() => {
-      telling = null;
-      const topics = [...changed];
-      changed.clear();
-      for (const each of topics) tellMembers(each, rooms.members(each));
-    }, MEMBERS_MS);
+    tellChanges();
   };
 
   const refuse = (socket: WebSocket, why: Why) => {
@@ -173,7 +174,7 @@ export function createHub(limits: Limits, ice: IceOptions): Hub {
     close: () => {
       clearInterval(pinging);
       clearInterval(renewing);
-      if (telling) clearTimeout(telling);
+      tellChanges.cancel();
       for (const { socket } of clients) socket.close(RESTART, 'restarting');
     },
   };

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { throttle } from '../../../shared/base/debounce.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
@@ -10,19 +11,13 @@ export function useRecord(): MeetingRecord {
   const { doc } = useOpenMeeting();
   const [record, setRecord] = useState(() => readRecord(doc));
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const read = () => {
-      timer = undefined;
-      setRecord(readRecord(doc));
-    };
-    const changed = () => {
-      timer ??= setTimeout(read, SETTLE);
-    };
+    const read = () => setRecord(readRecord(doc));
+    const changed = throttle(read, SETTLE);
     read();
     doc.on('update', changed);
     return () => {
       doc.off('update', changed);
-      clearTimeout(timer);
+      changed.cancel();
     };
   }, [doc]);
   return record;

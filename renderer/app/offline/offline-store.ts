@@ -1,5 +1,6 @@
 // Prepares a browser for working offline, in the background: first the code, then, once a meeting is open, the PDF tools.
 import { createStore, type StoreApi } from 'zustand';
+import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { type AppCache, cacheCode } from '../../platform/offline/keep-app.ts';
 import { cachePdfTools } from '../../platform/offline/keep-pdf-tools.ts';
@@ -43,11 +44,10 @@ async function keepPdfTools(isAskedFor: boolean): Promise<void> {
 export function prepareForOffline(place: keyof typeof DELAY_MS): Dispose {
   const stopped = new AbortController();
   const { signal } = stopped;
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const attemptLater = debounce(() => whenIdle(() => void enqueue(attempt)));
   let retries = 0;
   const schedule = (delay: number): void => {
-    clearTimeout(timer);
-    if (!signal.aborted) timer = setTimeout(() => whenIdle(() => void enqueue(attempt)), delay);
+    if (!signal.aborted) attemptLater.after(delay);
   };
   async function attempt(): Promise<void> {
     if (signal.aborted) return;
@@ -65,7 +65,7 @@ export function prepareForOffline(place: keyof typeof DELAY_MS): Dispose {
   window.addEventListener('online', () => schedule(DELAY_MS[place]), { signal });
   return () => {
     stopped.abort();
-    clearTimeout(timer);
+    attemptLater.cancel();
   };
 }
 

@@ -1,6 +1,7 @@
 // One person's caret on screen: the thin line with its knob over the text, the avatar in the margin, the tint under what
 // is selected. Told where to be; knows no positions of the document.
 
+import { debounce } from '../../../shared/base/debounce.ts';
 import { initials } from '../../../shared/domain/people/peer-colour.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import type { PeerCaret } from './caret-source.ts';
@@ -55,7 +56,7 @@ export function createCaretMark(layer: HTMLElement, caret: PeerCaret): CaretMark
   // A press on it takes the focus away from nobody who writes.
   avatar.addEventListener('mousedown', (event) => event.preventDefault());
   const tint = createTint();
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const hideName = debounce(() => avatar.toggleAttribute('data-named', false), NAMED_FOR);
 
   const mark: CaretMark = {
     line,
@@ -78,12 +79,11 @@ export function createCaretMark(layer: HTMLElement, caret: PeerCaret): CaretMark
     },
     name: () => {
       avatar.toggleAttribute('data-named', true);
-      clearTimeout(timer);
-      timer = setTimeout(() => avatar.toggleAttribute('data-named', false), NAMED_FOR);
+      hideName();
     },
     point: (isPointed) => avatar.toggleAttribute('data-pointed', isPointed),
     remove: () => {
-      clearTimeout(timer);
+      hideName.cancel();
       tint(caret.colour, null);
       line.remove();
       avatar.remove();

@@ -2,6 +2,7 @@
 
 import { Plugin } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
+import { debounce } from '../../../shared/base/debounce.ts';
 import { isForeign, readEnds } from './caret-positions.ts';
 import type { CaretEnds, CaretSource } from './caret-source.ts';
 
@@ -35,24 +36,18 @@ export function ownCaret(source: CaretSource): Plugin {
 
 function createTeller(view: EditorView, source: CaretSource) {
   let told: CaretEnds | null = null;
-  let timer: ReturnType<typeof setTimeout> | undefined;
   let typedAt = Number.NEGATIVE_INFINITY;
 
-  const tell = () => {
-    timer = undefined;
+  const tell = debounce(() => {
     // A window in the background keeps its caret: that is where its person goes on.
     const ends = view.hasFocus() ? readEnds(view.state) : null;
     if (sameEnds(ends, told)) return;
     told = ends;
     source.onCaret(ends);
-  };
-  const plan = (wait: number) => {
-    clearTimeout(timer);
-    timer = setTimeout(tell, wait);
-  };
+  });
   return {
-    soon: () => plan(0),
-    later: () => plan(LEFT_AFTER),
+    soon: tell,
+    later: () => tell.after(LEFT_AFTER),
     typed: () => {
       const now = performance.now();
       if (now - typedAt < TYPING_EVERY) return;
@@ -60,7 +55,7 @@ function createTeller(view: EditorView, source: CaretSource) {
       source.onTyping();
     },
     dispose: () => {
-      clearTimeout(timer);
+      tell.cancel();
       if (told) source.onCaret(null);
     },
   };

@@ -1,5 +1,6 @@
 import type { Editor, EditorEvents } from '@tiptap/core';
 import { useEffect, useState } from 'react';
+import { throttle } from '../../../shared/base/debounce.ts';
 import { writersOf } from '../../../shared/doc/schema.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
@@ -21,11 +22,9 @@ export function useFindings(editor: Editor, text: SharedText): Findings {
   const [open, setOpen] = useState<readonly Finding[]>([]);
   const [cut, setCut] = useState<readonly Finding[]>([]);
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
     let known: readonly Finding[] = [];
     let wasCut = false;
     const look = (): void => {
-      timer = undefined;
       if (editor.isDestroyed) return;
       const found = findFindings(text);
       const conflicts = found.filter(({ isConflict }) => isConflict);
@@ -38,9 +37,7 @@ export function useFindings(editor: Editor, text: SharedText): Findings {
       setOpen((old) => (old.length + found.length === 0 ? old : found));
       setCut((old) => (old.length + decided.length === 0 ? old : [...old.filter(isGone), ...decided]));
     };
-    const soon = (): void => {
-      timer ??= setTimeout(look, THROTTLE);
-    };
+    const soon = throttle(look, THROTTLE);
     const noteCut = ({ transaction }: EditorEvents['transaction']): void => {
       wasCut ||= transaction.getMeta('uiEvent') === 'cut';
     };
@@ -51,7 +48,7 @@ export function useFindings(editor: Editor, text: SharedText): Findings {
     return () => {
       for (const type of watched) type.unobserveDeep(soon);
       editor.off('transaction', noteCut);
-      clearTimeout(timer);
+      soon.cancel();
     };
   }, [editor, text]);
   return { open, cut, forgetCut: () => setCut([]) };

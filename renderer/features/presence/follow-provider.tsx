@@ -12,6 +12,7 @@ import { type Follow, FollowContext, type FollowState } from '../../session/meet
 import { itemOf } from '../../session/meeting/people/people-words.ts';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
 import type { PersonHere } from '../../session/sync-types.ts';
+import { useDebouncedEffect } from '../../ui/use-debounced-effect.ts';
 
 const NOBODY: FollowState = { user: null, keeps: false };
 /** A caret that is not found by then is in no text that is on screen, milliseconds. */
@@ -60,11 +61,7 @@ export function FollowProvider({ children }: { readonly children: ReactNode }) {
   useEffect(() => {
     if (keeps && location !== taken.current) follow.stop();
   }, [keeps, location, follow]);
-  useEffect(() => {
-    if (user === null || keeps) return;
-    const timer = setTimeout(follow.stop, LOOK_FOR);
-    return () => clearTimeout(timer);
-  }, [user, keeps, follow]);
+  useDebouncedEffect(keeps ? null : user, LOOK_FOR, () => follow.stop());
   useEffect(() => (keeps ? onOwnHand(follow.stop) : undefined), [keeps, follow]);
 
   return <FollowContext value={follow}>{children}</FollowContext>;

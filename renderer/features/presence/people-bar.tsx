@@ -1,7 +1,7 @@
 // The people in the top bar: who is here, where, and the way there.
 
 import { X } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
@@ -17,6 +17,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Avatar } from '../../ui/display/avatar.tsx';
 import { Popover } from '../../ui/overlays/popover.tsx';
 import { Tooltip } from '../../ui/overlays/tooltip.tsx';
+import { useDebouncedEffect } from '../../ui/use-debounced-effect.ts';
 import { arrangeBar } from './arrange-bar.ts';
 import styles from './people-bar.module.css';
 import { useAnnounced } from './use-announced.ts';
@@ -33,11 +34,7 @@ export function PeopleBar() {
   const { shown, rest } = arrangeBar(people);
   const [offered, setOffered] = useState<string | null>(null);
   const follow = useFollow();
-  useEffect(() => {
-    if (offered === null) return;
-    const timer = setTimeout(() => setOffered(null), OFFERED_FOR);
-    return () => clearTimeout(timer);
-  }, [offered]);
+  useDebouncedEffect(offered, OFFERED_FOR, () => setOffered(null));
   // Cut off, this computer does not know who is there; what it knew last stands in the list of people.
   const isOffline = useIsOffline();
   if (shown.length === 0 || isOffline) return null;

@@ -1,6 +1,7 @@
 // Comings and goings for those who do not see the avatars: one sentence for a burst, and none while this person types.
 
 import { useEffect } from 'react';
+import { throttle } from '../../../shared/base/debounce.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { useSync } from '../../session/meeting/meeting-context.tsx';
 import { isPresent } from '../../session/meeting/people/use-people.ts';
@@ -17,22 +18,17 @@ export function useAnnounced(): void {
   useEffect(() => {
     let told = namesOf(people.getState().people);
     let typedAt = Number.NEGATIVE_INFINITY;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const tell = () => {
-      timer = undefined;
+    const tell = throttle(() => {
       const left = typedAt + TYPING_FOR - performance.now();
-      if (left > 0) {
-        timer = setTimeout(tell, left);
-        return;
-      }
+      if (left > 0) return tell.after(left);
       const now = namesOf(people.getState().people);
       // That this computer is cut off is said by the strip.
       const words = status.getState().state === 'offline' ? '' : changeWords(told, now);
       told = now;
       if (words) announce(words);
-    };
+    }, WITHIN);
     const off = people.subscribe((next, was) => {
-      if (next.people !== was.people) timer ??= setTimeout(tell, WITHIN);
+      if (next.people !== was.people) tell();
     });
     const onTyping = () => {
       typedAt = performance.now();
@@ -40,7 +36,7 @@ export function useAnnounced(): void {
     window.addEventListener('beforeinput', onTyping, true);
     return () => {
       off();
-      clearTimeout(timer);
+      tell.cancel();
       window.removeEventListener('beforeinput', onTyping, true);
     };
   }, [people, status]);

@@ -2,6 +2,7 @@
 // removal would seem not to have worked.
 
 import { useEffect } from 'react';
+import { debounce } from '../../../shared/base/debounce.ts';
 import { readItemFate } from '../../../shared/doc/item-fate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { Day } from '../../../shared/domain/meeting.ts';
@@ -20,8 +21,7 @@ export function useKeptItems(): void {
   useEffect(() => {
     const removed = new Set<ItemId>();
     const returned = new Set<ItemId>();
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const tell = () => {
+    const tell = debounce(() => {
       for (const item of returned) {
         const fate = readItemFate(doc, item);
         if (!fate || fate.removed || fate.own) continue;
@@ -30,7 +30,7 @@ export function useKeptItems(): void {
         show({ text, subject: 'meeting' });
       }
       returned.clear();
-    };
+    }, NAMED_WITHIN);
     const off = meeting.subscribe(({ days }, { days: before }) => {
       if (days === before) return;
       const [was, now] = [itemsOfOthers(before, days), itemsOfOthers(days, before)];
@@ -39,13 +39,12 @@ export function useKeptItems(): void {
         if (!now.has(item)) continue;
         removed.delete(item);
         returned.add(item);
-        clearTimeout(timer);
-        timer = setTimeout(tell, NAMED_WITHIN);
+        tell();
       }
     });
     return () => {
       off();
-      clearTimeout(timer);
+      tell.cancel();
     };
   }, [doc, meeting, show]);
 }

@@ -9,6 +9,7 @@ import { useServices } from '../../session/services.tsx';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import { announce } from '../../ui/overlays/live-region.tsx';
+import { useDebouncedEffect } from '../../ui/use-debounced-effect.ts';
 import { Filters, type MeetingChoices } from './filters.tsx';
 import { type HitPaths, Results } from './results.tsx';
 import { readQuery, type SearchQuery, toQuestion, writeQuery } from './search-query.ts';
@@ -47,11 +48,7 @@ export function SearchView({ asked, onAsked, choices, hrefs }: SearchViewProps) 
   const { kind, person, series, time } = query;
   const chosen = useMemo(() => ({ kind, person, series, time }), [kind, person, series, time]);
   const words = answer && foundWords(answer);
-  useEffect(() => {
-    if (words === null) return;
-    const timer = setTimeout(() => announce(words), 800);
-    return () => clearTimeout(timer);
-  }, [words]);
+  useDebouncedEffect(words, 800, announce);
   return (
     <main className={styles.page} onKeyDown={walkHits}>
       <div className={styles.column}>
@@ -115,15 +112,11 @@ function useQuery(asked: string, onAsked: (asked: string) => void) {
     written.current = asked;
     setQuery(readQuery(asked));
   }, [asked]);
-  useEffect(() => {
-    const next = writeQuery(query);
+  useDebouncedEffect(writeQuery(query), SETTLE, (next) => {
     if (next === written.current) return;
-    const timer = setTimeout(() => {
-      written.current = next;
-      onAsked(next);
-    }, SETTLE);
-    return () => clearTimeout(timer);
-  }, [query, onAsked]);
+    written.current = next;
+    onAsked(next);
+  });
   return [query, setQuery] as const;
 }
 

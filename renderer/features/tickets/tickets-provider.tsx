@@ -1,6 +1,7 @@
 // Gives the tracker and the cached titles to everything inside, holds the tracker's dialog, and fetches where the user opted in.
 
 import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { translateStates } from '../../../shared/domain/tickets/github-states.ts';
 import { knowTickets, type TicketDetails } from '../../../shared/domain/tickets/ticket-details.ts';
@@ -82,25 +83,21 @@ function useFetcher(source: TicketSource, isOn: boolean, onStopped: () => void):
     };
     const made = createTicketFetcher(trackers, line, cache, now);
     const update = (): void => whenIdle(() => void made.update());
-    let timer: ReturnType<typeof setTimeout>;
-    const later = (delay: number): void => {
-      clearTimeout(timer);
-      timer = setTimeout(() => {
-        update();
-        later(INTERVAL);
-      }, delay);
-    };
+    const later = debounce(() => {
+      update();
+      later();
+    }, INTERVAL);
     const offs: readonly (Dispose | undefined)[] = [
-      current().onEdit?.(() => later(DEBOUNCE)),
+      current().onEdit?.(() => later.after(DEBOUNCE)),
       made.state.subscribe(
         ({ problem }, before) => problem !== before.problem && LASTING.includes(problem) && tell(),
       ),
     ];
-    later(0);
+    later.after(0);
     setFetcher(made);
     return () => {
       for (const off of offs) off?.();
-      clearTimeout(timer);
+      later.cancel();
       made.stop();
       setFetcher(null);
     };

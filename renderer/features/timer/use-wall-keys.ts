@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { debounce } from '../../../shared/base/debounce.ts';
 import { shortcutKey } from '../../ui/keyboard/bind-keys.ts';
 
 /** How long the pointer and the hint stay after the last move. */
@@ -21,11 +22,10 @@ export function useWallKeys(onLeave: () => void): WallKeys {
   leave.current = onLeave;
 
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    const hideHint = debounce(() => setHinted(false), HINTED_FOR);
     const hint = () => {
       setHinted(true);
-      clearTimeout(timer);
-      timer = setTimeout(() => setHinted(false), HINTED_FOR);
+      hideHint();
     };
     const onKey = (event: KeyboardEvent) => {
       if (event.repeat || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -38,7 +38,7 @@ export function useWallKeys(onLeave: () => void): WallKeys {
     window.addEventListener('keydown', onKey);
     window.addEventListener('pointermove', hint);
     return () => {
-      clearTimeout(timer);
+      hideHint.cancel();
       window.removeEventListener('keydown', onKey);
       window.removeEventListener('pointermove', hint);
     };

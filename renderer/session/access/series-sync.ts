@@ -1,6 +1,7 @@
 // Follows the log of a shared series on one relay: joins the meetings that it lists, lists those planned here, and sends
 // its keys to the members whom the owner brings along.
 
+import { debounce } from '../../../shared/base/debounce.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { type RoomAccess, roleOf } from '../../../shared/invite/invite.ts';
 import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
@@ -46,7 +47,7 @@ export function watchSeries(
   let membersKept = 0;
   let working: Promise<void> = Promise.resolve();
   let isQueued = false;
-  let retry: ReturnType<typeof setTimeout> | undefined;
+  const retry = debounce(recheck, RETRY_MS);
 
   async function register(): Promise<void> {
     const { user, name } = me();
@@ -115,11 +116,11 @@ export function watchSeries(
   function recheck(): void {
     if (isQueued) return;
     isQueued = true;
-    clearTimeout(retry);
+    retry.cancel();
     working = working.then(reconcile).catch((error: unknown) => {
       if (!log.live) return;
       console.warn('A shared series could not be synced', error);
-      retry = setTimeout(recheck, RETRY_MS);
+      retry();
     });
   }
 
@@ -143,7 +144,7 @@ export function watchSeries(
   return {
     recheck,
     stop: () => {
-      clearTimeout(retry);
+      retry.cancel();
       log.close();
     },
   };

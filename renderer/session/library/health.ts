@@ -2,6 +2,7 @@
 // done while nothing else is.
 
 import type * as Y from 'yjs';
+import { throttle } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -29,7 +30,7 @@ export function describeDamage(doc: Y.Doc): string {
 export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (problem: string) => void): Health {
   let problem = '';
   let ended = false;
-  let timer: ReturnType<typeof setTimeout> | null = null;
+  const lookSoon = throttle(look, CALM);
   let since = 0;
 
   function check(): void {
@@ -41,17 +42,16 @@ export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (probl
   }
 
   function onUpdate(_: Uint8Array, __: unknown, ___: Y.Doc, { local }: Y.Transaction): void {
-    if (local) return;
-    if (timer !== null) return;
+    if (local || lookSoon.isPending()) return;
     since = performance.now();
-    timer = setTimeout(look, CALM);
+    lookSoon();
   }
 
   function look(): void {
     // Yjs holds back what builds on something that has not come.
     const isComing = doc.store.pendingStructs !== null && performance.now() - since < PATIENCE;
-    timer = isComing ? setTimeout(look, CALM) : null;
-    if (!isComing) whenIdle(check);
+    if (isComing) lookSoon();
+    else whenIdle(check);
   }
 
   doc.on('update', onUpdate);
@@ -65,7 +65,7 @@ export function watchHealth(doc: Y.Doc, isWhole: () => boolean, onChange: (probl
     dispose: () => {
       ended = true;
       doc.off('update', onUpdate);
-      if (timer !== null) clearTimeout(timer);
+      lookSoon.cancel();
     },
   };
 }

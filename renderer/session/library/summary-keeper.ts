@@ -2,6 +2,7 @@
 // for a moment, in idle time, and at the end.
 
 import type * as Y from 'yjs';
+import { debounce, throttle } from '../../../shared/base/debounce.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { derive } from '../../storage/lists/derived.ts';
 import type { StoredMeeting } from '../../storage/log/stored-meeting.ts';
@@ -21,21 +22,15 @@ export interface SummaryKeeper {
 const WAIT = { soon: 300, pause: 3_000, patience: 20_000 } as const;
 
 export function createSummaryKeeper(stored: StoredMeeting, doc: Y.Doc, now: () => Instant): SummaryKeeper {
-  const timers = new Map<keyof typeof WAIT, ReturnType<typeof setTimeout>>();
+  const writeWhenIdle = (): void => whenIdle(() => void write());
+  const soon = throttle(writeWhenIdle, WAIT.soon);
+  const inPause = debounce(writeWhenIdle, WAIT.pause);
+  const atLatest = throttle(writeWhenIdle, WAIT.patience);
   let changedAt: Instant | null = null;
   let writing: Promise<void> = Promise.resolve();
 
-  function start(name: keyof typeof WAIT): void {
-    clearTimeout(timers.get(name));
-    timers.set(
-      name,
-      setTimeout(() => whenIdle(() => void write()), WAIT[name]),
-    );
-  }
-
   function write(): Promise<void> {
-    for (const timer of timers.values()) clearTimeout(timer);
-    timers.clear();
+    for (const timer of [soon, inPause, atLatest]) timer.cancel();
     if (changedAt === null) return writing;
     const at = changedAt;
     changedAt = null;
@@ -53,9 +48,9 @@ export function createSummaryKeeper(stored: StoredMeeting, doc: Y.Doc, now: () =
   return {
     changed: (when) => {
       changedAt = now();
-      if (when === 'later') start('pause');
-      const latest = when === 'soon' ? 'soon' : 'patience';
-      if (!timers.has(latest)) start(latest);
+      if (when === 'soon') return soon();
+      inPause();
+      atLatest();
     },
     finish: write,
   };

@@ -2,6 +2,7 @@
 // come back from it, and the log is compacted now and then. Knows nothing of commands, undo or screens.
 
 import * as Y from 'yjs';
+import { debounce } from '../../../shared/base/debounce.ts';
 import { LOADED } from '../../../shared/doc/origins.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
@@ -87,7 +88,7 @@ export function openStoredMeeting(
   let catching: Promise<void> | null = null;
   let missed = false;
   let closed = false;
-  let pause: ReturnType<typeof setTimeout> | undefined;
+  const compactInPause = debounce(startCompaction, PAUSE_MS);
 
   async function write(bytes: Uint8Array): Promise<void> {
     if (!db.isOpen()) await db.open();
@@ -108,18 +109,11 @@ export function openStoredMeeting(
     if (closed) return;
     channel.postMessage(seq);
     if (sinceCompaction >= COMPACT_LATEST) startCompaction();
-    else if (pause !== undefined || sinceCompaction >= COMPACT_AT) compactInPause();
-  }
-
-  /** Once nothing has been written for a while; each row asks anew. */
-  function compactInPause(): void {
-    clearTimeout(pause);
-    pause = setTimeout(startCompaction, PAUSE_MS);
+    else if (compactInPause.isPending() || sinceCompaction >= COMPACT_AT) compactInPause();
   }
 
   function startCompaction(): void {
-    clearTimeout(pause);
-    pause = undefined;
+    compactInPause.cancel();
     compacting ??= runCompaction().finally(() => {
       compacting = null;
     });
@@ -239,7 +233,7 @@ export function openStoredMeeting(
       }
       doc.off('update', onUpdate);
       closed = true;
-      clearTimeout(pause);
+      compactInPause.cancel();
       channel.close();
       await Promise.allSettled([compacting, catching]);
       return status;

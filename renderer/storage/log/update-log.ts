@@ -2,6 +2,7 @@
 // write is in flight, further updates collect; they go down merged as one row. (A row per keystroke backs up for tens
 // of seconds in a burst.) Knows nothing of databases: `write` resolves once it is durable.
 
+import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { mergeUpdates } from './merge-updates.ts';
@@ -54,9 +55,9 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
   const inWrite: (() => void)[] = [];
   /** Something of one's own waits. */
   let urgent = false;
-  let gathering: ReturnType<typeof setTimeout> | null = null;
+  const putLater = debounce(() => void put());
   const settling: ((status: SaveStatus) => void)[] = [];
-  let timer: ReturnType<typeof setTimeout> | null = null;
+  const retryLater = debounce(retry, retryEvery);
   let status: SaveStatus = { state: 'saved', problem: null, savedAt: null };
 
   function tell(next: SaveStatus): void {
@@ -65,21 +66,14 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
     if (changed) for (const listener of [...listeners]) listener(status);
   }
 
-  function stopTimer(): void {
-    if (timer !== null) clearTimeout(timer);
-    timer = null;
-  }
-
   /** Begins the next write: of others' words when more has come, of one's own once the press that made it is shown. */
   function next(): void {
     if (settling.length > 0 || (urgent && !isShown())) return void put();
-    if (gathering !== null) clearTimeout(gathering);
-    gathering = setTimeout(() => void put(), urgent ? SHOWN_MS : GATHER_MS);
+    putLater.after(urgent ? SHOWN_MS : GATHER_MS);
   }
 
   async function put(): Promise<void> {
-    if (gathering !== null) clearTimeout(gathering);
-    gathering = null;
+    putLater.cancel();
     urgent = false;
     const [first, ...rest] = waiting;
     if (!first) return;
@@ -105,13 +99,12 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
   function afterWrite(problem: SaveProblem | null): void {
     if (problem) {
       tell({ ...status, state: 'failed', problem });
-      stopTimer();
-      timer = setTimeout(retry, retryEvery);
-    } else if (writing.size === 0 && !urgent && (waiting.length === 0 || timer === null)) {
-      stopTimer();
+      retryLater();
+    } else if (writing.size === 0 && !urgent && (waiting.length === 0 || !retryLater.isPending())) {
+      retryLater.cancel();
       tell({ state: 'saved', problem: null, savedAt: now() });
       if (waiting.length > 0) next();
-    } else if (timer === null) {
+    } else if (!retryLater.isPending()) {
       tell({ ...status, state: 'saving', problem: null });
       if (writing.size === 0) next();
     }
@@ -119,7 +112,7 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
   }
 
   function retry(): void {
-    stopTimer();
+    retryLater.cancel();
     if (waiting.length > 0 && writing.size === 0) void put();
   }
 
@@ -129,7 +122,7 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
       const isFirst = !theirs && !urgent;
       urgent ||= !theirs;
       if (urgent && status.state === 'saved') tell({ ...status, state: 'saving' });
-      if (writing.size === 0 && timer === null && (isFirst || gathering === null)) next();
+      if (writing.size === 0 && !retryLater.isPending() && (isFirst || !putLater.isPending())) next();
     },
     get status() {
       return status;
@@ -148,7 +141,7 @@ export function createUpdateLog({ write, now, retryEvery = 5_000 }: UpdateLogOpt
     hurry: () => void put(),
     pending: () => mergeUpdates([...writing, ...waiting]),
     settled: () => {
-      if (gathering !== null && writing.size === 0) void put();
+      if (putLater.isPending() && writing.size === 0) void put();
       return writing.size === 0
         ? Promise.resolve(status)
         : new Promise((resolve) => {

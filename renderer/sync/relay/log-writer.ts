@@ -4,6 +4,7 @@
 // no record depends on a later one, and a peer that cannot reach the relay is stored through those that can.
 
 import * as Y from 'yjs';
+import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Cursor, Refusal } from '../../../shared/relay/protocol.ts';
 import { PeerChange } from '../validation/peer-change.ts';
@@ -51,16 +52,19 @@ export function writeLog(
   let sending = false;
   let refusal: LogWriter['refusal'] = null;
   let due = Number.POSITIVE_INFINITY;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let snapshotTimer: ReturnType<typeof setTimeout> | undefined;
+  const flushLater = debounce(flush);
+  const compactInPause = debounce(
+    () => reader.sinceSnapshot >= SNAPSHOT_AFTER && snapshot(),
+    SNAPSHOT_PAUSE_MS,
+  );
 
   function schedule(delay: number): void {
     const at = performance.now() + delay;
     if (at >= due || !log.live) return;
     due = at;
-    clearTimeout(timer);
+    flushLater.cancel();
     if (delay === 0) queueMicrotask(flush);
-    else timer = setTimeout(flush, delay);
+    else flushLater.after(delay);
   }
 
   function scheduleNext(): void {
@@ -111,11 +115,6 @@ export function writeLog(
     scheduleNext();
   }
 
-  function compactInPause(): void {
-    clearTimeout(snapshotTimer);
-    snapshotTimer = setTimeout(() => reader.sinceSnapshot >= SNAPSHOT_AFTER && snapshot(), SNAPSHOT_PAUSE_MS);
-  }
-
   function onUpdate(update: Uint8Array, origin: unknown): void {
     if (!(origin instanceof PeerChange)) ownChanges += 1;
     if (log.live) outbox?.push(update);
@@ -147,8 +146,8 @@ export function writeLog(
     dispose: () => {
       doc.off('update', onUpdate);
       if (ownSent < ownChanges && !refusal) void flush();
-      clearTimeout(timer);
-      clearTimeout(snapshotTimer);
+      flushLater.cancel();
+      compactInPause.cancel();
     },
   };
 }

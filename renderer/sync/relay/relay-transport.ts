@@ -3,6 +3,7 @@
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import type { Awareness } from 'y-protocols/awareness';
 import { createStore } from 'zustand/vanilla';
+import { throttle } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { readFileMessage } from '../blobs/file-message.ts';
 import type { Hello } from '../link/link-types.ts';
@@ -64,7 +65,7 @@ export function createRelayTransport(
   let ownFiles: readonly string[] = [];
   /** As of the last time that nothing was unsent, so that peers do not appear to fall behind with every key. */
   let sentSeq = Number.POSITIVE_INFINITY;
-  let publishing: ReturnType<typeof setTimeout> | undefined;
+  const publishSoon = throttle(() => state.setState(read()), PUBLISH_MS);
   const state = createStore<TransportState>(read);
 
   function interval(): number {
@@ -107,13 +108,6 @@ export function createRelayTransport(
       forwarded: log.live,
       problem: replica.problem(),
     };
-  }
-
-  function publishSoon(): void {
-    publishing ??= setTimeout(() => {
-      publishing = undefined;
-      state.setState(read());
-    }, PUBLISH_MS);
   }
 
   function sendHeartbeat(to?: string): void {
@@ -214,7 +208,7 @@ export function createRelayTransport(
     dispose: () => {
       log.send({ type: 'goodbye' });
       clearInterval(timer);
-      clearTimeout(publishing);
+      publishSoon.cancel();
       awareness.off('change', onAwareness);
     },
   };

@@ -1,6 +1,7 @@
 // One edit of a plain field, from the first key to Enter, Escape or leaving it. Free text is autosaved as a single undo
 // step. A value that means something else when half typed ("4" for "45") waits for the edit to end.
 
+import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { holdDraft } from '../../stores/drafts.ts';
 
@@ -30,11 +31,11 @@ const DEBOUNCE_MS = 700;
 
 export function createDraft(target: () => DraftTarget): FieldDraft {
   let edit: { readonly original: string; text: string; steps: unknown[] | null } | null = null;
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const saveSoon = debounce(save, DEBOUNCE_MS);
   let release: Dispose | null = null;
 
   function settle(): void {
-    clearTimeout(timer);
+    saveSoon.cancel();
     release?.();
     release = null;
   }
@@ -68,9 +69,9 @@ export function createDraft(target: () => DraftTarget): FieldDraft {
       edit ??= { original: value, text, steps: null };
       edit.text = text.trim();
       release ??= holdDraft(autosave ? { save } : {});
-      clearTimeout(timer);
       // An emptied field is usually about to be retyped, and some go away once their value is empty.
-      if (autosave && edit.text !== '') timer = setTimeout(save, DEBOUNCE_MS);
+      if (autosave && edit.text !== '') saveSoon();
+      else saveSoon.cancel();
     },
     commit: () => {
       const { autosave, onCommit } = target();

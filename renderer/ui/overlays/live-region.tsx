@@ -2,6 +2,7 @@
 // stammer. Alerts (not saved) do not come here: they are role="alert" strips.
 
 import { useEffect, useState } from 'react';
+import { throttle } from '../../../shared/base/debounce.ts';
 
 const JOIN_WITHIN = 150;
 
@@ -19,22 +20,20 @@ export function LiveRegion() {
   const [spoken, setSpoken] = useState('');
   useEffect(() => {
     let waiting: string[] = [];
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const flush = () => {
+    const flush = throttle(() => {
       setSpoken(waiting.join(' '));
       waiting = [];
-      timer = undefined;
-    };
+    }, JOIN_WITHIN);
     const listen: Listener = (text) => {
       waiting.push(text);
       // Emptied first: the same words twice in a row would otherwise not be a change, and not be read.
       setSpoken('');
-      timer ??= setTimeout(flush, JOIN_WITHIN);
+      flush();
     };
     listeners.add(listen);
     return () => {
       listeners.delete(listen);
-      clearTimeout(timer);
+      flush.cancel();
     };
   }, []);
   return (

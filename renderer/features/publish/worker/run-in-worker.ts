@@ -1,6 +1,7 @@
 // A queue of jobs for the export worker, which is started on demand and ended when idle. Typesetting cannot be interrupted,
 // so cancelling a running job ends the worker.
 
+import { debounce } from '../../../../shared/base/debounce.ts';
 import { ExportError, type Exported } from '../../../../shared/publish/exported.ts';
 import { NOT_LOADED, type Stage, type WorkerAnswer, type WorkerRequest } from './messages.ts';
 
@@ -13,7 +14,7 @@ const IDLE_MS = 120_000;
 const MAX_KEPT_BYTES = 300_000_000;
 
 let worker: Worker | null = null;
-let idle: ReturnType<typeof setTimeout> | undefined;
+const stopWhenIdle = debounce(stop, IDLE_MS);
 let queue: Promise<unknown> = Promise.resolve();
 
 function stop(): void {
@@ -29,7 +30,7 @@ export function runInWorker(request: WorkerRequest, progress: Progress): Promise
 
 async function run(request: WorkerRequest, { signal, onStage }: Progress): Promise<Exported> {
   signal.throwIfAborted();
-  clearTimeout(idle);
+  stopWhenIdle.cancel();
   worker ??= new Worker(new URL('./export-worker.ts', import.meta.url), { type: 'module' });
   const running = worker;
   try {
@@ -46,7 +47,7 @@ async function run(request: WorkerRequest, { signal, onStage }: Progress): Promi
       },
     );
     if (memory > MAX_KEPT_BYTES) stop();
-    else idle = setTimeout(stop, IDLE_MS);
+    else stopWhenIdle();
     return result;
   } catch (error) {
     stop();

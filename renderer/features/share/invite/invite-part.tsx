@@ -11,6 +11,7 @@ import { Select } from '../../../ui/controls/select.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { keyNames } from '../../../ui/keyboard/kbd.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
+import { useDebouncedEffect } from '../../../ui/use-debounced-effect.ts';
 import { failureWords } from '../members/access-words.ts';
 import { addressOfInvite, isOnlyLocal, type OwnPage } from './invite-address.ts';
 import { linkReach } from './link-reach.ts';
@@ -47,11 +48,7 @@ export function InvitePart(props: {
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const [copied, setCopied] = useState<string | null>(null);
   const [refused, setRefused] = useState(false);
-  useEffect(() => {
-    if (!copied) return;
-    const timer = setTimeout(() => setCopied(null), COPIED_MS);
-    return () => clearTimeout(timer);
-  }, [copied]);
+  useDebouncedEffect(copied, COPIED_MS, () => setCopied(null));
   const copy = async () => {
     handOut();
     const done = await copyText(link);

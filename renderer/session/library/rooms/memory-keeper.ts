@@ -1,6 +1,7 @@
 // Writes down what is to be remembered of the room (room-memory.ts). Several windows may do so: each says what it
 // changed, never what the whole is.
 
+import { throttle } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Settings } from '../../../storage/settings.ts';
@@ -22,12 +23,11 @@ const SOON = 1_000;
 export function keepMemory(settings: Settings, meeting: MeetingId): MemoryKeeper {
   const key = roomKey(meeting);
   let waiting: MemoryChange[] = [];
-  let timer: ReturnType<typeof setTimeout> | null = null;
+  const flushSoon = throttle(() => flush().catch(console.error), SOON);
   let writing: Promise<void> = Promise.resolve();
 
   function flush(): Promise<void> {
-    if (timer !== null) clearTimeout(timer);
-    timer = null;
+    flushSoon.cancel();
     if (waiting.length === 0) return writing;
     const changes = waiting;
     waiting = [];
@@ -46,7 +46,7 @@ export function keepMemory(settings: Settings, meeting: MeetingId): MemoryKeeper
     change: (change, when) => {
       waiting.push(change);
       if (when === 'now') return flush();
-      timer ??= setTimeout(() => flush().catch(console.error), SOON);
+      flushSoon();
       return writing;
     },
     flush,

@@ -2,6 +2,7 @@
 // for it, one after the other.
 
 import type { StoreApi } from 'zustand/vanilla';
+import { debounce } from '../../../../shared/base/debounce.ts';
 import { createDisposer } from '../../../../shared/base/disposer.ts';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import type { Host } from '../../../platform/host.ts';
@@ -68,7 +69,7 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
   let working: Promise<void> = Promise.resolve();
   let leaving: Promise<void> = Promise.resolve();
   let failure = '';
-  let again: ReturnType<typeof setTimeout> | null = null;
+  const retry = debounce(settle, AGAIN_AFTER);
 
   function wanted(): Room | null {
     const { room: current } = room.getState();
@@ -78,8 +79,7 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
   }
 
   function settle(): void {
-    if (again !== null) clearTimeout(again);
-    again = null;
+    retry.cancel();
     working = working.then(reconcile).then(() => {
       failure = '';
     }, failed);
@@ -89,7 +89,7 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
     const words = t('share.log.failed', { reason: errorText(error) });
     if (words !== failure) options.onFailure(words);
     failure = words;
-    if (!closed) again = setTimeout(settle, AGAIN_AFTER);
+    if (!closed) retry();
   }
 
   async function reconcile(): Promise<void> {
@@ -201,7 +201,6 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
     allow: (device) => connection?.mesh?.allow(device),
     close: async () => {
       closed = true;
-      if (again !== null) clearTimeout(again);
       off.dispose();
       settle();
       await working;

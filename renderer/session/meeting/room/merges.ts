@@ -1,6 +1,7 @@
 // What came in after a reconnect: the meeting before and after, compared. Several who come back at once are one merge.
 
 import * as Y from 'yjs';
+import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { type Replaced, watchValues } from '../../../../shared/doc/replaced-values.ts';
@@ -45,11 +46,10 @@ interface Open {
 export function watchMerges(options: MergeOptions): Dispose {
   const { doc, transport, user, newId, now, apart: apartFrom, onMerge } = options;
   let open: Open | null = null;
-  let timer: ReturnType<typeof setTimeout> | null = null;
+  const finishLater = debounce(finish, PATIENCE);
 
   function finish(): void {
-    if (timer !== null) clearTimeout(timer);
-    timer = null;
+    finishLater.cancel();
     if (!open) return;
     const { before, findReplaced, clocks, apart, returned } = open;
     open = null;
@@ -85,7 +85,7 @@ export function watchMerges(options: MergeOptions): Dispose {
         apart,
         returned,
       };
-      timer = setTimeout(finish, PATIENCE);
+      finishLater();
     },
     end: ({ from }) => {
       open?.from.delete(from.session);
@@ -95,7 +95,7 @@ export function watchMerges(options: MergeOptions): Dispose {
 
   return () => {
     off();
-    if (timer !== null) clearTimeout(timer);
+    finishLater.cancel();
   };
 }
 

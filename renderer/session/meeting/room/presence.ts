@@ -2,6 +2,7 @@
 // eight times a second, and nothing while nobody is there to hear it.
 
 import type { Awareness } from 'y-protocols/awareness';
+import { debounce, throttle } from '../../../../shared/base/debounce.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { PeerColour } from '../../../../shared/domain/people/peer-colour.ts';
 import type { Identity } from '../../identity.ts';
@@ -41,12 +42,11 @@ export function createPresence(
   let state: PresenceState = { ...identity, name, ...place, typing: false, caret: null };
   let heard = false;
   let saidAt = Number.NEGATIVE_INFINITY;
-  let later: ReturnType<typeof setTimeout> | null = null;
-  let typing: ReturnType<typeof setTimeout> | null = null;
+  const sayLater = throttle(say);
+  const stopTyping = debounce(() => change({ typing: false }), TYPING_FOR);
 
   function say(): void {
-    if (later !== null) clearTimeout(later);
-    later = null;
+    sayLater.cancel();
     if (!heard) return;
     saidAt = performance.now();
     awareness.setLocalState({ ...writePresence(state) });
@@ -55,11 +55,6 @@ export function createPresence(
   function change(patch: Partial<PresenceState>): void {
     state = { ...state, ...patch };
     say();
-  }
-
-  function endTyping(): void {
-    typing = null;
-    if (state.typing) change({ typing: false });
   }
 
   // The first to come is told by y-webrtc what the state is, before anything else can be said.
@@ -80,11 +75,10 @@ export function createPresence(
       state = { ...state, caret };
       const wait = saidAt + CARET_EVERY - performance.now();
       if (wait <= 0) say();
-      else later ??= setTimeout(say, wait);
+      else sayLater.after(wait);
     },
     noteTyping: () => {
-      if (typing !== null) clearTimeout(typing);
-      typing = setTimeout(endTyping, TYPING_FOR);
+      stopTyping();
       if (!state.typing) change({ typing: true });
     },
     setHeard: (next) => {
@@ -93,8 +87,8 @@ export function createPresence(
       if (come) say();
     },
     dispose: () => {
-      if (later !== null) clearTimeout(later);
-      if (typing !== null) clearTimeout(typing);
+      sayLater.cancel();
+      stopTyping.cancel();
     },
   };
 }

@@ -2,6 +2,7 @@
 // taken over is carried on while offline.
 
 import type * as Y from 'yjs';
+import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
@@ -45,11 +46,8 @@ export function createRoomClock(
       offsetMs: core.offset,
     },
     connect: (transport) => {
-      let timer: ReturnType<typeof setTimeout> | null = null;
-      const tick = () => {
-        if (timer !== null) clearTimeout(timer);
-        timer = setTimeout(tick, core.tick());
-      };
+      const tickLater = debounce(() => tick());
+      const tick = (): void => tickLater.after(core.tick());
       const meet = (state: TransportState) => {
         const linked = (link: string) => link === 'open' || link === 'suspect' || link === 'restarting';
         const peers = state.peers.map(({ hello, link }) => ({
@@ -73,7 +71,7 @@ export function createRoomClock(
       return () => {
         offState();
         offDatagram();
-        if (timer !== null) clearTimeout(timer);
+        tickLater.cancel();
         send = null;
         core.setPeers([], false);
       };

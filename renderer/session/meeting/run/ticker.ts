@@ -1,5 +1,6 @@
 // The one clock of a view: whoever shows time reads from it and renders only when what it shows has changed.
 
+import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 
@@ -17,13 +18,12 @@ const SECOND = 1_000;
 export function createTicker(now: () => Instant): Ticker {
   let at = now();
   let from = 0 as Instant;
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const nextTick = debounce(() => tick());
   const listeners = new Set<() => void>();
 
   const schedule = () => {
-    clearTimeout(timer);
     const into = (((now() - from) % SECOND) + SECOND) % SECOND;
-    timer = setTimeout(tick, SECOND - into);
+    nextTick.after(SECOND - into);
   };
   const tick = () => {
     schedule();
@@ -35,21 +35,19 @@ export function createTicker(now: () => Instant): Ticker {
     read: () => at,
     subscribe: (listener) => {
       listeners.add(listener);
-      if (timer === undefined) {
+      if (!nextTick.isPending()) {
         at = now();
         schedule();
       }
       return () => {
         listeners.delete(listener);
-        if (listeners.size > 0) return;
-        clearTimeout(timer);
-        timer = undefined;
+        if (listeners.size === 0) nextTick.cancel();
       };
     },
     countFrom: (moment) => {
       if (moment === from) return;
       from = moment;
-      if (timer !== undefined) tick();
+      if (nextTick.isPending()) tick();
     },
   };
 }

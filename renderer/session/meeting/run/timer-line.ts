@@ -3,6 +3,7 @@
 // this computer's clock, which is the same for both however long the answer takes. Without timers it costs nothing.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { ItemId, MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
@@ -51,11 +52,7 @@ export function openTimerLine(id: MeetingId, wall: () => Instant): TimerLine {
   const heard = createStore<{ readonly heard: boolean | null }>(() => ({ heard: null }));
   const wish = (what: Wish) => line.postMessage(what);
   let offset = clockMemory(id).read()?.offset ?? 0;
-  let silence: ReturnType<typeof setTimeout> | undefined;
-  const listen = () => {
-    clearTimeout(silence);
-    silence = setTimeout(() => heard.setState({ heard: false }), SILENT_AFTER);
-  };
+  const listen = debounce(() => heard.setState({ heard: false }), SILENT_AFTER);
   line.onmessage = ({ data }: MessageEvent<Wish | number>) => {
     if (typeof data !== 'number') return;
     offset = data;
@@ -71,7 +68,7 @@ export function openTimerLine(id: MeetingId, wall: () => Instant): TimerLine {
     next: (from) => wish({ wish: 'next', from }),
     dispose: () => {
       clearInterval(timer);
-      clearTimeout(silence);
+      listen.cancel();
       line.close();
     },
   };

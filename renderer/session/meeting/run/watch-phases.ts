@@ -2,6 +2,7 @@
 // one is due, and looks anew when the run or the agenda changes.
 
 import type { StoreApi } from 'zustand/vanilla';
+import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { AgendaItem, Meeting } from '../../../../shared/domain/meeting.ts';
 import { findItem } from '../../../../shared/domain/plan/find-item.ts';
@@ -20,11 +21,11 @@ export function watchPhases(
   now: () => Instant,
   onPhase: (clock: Clock, item: AgendaItem) => void,
 ): Dispose {
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const lookAgain = debounce(look);
   let seen: string | null = null;
 
   function look(): void {
-    clearTimeout(timer);
+    lookAgain.cancel();
     const { days, run } = meeting.getState();
     const state = deriveRun(run);
     const item = findItem(days, state.item)?.item;
@@ -38,7 +39,7 @@ export function watchPhases(
     const wait = untilNext(clock);
     // The clock shows whole seconds; this one has begun already.
     const begun = elapsedAt(state, at) - clock.elapsed;
-    if (wait !== null) timer = setTimeout(look, Math.min(wait - begun + JUST_AFTER, LONGEST_WAIT));
+    if (wait !== null) lookAgain.after(Math.min(wait - begun + JUST_AFTER, LONGEST_WAIT));
     // Last, so that a listener that throws does not stop the later phases.
     if (isNew) onPhase(clock, item);
   }
@@ -48,7 +49,7 @@ export function watchPhases(
     if (next.run !== before.run || next.days !== before.days) look();
   });
   return () => {
-    clearTimeout(timer);
+    lookAgain.cancel();
     off();
   };
 }

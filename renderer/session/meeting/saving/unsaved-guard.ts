@@ -1,3 +1,4 @@
+import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { Host } from '../../../platform/host.ts';
 import type { SaveFailures } from '../../../storage/log/save-failures.ts';
@@ -38,21 +39,19 @@ export function guardWindow(host: Host, { store: failures }: SaveFailures): void
 
 /** Lets no window close over something that is not on the disk. Ends by itself once all is, after `release`. */
 export function guardUnsaved(host: Host, stored: StoredMeeting): { release: Dispose } {
-  let timer: ReturnType<typeof setTimeout> | null = null;
+  const letGoSoon = debounce(letGo, CALM);
   let released = false;
 
   function letGo(): void {
-    timer = null;
     hold(host, stored, false);
     if (released) end();
   }
 
   function follow(): void {
-    if (timer !== null) clearTimeout(timer);
-    timer = null;
+    letGoSoon.cancel();
     if (stored.status.state !== 'saved') hold(host, stored, true);
     else if (released) letGo();
-    else timer = setTimeout(letGo, CALM);
+    else letGoSoon();
   }
 
   const offStatus = stored.onStatus(follow);

@@ -2,6 +2,7 @@
 // the meeting has been left in peace for a moment, so that no view waits for it.
 
 import { createContext, type ReactNode, use, useEffect, useState } from 'react';
+import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { AgendaItem, Meeting } from '../../../../shared/domain/meeting.ts';
@@ -53,11 +54,10 @@ export function EarlierTalkProvider({ children }: { readonly children: ReactNode
     };
     // Without it an item has one fact less; the search page says what is wrong.
     const look = () => void ask().catch(() => undefined);
-    let timer = setTimeout(look, SETTLE);
+    const lookSoon = debounce(look, SETTLE);
+    lookSoon();
     const off = meeting.subscribe(({ days, meta }, before) => {
-      if (days === before.days && meta === before.meta) return;
-      clearTimeout(timer);
-      timer = setTimeout(look, SETTLE);
+      if (days !== before.days || meta !== before.meta) lookSoon();
     });
     // "Before" goes by the date that the index has, which follows a change of date a moment later.
     const offIndex = search.watch(() => {
@@ -68,7 +68,7 @@ export function EarlierTalkProvider({ children }: { readonly children: ReactNode
     return () => {
       off();
       offIndex();
-      clearTimeout(timer);
+      lookSoon.cancel();
       asking.abort();
     };
   }, [search, id, meeting, isBuilt, openedOn]);

@@ -1,4 +1,5 @@
 import * as Y from 'yjs';
+import { throttle } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { partLines } from '../../../../shared/doc/line-ids.ts';
 import { whenIdle } from '../../when-idle.ts';
@@ -8,27 +9,23 @@ const CALM = 500;
 
 /** Looks for lines that share an id (shared/doc/line-ids.ts) after lines came or went. Typing words costs nothing. */
 export function keepLinesApart(doc: Y.Doc, mayEdit: () => boolean): Dispose {
-  let timer: ReturnType<typeof setTimeout> | null = null;
   let ended = false;
   const slots = keepSlotsMerged(doc, mayEdit);
-  const look = () => {
+  const look = throttle(() => {
     // Two lines that are about to become one keep their id.
-    timer = slots.isWaiting() ? setTimeout(look, CALM) : null;
-    if (timer !== null) return;
+    if (slots.isWaiting()) return look();
     whenIdle(() => {
       if (!ended && mayEdit()) partLines(doc);
     });
-  };
+  }, CALM);
   const onTransaction = ({ changed }: Y.Transaction): void => {
-    if (timer !== null) return;
+    if (look.isPending()) return;
     for (const [type, keys] of changed) {
       const isOfLines =
         type instanceof Y.Text
           ? [...keys].some((key) => key && /\b(?:id|type|state|join)$/.test(key))
           : type instanceof Y.XmlFragment;
-      if (!isOfLines) continue;
-      timer = setTimeout(look, CALM);
-      return;
+      if (isOfLines) look();
     }
   };
   doc.on('afterTransaction', onTransaction);
@@ -36,6 +33,6 @@ export function keepLinesApart(doc: Y.Doc, mayEdit: () => boolean): Dispose {
     ended = true;
     slots.stop();
     doc.off('afterTransaction', onTransaction);
-    if (timer !== null) clearTimeout(timer);
+    look.cancel();
   };
 }
