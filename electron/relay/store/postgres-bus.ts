@@ -1,6 +1,7 @@
 // Messages between relays over LISTEN/NOTIFY. A payload holds under 8,000 bytes, so longer messages are split;
 // PostgreSQL delivers one transaction's notifications together and in order.
 
+import { setTimeout as delay } from 'node:timers/promises';
 import pg from 'pg';
 import { type Bus, randomId } from './database.ts';
 
@@ -8,6 +9,9 @@ const PART_LENGTH = 7_800;
 const CHECK_MS = 1_000;
 const QUERY_TIMEOUT_MS = 10_000;
 const MAX_QUEUED = 2_000;
+const PROBE_TIMEOUT_MS = 3_000;
+
+class ListenError extends Error {}
 
 export interface PostgresBus extends Bus {
   /** As part of the transaction that is open on `client`. */
@@ -53,17 +57,18 @@ export async function openPostgresBus(config: pg.ClientConfig): Promise<Postgres
     const client = new pg.Client({ ...config, query_timeout: QUERY_TIMEOUT_MS });
     const parts: string[] = [];
     client.on('error', () => lose(client));
-    client.on('notification', ({ payload = '' }) => {
+    const receive = ({ payload = '' }: pg.Notification): void => {
       const [sender, , position, part = ''] = payload.split(' ');
       if (sender === node) return;
       parts.push(part);
       if (position === 'more') return;
       const message = Buffer.from(parts.splice(0).join(''), 'base64');
       for (const listener of listeners) listener.onMessage(message);
-    });
+    };
     try {
       await client.connect();
-      await client.query('SET synchronous_commit = off; LISTEN quorum_relay');
+      await probeListen(client, config);
+      await client.on('notification', receive).query('LISTEN quorum_relay');
       current = client;
     } catch (error) {
       lose(client);
@@ -79,7 +84,10 @@ export async function openPostgresBus(config: pg.ClientConfig): Promise<Postgres
       ? sendOn(client, queue.splice(0))
       : connect().then(() => console.error('Reconnected to PostgreSQL.'));
     busy = work
-      .catch(() => client && lose(client))
+      .catch((error: unknown) => {
+        if (client) lose(client);
+        else if (error instanceof ListenError) console.error(`Cannot reconnect: ${error.message}`);
+      })
       .then(() => {
         busy = null;
         if (queue.length > 0) step();
@@ -108,4 +116,22 @@ export async function openPostgresBus(config: pg.ClientConfig): Promise<Postgres
       await client?.end();
     },
   };
+}
+
+/** A pooler in transaction mode accepts LISTEN and then drops what arrives, so relays would miss each other's writes. */
+async function probeListen(listener: pg.Client, config: pg.ClientConfig): Promise<void> {
+  const channel = pg.escapeIdentifier(`quorum_probe_${randomId()}`);
+  const heard = new Promise<boolean>((resolve) => listener.once('notification', () => resolve(true)));
+  await listener.query(`LISTEN ${channel}`);
+  const sender = new pg.Client({ ...config, query_timeout: QUERY_TIMEOUT_MS }).on('error', () => {});
+  try {
+    await sender.connect();
+    await sender.query(`NOTIFY ${channel}`);
+  } finally {
+    await sender.end();
+  }
+  if (await Promise.race([heard, delay(PROBE_TIMEOUT_MS, false, { ref: false })])) return;
+  throw new ListenError(
+    'LISTEN receives nothing. Connect to PostgreSQL directly, or through a pooler in session mode (PgBouncer: pool_mode = session).',
+  );
 }

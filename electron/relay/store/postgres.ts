@@ -7,6 +7,8 @@ import { openPostgresBus } from './postgres-bus.ts';
 const DISK_FULL = '53100';
 const POOL_SIZE = 10;
 const LOCK = 'SELECT pg_advisory_xact_lock(hashtextextended($1, 0))';
+/** A relay that freezes must not keep a room locked. Set per transaction: PgBouncer refuses it as a startup parameter. */
+const IDLE_TIMEOUT = "SET LOCAL idle_in_transaction_session_timeout = '15s'";
 
 /** A broken connection also fails its query, which is where the error is handled. */
 function ignore(): void {}
@@ -22,8 +24,6 @@ export async function openPostgresStore(url: string): Promise<Database> {
     keepAlive: true,
     connectionTimeoutMillis: 10_000,
     query_timeout: 60_000,
-    // A relay that freezes must not keep a room locked against the others.
-    idle_in_transaction_session_timeout: 15_000,
   };
   const id = await createSchema(config);
   const bus = await openPostgresBus(config);
@@ -33,7 +33,7 @@ export async function openPostgresStore(url: string): Promise<Database> {
   const transact = async <T>(begin: string, work: Work<T>): Promise<T> => {
     const client = await pool.connect();
     try {
-      await client.query(begin);
+      await client.query(`${begin}; ${IDLE_TIMEOUT}`);
       const result = await work({
         query: async <Row>(sql: string, ...values: SqlValue[]) =>
           (await client.query(sql, values)).rows as Row[],
@@ -66,7 +66,7 @@ async function createSchema(config: pg.ClientConfig): Promise<string> {
   const client = new pg.Client(config).on('error', ignore);
   try {
     await client.connect();
-    await client.query('BEGIN');
+    await client.query(`BEGIN; ${IDLE_TIMEOUT}`);
     await client.query(LOCK, ['quorum schema']);
     await client.query(schemaSql('BYTEA'));
     const id = checkMeta((await client.query('SELECT * FROM quorum_meta')).rows[0]);
