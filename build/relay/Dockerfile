@@ -28,7 +28,10 @@ ENV STATE_DIRECTORY=/data
 VOLUME /data
 USER node
 EXPOSE 4718
+# The relay writes its own URL here, so the check follows --host, --port and --tls-cert. /dev/shm stays writable in a
+# read-only container. The certificate names the public domain and not this address, so it is not verified.
+ENV QUORUM_RELAY_URL_FILE=/dev/shm/quorum-relay-url
 HEALTHCHECK --interval=30s --timeout=3s --start-period=5s \
-  CMD ["node", "-e", "fetch('http://127.0.0.1:4718/health').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
+  CMD ["node", "-e", "const url = fs.readFileSync(process.env.QUORUM_RELAY_URL_FILE, 'utf8'); require(url.split(':')[0]).get(url + 'health', { rejectUnauthorized: false }, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1))"]
 # More options behind the image's name: docker run ... quorum-relay --behind-proxy --turn turn:...
 ENTRYPOINT ["node", "dist/electron/relay.js", "--host", "::", "--port", "4718"]

@@ -1,6 +1,6 @@
 // The relay as a program: `npm run relay`, the container, the service, and the process that the desktop app starts.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createSecureContext } from 'node:tls';
@@ -42,6 +42,7 @@ async function run(): Promise<void> {
     `Quorum's relay listens on ${pages.join(', ')}${options.value.app ? '' : ' and serves no app'}`,
   );
   console.error(store.value.notice);
+  writeUrlFile(`${scheme}://${localHostOf(options.value.host)}:${relay.port}/`);
   const report = { listening: relay.port, storeId: store.value.database.id };
   if (command.value.report) process.stdout.write(`${JSON.stringify(report)}\n`);
   obeySignals(relay, command.value);
@@ -66,11 +67,33 @@ function reasonOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
+const isWildcard = (host: string): boolean => host === '::' || host === '0.0.0.0';
+
+function localHostOf(host: string): string {
+  if (isWildcard(host)) return '127.0.0.1';
+  return host.includes(':') ? `[${host}]` : host;
+}
+
 /** As others have to write it: nobody can open "all addresses of this machine". */
 function hostsOf(host: string): readonly string[] {
-  if (host !== '::' && host !== '0.0.0.0') return [host.includes(':') ? `[${host}]` : host];
-  const hosts = lanHosts(networkInterfaces()).filter((each) => host === '::' || !each.startsWith('['));
-  return hosts.length > 0 ? hosts : ['localhost'];
+  if (!isWildcard(host)) return [localHostOf(host)];
+  try {
+    const hosts = lanHosts(networkInterfaces()).filter((each) => host === '::' || !each.startsWith('['));
+    return hosts.length > 0 ? hosts : ['localhost'];
+  } catch {
+    // A sandbox may forbid listing the interfaces, as systemd does without AF_NETLINK.
+    return ['localhost'];
+  }
+}
+
+/** For the container's health check, which cannot see the command line. */
+function writeUrlFile(url: string): void {
+  const file = process.env.QUORUM_RELAY_URL_FILE;
+  try {
+    if (file) writeFileSync(file, url);
+  } catch (error) {
+    console.error(`Cannot write QUORUM_RELAY_URL_FILE: ${reasonOf(error)}`);
+  }
 }
 
 async function start(options: RelayOptions): Promise<Relay | null> {

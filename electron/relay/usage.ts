@@ -29,6 +29,7 @@ Meetings are end-to-end encrypted: the relay is never sent their keys. It logs n
   --help
 
 GET /health answers with counts; GET /ready with 503 while PostgreSQL is unreachable.
+If $QUORUM_RELAY_URL_FILE is set, the relay writes its local URL to that file, for health checks.
 SIGTERM and SIGINT end it within three seconds.
 Exit code: 0 ended as told; 2 the options make no sense; 3 the port is taken; 4 the database cannot be used.
 How to run it for a team: docs/self-hosting.md.
