@@ -62,16 +62,19 @@ test.each([
   '../../docs/self-hosting.md',
   'nginx.conf',
   'Caddyfile',
+  'compose.yaml',
   'turnserver.conf',
   'quorum-relay.service',
 ])('%s names only options, files and ports of the relay that there are', (name) => {
   const text = read(name);
-  const foreign = ['--deploy-hook', '--now', '--format', '--file', '--dbname'];
+  const foreign = ['--deploy-hook', '--now', '--build', '--format', '--file', '--dbname'];
   for (const [option] of text.matchAll(/(?<![\w-])--[a-z-]{3,}/g)) {
     if (foreign.includes(option)) continue;
     expect(option === '--help' || USAGE.includes(`${option} `), option).toBe(true);
   }
   for (const [, file] of text.matchAll(/\]\(([\w./-]+)\)/g))
     expect(existsSync(join(ROOT, 'docs', file ?? '')), file).toBe(true);
-  for (const [, port] of text.matchAll(/127\.0\.0\.1:(\d+)/g)) expect(Number(port)).toBe(USUAL_PORT);
+  // A commented server line in nginx.conf is the second relay.
+  for (const [, port] of text.matchAll(/(?<!# server )(?:127\.0\.0\.1|relay):(\d+)/g))
+    expect(Number(port)).toBe(USUAL_PORT);
 });

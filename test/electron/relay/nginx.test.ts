@@ -11,19 +11,24 @@ import { WebSocket } from 'ws';
 import { ROOT } from '../../../build/scripts/project.ts';
 import { optionalTool } from '../../../build/scripts/tools.ts';
 import { startRelay } from '../../../electron/relay/server.ts';
+import { openPostgresStore } from '../../../electron/relay/store/postgres.ts';
 import { decode } from '../../../shared/relay/codec.ts';
 import { SERVER_MESSAGE } from '../../../shared/relay/messages.ts';
 import { freePort } from '../../relay/support/free-port.ts';
+import { closeClients, connectTo, join as joinRoom, newRoom } from '../../relay/support/members.ts';
+import { findPostgres, startPostgres } from './postgres-server.ts';
 
 const nginx = optionalTool(['nginx'], ['nginx-light']);
+const postgresPrograms = findPostgres();
 const CLIENT = { rejectUnauthorized: false, headers: { host: 'relay.example.org' } };
 const token = 'open-sesame';
 
 /** Returns the path of its error log. */
-function startNginx(port: number, relayPort: number): string {
+function startNginx(port: number, relayPort: number, secondPort?: number): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-nginx-'));
   const site = readFileSync(join(ROOT, 'build/relay/nginx.conf'), 'utf8')
-    .replace(':4718', `:${relayPort}`)
+    .replaceAll(':4718', `:${relayPort}`)
+    .replaceAll('# server 127.0.0.1:4719', (line) => (secondPort ? `server 127.0.0.1:${secondPort}` : line))
     .replace('listen [::]:443 ssl;', '')
     .replace('listen 443', `listen 127.0.0.1:${port}`)
     .replace(/\S+fullchain.pem/, `"${join(ROOT, 'test/fixtures/tls/before.crt')}"`)
@@ -74,5 +79,43 @@ test.skipIf(nginx === null)(
     await relay.close();
     expect((await request(`/sync?token=${token}`)).statusCode).toBe(502);
     expect(readFileSync(log, 'utf8')).not.toContain(token);
+  },
+);
+
+test.skipIf(nginx === null || postgresPrograms === null)(
+  'two relays share /sync, keep /signal together, and the second takes over from the first',
+  async () => {
+    const postgres = await startPostgres(postgresPrograms ?? '');
+    onTestFinished(postgres.close);
+    const url = await postgres.createDatabase();
+    const start = async () =>
+      startRelay({ host: '127.0.0.1', port: 0, app: null, store: await openPostgresStore(url) });
+    const [first, second] = [await start(), await start()];
+    onTestFinished(second.close);
+    onTestFinished(closeClients);
+    const port = await freePort();
+    startNginx(port, first.port, second.port);
+    const address = `wss://127.0.0.1:${port}/signal`;
+    const connections = async (relay: { port: number }, path: string): Promise<number> =>
+      JSON.parse(await (await fetch(`http://127.0.0.1:${relay.port}${path}`)).text()).connections;
+    const counts = (path: string) => Promise.all([first, second].map((relay) => connections(relay, path)));
+    const signal = () => once(new WebSocket(address, CLIENT), 'open');
+
+    const room = newRoom();
+    const ana = await joinRoom(connectTo(address, CLIENT), room);
+    const ben = await joinRoom(connectTo(address, CLIENT), room);
+    await Promise.all([signal(), signal()]);
+    expect({ sync: await counts('/ready'), signal: await counts('/health') }).toEqual({
+      sync: [1, 1],
+      signal: [2, 0],
+    });
+    await ana.write('across relays');
+    await expect.poll(() => ben.texts).toEqual(['across relays']);
+
+    await first.close();
+    await ben.write('on the second');
+    await expect.poll(() => ana.texts).toContain('on the second');
+    await signal();
+    expect(await connections(second, '/health')).toBe(1);
   },
 );

@@ -1,6 +1,6 @@
 // Rooms and their members, on the real client.
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
-import { WebSocket } from 'ws';
+import { type ClientOptions, WebSocket } from 'ws';
 import { createRelayClient } from '../../../shared/relay/client.ts';
 import type {
   RelayClient,
@@ -60,10 +60,10 @@ export function newRoom(): TestRoom {
 }
 
 /** To a port on loopback, or to an address. */
-export function connectTo(target: number | string): RelayClient {
+export function connectTo(target: number | string, options?: ClientOptions): RelayClient {
   const client = createRelayClient({
     address: typeof target === 'number' ? `ws://127.0.0.1:${target}/signal` : target,
-    openSocket: (url) => new WebSocket(url),
+    openSocket: (url) => new WebSocket(url, options),
     setTimer(callback, ms) {
       const timer = setTimeout(callback, ms);
       return () => clearTimeout(timer);
