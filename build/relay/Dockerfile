@@ -8,7 +8,7 @@ COPY package.json package-lock.json ./
 # The desktop shell's binary is not needed for a page and a relay.
 ENV ELECTRON_SKIP_BINARY_DOWNLOAD=1
 RUN npm ci --ignore-scripts --no-audit --no-fund
-COPY tsconfig.json ./
+COPY tsconfig.json LICENSE ./
 COPY build build
 COPY docs docs
 COPY shared shared
@@ -19,7 +19,7 @@ RUN node build/scripts/build.ts && find dist -name '*.map' -delete
 # Both are whole in themselves: nothing is left to install.
 FROM node:24-slim
 WORKDIR /quorum
-COPY package.json ./
+COPY package.json LICENSE ./
 COPY --from=build /quorum/dist/electron/relay.js dist/electron/relay.js
 COPY --from=build /quorum/dist/renderer dist/renderer
 # The database is /data/relay.sqlite.

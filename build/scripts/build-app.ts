@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
+import { collectPackages, LICENSES_FILE, licenseTexts } from './licenses.ts';
 import { ROOT } from './project.ts';
 
 const STAMP = join(ROOT, 'dist', '.built');
@@ -15,7 +16,9 @@ const SOURCES = [
   'electron/**/*',
   'build/*.ts',
   'build/icons/*',
+  'build/notices/**/*',
   'docs/*.md',
+  'LICENSE',
   'package-lock.json',
   'tsconfig.json',
 ];
@@ -24,10 +27,15 @@ const SOURCES = [
 export async function buildApp(): Promise<void> {
   // Taken first: a file that is edited during the build makes the next one.
   const hash = sourceHash();
+  const packages = new Set<string>();
+  const plugins = () => [collectPackages(packages)];
   for (const config of CONFIGS) {
     const configFile = join(ROOT, config);
-    if (existsSync(configFile)) await build({ configFile, logLevel: 'warn' });
+    if (existsSync(configFile))
+      await build({ configFile, logLevel: 'warn', plugins: plugins(), worker: { plugins } });
   }
+  const page = join(ROOT, 'dist', 'renderer');
+  writeFileSync(join(page, LICENSES_FILE), licenseTexts(packages, page));
   writeFileSync(STAMP, hash);
 }
 

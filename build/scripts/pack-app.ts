@@ -1,13 +1,22 @@
 // Packs dist/ into an app for this machine with electron-builder. Where Electron's binary is missing, a made-up
 // directory stands in for it: the package then has everything but a program that runs.
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createPackage } from '@electron/asar';
 import { Arch, build, Platform } from 'electron-builder';
 import { type ElectronBinary, installedElectron } from './electron-binary.ts';
-import { thirdPartyLicenses } from './licenses.ts';
+import { LICENSES_FILE } from './licenses.ts';
 import { ROOT } from './project.ts';
 import { updateFeed } from './update-feed.ts';
 
@@ -37,7 +46,8 @@ export async function packApp(options: { output: string; binary?: ElectronBinary
   if ('missing' in binary && process.platform !== 'linux') {
     throw new Error(`Packing needs Electron's binary on this system, and ${binary.reason}.`);
   }
-  writeFileSync(join(ROOT, 'dist', 'THIRD-PARTY-LICENSES.txt'), thirdPartyLicenses());
+  // electron-builder leaves the source of an extra resource out of the archive, and the page needs its own.
+  copyFileSync(join(ROOT, 'dist', 'renderer', LICENSES_FILE), join(ROOT, 'dist', LICENSES_FILE));
   const madeUp = 'path' in binary ? null : await makeUpElectron();
   try {
     const electronDist = madeUp ?? distFolder(binary);

@@ -194,6 +194,25 @@ test('an action ticked off in the table is done in the minutes, and the way back
   expect(await box.isChecked()).toBe(false);
 });
 
+test('Settings shows the licences, and says when it cannot load them', async () => {
+  const page = await app.open('#/settings');
+  const show = page.getByRole('button', { name: 'Show licences' });
+  await page.evaluate(() => {
+    const { fetch } = window;
+    window.fetch = (...args) => {
+      if (!String(args[0]).includes('LICENSES')) return fetch(...args);
+      window.fetch = fetch;
+      return Promise.reject(new TypeError('Failed to fetch'));
+    };
+  });
+  await show.click();
+  await page.getByRole('alert').getByText('The licences could not be loaded.').waitFor();
+  await show.click();
+  expect(await page.getByRole('article', { name: 'Open-source licences' }).textContent()).toContain(
+    'GeoNames',
+  );
+});
+
 test('the look is kept and is there when the app opens again', async () => {
   const page = await app.open('#/settings');
   await page.getByRole('radio', { name: 'Dark' }).click();

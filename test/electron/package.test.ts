@@ -52,6 +52,7 @@ describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
         ),
         expect.stringMatching(/assets\/typst.*\.wasm$/),
         '/dist/renderer/index.html',
+        '/dist/renderer/THIRD-PARTY-LICENSES.txt',
       ]),
     );
     expect(files.some((name) => /^\/dist\/renderer\/assets\/.+\.js$/.test(name))).toBe(true);

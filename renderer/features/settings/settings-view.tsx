@@ -23,6 +23,7 @@ import { BackupsGroup } from './backups/backups-group.tsx';
 import { computerZone } from './computer-zone.ts';
 import { ConnectionGroup } from './connection-group.tsx';
 import { DesktopGroup } from './desktop-group.tsx';
+import { LicensesRow } from './licenses-row.tsx';
 import { NoticesGroup } from './notices-group.tsx';
 import type { Density, PreferencesStore, Theme } from './preferences.ts';
 import { RegionGroup } from './region-group.tsx';
@@ -131,6 +132,7 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
             <Row label={t('settings.about.data')} hint={t('settings.about.dataHint')}>
               {null}
             </Row>
+            <LicensesRow />
           </Group>
         </div>
       </main>
