@@ -1,6 +1,7 @@
-// What changed between two lists of lines: a longest common subsequence, and in each gap of it the lines that are the
+// What changed between two lists of lines: a diff, and in each gap of it the lines that are the
 // same one in other words. Deterministic: the same lists give the same changes on every computer.
 
+import { diffArrays } from 'diff';
 import type { Change } from './compare-cards.ts';
 
 export interface Line {
@@ -15,8 +16,8 @@ export type LinePair<L extends Line = Line> =
   | { readonly before: L; readonly after: null }
   | { readonly before: null; readonly after: L };
 
-/** Cells of the table, 16 MB. Texts that differ in more than that are shown as taken out and put in. */
-const MAX_CELLS = 4_000_000;
+/** Pairs of lines. Texts that differ in more than that are shown as taken out and put in. */
+const MAX_DIFFED = 4_000_000;
 /** Pairs of lines looked at in one gap. */
 const MAX_PAIRS = 10_000;
 /** How alike two lines have to be to be one line that was changed; 0 to 1. */
@@ -45,15 +46,28 @@ export function alignLines<L extends Line>(before: readonly L[], after: readonly
     endAfter -= 1;
   }
   const [old, now] = [before.slice(start, endBefore), after.slice(start, endAfter)];
-  const pairs = both(before.slice(0, start), after.slice(0, start));
-  let [i, j] = [0, 0];
-  for (const [nextOld, nextNow] of [...commonPairs(old, now), [old.length, now.length] as const]) {
-    for (const pair of gapPairs(old.slice(i, nextOld), now.slice(j, nextNow))) pairs.push(pair);
-    for (const pair of both(old.slice(nextOld, nextOld + 1), now.slice(nextNow, nextNow + 1)))
-      pairs.push(pair);
-    [i, j] = [nextOld + 1, nextNow + 1];
+  return [
+    ...both(before.slice(0, start), after.slice(0, start)),
+    ...diffLines(old, now),
+    ...both(before.slice(endBefore), after.slice(endAfter)),
+  ];
+}
+
+function diffLines<L extends Line>(old: readonly L[], now: readonly L[]): LinePair<L>[] {
+  if (old.length * now.length > MAX_DIFFED) return gapPairs(old, now);
+  const parts: LinePair<L>[][] = [];
+  let [gapOld, gapNow, i, j] = [0, 0, 0, 0];
+  const wordsOf = ({ words }: Line): string => words;
+  for (const { added, removed, count } of diffArrays(old.map(wordsOf), now.map(wordsOf))) {
+    if (!added && !removed) {
+      parts.push(gapPairs(old.slice(gapOld, i), now.slice(gapNow, j)));
+      [gapOld, gapNow] = [i + count, j + count];
+      parts.push(both(old.slice(i, gapOld), now.slice(j, gapNow)));
+    }
+    if (!added) i += count;
+    if (!removed) j += count;
   }
-  return [...pairs, ...both(before.slice(endBefore), after.slice(endAfter))];
+  return [...parts.flat(), ...gapPairs(old.slice(gapOld), now.slice(gapNow))];
 }
 
 /** Two lists of the same length, line by line. */
@@ -66,30 +80,6 @@ function both<L extends Line>(before: readonly L[], after: readonly L[]): LinePa
 
 function same(a: Line | undefined, b: Line | undefined): boolean {
   return a?.words === b?.words;
-}
-
-/** Index pairs of a longest common subsequence, in order. */
-function commonPairs(old: readonly Line[], now: readonly Line[]): (readonly [number, number])[] {
-  if ((old.length + 1) * (now.length + 1) > MAX_CELLS) return [];
-  const width = now.length + 1;
-  const lengths = new Uint32Array((old.length + 1) * width);
-  for (let i = old.length - 1; i >= 0; i -= 1) {
-    for (let j = now.length - 1; j >= 0; j -= 1) {
-      const at = i * width + j;
-      lengths[at] = same(old[i], now[j])
-        ? (lengths[at + width + 1] ?? 0) + 1
-        : Math.max(lengths[at + width] ?? 0, lengths[at + 1] ?? 0);
-    }
-  }
-  const pairs: (readonly [number, number])[] = [];
-  let [i, j] = [0, 0];
-  while (i < old.length && j < now.length) {
-    const at = i * width + j;
-    if (same(old[i], now[j])) pairs.push([i++, j++]);
-    else if ((lengths[at + width] ?? 0) >= (lengths[at + 1] ?? 0)) i += 1;
-    else j += 1;
-  }
-  return pairs;
 }
 
 function gapPairs<L extends Line>(old: readonly L[], now: readonly L[]): LinePair<L>[] {
