@@ -6,8 +6,6 @@ import { GROUND, WALL_GROUND } from '../../../electron/windows/ground.ts';
 
 test('a window opens in the colours of the page that will be in it', () => {
   const tokens = readFileSync(join(ROOT, 'renderer', 'ui', 'tokens.css'), 'utf8');
-  const grounds = [...tokens.matchAll(/--bg:\s*(#[0-9a-f]{6})/g)].map((match) => match[1]);
-  expect(new Set(grounds)).toEqual(new Set([GROUND.light, GROUND.dark]));
-  expect(grounds[0]).toBe(GROUND.light);
+  expect(tokens).toContain(`--bg: light-dark(${GROUND.light}, ${GROUND.dark});`);
   expect(/--wall:\s*(#[0-9a-f]{6})/.exec(tokens)?.[1]).toBe(WALL_GROUND);
 });

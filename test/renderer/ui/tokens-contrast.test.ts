@@ -5,11 +5,10 @@ import { describe, expect, test } from 'vitest';
 
 const css = readFileSync(fileURLToPath(new URL('../../../renderer/ui/tokens.css', import.meta.url)), 'utf8');
 
-function palette(selector: string): ReadonlyMap<string, string> {
-  const start = css.indexOf(selector);
-  const body = css.slice(css.indexOf('{', start) + 1, css.indexOf('}', start));
+function palette(theme: 'light' | 'dark'): ReadonlyMap<string, string> {
+  const tokens = css.matchAll(/--([\w-]+): (?:light-dark\()?(#[0-9a-f]{6})(?:, (#[0-9a-f]{6}))?/g);
   return new Map(
-    [...body.matchAll(/--([\w-]+):\s*(#[0-9a-f]{6})\b/gi)].map(([, name = '', hex = '']) => [name, hex]),
+    [...tokens].map(([, name = '', light = '', dark = light]) => [name, { light, dark }[theme]]),
   );
 }
 
@@ -57,14 +56,11 @@ const PAIRS: readonly Pair[] = [
   ...all(['accent', 'warn-fill', 'over', 'ok'], SURFACES, 3),
 ];
 
-describe.each([
-  ['light', ':root[data-theme="light"]'],
-  ['dark', ':root[data-theme="dark"]'],
-])('the %s colours', (_theme, selector) => {
-  const colours = palette(selector);
+describe.each(['light', 'dark'] as const)('the %s colours', (theme) => {
+  const colours = palette(theme);
   const colour = (name: string): string => {
     const hex = colours.get(name);
-    if (!hex) throw new Error(`No colour --${name} in ${selector}`);
+    if (!hex) throw new Error(`No colour --${name} in ${theme}`);
     return hex;
   };
 
@@ -75,7 +71,7 @@ describe.each([
 });
 
 test('the timer on a wall is read from afar: 7 to 1 on each of its grounds', () => {
-  const colours = palette(':root {');
+  const colours = palette('dark');
   const on = (ground: string, ...inks: string[]) =>
     inks.map((ink) => contrast(colours.get(ink) ?? '', colours.get(ground) ?? ''));
   const all = [
@@ -87,8 +83,4 @@ test('the timer on a wall is read from afar: 7 to 1 on each of its grounds', () 
     ...on('wall-track', 'wall-text'),
   ];
   expect(Math.min(...all)).toBeGreaterThanOrEqual(7);
-});
-
-test('the dark colours are the same whether chosen or taken from the system', () => {
-  expect(palette(':root:not([data-theme])')).toEqual(palette(':root[data-theme="dark"]'));
 });
