@@ -24,7 +24,7 @@ export function Help(): ReactNode {
   }, [path, go]);
   return (
     isOpen && (
-      <Dialog title={t('app.help')} isOpen onOpenChange={closeHelp} size="full">
+      <Dialog title={t('app.help')} onClose={closeHelp} size="full">
         <LazyView code={MANUAL} props={{}} waiting={<Busy />} />
       </Dialog>
     )

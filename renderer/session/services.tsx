@@ -1,11 +1,12 @@
 // What every part of the page may ask for, made once in main.tsx and handed down: the library, the program around the
 // page, the clock, fresh ids, and who sits here.
 
-import { createContext, type ReactNode, useContext } from 'react';
+import type { ReactNode } from 'react';
 import type { NewId } from '../../shared/domain/ids.ts';
 import type { Instant, TimeZone } from '../../shared/domain/time.ts';
 import type { Host } from '../platform/host.ts';
 import type { Library } from '../storage/library.ts';
+import { createRequiredContext } from '../stores/required-context.ts';
 import type { RelayService } from './access/relay-service.ts';
 import type { Identity } from './identity.ts';
 import type { Backups } from './library/backups.ts';
@@ -31,14 +32,8 @@ export interface Services {
   readonly suggests: boolean;
 }
 
-const ServicesContext = createContext<Services | null>(null);
+export const [ServicesContext, useServices] = createRequiredContext<Services>('ServicesContext');
 
 export function ServicesProvider(props: { readonly services: Services; readonly children: ReactNode }) {
   return <ServicesContext value={props.services}>{props.children}</ServicesContext>;
-}
-
-export function useServices(): Services {
-  const services = useContext(ServicesContext);
-  if (!services) throw new Error('useServices outside of ServicesProvider');
-  return services;
 }

@@ -2,6 +2,7 @@
 // that was only touched costs no update, no undo step and no win over a peer's change.
 
 import * as Y from 'yjs';
+import { compare } from '../base/sorted.ts';
 import { keyBetween, keysFor } from './order-key.ts';
 import { LOCAL } from './origins.ts';
 import {
@@ -105,6 +106,5 @@ export function lastKey(doc: Y.Doc, root: EntityRoot, seed: string): string {
   return keyBetween(last, null, seed) ?? '';
 }
 
-export function compare(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
-}
+/** Releases offered it at this path. */
+export { compare };

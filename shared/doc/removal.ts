@@ -1,6 +1,6 @@
-// Removing an entity marks it; nothing is taken out of the document. The mark lists what the remover had seen of the
-// entity, so that a removal only takes away what the remover knew of: whatever a peer wrote in the meantime (a word of
-// the minutes, a new title, a move) keeps the entity. Undo clears the mark, and texts keep their identity throughout.
+// Removing an entity marks it with a tombstone; nothing is taken out of the document. The tombstone lists what the remover
+// had seen of the entity, so that whatever a peer wrote in the meantime (a word of the minutes, a new title, a move) keeps
+// the entity. Undo clears the tombstone, and texts keep their identity throughout.
 
 import * as Y from 'yjs';
 import type { CharId } from '../text/crdt/char-ids.ts';
@@ -11,7 +11,7 @@ import { ownClients } from './own-clients.ts';
 import { type Entity, REMOVED } from './schema.ts';
 
 /** For each Yjs client the clock up to which its changes to the entity were known. */
-interface RemovalMark {
+interface Tombstone {
   readonly seen: Readonly<Record<string, number>>;
 }
 
@@ -20,13 +20,17 @@ interface Part {
   readonly length: number;
 }
 
+function writeTombstone(entity: Entity, seen: Tombstone['seen']): void {
+  entity.set(REMOVED, { seen } satisfies Tombstone);
+}
+
 export function markRemoved(entity: Entity): void {
-  entity.set(REMOVED, { seen: clocksIn(entity) } satisfies RemovalMark);
+  writeTombstone(entity, clocksIn(entity));
 }
 
 /** The mark of an addition that is taken back: whatever anybody else put into the entity keeps it. */
 export function markTakenBack(entity: Entity): void {
-  entity.set(REMOVED, { seen: ownClock(entity) } satisfies RemovalMark);
+  writeTombstone(entity, ownClock(entity));
 }
 
 /** Undo and redo write anew what they bring back; a mark that comes back with it has to cover that. */

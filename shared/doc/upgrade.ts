@@ -1,4 +1,4 @@
-// The version of a document's layout, and the way to a newer one. A step may only set fields to values that follow from
+// The version of a document's layout, and its migrations. A migration may only set fields to values that follow from
 // the document alone: two peers who upgrade at once then write the same, and nothing gets in twice. It must not add to
 // lists or make sets, texts or entities.
 
@@ -9,7 +9,7 @@ import { ENTITY_ROOTS, metaOf, rootOf, runOf, SCHEMA_VERSION } from './schema.ts
 /** `broken` holds something, but no version of a meeting. */
 export type VersionState = 'current' | 'older' | 'newer' | 'empty' | 'broken';
 
-export interface UpgradeStep {
+export interface Migration {
   /** The version this step makes of the one before. */
   readonly to: number;
   readonly run?: (doc: Y.Doc) => void;
@@ -19,7 +19,7 @@ export interface UpgradeStep {
 const LAST_VERSION = 9_999;
 
 /** In order, one for each version after the first. */
-export const UPGRADES: readonly UpgradeStep[] = [
+export const UPGRADES: readonly Migration[] = [
   // Texts are written as strands. Old lines are read where they stand; the number alone keeps old apps from editing.
   { to: 2 },
   // Concurrent corrections are resolved on reading, and there are new marks and run events. An old app would misread them.
@@ -34,9 +34,8 @@ export function checkVersion(doc: Y.Doc, current: number = SCHEMA_VERSION): Vers
 }
 
 /** Brings an older document up to date, in one transaction; leaves every other alone. Whether it did anything. */
-export function upgrade(doc: Y.Doc, steps: readonly UpgradeStep[] = UPGRADES): boolean {
-  const version = versionOf(doc);
-  const due = version === null ? [] : steps.filter(({ to }) => to > version);
+export function upgrade(doc: Y.Doc, migrations: readonly Migration[] = UPGRADES): boolean {
+  const due = pendingMigrations(doc, migrations);
   const target = due.at(-1)?.to;
   if (target === undefined) return false;
   doc.transact(() => {
@@ -44,6 +43,11 @@ export function upgrade(doc: Y.Doc, steps: readonly UpgradeStep[] = UPGRADES): b
     metaOf(doc).set('schema', target);
   }, UPGRADE);
   return true;
+}
+
+function pendingMigrations(doc: Y.Doc, migrations: readonly Migration[]): readonly Migration[] {
+  const version = versionOf(doc);
+  return version === null ? [] : migrations.filter(({ to }) => to > version);
 }
 
 function versionOf(doc: Y.Doc): number | null {

@@ -1,5 +1,6 @@
 // One WebSocket to a relay: handshake, framing, a watchdog for silence, and reconnection with jittered backoff.
 
+import { exponentialBackoff } from '../base/backoff.ts';
 import { decode, encode } from './codec.ts';
 import { createReassembler, toFrames } from './frames.ts';
 import { CLIENT_MESSAGE, type ClientMessage, SERVER_MESSAGE, type ServerMessage } from './messages.ts';
@@ -82,7 +83,7 @@ export function connect(
   const drop = (reason: DisconnectReason): void => {
     release();
     const max = isEager() && reason === 'unreachable' ? ALERT_RETRY_MS : MAX_RETRY_MS;
-    schedule(open, Math.min(max, FIRST_RETRY_MS * 2 ** failures) * (0.5 + environment.random() / 2));
+    schedule(open, exponentialBackoff(failures, FIRST_RETRY_MS, max) * (0.5 + environment.random() / 2));
     failures += 1;
     events.onClose(reason);
   };

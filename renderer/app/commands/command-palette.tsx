@@ -99,7 +99,7 @@ export function CommandPalette(props: CommandPaletteProps) {
   };
 
   return (
-    <Dialog title={t('app.palette.title')} isOpen onOpenChange={(open) => !open && onClose()} bare size="md">
+    <Dialog title={t('app.palette.title')} onClose={onClose} bare size="md">
       {/* What is found is decided above, by words; the filter of Autocomplete would only see labels. */}
       <Autocomplete inputValue={text} onInputChange={setText}>
         <div className={styles.head} onKeyDownCapture={takeFirst}>

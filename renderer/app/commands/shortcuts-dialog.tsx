@@ -80,7 +80,7 @@ export function ShortcutsDialog(props: {
     .filter((row) => row.keys.length > 0);
   const groups: readonly ShortcutGroup[] = [{ name: t('app.keys.general'), rows }, ...viewShortcuts()];
   return (
-    <Dialog title={t('app.keys.title')} isOpen onOpenChange={(open) => !open && props.onClose()} size="lg">
+    <Dialog title={t('app.keys.title')} onClose={props.onClose} size="lg">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: lets the keyboard scroll the list */}
       <div className={styles.groups} tabIndex={0}>
         {groups.map((group) => (

@@ -3,6 +3,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import type { TimerKind } from '../../../shared/ipc/timer-window.ts';
 import { openHelp } from '../../features/help/help-store.ts';
 import { KEYS } from '../../ui/keyboard/shortcuts.ts';
+import { useStable } from '../../ui/use-stable.ts';
 import { focusRegion } from '../focus/regions.ts';
 import {
   HOME,
@@ -39,161 +40,140 @@ export interface CommandDeps {
 }
 
 /** All commands that make sense at the address one is at. Give it stable functions. */
-export function useCommands(deps: CommandDeps): readonly Command[] {
-  const {
-    path,
-    go,
-    startNow,
-    newMeeting,
-    addTask,
-    importFile,
-    openSample,
-    savePdf,
-    share,
-    showConnection,
-    openTimer,
-    hasMiniTimer,
-    showPalette,
-    showShortcuts,
-  } = deps;
-  return useMemo(() => {
-    const at = readMeetingPath(path);
-    const everywhere: readonly Command[] = [
-      {
-        id: 'new-meeting',
-        label: t('library.newMeeting'),
-        group: 'action',
-        keys: [KEYS.newMeeting],
-        run: newMeeting,
-      },
-      { id: 'import', label: t('app.command.import'), group: 'action', keys: [KEYS.import], run: importFile },
-      { id: 'start-now', label: t('app.command.startNow'), group: 'action', run: startNow },
-      { id: 'join', label: t('library.join'), group: 'action', run: () => go(JOIN) },
-      { id: 'add-task', label: t('actions.add'), group: 'action', run: addTask },
-      { id: 'sample', label: t('app.command.sample'), group: 'action', run: openSample },
-      { id: 'home', label: t('common.home'), group: 'navigation', keys: [KEYS.home], run: () => go(HOME) },
-      { id: 'meetings', label: t('app.command.meetings'), group: 'navigation', run: () => go(MEETINGS) },
-      {
-        id: 'report',
-        label: t('app.command.report'),
+export function useCommands(given: CommandDeps): readonly Command[] {
+  const deps = useStable(given);
+  return useMemo(() => listCommands(deps), [deps]);
+}
+
+function listCommands(deps: CommandDeps): readonly Command[] {
+  const { path, go } = deps;
+  const at = readMeetingPath(path);
+  const everywhere: readonly Command[] = [
+    {
+      id: 'new-meeting',
+      label: t('library.newMeeting'),
+      group: 'action',
+      keys: [KEYS.newMeeting],
+      run: deps.newMeeting,
+    },
+    {
+      id: 'import',
+      label: t('app.command.import'),
+      group: 'action',
+      keys: [KEYS.import],
+      run: deps.importFile,
+    },
+    { id: 'start-now', label: t('app.command.startNow'), group: 'action', run: deps.startNow },
+    { id: 'join', label: t('library.join'), group: 'action', run: () => go(JOIN) },
+    { id: 'add-task', label: t('actions.add'), group: 'action', run: deps.addTask },
+    { id: 'sample', label: t('app.command.sample'), group: 'action', run: deps.openSample },
+    { id: 'home', label: t('common.home'), group: 'navigation', keys: [KEYS.home], run: () => go(HOME) },
+    { id: 'meetings', label: t('app.command.meetings'), group: 'navigation', run: () => go(MEETINGS) },
+    {
+      id: 'report',
+      label: t('app.command.report'),
+      group: 'navigation',
+      run: () => go(REPORT),
+    },
+    { id: 'templates', label: t('library.templates'), group: 'navigation', run: () => go(TEMPLATES) },
+    {
+      id: 'search',
+      label: t('search.everything'),
+      group: 'navigation',
+      keys: [KEYS.search],
+      run: () => go(SEARCH),
+    },
+    {
+      id: 'settings',
+      label: t('common.settings'),
+      group: 'navigation',
+      keys: [KEYS.settings],
+      run: () => go(SETTINGS),
+    },
+    { id: 'help', label: t('app.command.help'), group: 'action', keys: ['F1'], run: openHelp },
+    {
+      id: 'shortcuts',
+      label: t('app.keys.title'),
+      group: 'action',
+      keys: [KEYS.help],
+      bareKeys: ['?'],
+      run: deps.showShortcuts,
+    },
+    {
+      id: 'palette',
+      label: t('search.title'),
+      group: 'action',
+      keys: [KEYS.palette],
+      keysOnly: true,
+      run: deps.showPalette,
+    },
+    {
+      id: 'focus-next',
+      label: t('app.command.nextRegion'),
+      group: 'navigation',
+      keys: ['F6'],
+      keysOnly: true,
+      run: () => focusRegion(1),
+    },
+    {
+      id: 'focus-previous',
+      label: t('app.command.previousRegion'),
+      group: 'navigation',
+      keys: ['Shift F6'],
+      keysOnly: true,
+      run: () => focusRegion(-1),
+    },
+  ];
+  if (!at) return everywhere;
+  return [
+    ...MEETING_VIEWS.map(
+      (view): Command => ({
+        id: view,
+        label: t(`common.view.${view}`),
         group: 'navigation',
-        run: () => go(REPORT),
-      },
-      { id: 'templates', label: t('library.templates'), group: 'navigation', run: () => go(TEMPLATES) },
-      {
-        id: 'search',
-        label: t('search.everything'),
-        group: 'navigation',
-        keys: [KEYS.search],
-        run: () => go(SEARCH),
-      },
-      {
-        id: 'settings',
-        label: t('common.settings'),
-        group: 'navigation',
-        keys: [KEYS.settings],
-        run: () => go(SETTINGS),
-      },
-      { id: 'help', label: t('app.command.help'), group: 'action', keys: ['F1'], run: openHelp },
-      {
-        id: 'shortcuts',
-        label: t('app.keys.title'),
-        group: 'action',
-        keys: [KEYS.help],
-        bareKeys: ['?'],
-        run: showShortcuts,
-      },
-      {
-        id: 'palette',
-        label: t('search.title'),
-        group: 'action',
-        keys: [KEYS.palette],
-        keysOnly: true,
-        run: showPalette,
-      },
-      {
-        id: 'focus-next',
-        label: t('app.command.nextRegion'),
-        group: 'navigation',
-        keys: ['F6'],
-        keysOnly: true,
-        run: () => focusRegion(1),
-      },
-      {
-        id: 'focus-previous',
-        label: t('app.command.previousRegion'),
-        group: 'navigation',
-        keys: ['Shift F6'],
-        keysOnly: true,
-        run: () => focusRegion(-1),
-      },
-    ];
-    if (!at) return everywhere;
-    return [
-      ...MEETING_VIEWS.map(
-        (view): Command => ({
-          id: view,
-          label: t(`common.view.${view}`),
-          group: 'navigation',
-          keys: [KEYS[view]],
-          run: () => go(meetingPath(at.id, view)),
-        }),
-      ),
-      {
-        id: 'history',
-        label: t('common.view.history'),
-        group: 'navigation',
-        keys: [KEYS.history],
-        run: () => go(historyPath(at.id)),
-      },
-      {
-        id: 'save-pdf',
-        label: t('app.command.savePdf'),
-        group: 'action',
-        keys: [KEYS.savePdf],
-        run: savePdf,
-      },
-      { id: 'share', label: t('app.command.share'), group: 'action', run: share },
-      {
-        id: 'connection',
-        label: t('settings.connection'),
-        group: 'navigation',
-        keys: [KEYS.connection],
-        run: showConnection,
-      },
-      {
-        id: 'timer',
-        label: t('app.command.timer'),
-        group: 'action',
-        keys: [KEYS.timer],
-        run: () => openTimer('timer'),
-      },
-      ...(hasMiniTimer
-        ? [
-            {
-              id: 'mini-timer',
-              label: t('app.command.miniTimer'),
-              group: 'action',
-              run: () => openTimer('mini'),
-            } as const,
-          ]
-        : []),
-      ...everywhere,
-    ];
-  }, [
-    path,
-    go,
-    startNow,
-    newMeeting,
-    addTask,
-    importFile,
-    openSample,
-    savePdf,
-    share,
-    showConnection,
-    openTimer,
-    hasMiniTimer,
-    showPalette,
-    showShortcuts,
-  ]);
+        keys: [KEYS[view]],
+        run: () => go(meetingPath(at.id, view)),
+      }),
+    ),
+    {
+      id: 'history',
+      label: t('common.view.history'),
+      group: 'navigation',
+      keys: [KEYS.history],
+      run: () => go(historyPath(at.id)),
+    },
+    {
+      id: 'save-pdf',
+      label: t('app.command.savePdf'),
+      group: 'action',
+      keys: [KEYS.savePdf],
+      run: deps.savePdf,
+    },
+    { id: 'share', label: t('app.command.share'), group: 'action', run: deps.share },
+    {
+      id: 'connection',
+      label: t('settings.connection'),
+      group: 'navigation',
+      keys: [KEYS.connection],
+      run: deps.showConnection,
+    },
+    {
+      id: 'timer',
+      label: t('app.command.timer'),
+      group: 'action',
+      keys: [KEYS.timer],
+      run: () => deps.openTimer('timer'),
+    },
+    ...(deps.hasMiniTimer
+      ? [
+          {
+            id: 'mini-timer',
+            label: t('app.command.miniTimer'),
+            group: 'action',
+            run: () => deps.openTimer('mini'),
+          } as const,
+        ]
+      : []),
+    ...everywhere,
+  ];
 }

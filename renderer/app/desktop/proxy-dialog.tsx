@@ -44,7 +44,7 @@ export function ProxyDialog({ shell, proxy: { address, phase }, canRemember }: P
       title={t('desktop.proxy.title')}
       size="sm"
       isOpen={phase === 'asking' || phase === 'refused'}
-      onOpenChange={cancel}
+      onClose={cancel}
       footer={
         <>
           <Button onPress={cancel}>{t('common.cancel')}</Button>

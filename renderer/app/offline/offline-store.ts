@@ -1,5 +1,6 @@
 // Prepares a browser for working offline, in the background: first the code, then, once a meeting is open, the PDF tools.
 import { createStore, type StoreApi } from 'zustand';
+import { exponentialBackoff } from '../../../shared/base/backoff.ts';
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { type AppCache, cacheCode } from '../../platform/offline/keep-app.ts';
@@ -14,7 +15,6 @@ export const pdfToolsStore: StoreApi<PdfTools> = createStore<PdfTools>(() => 'un
 
 /** Lets a meeting open first. Elsewhere, the user is probably about to join or open one. */
 const DELAY_MS = { meeting: 2_000, elsewhere: 10_000 } as const;
-/** Exponential backoff. */
 const RETRY_MS = { first: 10_000, longest: 600_000 } as const;
 
 let codeCache: AppCache | null = null;
@@ -58,7 +58,7 @@ export function prepareForOffline(place: keyof typeof DELAY_MS): Dispose {
       console.warn('The app could not be prepared for working offline', error);
     }
     if (pdfToolsStore.getState() === 'cached') return;
-    schedule(Math.min(RETRY_MS.first * 2 ** retries, RETRY_MS.longest));
+    schedule(exponentialBackoff(retries, RETRY_MS.first, RETRY_MS.longest));
     retries += 1;
   }
   schedule(DELAY_MS[place]);

@@ -3,6 +3,7 @@
 import { Plugin } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { debounce } from '../../../shared/base/debounce.ts';
+import { equalBytes } from '../../../shared/base/equal-bytes.ts';
 import { isForeign, readEnds } from './caret-positions.ts';
 import type { CaretEnds, CaretSource } from './caret-source.ts';
 
@@ -63,9 +64,5 @@ function createTeller(view: EditorView, source: CaretSource) {
 
 function sameEnds(one: CaretEnds | null, other: CaretEnds | null): boolean {
   if (one === null || other === null) return one === other;
-  return sameBytes(one.head, other.head) && sameBytes(one.anchor, other.anchor);
-}
-
-function sameBytes(one: Uint8Array, other: Uint8Array): boolean {
-  return one === other || (one.length === other.length && one.every((byte, index) => byte === other[index]));
+  return equalBytes(one.head, other.head) && equalBytes(one.anchor, other.anchor);
 }

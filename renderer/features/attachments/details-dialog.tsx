@@ -43,7 +43,7 @@ export function DetailsDialog({
     onClose();
   };
   return (
-    <Dialog title={file.name} size="sm" isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
+    <Dialog title={file.name} size="sm" onClose={onClose}>
       <form onSubmit={save} className={styles.form}>
         <TextField label={t('common.name')} value={name} onChange={setName} autoFocus />
         <TextField

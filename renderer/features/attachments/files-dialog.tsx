@@ -35,8 +35,7 @@ export function FilesDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog
       title={t('common.files')}
       size="lg"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
       footer={
         <>
           {hasKept && (

@@ -12,7 +12,7 @@ import { type Attached, giveFile, keepFiles } from '../../session/meeting/files/
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
-import { useUndoable } from './use-undoable.ts';
+import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 
 export interface Attach {
   /** To an item, or to the meeting as a whole (`null`). */
@@ -33,7 +33,7 @@ export function useAttach(): Attach {
   const open = useOpenMeeting();
   const services = useServices();
   const toasts = useToasts();
-  const undoable = useUndoable();
+  const undoable = useUndoToast(open.undo);
   return useMemo(() => {
     const tell = async (given: readonly File[], attaching: Promise<Attached>) => {
       const wondering = setTimeout(
@@ -52,7 +52,7 @@ export function useAttach(): Attach {
     };
     const files: Attach['files'] = async (given, item) => {
       const attached = await tell(given, keepFiles(open, services, given, item));
-      if (attached.some(({ how }) => how !== 'there')) undoable(() => saidOf(attached, item));
+      if (attached.some(({ how }) => how !== 'there')) undoable(saidOf(attached, item));
       else if (attached.length > 0) toasts.show({ text: saidOf(attached, item) });
     };
     return {
@@ -65,7 +65,7 @@ export function useAttach(): Attach {
         const [file] = await pickFiles();
         if (!file) return;
         const attached = await tell([file], giveFile(open, services, file, listed));
-        if (attached.length > 0) undoable(() => saidOf(attached, listed.item));
+        if (attached.length > 0) undoable(saidOf(attached, listed.item));
       },
       forText: async (given, item) =>
         (await tell(given, keepFiles(open, services, given, item))).map(({ id }) => id),

@@ -11,7 +11,7 @@ import { HostError } from '../../platform/host.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
-import { useUndoable } from './use-undoable.ts';
+import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 
 export interface FileActs {
   /** In the program that the system has for it; `null` where there is none to ask, or it must not be asked. */
@@ -23,10 +23,10 @@ export interface FileActs {
 }
 
 export function useFileActs(): FileActs {
-  const { doc, files } = useOpenMeeting();
+  const { doc, files, undo } = useOpenMeeting();
   const { host } = useServices();
   const toasts = useToasts();
-  const undoable = useUndoable();
+  const undoable = useUndoToast(undo);
   return useMemo(() => {
     const read: FileActs['read'] = async ({ name, sha256 }) => {
       const blob = sha256 === null ? null : await files.read(sha256);
@@ -59,7 +59,7 @@ export function useFileActs(): FileActs {
           host.saveFile({ name, type: bytes.type, bytes, fromOthers: true }),
         ),
       remove: (file) => {
-        if (removeAttachment(doc, file.id)) undoable(() => t('attachments.removed', { name: file.name }));
+        if (removeAttachment(doc, file.id)) undoable(t('attachments.removed', { name: file.name }));
       },
     };
   }, [doc, files, host, toasts, undoable]);

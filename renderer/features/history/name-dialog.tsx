@@ -32,8 +32,7 @@ export function NameDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog
       title={t('history.save.title')}
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
       size="sm"
       footer={
         <Button variant="primary" type="submit" form="name-version" isDisabled={busy}>

@@ -17,8 +17,7 @@ export function RestoreDialog(props: {
       title={t('history.restore.title')}
       role="alertdialog"
       size="sm"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && props.onClose()}
+      onClose={props.onClose}
       footer={
         <>
           <Button onPress={props.onClose}>{t('common.cancel')}</Button>

@@ -2,9 +2,8 @@ import { useState } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
-import type { UndoStep } from '../../session/meeting/undo.ts';
-import { announce } from '../../ui/overlays/live-region.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
+import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 
 export interface Restore {
   readonly isBusy: boolean;
@@ -20,17 +19,14 @@ export function useRestore(onProblem: (problem: string) => void): Restore {
   const isReadOnly = useReadOnly();
   const { show } = useToasts();
   const [isBusy, setBusy] = useState(false);
-  const takeBack = (step: UndoStep) => {
-    if (undo.undo(step)) announce(t('common.undone'));
-    else show({ text: t('common.cannotUndo') });
-  };
+  const showUndo = useUndoToast(undo);
   const restore: Restore['restore'] = async (version, confirmation, item) => {
     setBusy(true);
     onProblem('');
     try {
       const step = await versions.restore(version, item);
       if (step === null) show({ text: t('history.restore.nothing') });
-      else show({ text: confirmation, subject: 'meeting', undo: () => takeBack(step) });
+      else showUndo(confirmation, { step });
       return true;
     } catch (error) {
       onProblem(errorText(error));

@@ -20,8 +20,7 @@ export function DeleteDialog({
     <Dialog
       title={t('series.deleteMeeting.title', { title })}
       role="alertdialog"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
       footer={
         <>
           <Button variant="quiet" onPress={onClose}>

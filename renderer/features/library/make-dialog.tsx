@@ -48,8 +48,7 @@ export function MakeDialog(props: MakeDialogProps) {
     <Dialog
       title={question.kind === 'duplicate' ? t('common.duplicate') : t('library.newFromTemplate')}
       size="sm"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
     >
       {problem !== '' && <Problem text={problem} />}
       {source && meetings && <MakeForm {...props} source={source} meetings={meetings} />}

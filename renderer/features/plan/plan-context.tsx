@@ -1,17 +1,16 @@
 // What every part of the plan needs of the open meeting: the document to command, whether it may be changed, the people
 // by id, and acts that can be taken back from a toast. Holds no meeting data of its own.
 
-import { createContext, type ReactNode, useCallback, useContext, useMemo, useRef } from 'react';
+import { type ReactNode, useMemo, useRef } from 'react';
 import type { ItemId, NewId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { PeopleById } from '../../../shared/domain/people/person-search.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
-import { announce } from '../../ui/overlays/live-region.tsx';
-import { useToasts } from '../../ui/overlays/toast.tsx';
+import { createRequiredContext } from '../../stores/required-context.ts';
+import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 import type { Dragged } from './logic/drag-preview.ts';
 
 export interface Plan {
@@ -34,26 +33,14 @@ export interface PlanPeople {
   readonly byId: PeopleById;
 }
 
-const PlanContext = createContext<Plan | null>(null);
-const PeopleContext = createContext<PlanPeople | null>(null);
-
-export function usePlan(): Plan {
-  const plan = useContext(PlanContext);
-  if (!plan) throw new Error('usePlan outside of PlanProvider');
-  return plan;
-}
-
-export function usePlanPeople(): PlanPeople {
-  const people = useContext(PeopleContext);
-  if (!people) throw new Error('usePlanPeople outside of PlanProvider');
-  return people;
-}
+export const [PlanContext, usePlan] = createRequiredContext<Plan>('PlanContext');
+export const [PeopleContext, usePlanPeople] = createRequiredContext<PlanPeople>('PeopleContext');
 
 export function PlanProvider({ children }: { readonly children: ReactNode }) {
   const open = useOpenMeeting();
   const readOnly = useReadOnly();
   const { newId, ownZone } = useServices();
-  const undoable = useUndoable(open);
+  const showUndo = useUndoToast(open.undo);
   const drag = useRef<Dragged | null>(null);
   const plan = useMemo<Plan>(
     () => ({
@@ -62,11 +49,16 @@ export function PlanProvider({ children }: { readonly children: ReactNode }) {
       readOnly,
       ownZone,
       read: () => open.meeting.getState(),
-      undoable,
+      undoable: (said, act) => {
+        const before = open.undo.last();
+        if (!act()) return;
+        const step = open.undo.last();
+        showUndo(typeof said === 'string' ? said : said(), { step: step === before ? null : step });
+      },
       itemPath: (item) => `/m/${open.id}/run/${item}`,
       drag,
     }),
-    [open, readOnly, newId, ownZone, undoable],
+    [open, readOnly, newId, ownZone, showUndo],
   );
   const list = useMeeting((meeting) => meeting.people);
   const people = useMemo(() => ({ list, byId: new Map(list.map((person) => [person.id, person])) }), [list]);
@@ -74,29 +66,5 @@ export function PlanProvider({ children }: { readonly children: ReactNode }) {
     <PlanContext value={plan}>
       <PeopleContext value={people}>{children}</PeopleContext>
     </PlanContext>
-  );
-}
-
-/** The toast's Undo takes back what it speaks of, whatever was done since. */
-function useUndoable({ undo }: OpenMeeting): Plan['undoable'] {
-  const toasts = useToasts();
-  return useCallback(
-    (said, act) => {
-      const before = undo.last();
-      if (!act()) return;
-      const step = undo.last();
-      toasts.show({
-        text: typeof said === 'string' ? said : said(),
-        subject: 'meeting',
-        ...(step &&
-          step !== before && {
-            undo: () => {
-              if (undo.undo(step)) announce(t('common.undone'));
-              else toasts.show({ text: t('common.cannotUndo') });
-            },
-          }),
-      });
-    },
-    [undo, toasts],
   );
 }

@@ -17,7 +17,7 @@ import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
-import { useToasts } from '../../ui/overlays/toast.tsx';
+import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 import { rich } from '../../ui/rich-message.ts';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { useHandOut } from './outgoing.ts';
@@ -101,18 +101,12 @@ function PublishDialog(props: {
   const { record, version, onClose } = props;
   const { doc, undo } = useOpenMeeting();
   const { newId, now, me } = useServices();
-  const toasts = useToasts();
+  const showUndo = useUndoToast(undo);
   const handOut = useHandOut();
   const publish = () => {
     const { stored } = handOut(props.series);
     publishMinutes(doc, newId, { at: now(), by: me.name, ...publicationOf(stored) });
-    const step = undo.last();
-    toasts.show({
-      text: t('publish.published', { version }),
-      tone: 'ok',
-      subject: 'meeting',
-      ...(step && { undo: () => void undo.undo(step) }),
-    });
+    showUndo(t('publish.published', { version }), { tone: 'ok' });
     onClose();
   };
   return (
@@ -120,8 +114,7 @@ function PublishDialog(props: {
       title={t('publish.confirm.title', { version })}
       role="alertdialog"
       size="sm"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
       footer={
         <>
           <Button onPress={onClose}>{t('common.cancel')}</Button>

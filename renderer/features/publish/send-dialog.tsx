@@ -109,8 +109,7 @@ export function SendDialog(props: {
     <Dialog
       title={t(`publish.send.title.${options.what}`)}
       size="md"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && close()}
+      onClose={close}
       footer={
         <>
           <div className={styles.outcome}>

@@ -36,7 +36,7 @@ export function QuickActionDialog(props: Props) {
     all.find(({ id }) => id === props.open?.id) ?? all.find((meeting) => isRunning(meeting, now())) ?? all[0];
   if (!first)
     return (
-      <Dialog title={t('desktop.quick.title')} isOpen onOpenChange={props.onClose}>
+      <Dialog title={t('desktop.quick.title')} onClose={props.onClose}>
         <p>{t('desktop.quick.empty')}</p>
       </Dialog>
     );
@@ -88,8 +88,7 @@ function ActionForm({
   return (
     <Dialog
       title={t('desktop.quick.title')}
-      isOpen
-      onOpenChange={onClose}
+      onClose={onClose}
       footer={
         <>
           <Button onPress={onClose}>{t('common.cancel')}</Button>

@@ -1,7 +1,7 @@
 // The run of the open meeting for the parts of this view: what is live, what comes next, what is on screen, and the
 // controls. All of it is derived from the meeting; only which item is looked at belongs to the window (its address).
 
-import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useLocation } from 'wouter';
 import { type ItemFate, readItemFate } from '../../../shared/doc/item-fate.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
@@ -14,6 +14,8 @@ import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-fa
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useServices } from '../../session/services.tsx';
+import { createRequiredContext } from '../../stores/required-context.ts';
+import { useStable } from '../../ui/use-stable.ts';
 import { type RunControls, type RunQuestion, useRunControls } from './controls/use-run-controls.ts';
 import { type FocusMinutes, useTypingFocus } from './controls/use-typing-focus.ts';
 import { NOTES, useReading } from './notes/use-reading.ts';
@@ -42,13 +44,7 @@ export interface Run extends RunFacts {
   readonly ask: (question: RunQuestion | null) => void;
 }
 
-const RunContext = createContext<Run | null>(null);
-
-export function useRun(): Run {
-  const run = useContext(RunContext);
-  if (!run) throw new Error('useRun outside of the Run view');
-  return run;
-}
+export const [RunContext, useRun] = createRequiredContext<Run>('RunContext');
 
 export function RunProvider(props: { readonly item: ItemId | undefined; readonly children: ReactNode }) {
   const { id, doc, sync } = useOpenMeeting();
@@ -92,39 +88,22 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
     if (props.item && takeToStart(props.item) && state.item === null) controls.start(props.item);
   }, [props.item, state.item, controls]);
 
-  const run = useMemo<Run>(
-    () => ({
-      ...facts,
-      passed,
-      previous,
-      shown,
-      gone,
-      readOnly,
-      isReading,
-      stopReading,
-      controls,
-      folds,
-      show,
-      question,
-      ask,
-      focusMinutes,
-    }),
-    [
-      facts,
-      passed,
-      previous,
-      shown,
-      gone,
-      readOnly,
-      isReading,
-      stopReading,
-      controls,
-      folds,
-      show,
-      question,
-      focusMinutes,
-    ],
-  );
+  const run = useStable<Run>({
+    ...facts,
+    passed,
+    previous,
+    shown,
+    gone,
+    readOnly,
+    isReading,
+    stopReading,
+    controls,
+    folds,
+    show,
+    question,
+    ask,
+    focusMinutes,
+  });
   return (
     <TickerContext value={ticker}>
       <RunContext value={run}>{props.children}</RunContext>

@@ -1,7 +1,7 @@
-import { createContext, use } from 'react';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { createRequiredContext } from '../../stores/required-context.ts';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 
 /** The page does not know the routes. */
@@ -21,13 +21,7 @@ export interface SeriesPage extends SeriesLinks {
   readonly mayEdit: boolean;
 }
 
-export const SeriesContext = createContext<SeriesPage | null>(null);
-
-export function useSeriesPage(): SeriesPage {
-  const page = use(SeriesContext);
-  if (!page) throw new Error('useSeriesPage outside of SeriesView');
-  return page;
-}
+export const [SeriesContext, useSeriesPage] = createRequiredContext<SeriesPage>('SeriesContext');
 
 export type Report = (
   change: Promise<unknown>,

@@ -164,7 +164,7 @@ function FormDialog(props: {
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState('');
   return (
-    <Dialog title={props.title} size="sm" isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
+    <Dialog title={props.title} size="sm" onClose={onClose}>
       <form
         className={styles.form}
         onSubmit={(event) => {

@@ -22,7 +22,7 @@ export function TrackerDialog(props: {
   const { trackers } = useServices().host;
   const tracker = parseTracker(source.line);
   return (
-    <Dialog title={t('tickets.title')} isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
+    <Dialog title={t('tickets.title')} onClose={onClose}>
       <div className={styles.stack}>
         {/* The desktop app has more to offer once there is a tracker. */}
         <TrackerForm key={source.line} source={source} onSaved={(line) => !(trackers && line) && onClose()} />

@@ -16,11 +16,13 @@ import { appendPress, hasJustMoved } from '../../session/meeting/run/press.ts';
 import { answerTimers } from '../../session/meeting/run/timer-line.ts';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
+import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 
 export function useTimersAnswered(): void {
   const open = useOpenMeeting();
   const services = useServices();
   const toasts = useToasts();
+  const showUndo = useUndoToast(open.undo);
   useEffect(() => {
     const onNext = (from: ItemId | null) => {
       const { days, run, meta } = open.meeting.getState();
@@ -55,13 +57,10 @@ export function useTimersAnswered(): void {
       const press =
         from === null ? ({ type: 'start', item: to } as const) : ({ type: 'next', from, to } as const);
       appendPress(open, services, press);
-      const step = open.undo.last();
-      toasts.show({
-        text: t(from === null ? 'run.toast.started' : 'run.toast.movedOn', { title: shownTitle(turn.item) }),
-        subject: 'meeting',
-        undo: () => void (step && open.undo.undo(step)),
-      });
+      showUndo(
+        t(from === null ? 'run.toast.started' : 'run.toast.movedOn', { title: shownTitle(turn.item) }),
+      );
     };
     return answerTimers(open.id, { offsetMs: open.sync.clock.offsetMs, onNext });
-  }, [open, services, toasts]);
+  }, [open, services, toasts, showUndo]);
 }

@@ -11,7 +11,7 @@ import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { itemTitle } from '../../session/meeting/agenda/item-title.ts';
 import { type ClockBar, clockBar } from '../../session/meeting/run/clock-bar.ts';
-import { numerals, timerName } from '../../session/meeting/run/clock-words.ts';
+import { numerals, phaseWord, timerName } from '../../session/meeting/run/clock-words.ts';
 import { isOver, liveEnd, nextStart } from '../../session/meeting/run/moment-words.ts';
 import { clockOf } from '../../session/meeting/run/pace-words.ts';
 import type { LiveClock } from '../../session/meeting/run/use-clock.ts';
@@ -78,26 +78,9 @@ function running(facts: WallFacts, clock: LiveClock): Omit<WallScene, 'time'> {
 }
 
 function chipWord(facts: WallFacts, clock: LiveClock): string {
-  switch (clock.phase) {
-    case 'wrap-up':
-      return t('timer.wrapUp');
-    case 'last-minute':
-      return t('timer.lastMinute');
-    case 'over':
-      return t('timer.overTime');
-    case 'paused':
-      return t('timer.paused', { time: formatTimer(clock.paused) });
-    case 'break': {
-      const end = liveEnd(facts, clock);
-      return end === null
-        ? t('common.kind.break')
-        : t('timer.breakUntil', { time: clockOf(end, facts.ownZone) });
-    }
-    case 'untimed':
-      return t('timer.elapsed');
-    default:
-      return t('timer.remaining');
-  }
+  const end = clock.phase === 'break' ? liveEnd(facts, clock) : null;
+  const word = phaseWord(clock, clock.paused, end === null ? null : clockOf(end, facts.ownZone));
+  return word ?? t(clock.phase === 'untimed' ? 'timer.elapsed' : 'timer.remaining');
 }
 
 function nextWord({ next, projection, ownZone }: WallFacts, clock: Clock): string {

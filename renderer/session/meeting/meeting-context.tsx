@@ -1,9 +1,10 @@
 // The open meeting for the parts of its views. They read the mirror by selector and change it by commands on the doc.
 
-import { createContext, type ReactNode, useContext } from 'react';
+import { type ReactNode, useContext } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
+import { createRequiredContext } from '../../stores/required-context.ts';
 import type { MeetingSync, PersonHere, SyncStatus } from '../sync-types.ts';
 import type { Access } from './access.ts';
 import type { OpenMeeting } from './open-meeting.ts';
@@ -11,16 +12,10 @@ import { steadyPeople } from './people/steady-people.ts';
 import type { SaveState } from './saving/save-state.ts';
 import type { UndoState } from './undo.ts';
 
-const MeetingContext = createContext<OpenMeeting | null>(null);
+export const [MeetingContext, useOpenMeeting] = createRequiredContext<OpenMeeting>('MeetingContext');
 
 export function MeetingProvider(props: { readonly open: OpenMeeting; readonly children: ReactNode }) {
   return <MeetingContext value={props.open}>{props.children}</MeetingContext>;
-}
-
-export function useOpenMeeting(): OpenMeeting {
-  const open = useContext(MeetingContext);
-  if (!open) throw new Error('useOpenMeeting outside of MeetingProvider');
-  return open;
 }
 
 /** `null` on a screen that shows no one meeting. */

@@ -6,6 +6,7 @@
 // (`keep`). What stays of all that, and for how long, is in version-policy.ts.
 
 import * as Y from 'yjs';
+import { equalBytes } from '../../../shared/base/equal-bytes.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
@@ -167,10 +168,6 @@ function saysTheSame(bytes: Uint8Array, doc: Y.Doc): boolean {
     equalBytes(Y.encodeStateVector(copy), Y.encodeStateVector(doc)) &&
     equalBytes(Y.encodeStateAsUpdateV2(copy), bytes)
   );
-}
-
-function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, index) => byte === b[index]);
 }
 
 /** Makes the snapshot count and lets go of what it replaces, in one transaction over what is there *now*. */

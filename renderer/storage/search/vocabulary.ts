@@ -3,6 +3,7 @@
 
 import { isUnspaced, searchWords } from '../../../shared/domain/search/search-words.ts';
 import { isHangul, partFinder } from './compounds.ts';
+import { fuzzyMatcher } from './fuzzy-search.ts';
 
 /** Words of a question that are looked at; a bit of a number for each. */
 export const MOST_WORDS = 30;
@@ -47,7 +48,7 @@ export function createVocabulary(): Vocabulary {
         const bit = 1 << index;
         const exact = numbers.get(word);
         if (exact !== undefined) same[exact] = (same[exact] ?? 0) | bit;
-        const stands = near & bit ? soundsLike(word) : startsWith(word);
+        const stands = near & bit ? fuzzyMatcher(word) : startsWith(word);
         const findPart = loose & bit ? partFinder(word) : null;
         for (let number = 0; number < words.length; number += 1) {
           const written = words[number] ?? '';
@@ -68,55 +69,4 @@ function startsWith(start: string): (word: string) => boolean {
   return start.length === 1 && !isUnspaced(start) && !isHangul(start)
     ? () => false
     : (word) => word.startsWith(start);
-}
-
-/**
- * One slip in a short word, two in a long one; words of three letters are taken as written. From five letters on the word
- * may go on: one is still typing.
- */
-function soundsLike(asked: string): (word: string) => boolean {
-  const slips = asked.length < 4 ? 0 : asked.length < 8 ? 1 : 2;
-  const letters = letterBits(asked);
-  return (word) => {
-    const goesOn = asked.length > 4 && word.length > asked.length + slips;
-    const said = goesOn ? word.slice(0, asked.length) : word;
-    if (Math.abs(said.length - asked.length) > slips) return false;
-    // Each slip takes one letter away and brings one in: nearly all words are told apart by that alone.
-    return countBits(letters ^ letterBits(said)) <= 2 * slips && isWithin(asked, said, slips);
-  };
-}
-
-function letterBits(word: string): number {
-  let bits = 0;
-  for (let at = 0; at < word.length; at += 1) bits |= 1 << (word.charCodeAt(at) & 31);
-  return bits;
-}
-
-function countBits(bits: number): number {
-  let count = 0;
-  for (let rest = bits; rest !== 0; rest &= rest - 1) count += 1;
-  return count;
-}
-
-/** Whether `a` becomes `b` by at most `slips` letters added, left out, changed, or swapped with their neighbour. */
-export function isWithin(a: string, b: string, slips: number): boolean {
-  if (slips === 0) return a === b;
-  let before: number[] = [];
-  let row = Array.from({ length: b.length + 1 }, (_, index) => index);
-  for (let i = 1; i <= a.length; i += 1) {
-    const next = [i];
-    let least = i;
-    for (let j = 1; j <= b.length; j += 1) {
-      const isSame = a[i - 1] === b[j - 1];
-      let cost = Math.min((row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1, (row[j - 1] ?? 0) + (isSame ? 0 : 1));
-      const isSwapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
-      if (isSwapped) cost = Math.min(cost, (before[j - 2] ?? 0) + 1);
-      next.push(cost);
-      least = Math.min(least, cost);
-    }
-    if (least > slips) return false;
-    before = row;
-    row = next;
-  }
-  return (row[b.length] ?? 0) <= slips;
 }

@@ -2,6 +2,7 @@
 // What to upload is always the document minus this, so there is no durable outbox that could disagree with the document.
 
 import * as Y from 'yjs';
+import { bisect } from '../../../shared/base/sorted.ts';
 import { bringsNews, type Run, type UpdateFacts } from '../validation/read-update.ts';
 
 export type Changes = Pick<UpdateFacts, 'runs' | 'deletes'>;
@@ -58,7 +59,7 @@ function createRangeSet(): { add(run: Run): void; has(run: Run): boolean; all():
     add: ({ client, from, to }) => {
       const runs = byClient.get(client) ?? [];
       byClient.set(client, runs);
-      const start = firstReaching(runs, from);
+      const start = bisect(runs, (each) => each.to < from);
       const merged = { client, from, to };
       let end = start;
       for (let run = runs[end]; run && run.from <= to; run = runs[++end]) {
@@ -69,20 +70,9 @@ function createRangeSet(): { add(run: Run): void; has(run: Run): boolean; all():
     },
     has: ({ client, from, to }) => {
       const runs = byClient.get(client) ?? [];
-      const run = runs[firstReaching(runs, to)];
+      const run = runs[bisect(runs, (each) => each.to < to)];
       return run !== undefined && run.from <= from;
     },
     all: () => [...byClient.values()].flat(),
   };
-}
-
-/** Binary search for the first range that ends at `clock` or later. */
-function firstReaching(runs: readonly Run[], clock: number): number {
-  let [low, high] = [0, runs.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((runs[middle]?.to ?? 0) < clock) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -2,6 +2,7 @@
 // thousands of levels on, the next one to delete the outermost would break their document in the middle of it.
 
 import * as Y from 'yjs';
+import { bisect } from '../../../shared/base/sorted.ts';
 import type { Id, Place, UpdateFacts } from './read-update.ts';
 
 /** Reading a text ends at 512 (shared/text/rich-text-check.ts); Yjs's recursions end from 2,000 on. */
@@ -47,14 +48,7 @@ function levelOf(doc: Y.Doc, places: UpdateFacts['places'], levels: Map<Place, n
 }
 
 function placeOf(places: readonly Place[], clock: number): Place | null {
-  let low = 0;
-  let high = places.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((places[middle]?.end ?? 0) <= clock) low = middle + 1;
-    else high = middle;
-  }
-  const found = places[low];
+  const found = places[bisect(places, ({ end }) => end <= clock)];
   return found && found.clock <= clock ? found : null;
 }
 

@@ -10,8 +10,8 @@ import styles from './dialog.module.css';
 
 export interface DialogProps {
   readonly title: string;
-  readonly isOpen: boolean;
-  readonly onOpenChange: (isOpen: boolean) => void;
+  readonly isOpen?: boolean | undefined;
+  readonly onClose: () => void;
   readonly children: ReactNode;
   readonly footer?: ReactNode;
   readonly size?: 'sm' | 'md' | 'lg' | 'xl' | 'full' | undefined;
@@ -23,11 +23,11 @@ export interface DialogProps {
 
 /** Traps focus, gives it back, closes on Escape and on a press beside it. */
 export function Dialog(props: DialogProps) {
-  const { title, size = 'md', bare } = props;
+  const { title, size = 'md', isOpen = true, bare } = props;
   return (
     <ModalOverlay
-      isOpen={props.isOpen}
-      onOpenChange={props.onOpenChange}
+      isOpen={isOpen}
+      onOpenChange={(open) => !open && props.onClose()}
       isDismissable={props.role !== 'alertdialog'}
       className={cx(styles.scrim, bare && styles.top)}
     >
@@ -50,7 +50,7 @@ export function Dialog(props: DialogProps) {
                   label={t('common.close')}
                   icon={<X size={16} />}
                   hideTooltip
-                  onPress={() => props.onOpenChange(false)}
+                  onPress={() => props.onClose()}
                 />
               </div>
               <div className={styles.body}>{props.children}</div>

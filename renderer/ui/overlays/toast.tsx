@@ -2,17 +2,9 @@
 // toast is hovered or holds the focus. Nothing that must be acted on is a toast.
 
 import { Check, TriangleAlert, X } from 'lucide-react';
-import {
-  createContext,
-  type ReactNode,
-  useCallback,
-  useContext,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
+import { createRequiredContext } from '../../stores/required-context.ts';
 import { Button, IconButton } from '../controls/button.tsx';
 import { announce } from './live-region.tsx';
 import styles from './toast.module.css';
@@ -40,13 +32,7 @@ interface Shown extends ToastMessage {
   readonly left: number;
 }
 
-const ToastContext = createContext<Toasts | null>(null);
-
-export function useToasts(): Toasts {
-  const toasts = useContext(ToastContext);
-  if (!toasts) throw new Error('useToasts outside of ToastProvider');
-  return toasts;
-}
+export const [ToastContext, useToasts] = createRequiredContext<Toasts>('ToastContext');
 
 export function ToastProvider(props: { readonly children: ReactNode }) {
   const [shown, setShown] = useState<readonly Shown[]>([]);

@@ -1,6 +1,7 @@
 // What changed between two lists of the same kind of thing, in words. Each thing is a card: a name, facts about it, and
 // the list it stands in. Knows nothing of meetings.
 
+import { longestIncreasing } from '../../base/sorted.ts';
 import type { MessageKey, Translator } from '../../i18n/message.ts';
 
 type Translate = Translator['format'];
@@ -109,7 +110,8 @@ function findMoves(before: readonly Card[], after: readonly Card[], t: Translate
   }
   const moves = new Map<string, Change[]>();
   for (const cards of stayed.values()) {
-    const still = risingPart(cards.map(({ id }) => oldPlaces.get(id)?.index ?? 0));
+    const oldIndexes = cards.map(({ id }) => oldPlaces.get(id)?.index ?? 0);
+    const still = new Set(longestIncreasing(cards.keys(), oldIndexes));
     for (const [i, card] of cards.entries()) {
       if (still.has(i)) continue;
       const [from, to] = [oldPlaces.get(card.id)?.words ?? '', newPlaces.get(card.id)?.words ?? ''];
@@ -139,23 +141,4 @@ function placesOf(
     last.set(list, name);
   }
   return places;
-}
-
-/** Positions of a longest rising subsequence of different numbers. */
-function risingPart(numbers: readonly number[]): ReadonlySet<number> {
-  const ends: number[] = [];
-  const previous: (number | undefined)[] = [];
-  for (const [i, value] of numbers.entries()) {
-    let [low, high] = [0, ends.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((numbers[ends[middle] ?? 0] ?? 0) < value) low = middle + 1;
-      else high = middle;
-    }
-    previous[i] = ends[low - 1];
-    ends[low] = i;
-  }
-  const part = new Set<number>();
-  for (let at = ends.at(-1); at !== undefined; at = previous[at]) part.add(at);
-  return part;
 }

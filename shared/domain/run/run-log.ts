@@ -1,6 +1,7 @@
 // The log of presses in order, without what was taken back and with its corrections applied (R1, R6, R13 and R15 of
 // run-state.ts).
 
+import { compare } from '../../base/sorted.ts';
 import type { EventId, ItemId } from '../ids.ts';
 import type { Instant } from '../time.ts';
 import type { RunEvent } from './run-event.ts';
@@ -105,18 +106,14 @@ function sortPresses(events: readonly RunEvent[]): readonly RunEvent[] {
   for (const event of events) {
     if (!Number.isFinite(event.at)) continue;
     const twin = byId.get(event.id);
-    if (!twin || compare(event, twin) < 0) byId.set(event.id, event);
+    if (!twin || compareEvents(event, twin) < 0) byId.set(event.id, event);
   }
-  return [...byId.values()].sort(compare);
+  return [...byId.values()].sort(compareEvents);
 }
 
 /** Text comparison closes the gap that two events with one id (a broken peer) would leave in the order. */
-function compare(a: RunEvent, b: RunEvent): number {
-  return a.at - b.at || order(a.id, b.id) || order(JSON.stringify(a), JSON.stringify(b));
-}
-
-function order(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
+function compareEvents(a: RunEvent, b: RunEvent): number {
+  return a.at - b.at || compare(a.id, b.id) || compare(JSON.stringify(a), JSON.stringify(b));
 }
 
 /** `cleared` by a reset, `taken` by any other undo. */
@@ -128,11 +125,11 @@ function takenBack(sorted: readonly RunEvent[]): Record<'taken' | 'cleared', Rea
     if (undo.type !== 'undo' || taken.has(undo.id)) continue;
     const target = byId.get(undo.event);
     // A later undo is already settled: only earlier ones can be undone, so no two undo each other.
-    if (!target || (target.type === 'undo' && compare(target, undo) >= 0)) continue;
+    if (!target || (target.type === 'undo' && compareEvents(target, undo) >= 0)) continue;
     (undo.reset ? cleared : taken).add(target.id);
     if (undo.reset) continue;
     for (const rival of rivals.get(target.id) ?? []) {
-      if (rival.at >= target.at - AT_ONCE && compare(rival, undo) < 0) taken.add(rival.id);
+      if (rival.at >= target.at - AT_ONCE && compareEvents(rival, undo) < 0) taken.add(rival.id);
     }
   }
   return { taken, cleared };

@@ -1,5 +1,6 @@
 // The registers of one series, in the order of its meetings.
 
+import { compare } from '../../base/sorted.ts';
 import type { MeetingId } from '../ids.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import type { CalendarDate } from '../time.ts';
@@ -50,10 +51,6 @@ export function inOrder(a: MeetingRegister, b: MeetingRegister): number {
     (a.createdAt ?? 0) - (b.createdAt ?? 0) ||
     compare(a.meeting, b.meeting)
   );
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : Number(a > b);
 }
 
 /** The first three regular dates from `first` on whose meeting is still to come. */

@@ -2,6 +2,7 @@
 // held as Latin-1 strings.
 
 import { strFromU8, strToU8, unzlibSync, zlibSync } from 'fflate';
+import { bisect } from '../../base/sorted.ts';
 import { concat } from './font-tables.ts';
 
 export interface PdfObject {
@@ -36,7 +37,7 @@ export function openPdf(pdf: Uint8Array): PdfObjects {
     kind === 'n' ? Number(offset) : 0,
   );
   const sorted = offsets.toSorted((a, b) => a - b);
-  const endOf = (start: number): number => sorted[firstAbove(sorted, start)] ?? xref;
+  const endOf = (start: number): number => sorted[bisect(sorted, (at) => at <= start)] ?? xref;
   const changed = new Map<number, PdfObject>();
 
   const read = (id: number): PdfObject => {
@@ -52,7 +53,7 @@ export function openPdf(pdf: Uint8Array): PdfObjects {
     read(Number(capture(entries, new RegExp(`/${key} \\[?(\\d+)`))));
 
   const save = (): Uint8Array => {
-    const parts = [pdf.subarray(0, sorted[firstAbove(sorted, 0)])];
+    const parts = [pdf.subarray(0, sorted[bisect(sorted, (at) => at <= 0)])];
     let position = parts[0]?.length ?? 0;
     let table = `xref\n0 ${offsets.length}\n`;
     for (const [id, start] of offsets.entries()) {
@@ -100,15 +101,4 @@ function serialize({ id, entries, stream }: PdfObject): Uint8Array {
     `${id} 0 obj\n<<${dictionary}\n>>${stream && `\nstream\n${stream}\nendstream`}\nendobj\n`,
     true,
   );
-}
-
-/** Binary search. */
-function firstAbove(sorted: readonly number[], value: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle] ?? 0) > value) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findHits } from '../../../renderer/storage/search/find-hits.ts';
 import { createPassageIndex } from '../../../renderer/storage/search/passage-index.ts';
-import { isWithin } from '../../../renderer/storage/search/vocabulary.ts';
+import { editDistance } from '../../../shared/base/edit-distance.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { searchWords } from '../../../shared/domain/search/search-words.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
@@ -66,8 +66,9 @@ test('a long line is shown around what was asked for', () => {
 });
 
 test('a slip is a letter too many, too few, another, or two that changed places', () => {
-  for (const slip of ['budgett', 'budgt', 'bidget', 'bugdet']) expect(isWithin('budget', slip, 1)).toBe(true);
-  for (const other of ['gadget', 'bugedt', 'bud']) expect(isWithin('budget', other, 1)).toBe(false);
+  for (const slip of ['budgett', 'budgt', 'bidget', 'bugdet'])
+    expect(editDistance('budget', slip, 1)).toBe(1);
+  for (const other of ['gadget', 'bugedt', 'bud']) expect(editDistance('budget', other, 1)).toBe(2);
 });
 
 test('what is written in for hours is found as it is now, and the others as before', () => {

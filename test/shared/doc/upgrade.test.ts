@@ -4,14 +4,14 @@ import { editItem } from '../../../shared/doc/commands/items.ts';
 import { UPGRADE } from '../../../shared/doc/origins.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { metaOf, rootOf, SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
-import { checkVersion, UPGRADES, type UpgradeStep, upgrade } from '../../../shared/doc/upgrade.ts';
+import { checkVersion, type Migration, UPGRADES, upgrade } from '../../../shared/doc/upgrade.ts';
 import { createScene, fork, meet, updatesOf } from './peers.ts';
 
 const eachItem = (doc: Y.Doc, run: (item: Y.Map<unknown>) => void) => {
   for (const item of rootOf(doc, 'items').values()) if (item instanceof Y.Map) run(item);
 };
 
-const STEPS: readonly UpgradeStep[] = [
+const STEPS: readonly Migration[] = [
   {
     to: 2,
     run: (doc) => eachItem(doc, (item) => item.set('minutesPlanned', Number(item.get('duration')) || null)),

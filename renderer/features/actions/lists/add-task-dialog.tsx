@@ -79,8 +79,7 @@ function AddTaskForm({ all, onClose, onAdded }: Props & { readonly all: AllRegis
   return (
     <Dialog
       title={t('actions.add')}
-      isOpen
-      onOpenChange={onClose}
+      onClose={onClose}
       footer={
         <>
           <Button onPress={onClose}>{t('common.cancel')}</Button>

@@ -1,5 +1,6 @@
 // Sorts and groups the rows of a register. Pure: today is passed in.
 
+import { compare } from '../../../../shared/base/sorted.ts';
 import { formatDate, startOfWeek } from '../../../../shared/domain/calendar/display.ts';
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { KnownPeople } from '../../../../shared/domain/people/known-people.ts';
@@ -170,8 +171,4 @@ function numberKey(number: string): string {
 /** A key by which later days come first. */
 function latestFirst(day: CalendarDate | null): string {
   return day === null ? LAST : day.replace(/\d/g, (digit) => String(9 - Number(digit)));
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -5,7 +5,7 @@ import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual';
 import type { ReactNode } from 'react';
 import { useIsPrinting } from '../../../ui/printing.ts';
 import { useRegister } from '../register-context.ts';
-import { useRowFocus } from './use-row-focus.ts';
+import { useFocusOnRemoval } from './use-focus-on-removal.ts';
 
 export function VirtualRows<Row>(props: {
   readonly rows: readonly Row[];
@@ -19,7 +19,7 @@ export function VirtualRows<Row>(props: {
 }) {
   const { rows, keyOf, scroller } = props;
   const { isReport } = useRegister();
-  const { focusedRow, bodyProps } = useRowFocus(rows);
+  const { focusedRow, bodyProps } = useFocusOnRemoval(rows);
   const list = useVirtualizer<HTMLElement, HTMLTableRowElement>({
     count: rows.length,
     getScrollElement: () => scroller,

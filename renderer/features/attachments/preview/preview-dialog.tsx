@@ -63,7 +63,7 @@ export function PreviewDialog({ id, onShow, onClose }: PreviewDialogProps) {
   const percent = formatNumber(zoom, { style: 'percent' });
 
   return (
-    <Dialog title={file.name} size="full" isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
+    <Dialog title={file.name} size="full" onClose={onClose}>
       <div className={styles.preview}>
         <div role="toolbar" aria-label={t('attachments.preview.title')} className={styles.bar}>
           <IconButton

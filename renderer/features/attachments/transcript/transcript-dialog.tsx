@@ -28,7 +28,7 @@ export function TranscriptDialog({
   if (!file) return null;
   const isValid = typed === null || parseOffset(typed) !== null;
   return (
-    <Dialog title={file.name} size="lg" isOpen onOpenChange={(isOpen) => !isOpen && onClose()}>
+    <Dialog title={file.name} size="lg" onClose={onClose}>
       <div className={styles.controls}>
         <TextField
           label={t('attachments.transcript.offset')}

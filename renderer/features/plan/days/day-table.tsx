@@ -31,8 +31,8 @@ import { useItemMoves } from './moving/use-item-moves.ts';
 import { focusMenu, handleRowKey, shiftClicks } from './row-keys.ts';
 import { DayRows } from './rows/day-rows.tsx';
 import { useIgnoredWarnings } from './rows/use-ignored-warnings.ts';
+import { useFocusOnMove } from './use-focus-on-move.ts';
 import { useItemActs } from './use-item-acts.ts';
-import { useRowFocus } from './use-row-focus.ts';
 import { useSelection } from './use-selection.ts';
 
 export type TimesShown = 'both' | 'meeting' | 'mine';
@@ -61,7 +61,7 @@ export function DayTable(props: {
   const table = useRef<HTMLTableElement>(null);
   const onDayIndex = useCallback((index: number) => onDay(read().days[index]?.id ?? null), [onDay, read]);
   const moves = useItemMoves(onDayIndex);
-  useRowFocus(table);
+  useFocusOnMove(table);
   const { selected, select } = useSelection(day);
   const { remove } = useItemActs();
   const acts = useMemo<DayActs>(

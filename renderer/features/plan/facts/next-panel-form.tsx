@@ -20,12 +20,7 @@ export function NextMeetingDialog(props: {
 }) {
   const { entry, onClose } = props;
   return (
-    <Dialog
-      title={entry ? t('plan.announce.edit') : t('plan.announce.title')}
-      size="sm"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
-    >
+    <Dialog title={entry ? t('plan.announce.edit') : t('plan.announce.title')} size="sm" onClose={onClose}>
       <NextMeetingForm entry={entry} onClose={onClose} />
     </Dialog>
   );

@@ -32,12 +32,7 @@ export interface PlanNextProps {
 
 export function PlanNextDialog(props: PlanNextProps) {
   return (
-    <Dialog
-      title={t('plan.next.dialog')}
-      size="sm"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && props.onClose()}
-    >
+    <Dialog title={t('plan.next.dialog')} size="sm" onClose={props.onClose}>
       <PlanNextForm {...props} />
     </Dialog>
   );

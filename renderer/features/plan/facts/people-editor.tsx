@@ -36,12 +36,7 @@ export function PeopleEditor(props: { readonly isOpen: boolean; readonly onClose
   const mine = findPerson(list, claimIn({ claims: useClaims() }, user)?.person ?? ownPersonId(user))?.id;
   const attended = (person: Person) => attendedWords(person, days, (at) => clockAt(at, zone), shownPhrases());
   return (
-    <Dialog
-      title={t('common.people')}
-      size="lg"
-      isOpen={props.isOpen}
-      onOpenChange={(open) => !open && props.onClose()}
-    >
+    <Dialog title={t('common.people')} size="lg" isOpen={props.isOpen} onClose={props.onClose}>
       {!readOnly && <AddPeople />}
       {list.length === 0 ? (
         <Empty title={t('plan.people.empty')} text={t('plan.people.emptyHint')} />

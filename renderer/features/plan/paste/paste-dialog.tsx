@@ -30,12 +30,7 @@ export interface PasteDialogProps {
 
 export function PasteDialog(props: PasteDialogProps) {
   return (
-    <Dialog
-      title={t('plan.paste.title')}
-      size="xl"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && props.onClose()}
-    >
+    <Dialog title={t('plan.paste.title')} size="xl" onClose={props.onClose}>
       <AgendaForm {...props} />
     </Dialog>
   );

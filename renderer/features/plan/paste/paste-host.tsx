@@ -1,8 +1,9 @@
 // Where pasted agendas are taken: from a menu, from several lines pasted into quick entry, and anywhere on the page while
 // no text has the focus.
 
-import { createContext, type ReactNode, useCallback, useContext, useEffect, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
+import { createRequiredContext } from '../../../stores/required-context.ts';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
 import { usePlan } from '../plan-context.tsx';
 
@@ -10,13 +11,7 @@ const DIALOG = lazyCode(async () => (await import('./paste-dialog.tsx')).PasteDi
 
 export type PasteAgenda = (day: DayId | null, text: string) => void;
 
-const PasteAgendaContext = createContext<PasteAgenda | null>(null);
-
-export function usePasteAgenda(): PasteAgenda {
-  const paste = useContext(PasteAgendaContext);
-  if (!paste) throw new Error('usePasteAgenda outside of PasteHost');
-  return paste;
-}
+export const [PasteAgendaContext, usePasteAgenda] = createRequiredContext<PasteAgenda>('PasteAgendaContext');
 
 /** `day` is the one that is shown. */
 export function PasteHost(props: {

@@ -25,12 +25,7 @@ export interface PasteProposalsProps {
 
 export function PasteProposals(props: PasteProposalsProps) {
   return (
-    <Dialog
-      title={t('proposals.paste.title')}
-      size="xl"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && props.onClose()}
-    >
+    <Dialog title={t('proposals.paste.title')} size="xl" onClose={props.onClose}>
       <ProposalsForm {...props} />
     </Dialog>
   );

@@ -54,7 +54,7 @@ export function ProposalDialogs(props: {
       }
       size={open?.kind === 'edit' ? 'md' : 'sm'}
       isOpen={open !== null && proposal !== null}
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
     >
       {open?.kind === 'schedule' && form && <ScheduleForm {...form} day={props.day} onDay={props.onDay} />}
       {open?.kind === 'merge' && form && <MergeForm {...form} />}

@@ -3,6 +3,7 @@
 
 import { type DragEvent, useMemo, useState } from 'react';
 import type { ProposalId } from '../../../../shared/domain/ids.ts';
+import { dropIndex } from '../drop-index.ts';
 import { usePlan } from '../plan-context.tsx';
 import type { ProposalMoves } from './use-proposal-moves.ts';
 
@@ -24,7 +25,7 @@ export function useCardDrag(moves: ProposalMoves, canMove: boolean) {
       if (!canMove || dragged?.kind !== 'proposal') return;
       event.preventDefault();
       event.dataTransfer.dropEffect = 'move';
-      const dropAt = indexUnder(event, dragged.proposal);
+      const dropAt = dropIndex(event, '[data-proposal]', [dragged.proposal]);
       setState((last) =>
         last.dropAt === dropAt && last.dragged === dragged.proposal
           ? last
@@ -61,21 +62,10 @@ export function useCardDrag(moves: ProposalMoves, canMove: boolean) {
         const dragged = drag.current;
         if (!canMove || dragged?.kind !== 'proposal') return;
         event.preventDefault();
-        const index = indexUnder(event, dragged.proposal);
+        const index = dropIndex(event, '[data-proposal]', [dragged.proposal]);
         if (index !== moves.indexOf(dragged.proposal)) moves.moveTo(dragged.proposal, index);
       },
     };
   }, [canMove, drag, moves]);
   return { state, handlers };
-}
-
-function indexUnder(event: DragEvent<HTMLElement>, dragged: ProposalId): number {
-  const cards = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-proposal]')].filter(
-    (card) => card.dataset.proposal !== dragged,
-  );
-  const index = cards.findIndex((card) => {
-    const box = card.getBoundingClientRect();
-    return event.clientY < box.top + box.height / 2;
-  });
-  return index < 0 ? cards.length : index;
 }

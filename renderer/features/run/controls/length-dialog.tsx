@@ -26,7 +26,7 @@ export function LengthDialog({ onClose }: { readonly onClose: () => void }) {
     onClose();
   };
   return (
-    <Dialog title={t('run.duration.title')} isOpen onOpenChange={(open) => !open && onClose()} size="sm">
+    <Dialog title={t('run.duration.title')} onClose={onClose} size="sm">
       <form
         className={styles.form}
         onSubmit={(event) => {

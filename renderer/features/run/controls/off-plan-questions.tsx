@@ -30,8 +30,7 @@ export function StartQuestion({ item, onClose }: { readonly item: ItemId; readon
     <Dialog
       title={t('run.otherDate.title', { unit: runUnit(days), date: day })}
       role="alertdialog"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
       size="sm"
       footer={
         <>
@@ -78,8 +77,7 @@ export function RehearsalQuestion(props: {
     <Dialog
       title={t('run.rehearsal.title')}
       role="alertdialog"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
       size="sm"
       footer={
         <>
@@ -113,8 +111,7 @@ export function GapQuestion(props: { readonly move: Move; readonly gap: Gap; rea
   return (
     <Dialog
       title={isEnd ? t('run.leftRunning.title', { unit }) : t('run.leftRunning.itemTitle')}
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
       size="sm"
     >
       <div className={form.form}>

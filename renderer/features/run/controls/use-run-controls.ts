@@ -33,7 +33,7 @@ import {
 import { editTimes } from '../../../session/meeting/run/timer-memory.ts';
 import type { RunFacts } from '../../../session/meeting/run/use-run-facts.ts';
 import { useServices } from '../../../session/services.tsx';
-import { useTell } from './use-tell.ts';
+import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import type { FocusMinutes } from './use-typing-focus.ts';
 
 export interface RunControls {
@@ -75,7 +75,7 @@ export function useRunControls(deps: {
 }): RunControls {
   const open = useOpenMeeting();
   const services = useServices();
-  const tell = useTell();
+  const tell = useUndoToast(open.undo);
   const { facts, previous, show, ask, focusMinutes } = deps;
 
   return useMemo(() => {
@@ -89,19 +89,19 @@ export function useRunControls(deps: {
     const justMoved = () => hasJustMoved(state, sync.clock.now());
     const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item) ?? '';
 
-    /** For the way back, which leads to what was live. */
-    const toLive = () => state.item && show(state.item);
+    /** Undoing it, also by key, leads back to what was live. */
+    const tellMove = (text: string) => {
+      undo.whenUndone(() => state.item && show(state.item));
+      tell(text);
+    };
 
     const make = (move: Move, endedAt?: Instant) => {
       if (blocked() || state.item === null) return;
       focusMinutes(move.type !== 'resume');
       makeMove(open, services, state.item, move, endedAt);
-      if (move.type === 'end') tell(t('run.toast.ended', { unit: runUnit(days) }), toLive);
+      if (move.type === 'end') tellMove(t('run.toast.ended', { unit: runUnit(days) }));
       else if ('to' in move) {
-        tell(
-          t(move.type === 'next' ? 'run.toast.movedOn' : 'run.backTo', { title: titleOf(move.to) }),
-          toLive,
-        );
+        tellMove(t(move.type === 'next' ? 'run.toast.movedOn' : 'run.backTo', { title: titleOf(move.to) }));
         show(move.to);
       } else if (endedAt) tell(t('run.toast.started', { title: titleOf(state.item) }));
     };
@@ -142,7 +142,7 @@ export function useRunControls(deps: {
           resetPresses(open, services, pressesToReset(meeting.getState(), zone));
           if (item) append({ type: 'start', item });
         }, LOCAL);
-        tell(t('run.toast.reset'), toLive);
+        tellMove(t('run.toast.reset'));
         const first = item ?? runOrder(timed ? [timed] : [])[0]?.item.id;
         if (first) show(first);
       },
@@ -176,8 +176,7 @@ export function useRunControls(deps: {
           minutes > 0
             ? t('run.toast.extended', { count: minutes })
             : t('run.toast.shortened', { count: -minutes }),
-          null,
-          'length',
+          { subject: 'length' },
         );
       },
       replan: (changes, act) => {
@@ -192,12 +191,12 @@ export function useRunControls(deps: {
       shift: (day, minutes) => {
         if (blocked()) return;
         append({ type: 'shift', day, minutes });
-        tell(t('run.toast.shifted', { count: minutes }), null, 'shift');
+        tell(t('run.toast.shifted', { count: minutes }), { subject: 'shift' });
       },
       handOver: (role, person, name) => {
         if (blocked()) return;
         append({ type: 'hand-over', role, person });
-        tell(handOverWords(role, name), null, role);
+        tell(handOverWords(role, name), { subject: role });
       },
     };
   }, [open, services, tell, facts, previous, show, ask, focusMinutes]);

@@ -1,19 +1,11 @@
 // The room of the running meeting: who was recorded in it, and whether attendance is being taken in this window.
 
-import {
-  createContext,
-  type ReactNode,
-  type RefObject,
-  useContext,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { type Attendance, readAttendance } from '../../../../shared/domain/attendance/attendance.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
+import { createRequiredContext } from '../../../stores/required-context.ts';
 import { bindKeys } from '../../../ui/keyboard/bind-keys.ts';
 import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
 import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
@@ -34,13 +26,7 @@ export interface Room {
   readonly button: RefObject<HTMLButtonElement | null>;
 }
 
-const RoomContext = createContext<Room | null>(null);
-
-export function useRoom(): Room {
-  const room = useContext(RoomContext);
-  if (!room) throw new Error('useRoom outside of the Run view');
-  return room;
-}
+export const [RoomContext, useRoom] = createRequiredContext<Room>('RoomContext');
 
 export function RoomProvider(props: { readonly columns: Columns; readonly children: ReactNode }) {
   const { side, toggle } = props.columns;

@@ -72,8 +72,7 @@ export function ReplanDialog({ live, onClose }: { readonly live: RunItem; readon
           ? t('run.replan.behind', { duration: minutesWord(behind) })
           : t('run.replan.title')
       }
-      isOpen
-      onOpenChange={(open) => !open && onClose()}
+      onClose={onClose}
       size="md"
       footer={
         <>

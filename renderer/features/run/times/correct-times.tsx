@@ -15,8 +15,8 @@ import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Select } from '../../../ui/controls/select.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import { useUndoToast } from '../../../ui/overlays/use-undo-toast.ts';
 import form from '../controls/length-dialog.module.css';
-import { useTell } from '../controls/use-tell.ts';
 import { MomentForm, momentWord } from './moment-form.tsx';
 import styles from './times-view.module.css';
 
@@ -49,7 +49,7 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
   const { day, zone, onClose } = props;
   const open = useOpenMeeting();
   const services = useServices();
-  const tell = useTell();
+  const tell = useUndoToast(open.undo);
   const run = useMeeting((meeting) => meeting.run);
   const days = useMeeting((meeting) => meeting.days);
   const turns = turnsOf(day, { days, run }, zone, open.sync.clock.now());
@@ -62,7 +62,7 @@ function CorrectDialog(props: { readonly day: Day; readonly zone: TimeZone; read
       when: momentWord(at, zone),
     });
   return (
-    <Dialog title={t('run.correct.title')} isOpen onOpenChange={(isOpen) => !isOpen && onClose()} size="sm">
+    <Dialog title={t('run.correct.title')} onClose={onClose} size="sm">
       <div className={form.form}>
         <Select
           label={t('run.correct.which')}

@@ -66,8 +66,7 @@ export function RestoreDialog(props: {
     <Dialog
       title={t('desktop.restore.title')}
       size="lg"
-      isOpen
-      onOpenChange={() => busy || props.onClose(hasRestored.current)}
+      onClose={() => busy || props.onClose(hasRestored.current)}
       footer={
         <>
           <Button isPending={busy} onPress={() => void run(chooseFolder)}>

@@ -43,7 +43,7 @@ export function ShareDialog(props: ShareDialogProps) {
   if (hasLeft) return null;
   return (
     <>
-      <Dialog title={t('share.title')} size="md" isOpen onOpenChange={(isOpen) => !isOpen && props.onClose()}>
+      <Dialog title={t('share.title')} size="md" onClose={props.onClose}>
         <div className={styles.name}>
           <NamePart onName={props.onName} />
         </div>

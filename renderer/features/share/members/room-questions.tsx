@@ -36,8 +36,7 @@ export function Question(props: {
     <Dialog
       title={props.title}
       role="alertdialog"
-      isOpen
-      onOpenChange={(isOpen) => !isOpen && props.onClose()}
+      onClose={props.onClose}
       size="sm"
       footer={
         <>

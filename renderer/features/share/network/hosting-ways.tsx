@@ -77,8 +77,7 @@ function InternetWay({ relays, onAdd }: HostingProps): ReactNode {
           title={t('share.hosting.internetAsk')}
           role="alertdialog"
           size="sm"
-          isOpen
-          onOpenChange={setAsks}
+          onClose={() => setAsks(false)}
           footer={
             <>
               <Button onPress={() => setAsks(false)}>{t('common.cancel')}</Button>

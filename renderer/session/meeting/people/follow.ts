@@ -1,8 +1,8 @@
 // Going where somebody is, and staying with them: the state that the top bar, the list of people and the editors share.
 // Who moves the view is features/presence.
 
-import { createContext, use } from 'react';
 import type { StoreApi } from 'zustand/vanilla';
+import { createRequiredContext } from '../../../stores/required-context.ts';
 
 export interface FollowState {
   /** Whose caret is to be brought into view. */
@@ -21,10 +21,4 @@ export interface Follow {
   readonly shown: (user: string) => void;
 }
 
-export const FollowContext = createContext<Follow | null>(null);
-
-export function useFollow(): Follow {
-  const follow = use(FollowContext);
-  if (!follow) throw new Error('useFollow outside of FollowProvider');
-  return follow;
-}
+export const [FollowContext, useFollow] = createRequiredContext<Follow>('FollowContext');

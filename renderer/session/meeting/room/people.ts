@@ -1,6 +1,7 @@
 // Who is here, from the sessions that are connected: one entry for each other person, the session last active speaks for
 // them. Pure, time is passed in. A list changes only when something that is shown has changed.
 
+import { equalBytes } from '../../../../shared/base/equal-bytes.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import type { RemotePeer } from '../../../sync/transport.ts';
 import { cleanName } from '../../identity.ts';
@@ -167,13 +168,9 @@ function samePerson(a: PersonHere, b: PersonHere): boolean {
   );
 }
 
-function sameCaret(a: PersonHere['caret'], b: PersonHere['caret']): boolean {
+export function sameCaret(a: PersonHere['caret'], b: PersonHere['caret']): boolean {
   if (a === null || b === null) return a === b;
   return (
-    a.item === b.item && a.field === b.field && sameBytes(a.anchor, b.anchor) && sameBytes(a.head, b.head)
+    a.item === b.item && a.field === b.field && equalBytes(a.anchor, b.anchor) && equalBytes(a.head, b.head)
   );
-}
-
-export function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }

@@ -7,7 +7,7 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { PeerColour } from '../../../../shared/domain/people/peer-colour.ts';
 import type { Identity } from '../../identity.ts';
 import type { Caret } from '../../sync-types.ts';
-import { sameBytes } from './people.ts';
+import { sameCaret } from './people.ts';
 import { type PresenceState, writePresence } from './presence-state.ts';
 
 export interface Place {
@@ -91,11 +91,4 @@ export function createPresence(
       stopTyping.cancel();
     },
   };
-}
-
-function sameCaret(a: Caret | null, b: Caret | null): boolean {
-  if (a === null || b === null) return a === b;
-  return (
-    a.item === b.item && a.field === b.field && sameBytes(a.anchor, b.anchor) && sameBytes(a.head, b.head)
-  );
 }

@@ -1,5 +1,6 @@
 // Names of people inside running text: what looks like one, how lists of them are taken apart, which are one slip apart.
 
+import { editDistance } from '../../../base/edit-distance.ts';
 import { contains, isBlank, isBlock, isElement, oneLine, textOf } from '../../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../../tree/html-tree.ts';
 
@@ -110,7 +111,7 @@ export function lookAlike(name: string, known: readonly string[]): string | null
   const fold = (text: string): string =>
     nameKey(text).normalize('NFD').replace(/\p{M}/gu, '').replaceAll('ı', 'i');
   const own = fold(name);
-  const close = known.filter((other) => slips(own, fold(other)) <= (own.length > 12 ? 2 : 1));
+  const close = known.filter((other) => editDistance(own, fold(other), 2) <= (own.length > 12 ? 2 : 1));
   if (close.length === 1) return close[0] ?? null;
   const partly = known.filter((other) => isShortFor(own, fold(other)) || isShortFor(fold(other), own));
   return close.length === 0 && partly.length === 1 ? (partly[0] ?? null) : null;
@@ -124,25 +125,4 @@ function isShortFor(short: string, full: string): boolean {
   if (parts.length === 1) return parts[0] === words[0] || parts[0] === words.at(-1);
   const picked = parts.length === words.length ? words : [words[0] ?? '', ...words.slice(1 - parts.length)];
   return parts.every((part, i) => part === picked[i] || (part.length === 1 && picked[i]?.startsWith(part)));
-}
-
-/** Edits (insert, delete, replace, swap of neighbours) between two names; any number over 2 is 3. */
-function slips(a: string, b: string): number {
-  if (Math.abs(a.length - b.length) > 2) return 3;
-  let before: number[] = [];
-  let last = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i += 1) {
-    const row = [i];
-    for (let j = 1; j <= b.length; j += 1) {
-      const same = a[i - 1] === b[j - 1] ? 0 : 1;
-      let least = Math.min((last[j] ?? 0) + 1, (row[j - 1] ?? 0) + 1, (last[j - 1] ?? 0) + same);
-      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]) {
-        least = Math.min(least, (before[j - 2] ?? 0) + 1);
-      }
-      row.push(least);
-    }
-    before = last;
-    last = row;
-  }
-  return Math.min(last[b.length] ?? 3, 3);
 }

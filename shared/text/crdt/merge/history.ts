@@ -1,6 +1,7 @@
 // The causal order of a strand's edits: what each writer had seen, and so what the strand said to them.
 // An operation is a character, a split marker, a record or a field's value; its id says who wrote it, and when.
 
+import { bisect } from '../../../base/sorted.ts';
 import { type CharId, indexInRanges, keyOf } from '../char-ids.ts';
 import type { Char, Context, Edit, Span } from '../model.ts';
 
@@ -97,12 +98,7 @@ export class History {
   /** What the writer of an operation had seen. */
   viewOf({ client, clock }: CharId): Epoch {
     const epochs = this.#epochs.get(client) ?? [];
-    let [low, high] = [0, epochs.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((epochs[middle] as Epoch).clock <= clock) low = middle + 1;
-      else high = middle;
-    }
+    const low = bisect(epochs, (epoch) => epoch.clock <= clock);
     if (low === 0)
       this.#epochs.set(client, [this.#withUndos(toEpoch({ client, clock: -1 }, null, () => 0)), ...epochs]);
     return this.#epochs.get(client)?.[Math.max(0, low - 1)] as Epoch;

@@ -1,5 +1,6 @@
 // Reads and validates the records among a strand's attributes, and notes on its characters which of them name each.
 
+import { bisect } from '../../../base/sorted.ts';
 import { type CharId, isCount, isTuples } from '../char-ids.ts';
 import { type Context, type Edit, LOST, type Move, RESTORATION, type Span } from '../model.ts';
 
@@ -129,11 +130,5 @@ function toStretches(edits: readonly Edit[]): Map<number, Stretch[]> | null {
 }
 
 function indexAt(stretches: readonly Stretch[], clock: number): number {
-  let [low, high] = [0, stretches.length];
-  while (high - low > 1) {
-    const middle = (low + high) >> 1;
-    if ((stretches[middle] as Stretch).from <= clock) low = middle;
-    else high = middle;
-  }
-  return low;
+  return Math.max(0, bisect(stretches, ({ from }) => from <= clock) - 1);
 }

@@ -1,5 +1,6 @@
 // Writes the fewest moves that bring segments into a wanted order.
 
+import { longestIncreasing } from '../../../base/sorted.ts';
 import { keyOf } from '../char-ids.ts';
 import { MOVE, type Segment } from '../model.ts';
 import { baseOrder, replayMoves } from '../read/order.ts';
@@ -58,22 +59,4 @@ function findStaying(places: readonly number[], wanted: readonly Wanted[]): Set<
     for (const i of longestIncreasing(fitting, places)) stays.add(i);
   }
   return stays;
-}
-
-function longestIncreasing(indexes: readonly number[], values: readonly number[]): number[] {
-  const tails: number[] = [];
-  const previous = new Map<number, number | undefined>();
-  for (const i of indexes) {
-    let [low, high] = [0, tails.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (Number(values[tails[middle] ?? 0]) < Number(values[i])) low = middle + 1;
-      else high = middle;
-    }
-    previous.set(i, tails[low - 1]);
-    tails[low] = i;
-  }
-  const found: number[] = [];
-  for (let i = tails.at(-1); i !== undefined; i = previous.get(i)) found.push(i);
-  return found;
 }

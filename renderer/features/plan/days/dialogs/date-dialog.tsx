@@ -17,12 +17,7 @@ export function DateDialog(props: {
 }) {
   const { isOpen, onClose } = props;
   return (
-    <Dialog
-      title={t('plan.date.title')}
-      size="sm"
-      isOpen={isOpen}
-      onOpenChange={(open) => !open && onClose()}
-    >
+    <Dialog title={t('plan.date.title')} size="sm" isOpen={isOpen} onClose={onClose}>
       <DateForm {...props} />
     </Dialog>
   );

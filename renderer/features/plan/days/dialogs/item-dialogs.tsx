@@ -45,7 +45,7 @@ export const ItemDialogs = memo(function ItemDialogs(props: {
       }
       size="sm"
       isOpen={open !== null && item !== undefined}
-      onOpenChange={(isOpen) => !isOpen && onClose()}
+      onClose={onClose}
     >
       {open?.kind === 'move' && <MoveForm items={ids} onDone={onClose} />}
       {open?.kind === 'shift' && <ShiftForm items={ids} onDone={onClose} />}

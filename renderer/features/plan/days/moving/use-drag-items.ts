@@ -10,6 +10,7 @@ import type { TimeZone } from '../../../../../shared/domain/time.ts';
 import { t } from '../../../../../shared/i18n/translate.ts';
 import { isSamePlace } from '../../../../session/meeting/agenda/move-target.ts';
 import { announce } from '../../../../ui/overlays/live-region.tsx';
+import { dropIndex } from '../../drop-index.ts';
 import { type Dragged, type DragPreview, previewMove, previewProposal } from '../../logic/drag-preview.ts';
 import { firstStart } from '../../logic/first-start.ts';
 import { usePlan } from '../../plan-context.tsx';
@@ -93,16 +94,7 @@ function placeUnder(event: DragEvent<HTMLElement>, dragged: Dragged, days: reado
   const { block, round } = (row?.dataset ?? {}) as { block?: BlockId; round?: ItemId };
   if (!row || block === undefined) return null;
   const moving: readonly string[] = dragged.kind === 'items' ? dragged.items : [dragged.proposal];
-  const indexAmong = (selector: string) => {
-    const rows = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)].filter(
-      (row) => !moving.includes(row.dataset.item ?? ''),
-    );
-    const index = rows.findIndex((row) => {
-      const box = row.getBoundingClientRect();
-      return event.clientY < box.top + box.height / 2;
-    });
-    return index < 0 ? rows.length : index;
-  };
+  const indexAmong = (selector: string) => dropIndex(event, selector, moving);
   const isRound = (id: ItemId) => findItem(days, id)?.item.kind === 'round';
   if (round !== undefined && dragged.kind === 'items' && !dragged.items.some(isRound))
     return { round, index: indexAmong(`[data-item][data-round="${CSS.escape(round)}"]`) };

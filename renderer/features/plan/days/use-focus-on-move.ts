@@ -4,7 +4,7 @@ import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
  * Keeps the focus in the row it is in when the row goes to another day, by whomever, and is made anew there. What only
  * changes its place gets the focus back from React.
  */
-export function useRowFocus(table: RefObject<HTMLElement | null>): void {
+export function useFocusOnMove(table: RefObject<HTMLElement | null>): void {
   const last = useRef<{ readonly item: string; readonly cell: string } | null>(null);
   useEffect(() => {
     const note = ({ target }: FocusEvent) => {

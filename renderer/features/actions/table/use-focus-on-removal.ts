@@ -4,7 +4,7 @@ import { type FocusEvent, useEffect, useRef } from 'react';
  * Knows which row of a long table has the focus. When that row goes, because it is done or filtered out, the one in its
  * place gets it: who works through a list by key stays in it.
  */
-export function useRowFocus(rows: readonly unknown[]) {
+export function useFocusOnRemoval(rows: readonly unknown[]) {
   const body = useRef<HTMLTableSectionElement>(null);
   const held = useRef<{ readonly row: number; readonly cell: number } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a row goes when there are other rows
