@@ -26,7 +26,7 @@ export function LicensesRow(): ReactNode {
       <Button isPending={phase === 'loading'} onPress={() => void show().catch(() => setPhase('failed'))}>
         {t('settings.about.showLicenses')}
       </Button>
-      <Dialog title={title} size="lg" isOpen={phase === 'open'} onOpenChange={() => setPhase('closed')}>
+      <Dialog title={title} size="lg" isOpen={phase === 'open'} onClose={() => setPhase('closed')}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: lets the keyboard scroll the text */}
         <article lang="en" aria-label={title} tabIndex={0} className={styles.licenses}>
           {text}
