@@ -60,6 +60,7 @@ linux:
 
 mac:
   category: public.app-category.productivity
+  minimumSystemVersion: "13.0"
   hardenedRuntime: true
   darkModeSupport: true
 

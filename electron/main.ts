@@ -34,6 +34,7 @@ import { guardNavigation } from './security/navigation.ts';
 import { limitPermissions } from './security/permissions.ts';
 import { limitRequests } from './security/requests.ts';
 import { setSwitches } from './security/switches.ts';
+import { createFileDialogs } from './services/file-dialogs.ts';
 import { finishWrites } from './services/finish-writes.ts';
 import { createHandedFiles, filesInArguments } from './services/handed-files.ts';
 import { inviteRoute } from './services/invite-links.ts';
@@ -150,9 +151,8 @@ async function boot(): Promise<void> {
   const system: Integration = integrate(window, settings, ICON, log.writeError);
   const markOrigin = createMarkOrigin({ ...SYSTEM, report: log.writeError });
   const files: FileHost = {
-    dialog,
+    dialog: createFileDialogs(dialog, settings, () => app.getPath('documents')),
     windowOf: (sender) => BrowserWindow.fromWebContents(sender),
-    documentsFolder: () => app.getPath('documents'),
     openFile,
     saveFile: listingAsRecent(app, saveFile),
     saveForeign: createSaveForeign(saveFile, markOrigin, (path) => shell.showItemInFolder(path)),

@@ -1,12 +1,12 @@
 // Files through the system's dialogs. The page never names a folder: the user does, in the dialog.
 
-import { join } from 'node:path';
-import type { BrowserWindow, Dialog, WebContents } from 'electron';
+import type { BrowserWindow, WebContents } from 'electron';
 import { fail, ok, type Result } from '../../shared/base/result.ts';
 import { t, translate } from '../../shared/i18n/translate.ts';
 import type { Answer, OpenedFile, RequestChannel } from '../../shared/ipc/contract.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import { selectionProblem } from '../../shared/ipc/limits.ts';
+import type { FileDialogs } from '../services/file-dialogs.ts';
 import type { HandedFiles } from '../services/handed-files.ts';
 import type { LargeSaves } from '../services/large-saves.ts';
 import type { OpenFile } from '../services/open-file.ts';
@@ -16,10 +16,8 @@ import { filtersFor, openFilters } from './file-filters.ts';
 import type { Handlers } from './handle.ts';
 
 export interface FileHost {
-  readonly dialog: Pick<Dialog, 'showOpenDialog' | 'showSaveDialog'>;
+  readonly dialog: FileDialogs;
   windowOf(sender: WebContents): BrowserWindow | null;
-  /** Where the save dialog starts. */
-  documentsFolder(): string;
   readonly openFile: OpenFile;
   readonly saveFile: SaveFile;
   /** For what came from others. */
@@ -103,7 +101,7 @@ async function askWhere(
   if (!window) return fail(windowGone());
   const chosen = await host.dialog.showSaveDialog(window, {
     title: t('desktop.file.save', { name }),
-    defaultPath: join(host.documentsFolder(), name),
+    defaultPath: name,
     filters: filtersFor(name),
     properties: ['createDirectory', 'showOverwriteConfirmation'],
   });

@@ -7,7 +7,7 @@ import { apiOf, mayCarryToken, type TrackerApi } from '../../shared/domain/ticke
 import { t } from '../../shared/i18n/translate.ts';
 import type { IpcError } from '../../shared/ipc/errors.ts';
 import type { Fetched, TicketChannel } from '../../shared/ipc/tickets.ts';
-import { hasKeychain, type SystemKeychain } from '../security/keychain.ts';
+import { decrypt, encrypt, type SystemKeychain } from '../security/keychain.ts';
 import { type HttpGet, readTicket } from '../services/read-ticket.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
 import type { Handlers } from './handle.ts';
@@ -35,7 +35,7 @@ export function ticketHandlers(parts: TicketParts): Pick<Handlers, TicketChannel
     const result = { found: [] as Fetched['found'][number][], missing: [] as string[], problem: null };
     const encrypted = stored()[api.root];
     if (encrypted === undefined) return { ...result, problem: 'disconnected' };
-    const authorization = encrypted && decrypt(keychain, api.root, encrypted);
+    const authorization = encrypted && (await decrypt(keychain, encrypted, `${api.root} `));
     if (authorization === null) return { ...result, problem: 'locked' };
     const retryAt = limitedUntil.get(api.root) ?? 0;
     if (retryAt > now()) return { ...result, problem: 'limited', retryAt };
@@ -65,18 +65,18 @@ export function ticketHandlers(parts: TicketParts): Pick<Handlers, TicketChannel
   return {
     'tickets:connections': () =>
       ok(Object.entries(stored()).map(([root, encrypted]) => ({ root, hasToken: encrypted !== '' }))),
-    'tickets:connect': ({ tracker, email, token }) => {
+    'tickets:connect': async ({ tracker, email, token }) => {
       const api = apiIn(tracker);
       if (!api) return refuse(t('desktop.error.invalidRequest'));
-      let encrypted = stored()[api.root] ?? '';
+      let encrypted: string | null = stored()[api.root] ?? '';
       if (token !== '') {
         if (!/^[!-~]+$/.test(token)) return refuse(t('tickets.token.invalid'));
         if (!mayCarryToken(api)) return refuse(t('tickets.token.plainHttp'));
-        if (!hasKeychain(keychain)) return refuse(t('tickets.token.noKeychain'));
         const basic =
           api.kind === 'jira' && email !== '' && Buffer.from(`${email}:${token}`).toString('base64');
         const authorization = basic ? `Basic ${basic}` : `Bearer ${token}`;
-        encrypted = keychain.encryptString(`${api.root} ${authorization}`).toString('base64');
+        encrypted = await encrypt(keychain, `${api.root} ${authorization}`);
+        if (encrypted === null) return refuse(t('tickets.token.noKeychain'));
         limitedUntil.delete(api.root);
       }
       const others = Object.entries(stored()).filter(([root]) => root !== api.root);
@@ -100,14 +100,4 @@ export function ticketHandlers(parts: TicketParts): Pick<Handlers, TicketChannel
 function apiIn(line: string): TrackerApi | null {
   const tracker = parseTracker(line);
   return tracker && apiOf(tracker);
-}
-
-/** `null` where the keychain is locked or a different one, or the token is that of another API. */
-function decrypt(keychain: SystemKeychain, root: string, encrypted: string): string | null {
-  try {
-    const text = keychain.decryptString(Buffer.from(encrypted, 'base64'));
-    return text.startsWith(`${root} `) ? text.slice(root.length + 1) : null;
-  } catch {
-    return null;
-  }
 }

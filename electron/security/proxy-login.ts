@@ -3,9 +3,10 @@ import type { AuthInfo } from 'electron';
 import * as v from 'valibot';
 import type { ProxyAnswer, ProxyStatus } from '../../shared/ipc/shell.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
-import { hasKeychain, type SystemKeychain } from './keychain.ts';
+import { decrypt, encrypt, type SystemKeychain } from './keychain.ts';
 
 const CREDENTIALS = v.object({ address: v.string(), username: v.string(), password: v.string() });
+const CREDENTIALS_JSON = v.pipe(v.string(), v.parseJson(), CREDENTIALS);
 export type Credentials = v.InferOutput<typeof CREDENTIALS>;
 
 /**
@@ -25,7 +26,7 @@ export interface ProxyLoginParts {
 export interface ProxyLogin {
   status(): ProxyStatus | null;
   /** `null` fails the request. None waits for the user: the page's sockets time out, and connect again. */
-  challenge(url: string, by: Pick<AuthInfo, 'isProxy' | 'host' | 'port'>): Credentials | null;
+  challenge(url: string, by: Pick<AuthInfo, 'isProxy' | 'host' | 'port'>): Promise<Credentials | null>;
   answer(answer: ProxyAnswer): Promise<void>;
 }
 
@@ -42,10 +43,18 @@ export function createProxyLogin(parts: ProxyLoginParts): ProxyLogin {
     parts.onChange();
   }
 
-  function credentialsFor(address: string): Credentials | null {
+  async function rememberedFor(address: string): Promise<Credentials | null> {
     const stored = settings.current.proxyLogin;
-    const known = [entered, stored?.address === address ? decrypt(keychain, stored.encrypted) : null];
-    return known.find((each) => each?.address === address) ?? null;
+    if (stored?.address !== address) return null;
+    const read = v.safeParse(CREDENTIALS_JSON, await decrypt(keychain, stored.encrypted));
+    return read.success ? read.output : null;
+  }
+
+  async function remember(credentials: Credentials): Promise<void> {
+    const encrypted = await encrypt(keychain, JSON.stringify(credentials));
+    // The user may have signed out while the keychain was asked.
+    if (encrypted && entered === credentials)
+      await settings.change({ proxyLogin: { address: credentials.address, encrypted } });
   }
 
   async function forget(address: string): Promise<void> {
@@ -56,12 +65,13 @@ export function createProxyLogin(parts: ProxyLoginParts): ProxyLogin {
 
   return {
     status: () => status,
-    challenge(url, { isProxy, host, port }) {
+    async challenge(url, { isProxy, host, port }) {
       // A sync server has no password, and must not get the proxy's.
       if (!isProxy) return null;
       const address = `${host}:${port}`;
+      const stored = await rememberedFor(address);
       if (status?.address === address && status.phase !== 'signed-in') return null;
-      const credentials = credentialsFor(address);
+      const credentials = [entered, stored].find((each) => each?.address === address);
       const isRefused = parts.now() - (answeredAt.get(url) ?? -Infinity) < REFUSAL_MS;
       if (credentials && !isRefused) {
         answeredAt.set(url, parts.now());
@@ -79,10 +89,7 @@ export function createProxyLogin(parts: ProxyLoginParts): ProxyLogin {
       const writes = [forget(address), parts.clearAuthCache()];
       if (answer.action === 'sign-in') {
         entered = { address, username: answer.username, password: answer.password };
-        if (answer.remember && hasKeychain(keychain)) {
-          const encrypted = keychain.encryptString(JSON.stringify(entered)).toString('base64');
-          void settings.change({ proxyLogin: { address, encrypted } });
-        }
+        if (answer.remember) writes.push(remember(entered));
       }
       show(address, PHASE_AFTER[answer.action]);
       await Promise.all(writes);
@@ -91,12 +98,3 @@ export function createProxyLogin(parts: ProxyLoginParts): ProxyLogin {
 }
 
 const PHASE_AFTER = { 'sign-in': 'signed-in', 'sign-out': 'signed-out', ask: 'asking' } as const;
-
-function decrypt(keychain: SystemKeychain, encrypted: string): Credentials | null {
-  try {
-    return v.parse(CREDENTIALS, JSON.parse(keychain.decryptString(Buffer.from(encrypted, 'base64'))));
-  } catch {
-    // The keychain is locked, missing or a different one.
-    return null;
-  }
-}

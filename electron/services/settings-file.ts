@@ -31,6 +31,8 @@ const settingsCheck = v.object({
   /** Where each timer was, by its kind and the displays that were there. */
   timers: v.optional(v.record(v.string(), timerCheck), {}),
   backupFolder: v.exactOptional(v.string()),
+  /** Where the dialogs for files and for folders start. */
+  dialogFolders: v.exactOptional(v.record(v.string(), v.string())),
   backupsOff: v.exactOptional(v.boolean()),
   /** The page's, so that the next start has it before the page loads. */
   language: v.exactOptional(v.string()),
@@ -54,6 +56,7 @@ export interface Settings {
   readonly lastDisplay: string | null;
   readonly timers: Readonly<Record<string, TimerPlace>>;
   readonly backupFolder?: string;
+  readonly dialogFolders?: Readonly<Record<string, string>>;
   readonly backupsOff?: boolean;
   readonly language?: string;
   readonly preferences?: ShellPreferences;

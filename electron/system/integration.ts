@@ -51,24 +51,26 @@ export function integrate(
     onChange: announce,
   });
   app.on('login', (event, _contents, { url }, by, signIn) => {
-    const credentials = proxy.challenge(url, by);
-    if (!credentials) return;
     event.preventDefault();
-    signIn(credentials.username, credentials.password);
+    // Without arguments, `signIn` fails the request.
+    void proxy
+      .challenge(url, by)
+      .then((found) => (found ? signIn(found.username, found.password) : signIn()));
   });
 
-  function status(): ShellStatus {
+  async function status(): Promise<ShellStatus> {
     return {
+      // First, so that the rest is read after the wait.
+      hasKeychain: await hasKeychain(safeStorage),
       preferences: preferences(),
       shortcutTaken,
-      hasKeychain: hasKeychain(safeStorage),
       update: updates.status(),
       proxy: proxy.status(),
     };
   }
 
   function announce(): void {
-    window.tell('shell:changed', status());
+    void status().then((current) => window.tell('shell:changed', current));
     render();
   }
 
@@ -135,7 +137,7 @@ export function integrate(
         pending = null;
         return ok(null);
       },
-      'shell:status': () => ok(status()),
+      'shell:status': () => status().then(ok),
       'shell:configure': (chosen) => {
         const saved = settings.change({ preferences: chosen });
         registerShortcut();
@@ -149,8 +151,8 @@ export function integrate(
       },
       'update:check': updates.check,
       'update:install': updates.install,
-      'key:create': () => ok(createKey(safeStorage)),
-      'key:unwrap': (wrapped) => ok(unwrapKey(safeStorage, wrapped)),
+      'key:create': () => createKey(safeStorage).then(ok),
+      'key:unwrap': (wrapped) => unwrapKey(safeStorage, wrapped).then(ok),
       'proxy:answer': async (answer) => {
         await proxy.answer(answer);
         if (answer.action === 'sign-in') window.tell('system:resumed', null);

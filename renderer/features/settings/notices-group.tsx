@@ -6,10 +6,17 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { allowNotices } from '../../platform/system-notice.ts';
 import { playTone } from '../../platform/tone.ts';
 import { Switch } from '../../ui/controls/switch.tsx';
+import { IS_MAC } from '../../ui/keyboard/shortcuts.ts';
 import type { PreferencesStore } from './preferences.ts';
 import { Group, Row } from './settings-rows.tsx';
 
-export function NoticesGroup({ preferences }: { readonly preferences: PreferencesStore }) {
+interface Props {
+  readonly preferences: PreferencesStore;
+  readonly isDesktop: boolean;
+}
+
+export function NoticesGroup({ preferences, isDesktop }: Props) {
+  const needsSigning = isDesktop && IS_MAC;
   const sound = useStore(preferences, (chosen) => chosen.sound);
   const notices = useStore(preferences, (chosen) => chosen.notices);
   const [isRefused, setRefused] = useState(false);
@@ -35,7 +42,7 @@ export function NoticesGroup({ preferences }: { readonly preferences: Preference
           isRefused ? (
             <span role="status">{t('settings.notifications.blocked')}</span>
           ) : (
-            t('settings.notifications.hint')
+            `${t('settings.notifications.hint')}${needsSigning ? ` ${t('settings.notifications.signed')}` : ''}`
           )
         }
       >

@@ -119,7 +119,7 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
               />
             </Row>
           </Group>
-          <NoticesGroup preferences={preferences} />
+          <NoticesGroup preferences={preferences} isDesktop={Boolean(host.shell)} />
           <ConnectionGroup preferences={preferences} />
           {backups && host.shell && <DesktopGroup shell={host.shell} backups={backups} />}
           {backups && <BackupsGroup backups={backups} />}

@@ -53,15 +53,15 @@ export const powerMonitor = new EventEmitter();
 
 export const autoUpdater = new EventEmitter();
 
-function noKeychain(): never {
+async function noKeychain(): Promise<never> {
   throw new Error('Encryption is not available.');
 }
 
 export const safeStorage = {
-  isEncryptionAvailable: () => false,
+  isAsyncEncryptionAvailable: async () => false,
   getSelectedStorageBackend: () => 'basic_text',
-  encryptString: noKeychain,
-  decryptString: noKeychain,
+  encryptStringAsync: noKeychain,
+  decryptStringAsync: noKeychain,
 } satisfies Partial<Electron.SafeStorage>;
 
 export const globalShortcut = {

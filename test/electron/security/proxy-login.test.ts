@@ -31,21 +31,21 @@ function start(keychain: SystemKeychain = fakeSafeStorage(1), stored: Settings =
 
 async function signedIn(keychain?: SystemKeychain, remember = true) {
   const started = start(keychain);
-  expect(started.login.challenge(SIGNAL, PROXY)).toBeNull();
+  expect(await started.login.challenge(SIGNAL, PROXY)).toBeNull();
   await started.login.answer({ action: 'sign-in', ...ANA, remember });
   return started;
 }
 
 test('only the proxy that it was typed for gets the password', async () => {
   const { login } = await signedIn();
-  expect(login.challenge(SIGNAL, { ...PROXY, isProxy: false })).toBeNull();
-  expect(login.challenge(SIGNAL, { ...PROXY, host: 'other.test' })).toBeNull();
-  expect(login.challenge(SIGNAL, PROXY)).toEqual(ANA);
+  expect(await login.challenge(SIGNAL, { ...PROXY, isProxy: false })).toBeNull();
+  expect(await login.challenge(SIGNAL, { ...PROXY, host: 'other.test' })).toBeNull();
+  expect(await login.challenge(SIGNAL, PROXY)).toEqual(ANA);
 });
 
 test('a refused password is forgotten, and not tried again', async () => {
   const { login, settings } = await signedIn();
-  expect([SIGNAL, SYNC, SIGNAL, SYNC].map((url) => login.challenge(url, PROXY))).toEqual([
+  expect(await Promise.all([SIGNAL, SYNC, SIGNAL, SYNC].map((url) => login.challenge(url, PROXY)))).toEqual([
     ANA,
     ANA,
     null,
@@ -57,15 +57,15 @@ test('a refused password is forgotten, and not tried again', async () => {
 
 test('a challenge much later is no refusal', async () => {
   const { login, clock } = await signedIn();
-  login.challenge(SIGNAL, PROXY);
+  await login.challenge(SIGNAL, PROXY);
   clock.now += 3_600_000;
-  expect(login.challenge(SIGNAL, PROXY)).toEqual(ANA);
+  expect(await login.challenge(SIGNAL, PROXY)).toEqual(ANA);
 });
 
 test('after signing out, reconnecting does not ask again', async () => {
   const { login, settings } = await signedIn();
   await login.answer({ action: 'sign-out', address });
-  expect(login.challenge(SIGNAL, PROXY)).toBeNull();
+  expect(await login.challenge(SIGNAL, PROXY)).toBeNull();
   expect(login.status()?.phase).toBe('signed-out');
   expect(settings.current.proxyLogin).toBeNull();
 });
@@ -73,18 +73,27 @@ test('after signing out, reconnecting does not ask again', async () => {
 test('the same keychain brings it back; with another, the user is asked', async () => {
   const stored = (await signedIn()).settings.current;
   expect(JSON.stringify(stored)).not.toContain('secret');
-  expect(start(fakeSafeStorage(1), stored).login.challenge(SIGNAL, PROXY)).toEqual(ANA);
+  expect(await start(fakeSafeStorage(1), stored).login.challenge(SIGNAL, PROXY)).toEqual(ANA);
   const other = start(fakeSafeStorage(2), stored);
-  expect(other.login.challenge(SIGNAL, PROXY)).toBeNull();
+  expect(await other.login.challenge(SIGNAL, PROXY)).toBeNull();
   expect(other.login.status()?.phase).toBe('asking');
   expect(other.settings.current).toEqual(stored);
 });
 
 test.for([
-  ['without a keychain', { ...fakeSafeStorage(0), isEncryptionAvailable: (): boolean => false }, true],
+  ['without a keychain', fakeSafeStorage(null), true],
   ['unless the user wants it', fakeSafeStorage(1), false],
 ] as const)('nothing is stored %s', async ([, keychain, remember]) => {
   const { login, settings } = await signedIn(keychain, remember);
-  expect(login.challenge(SIGNAL, PROXY)).toEqual(ANA);
+  expect(await login.challenge(SIGNAL, PROXY)).toEqual(ANA);
+  expect(settings.current).toEqual(NO_SETTINGS);
+});
+
+test('signing out while the keychain is asked stores nothing', async () => {
+  const { login, settings } = await signedIn(undefined, false);
+  await Promise.all([
+    login.answer({ action: 'sign-in', ...ANA, remember: true }),
+    login.answer({ action: 'sign-out', address }),
+  ]);
   expect(settings.current).toEqual(NO_SETTINGS);
 });

@@ -50,6 +50,13 @@ export async function switchKeychain(app: Started, password: number): Promise<vo
     safeStorage.getSelectedStorageBackend = () => 'gnome_libsecret';
     safeStorage.encryptString = (text) => Buffer.from(Buffer.from(text).map((byte) => byte ^ mask));
     safeStorage.decryptString = (bytes) => Buffer.from(bytes.map((byte) => byte ^ mask)).toString();
+    if (!('encryptStringAsync' in safeStorage)) return;
+    safeStorage.isAsyncEncryptionAvailable = async () => true;
+    safeStorage.encryptStringAsync = async (text) => safeStorage.encryptString(text);
+    safeStorage.decryptStringAsync = async (bytes) => ({
+      result: safeStorage.decryptString(bytes),
+      shouldReEncrypt: false,
+    });
   }, password);
   await (await app.page()).reload();
 }

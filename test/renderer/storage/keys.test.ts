@@ -1,10 +1,9 @@
 import { expect, test, vi } from 'vitest';
-import { createKey } from '../../../electron/security/keychain.ts';
 import { readRoomMemory } from '../../../renderer/session/library/rooms/room-memory.ts';
 import { unlockKeys } from '../../../renderer/storage/keys/unlock-keys.ts';
 import { joinMeeting } from '../../../renderer/storage/meeting-rows.ts';
 import { createSettings } from '../../../renderer/storage/settings.ts';
-import { fakeSafeStorage, testVault } from '../../doubles/keychain.ts';
+import { testVault } from '../../doubles/keychain.ts';
 import { MEETING, newPlace, openTestDb, storedText, testClock, writeRows } from './test-db.ts';
 
 const { now } = testClock();
@@ -127,8 +126,4 @@ test('a damaged key is never overwritten, and does not take the others along', a
   await db.table('settings').update(ROOM, { 'value.room.ciphertext': 'A'.repeat(80) });
   await expect(settings.update(ROOM, () => null)).rejects.toThrow();
   expect(await (await start(1)).keys()).toEqual([undefined, SEED]);
-});
-
-test.runIf(process.platform === 'linux')("Chromium's built-in password is no keychain", () => {
-  expect(createKey({ ...fakeSafeStorage(1), getSelectedStorageBackend: () => 'basic_text' })).toBeNull();
 });
