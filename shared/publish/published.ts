@@ -5,6 +5,8 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MeetingRecord, Publication, RecordItem } from '../domain/meeting.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
+import { type Translate, translator } from './labels/labels.ts';
+import { hasMinutes, type PublishWhat } from './publish-options.ts';
 import { hiddenLines } from './without-confidential.ts';
 
 export interface Published {
@@ -75,4 +77,15 @@ function isProgress(entry: unknown): boolean {
 function saysNothing(field: unknown): boolean {
   if (typeof field === 'object' && field !== null) return Object.keys(field).length === 0;
   return field === null || field === '' || field === false;
+}
+
+/** What a copy calls itself. */
+export function statusWords(
+  meeting: MeetingRecord,
+  what: PublishWhat,
+  t: Translate = translator('en'),
+): string {
+  if (!hasMinutes(what)) return t(what);
+  const published = latestPublished(meeting);
+  return published ? t(published.isAmended ? 'amended' : 'version', published.version) : t('draft');
 }

@@ -21,12 +21,14 @@ import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
 import { LOCALES, type Translate, translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
-import { hasMinutes, type PublishOptions, type PublishWhat } from './publish-options.ts';
-import { latestPublished } from './published.ts';
+import { hasMinutes, type PublishOptions } from './publish-options.ts';
+import { statusWords } from './published.ts';
 import { redactSeries } from './redact-series.ts';
 import { withoutAccess } from './without-access.ts';
 import { countConfidential, withoutConfidential } from './without-confidential.ts';
 import { withoutInvites } from './without-invites.ts';
+
+export { statusWords };
 
 export interface Copy {
   /** What the reader may see. It has no e-mail addresses. */
@@ -137,17 +139,6 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     lineNumber: (line) => lineNumbers.get(line) ?? '0',
     decisionNumber: (id) => decisionNumbers.get(id) ?? null,
   };
-}
-
-/** What a copy calls itself. */
-export function statusWords(
-  meeting: MeetingRecord,
-  what: PublishWhat,
-  t: Translate = translator('en'),
-): string {
-  if (!hasMinutes(what)) return t(what);
-  const published = latestPublished(meeting);
-  return published ? t(published.isAmended ? 'amended' : 'version', published.version) : t('draft');
 }
 
 /** The meeting as a web page or a PDF carries it: without the fields and people that those do not print. */

@@ -1,0 +1,148 @@
+// The tables of docs/public-interface.md against the code. The counts keep a name from leaving both unnoticed.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { PDFDocument, PDFName } from '@cantoo/pdf-lib';
+import { expect, onTestFinished, test } from 'vitest';
+import { WebSocket } from 'ws';
+import { ROOT } from '../../build/scripts/project.ts';
+import { readArguments as readConvert } from '../../electron/cli/arguments.ts';
+import { formatOf } from '../../electron/cli/formats.ts';
+import { readArguments as readRelay } from '../../electron/relay/arguments.ts';
+import { startRelay } from '../../electron/relay/server.ts';
+import { readBundle } from '../../shared/import/bundle.ts';
+import { draftReport } from '../../shared/import/fidelity-report.ts';
+import { readHtmlPage } from '../../shared/import/html-page.ts';
+import { importFormatOf } from '../../shared/import/import-formats.ts';
+import { readMarkdownPage } from '../../shared/import/markdown-page.ts';
+import { readMeetingJson } from '../../shared/import/meeting-json.ts';
+import { readMeetingMarkdown } from '../../shared/import/meeting-markdown.ts';
+import { buildPrintable } from '../../shared/publish/build-printable.ts';
+import { FIRST_HEADINGS } from '../../shared/publish/first-headings.ts';
+import { appendPapers } from '../../shared/publish/pdf/append-papers.ts';
+import { defaultPublishOptions } from '../../shared/publish/publish-options.ts';
+import { redact } from '../../shared/publish/redact.ts';
+import { renderHtml } from '../../shared/publish/render-html.ts';
+import { renderMarkdown } from '../../shared/publish/render-markdown.ts';
+import { writeBundle } from '../../shared/publish/write-bundle.ts';
+import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
+import { writeTable } from '../../shared/publish/write-table.ts';
+import { importFixture, importOptions, NOW } from '../shared/import/import-fixture.ts';
+
+const read = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
+const ROWS = [...read('docs/public-interface.md').matchAll(/^\| (.+?) \| (`.+`) \|$/gm)].map(
+  ([, label = '', cell = '']) => ({
+    label,
+    names: cell.slice(1, -1).split('` `'),
+  }),
+);
+const { record } = importFixture('one-day.md');
+
+function listed(label: string, count: number): readonly string[] {
+  const names = ROWS.filter((row) => row.label.includes(label)).flatMap((row) => row.names);
+  expect(names.length, label).toBeGreaterThanOrEqual(count);
+  return names;
+}
+
+async function exitCode(...args: readonly string[]): Promise<unknown> {
+  const child = spawn(process.execPath, ['build/scripts/quorum.mjs', ...args], {
+    cwd: ROOT,
+    stdio: 'ignore',
+  });
+  return (await once(child, 'exit'))[0];
+}
+
+async function relayForTest(): Promise<number> {
+  const relay = await startRelay({ host: '127.0.0.1', port: 0, app: join(ROOT, 'test', 'electron', 'page') });
+  onTestFinished(() => relay.close());
+  return relay.port;
+}
+
+test.for([
+  ['convert', 26, readConvert],
+  ['relay', 21, readRelay],
+] as const)('%s takes its flags, with or without a value as listed', ([command, count, parse]) => {
+  const refused = [...listed(`Flags of ${command}`, count), '-h', '--gone', '--help X'].filter(
+    (flag) => !parse(['--help', flag.replace(' ', '=')]).ok,
+  );
+  expect(refused).toEqual(['--gone', '--help X']);
+});
+
+test('convert knows its file types', () => {
+  expect(listed('convert reads', 19).filter((ending) => !importFormatOf(`a.${ending}`))).toEqual([]);
+  expect(listed('convert writes', 11).filter((ending) => !formatOf(`a.${ending}`))).toEqual([]);
+});
+
+test('the commands exit with their codes', async () => {
+  const relay = ['relay', '--no-app', '--port', String(await relayForTest()), '--database'];
+  const codes = await Promise.all([
+    exitCode('start', '--help'),
+    exitCode('convert', 'only-one.md'),
+    exitCode('relay', '--gone'),
+    exitCode(...relay, ':memory:'),
+    exitCode(...relay, join(ROOT, 'package.json', 'relay.sqlite')),
+  ]);
+  expect(codes).toEqual([0, 2, 2, 3, 4]);
+});
+
+test('the package has its scripts and its command', () => {
+  const { scripts, bin } = JSON.parse(read('package.json'));
+  expect(Object.keys(scripts)).toEqual(expect.arrayContaining([...listed('npm scripts', 14)]));
+  expect(bin.quorum).toBe('build/scripts/quorum.mjs');
+});
+
+test('the relay answers on its routes', async () => {
+  const host = `127.0.0.1:${await relayForTest()}`;
+  for (const route of listed('HTTP', 3))
+    expect((await fetch(`http://${host}${route}`)).status, route).toBe(200);
+  for (const route of listed('WebSocket', 2)) {
+    const socket = new WebSocket(`ws://${host}${route}`);
+    await once(socket, 'open');
+    socket.terminate();
+  }
+});
+
+test('CSV files have their headings', () => {
+  const headings = (['minutes', 'actions', 'decisions'] as const).map(
+    (what) => /^\uFEFF(.*)/.exec(writeTable(redact(record, defaultPublishOptions(what, NOW))))?.[1],
+  );
+  expect(headings).toEqual(listed('from convert and Publish', 3));
+  expect(Object.values(FIRST_HEADINGS)).toEqual(listed('for scripts', 3));
+});
+
+test('each reader and writer is at its path', async () => {
+  listed('shared/', 52);
+  for (const { label, names } of ROWS.filter((row) => row.label.startsWith('shared/'))) {
+    const module = await import(join(ROOT, label));
+    expect(
+      names.filter((name) => typeof module[name] !== 'function'),
+      label,
+    ).toEqual([]);
+  }
+});
+
+test('called as in the first release, the readers read what the writers wrote', () => {
+  const options = defaultPublishOptions('minutes', NOW);
+  const { title } = record.meta;
+  expect(readMeetingJson(writeMeetingJson(record))).toEqual({ ok: true, value: record });
+  expect(readBundle(writeBundle(record, new Map()))).toMatchObject({ value: { record } });
+  expect(
+    readMeetingMarkdown(renderMarkdown(record, options), draftReport(), importOptions()).meta.title,
+  ).toBe(title);
+  expect(readHtmlPage(renderHtml(buildPrintable(record, options)), { nodes: 10_000 }).title).toContain(title);
+  expect(readMarkdownPage('# Board', { nodes: 100 }).parts).toMatchObject([{ kind: 'heading', level: 1 }]);
+});
+
+test('papers are appended to a finished agenda', async () => {
+  const pdf = await PDFDocument.create();
+  pdf.addPage();
+  pdf.catalog.set(PDFName.of('Outlines'), pdf.context.register(pdf.context.obj({ Count: 0 })));
+  const bytes = await pdf.save();
+  const pack = await appendPapers(bytes, [
+    { title: 'Budget', bytes },
+    { title: 'Broken', bytes: new Uint8Array(3) },
+  ]);
+  expect((await PDFDocument.load(pack.bytes)).getPageCount()).toBe(2);
+  expect(pack.warnings).toEqual([{ code: 'paper-unreadable', subject: 'Broken' }]);
+});
