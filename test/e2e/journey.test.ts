@@ -1,13 +1,14 @@
 // The whole job of a meeting, through the app's own window: import, plan, run, minute, close, open again, correct figures
-// with a guest through a cut, publish. On the project's own page, and on the real one where ../shared is there.
+// with a guest through a cut, publish. On two pages, of which QUORUM_PAGE replaces the second.
 
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
+import { WIKI_PAGE } from '../shared/import/import-fixture.ts';
 import { select, toggleOffline } from './support/apart.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
@@ -15,7 +16,6 @@ import { appendToMinutes, exportAs, inviteLink, minutesOf, openView } from './su
 import { pdfText } from './support/publish.ts';
 
 const OWN = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
-const REAL = join(ROOT, '..', 'shared', 'samples', 'virtual-f2f-page.md');
 
 let served: ServedApp;
 let profile: string;
@@ -35,51 +35,46 @@ afterEach(async () => {
 
 const pages = [
   { name: 'our own page', file: OWN },
-  { name: 'the real page of ../shared', file: REAL },
+  { name: 'the export of a wiki', file: WIKI_PAGE },
 ];
 
-describe.each(pages)('a meeting from $name', ({ file, name }) => {
-  const missing = existsSync(file) ? '' : ` (skipped: ${name} is not here)`;
-  test.skipIf(missing !== '')(
-    `is run, minuted, closed, opened again and printed${missing}`,
-    async () => {
-      let page = await app.open();
-      await importPage(page, file);
-      expect(await page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
+describe.each(pages)('a meeting from $name', ({ file }) => {
+  test('is run, minuted, closed, opened again and printed', async () => {
+    let page = await app.open();
+    await importPage(page, file);
+    expect(await page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
 
-      await view(page, 'Run');
-      await page
-        .getByRole('button', { name: /^Start/ })
-        .first()
-        .click();
-      // It was planned for days that are over.
-      await page.getByRole('button', { name: 'Start today' }).click();
-      await page.getByRole('button', { name: /^Next/ }).waitFor();
-      const minutes = page.getByRole('textbox', { name: /^Minutes/ });
-      await minutes.click();
-      await page.keyboard.press('ControlOrMeta+End');
-      await page.keyboard.press('Enter');
-      await page.keyboard.type('Ærøskøbing votes for 3 × 5 and “quotes” it');
-      await expectSaved(page);
-      const address = page.url();
+    await view(page, 'Run');
+    await page
+      .getByRole('button', { name: /^Start/ })
+      .first()
+      .click();
+    // It was planned for days that are over.
+    await page.getByRole('button', { name: 'Start today' }).click();
+    await page.getByRole('button', { name: /^Next/ }).waitFor();
+    const minutes = page.getByRole('textbox', { name: /^Minutes/ });
+    await minutes.click();
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.press('Enter');
+    await page.keyboard.type('Ærøskøbing votes for 3 × 5 and “quotes” it');
+    await expectSaved(page);
+    const address = page.url();
 
-      await app.close();
-      app = await startApp({ served, profile });
-      page = await app.open(address.slice(address.indexOf('#')));
-      const again = page.getByRole('textbox', { name: /^Minutes/ });
-      await again.getByText('Ærøskøbing votes for 3 × 5 and “quotes” it').waitFor();
-      expect(await page.getByRole('button', { name: /^Next/ }).isVisible()).toBe(true);
+    await app.close();
+    app = await startApp({ served, profile });
+    page = await app.open(address.slice(address.indexOf('#')));
+    const again = page.getByRole('textbox', { name: /^Minutes/ });
+    await again.getByText('Ærøskøbing votes for 3 × 5 and “quotes” it').waitFor();
+    expect(await page.getByRole('button', { name: /^Next/ }).isVisible()).toBe(true);
 
-      const other = await startApp({ served });
-      await correctApart(page, await other.open('#/join')).finally(other.close);
+    const other = await startApp({ served });
+    await correctApart(page, await other.open('#/join')).finally(other.close);
 
-      const printed = pdfText(await exportAs(page, 'PDF'));
-      expect(printed).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
-      expect(printed).toMatch(/Pay 40000 now and (?:2,600|1,800) \[disputed\] later/);
-      expect(app.problems).toEqual([]);
-    },
-    180_000,
-  );
+    const printed = pdfText(await exportAs(page, 'PDF'));
+    expect(printed).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
+    expect(printed).toMatch(/Pay 40000 now and (?:2,600|1,800) \[disputed\] later/);
+    expect(app.problems).toEqual([]);
+  }, 180_000);
 });
 
 /** Both add the same missing zero, and each changes another digit of a second figure. */

@@ -1,16 +1,16 @@
 // Planning through the app's own window: what is typed, moved, dragged and taken back, by keyboard and by pointer.
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
+import { WIKI_PAGE } from '../shared/import/import-fixture.ts';
 import { type App, startApp } from './support/app.ts';
 import { importPage } from './support/import-page.ts';
 import { addDate, exportAs, openDetails, openProposals } from './support/meeting.ts';
 
 const OWN = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
-const REAL = join(ROOT, '..', 'shared', 'samples', 'virtual-f2f-page.md');
 
 let app: App;
 let page: Page;
@@ -104,7 +104,7 @@ test('a new meeting takes its first item at once, and mentions days only when it
 
 test('a page of three days opens on its first five rows, and shows its details in full', async () => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await importPage(page, existsSync(REAL) ? REAL : OWN);
+  await importPage(page, WIKI_PAGE);
   const fifth = await page.locator('[data-item]').nth(4).boundingBox();
   expect(fifth && fifth.y + fifth.height).toBeLessThan(768);
   expect(await plan().evaluate((main) => main.scrollTop)).toBe(0);

@@ -118,7 +118,7 @@ function listed(newId: NewId): Attachment {
   return { id: newId() as AttachmentId, name: '', ...none };
 }
 
-/** "Feb 25, 2020 by John Swinbank" */
+/** "Feb 25, 2020 by Bastian Keel" */
 function readModified(
   text: string,
   line: number,

@@ -68,7 +68,7 @@ describe('readActionText', () => {
 
 describe('deferral', () => {
   test.each([
-    ['Report deferred to next DMLT due to reassignment', 'next DMLT'],
+    ['Report deferred to next AGM due to illness', 'next AGM'],
     ['moved to the May meeting because of the flood', 'May meeting'],
     ['deferred to the summer review, since Nagoya moves', 'summer review'],
     ['Scheduled for Lyon, 2020-05-12/14', 'Lyon, 2020-05-12/14'],

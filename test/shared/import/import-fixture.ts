@@ -9,9 +9,8 @@ import type { ImportOptions } from '../../../shared/import/recognise/read-record
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
 
 export const PAGES = fileURLToPath(new URL('../../fixtures/pages/', import.meta.url));
-export const SAMPLE = fileURLToPath(
-  new URL('../../../../shared/samples/virtual-f2f-page.md', import.meta.url),
-);
+/** For tests that hold for any three-day page of a wiki. */
+export const WIKI_PAGE = process.env.QUORUM_PAGE ?? `${PAGES}fleet-council.md`;
 
 /** The day before the invented meetings. */
 export const NOW = Date.UTC(2026, 2, 9, 16) as Instant;

@@ -5,12 +5,9 @@ import { lookAlike, looksLikeName, splitNames } from '../../../shared/import/rec
 describe('splitNames', () => {
   test.each([
     ['Ann Lee, Bo Ek', ['Ann Lee', 'Bo Ek']],
-    ['Yusra AlSayyad/ John Swinbank', ['Yusra AlSayyad', 'John Swinbank']],
-    [
-      'Unknown User (mbutler) & Gregory Dubois-Felsmann',
-      ['Unknown User (mbutler)', 'Gregory Dubois-Felsmann'],
-    ],
-    ["Wil O'Mullane and Rüya Aydın", ["Wil O'Mullane", 'Rüya Aydın']],
+    ['Noor AlHadid/ Bastian Keel', ['Noor AlHadid', 'Bastian Keel']],
+    ['Unknown User (hgarrow) & Ilse Marchetti-Voss', ['Unknown User (hgarrow)', 'Ilse Marchetti-Voss']],
+    ["Orla O'Dwyer and Rüya Aydın", ["Orla O'Dwyer", 'Rüya Aydın']],
     ['Ludwig van Beethoven; @Ann Lee', ['Ludwig van Beethoven', 'Ann Lee']],
   ])('takes %j apart', (text, names) => {
     expect(splitNames(text)).toEqual({ names, notes: [], rest: [] });
@@ -35,17 +32,17 @@ describe('looksLikeName', () => {
 });
 
 describe('lookAlike', () => {
-  const people = ['Leanne Guy', 'Wanda Ferro', 'Rüya Aydın', 'Ben Osei', 'Ben Adler'];
+  const people = ['Joanne Roy', 'Wanda Ferro', 'Rüya Aydın', 'Ben Osei', 'Ben Adler'];
 
   test.each([
-    ['Leanne Guv', 'Leanne Guy'],
-    ['Laenne Guy', 'Leanne Guy'],
+    ['Joanne Rov', 'Joanne Roy'],
+    ['Jaonne Roy', 'Joanne Roy'],
     ['W. Ferro', 'Wanda Ferro'],
     ['Wanda', 'Wanda Ferro'],
     ['Ruya Aydin', 'Rüya Aydın'],
     ['B.O.', 'Ben Osei'],
     ['Ben', null],
-    ['Fritz Mueller', null],
+    ['Dag Renner', null],
   ])('takes %j for %j', (name, person) => {
     expect(lookAlike(name, people)).toBe(person);
   });
@@ -53,7 +50,7 @@ describe('lookAlike', () => {
   test('finds any name with one letter changed, if no other is as near', () => {
     fc.assert(
       fc.property(fc.nat({ max: 9 }), fc.constantFrom(...'bdfhk'), (at, letter) => {
-        const name = 'Leanne Guy';
+        const name = 'Joanne Roy';
         if (name[at] === ' ') return;
         expect(lookAlike(name.slice(0, at) + letter + name.slice(at + 1), people)).toBe(name);
       }),

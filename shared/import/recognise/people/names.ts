@@ -18,7 +18,7 @@ export function nameKey(name: string): string {
     .replace(/[‐‑–]/g, '-');
 }
 
-/** "Wil O'Mullane", "Kian-Tat Lim", "Unknown User (mbutler)"; with `single`, also "Wanda". */
+/** "Orla O'Dwyer", "Kai-Wen Sorrel", "Unknown User (hgarrow)"; with `single`, also "Wanda". */
 export function looksLikeName(text: string, single = false): boolean {
   if (text.length > LONGEST_NAME || NOBODY.test(text)) return false;
   if (isUserName(text)) return true;

@@ -1,4 +1,3 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { recognise, recogniseDue } from '../../../../renderer/editor/suggest/recognise.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
@@ -7,7 +6,7 @@ import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { importFixture, importText, SAMPLE } from '../../../shared/import/import-fixture.ts';
+import { importFixture } from '../../../shared/import/import-fixture.ts';
 
 const PEOPLE = ['Jonas Lindqvist', 'Mara Okafor', 'Mara Silva'].map(
   (name): Person => ({ id: name as PersonId, kind: 'attendee', name, ...BLANK_PERSON }),
@@ -83,11 +82,10 @@ describe('real minutes', () => {
     ]);
   });
 
-  test.skipIf(!existsSync(SAMPLE))('and so it is in the sample page, 283 lines', () => {
-    const { record } = importText('virtual-f2f-page.md', readFileSync(SAMPLE, 'utf8'));
-    expect(suggestedIn(record)).toEqual([
-      'Agreed to return to this topic at a future meeting.',
-      'We will LCR expanding the construction scope as proposed by Eric.',
+  test('and so it is in the export of a wiki', () => {
+    expect(suggestedIn(importFixture('fleet-council.md').record)).toEqual([
+      'Agreed to print the timetable in larger type.',
+      'We will order a second charger for the island side.',
     ]);
   });
 });

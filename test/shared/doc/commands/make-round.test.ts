@@ -1,4 +1,3 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import {
@@ -24,7 +23,7 @@ import { itemEstimate } from '../../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters, plainText } from '../../../../shared/domain/registers/registers.ts';
 import { readRichText } from '../../../../shared/text/crdt/read/read-rich-text.ts';
 import type { ListItem, RichBlock } from '../../../../shared/text/rich-text.ts';
-import { importText, SAMPLE } from '../../import/import-fixture.ts';
+import { importFixture } from '../../import/import-fixture.ts';
 import { createScene, fork, itemOf, meet, newId, outline, present } from '../peers.ts';
 
 const line = (text: string): Extract<RichBlock, { type: 'paragraph' }> => ({
@@ -182,34 +181,30 @@ describe('a list that is turned into a round', () => {
     expect([words(doc, id, 'prep'), words(doc, slot)]).toEqual(['', NOTES[1]]);
   });
 
-  test.skipIf(!existsSync(SAMPLE))(
-    'has the seven teams of the sample page, and no other item looks like one',
-    () => {
-      const doc = new Y.Doc();
-      writeRecord(doc, importText('page.md', readFileSync(SAMPLE, 'utf8')).record);
-      const { days, people } = readMeeting(doc);
-      const rounds = agendaItems(days).filter(({ id }) => looksLikeRound(slotsOfLists(doc, id, people)));
-      expect(rounds.map(({ title }) => title)).toEqual(['Plans for the next half-cycle']);
-      const { id } = present(rounds[0]);
-      const actions = actionIds(doc);
-      convert(doc, id);
-      expect(
-        itemOf(doc, id).slots.map(
-          ({ title, presenters }) => `${title}: ${people.find((each) => each.id === presenters[0])?.name}`,
-        ),
-      ).toEqual([
-        'Architecture: Kian-Tat Lim',
-        'DM Science: Leanne Guy',
-        'Alert Production: John Swinbank',
-        'Data Release Production: Yusra AlSayyad',
-        'DAX: Fritz Mueller',
-        'Data Facility: Unknown User (mbutler)',
-        'SQuaRE: Frossie Economou',
-      ]);
-      expect(words(doc, id)).toMatch(/^We'll next meet.*three months\. \| .*follow up with/);
-      expect(actionIds(doc)).toEqual(actions);
-    },
-  );
+  test('has the six crews of a wiki page, and no other item looks like one', () => {
+    const doc = new Y.Doc();
+    writeRecord(doc, importFixture('fleet-council.md').record);
+    const { days, people } = readMeeting(doc);
+    const rounds = agendaItems(days).filter(({ id }) => looksLikeRound(slotsOfLists(doc, id, people)));
+    expect(rounds.map(({ title }) => title)).toEqual(['Winter plans of the crews']);
+    const { id } = present(rounds[0]);
+    const actions = actionIds(doc);
+    convert(doc, id);
+    expect(
+      itemOf(doc, id).slots.map(
+        ({ title, presenters }) => `${title}: ${people.find((each) => each.id === presenters[0])?.name}`,
+      ),
+    ).toEqual([
+      'Deck: Kai-Wen Sorrel',
+      'Ticket Office: Petra Quill',
+      'Engine Room: Ilse Marchetti-Voss',
+      'Yard: Ruben Achterberg',
+      'Piers: Unknown User (hgarrow)',
+      'Catering: Selma Roux',
+    ]);
+    expect(words(doc, id)).toMatch(/^The next council.*Repairs ahead\. \| .*talk to/);
+    expect(actionIds(doc)).toEqual(actions);
+  });
 });
 
 test('D45 one slot per person is made once by two people apart, and is then offered for newcomers only', () => {
