@@ -6,13 +6,14 @@ import { useMemo, useState } from 'react';
 import { disputedTitles } from '../../../shared/domain/disputes.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
-import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import { isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { useSubmit } from '../../ui/use-submit.ts';
 import { countWords } from './count-words.ts';
 import { type Asking, DateOrderQuestion, DateQuestion } from './date-questions.tsx';
 import { FindingsList } from './findings-list.tsx';
@@ -41,22 +42,15 @@ export function ImportReview(props: {
   const duplicate = opened.history ? undefined : duplicates?.[0];
   const { findings } = opened.report;
   const questions = findings.filter(isDateQuestion).length;
-  const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
+  const { busy, problem, submit } = useSubmit();
   const sorted = sortFindings(opened.report.findings);
   const lines = sorted.groups.reduce((sum, group) => sum + group.findings.length, 0);
   const counts = countWords(record);
 
-  const importIt = async () => {
-    setBusy(true);
-    setProblem('');
-    try {
+  const importIt = () =>
+    submit(async () => {
       props.onImported(await makeMeeting(services, { ...opened, record }, source, duplicate !== undefined));
-    } catch (error) {
-      setBusy(false);
-      setProblem(errorText(error));
-    }
-  };
+    });
 
   return (
     <ImportPage

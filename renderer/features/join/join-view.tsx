@@ -4,7 +4,7 @@
 import { ChevronLeft, Link2 } from 'lucide-react';
 import { type FormEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { t } from '../../../shared/i18n/translate.ts';
 import { decodeInvite } from '../../../shared/invite/find-invite.ts';
 import { readPlaceLink } from '../../../shared/invite/place-link.ts';
 import { joinByInvite, prefetchConnection, reachRelays } from '../../session/meeting/room/join-meeting.ts';
@@ -13,6 +13,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { NameField } from '../../ui/controls/name-field.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { useSubmit } from '../../ui/use-submit.ts';
 import { InvitedMeeting } from './invited-meeting.tsx';
 import styles from './join-view.module.css';
 import { OpenInApp } from './open-in-app.tsx';
@@ -33,8 +34,7 @@ export function JoinView(props: JoinViewProps) {
   const [text, setText] = useState(props.given);
   const [name, setName] = useState(me.name);
   const [pressed, setPressed] = useState(false);
-  const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
+  const { busy, problem, submit } = useSubmit();
   const inviteField = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const nameField = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const read = useMemo(() => (text.trim() ? decodeInvite(text) : null), [text]);
@@ -48,19 +48,14 @@ export function JoinView(props: JoinViewProps) {
     setPressed(true);
     if (!invite) return inviteField.current?.focus();
     if (noName) return nameField.current?.focus();
-    setBusy(true);
-    setProblem('');
-    try {
+    await submit(async () => {
       const joined = joinByInvite(services, invite);
       reachRelays(host, invite);
       await joined;
       // Then only: the disk writes one after the other, and the meeting waits for its place on it.
       if (name.trim() !== me.name) props.onName(name.trim());
       props.onJoined(invite.meeting);
-    } catch (error) {
-      setBusy(false);
-      setProblem(errorText(error));
-    }
+    });
   };
 
   return (

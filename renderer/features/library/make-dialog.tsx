@@ -16,6 +16,7 @@ import { Switch } from '../../ui/controls/switch.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
+import { useSubmit } from '../../ui/use-submit.ts';
 import type { MakeQuestion } from './library-question.ts';
 import styles from './make-dialog.module.css';
 import { planNew, readSource, type Source, suggestFirstDay } from './make-meetings.ts';
@@ -70,16 +71,13 @@ function MakeForm(
   );
   const [taken, setTaken] = useState<(typeof SCOPES)[number]>('plan');
   const [proposals, setProposals] = useState(true);
-  const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
+  const { busy, problem, submit } = useSubmit();
   const date = isCalendarDate(text) ? (text as CalendarDate) : null;
   const hasDays = source.dates.length > 0;
   const isWhole = taken === 'everything';
   const make = async () => {
     if (!isWhole && hasDays && !date) return;
-    setBusy(true);
-    setProblem('');
-    try {
+    await submit(async () => {
       const dates = date ? shiftDays(source.dates, date) : [];
       props.onMade(
         isWhole && isCopy
@@ -87,10 +85,7 @@ function MakeForm(
           : await planNew(services, source, { title, dates, proposals }),
       );
       props.onClose();
-    } catch (error) {
-      setBusy(false);
-      setProblem(errorText(error));
-    }
+    });
   };
   return (
     <form

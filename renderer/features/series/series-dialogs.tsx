@@ -6,7 +6,7 @@ import { nextFirstDay } from '../../../shared/domain/series/series.ts';
 import { currentRule, regularDates, type SeriesPlan } from '../../../shared/domain/series/series-plan.ts';
 import { nextDates } from '../../../shared/domain/series/series-registers.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { errorText, formatList, t } from '../../../shared/i18n/translate.ts';
+import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 import { changeRule, mergeSeries, skipMeeting } from '../../session/series/edit-series.ts';
 import { addMeeting } from '../../session/series/occurrences.ts';
@@ -18,6 +18,7 @@ import { Select } from '../../ui/controls/select.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
+import { useSubmit } from '../../ui/use-submit.ts';
 import styles from './series.module.css';
 import { useReport, useSeriesPage } from './series-context.ts';
 
@@ -161,20 +162,14 @@ function FormDialog(props: {
   readonly children: ReactNode;
 }): ReactNode {
   const { submit, onClose } = props;
-  const [isBusy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
+  const { busy, problem, submit: attempt } = useSubmit();
   return (
     <Dialog title={props.title} size="sm" onClose={onClose}>
       <form
         className={styles.form}
         onSubmit={(event) => {
           event.preventDefault();
-          if (!submit || isBusy) return;
-          setBusy(true);
-          submit().then(onClose, (error: unknown) => {
-            setBusy(false);
-            setProblem(errorText(error));
-          });
+          if (submit && !busy) void attempt(() => submit().then(onClose));
         }}
       >
         {props.children}
@@ -183,7 +178,7 @@ function FormDialog(props: {
             <strong>{t('series.failed')}</strong> {problem}
           </Strip>
         )}
-        <Button type="submit" variant="primary" className={styles.submit} isDisabled={isBusy || !submit}>
+        <Button type="submit" variant="primary" className={styles.submit} isDisabled={busy || !submit}>
           {props.action}
         </Button>
       </form>

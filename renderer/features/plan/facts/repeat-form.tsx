@@ -7,7 +7,7 @@ import { advance, type Recurrence } from '../../../../shared/domain/series/recur
 import { nextDates, type Series } from '../../../../shared/domain/series/series-registers.ts';
 import { isReviewItem } from '../../../../shared/domain/series/standing.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { skipMeeting } from '../../../session/series/edit-series.ts';
 import { setRepeat } from '../../../session/series/repeat.ts';
@@ -18,6 +18,7 @@ import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { useRuleField } from '../../../ui/controls/rule-field.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { useSubmit } from '../../../ui/use-submit.ts';
 import { useBringAlong } from './bring-along.tsx';
 import styles from './facts.module.css';
 
@@ -39,8 +40,7 @@ export function RepeatForm(props: {
       .filter((item) => item.kind === 'topic' && item.cancelled === null && !isReviewItem(item)),
   );
   const [once, setOnce] = useState<readonly ItemId[]>([]);
-  const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
+  const { busy, problem, submit } = useSubmit();
   const { field, rule } = useRuleField(date, current);
   const { offer, bring } = useBringAlong();
   const own = series?.all.find(({ meeting }) => meeting === open.id);
@@ -50,16 +50,11 @@ export function RepeatForm(props: {
   const skipped = series?.plan.skipped ?? [];
   const [next] = from ? nextDates({ rules: [{ from, rule }], skipped }, series?.all ?? [], from) : [];
 
-  const run = async (act: () => Promise<unknown>): Promise<void> => {
-    setBusy(true);
-    try {
+  const run = (act: () => Promise<unknown>): Promise<void> =>
+    submit(async () => {
       await act();
       onDone();
-    } catch (error) {
-      setBusy(false);
-      setProblem(errorText(error));
-    }
-  };
+    });
   const save = async (): Promise<void> => {
     const standing = new Set(topics.flatMap(({ id }) => (once.includes(id) ? [] : id)));
     if (rule !== undefined && rule !== current) await setRepeat(services, open, rule, standing);

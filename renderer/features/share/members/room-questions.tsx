@@ -9,6 +9,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { useSubmit } from '../../../ui/use-submit.ts';
 import styles from '../invite/share-dialog.module.css';
 import { unsentWords } from '../status/sync-words.ts';
 import { failureWords } from './access-words.ts';
@@ -20,18 +21,8 @@ export function Question(props: {
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
-  const [busy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
-  const run = async () => {
-    setBusy(true);
-    setProblem('');
-    try {
-      await props.run();
-    } catch (error) {
-      setBusy(false);
-      setProblem(failureWords(error));
-    }
-  };
+  const { busy, problem, submit } = useSubmit(failureWords);
+  const run = () => submit(props.run);
   return (
     <Dialog
       title={props.title}
