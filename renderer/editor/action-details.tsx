@@ -11,7 +11,7 @@ import { canonicalIds } from '../../shared/domain/people/aliases.ts';
 import { pickerHint } from '../../shared/domain/people/namesakes.ts';
 import { searchPeople } from '../../shared/domain/people/person-search.ts';
 import { t } from '../../shared/i18n/translate.ts';
-import type { ActionStatus } from '../../shared/text/rich-text.ts';
+import { STATUSES } from '../../shared/text/rich-text-attrs.ts';
 import { Button, IconButton } from '../ui/controls/button.tsx';
 import { ComboBox } from '../ui/controls/combo-box.tsx';
 import { DateField } from '../ui/controls/date-field.tsx';
@@ -26,8 +26,6 @@ export interface OpenDetails {
   readonly pos: number;
   readonly anchor: HTMLElement;
 }
-
-const STATUSES: readonly ActionStatus[] = ['open', 'in-progress', 'done', 'deferred', 'cancelled'];
 
 export function ActionDetails(props: {
   readonly editor: Editor;

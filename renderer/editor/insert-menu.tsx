@@ -9,10 +9,10 @@ import { Separator } from 'react-aria-components/Separator';
 import { Text } from 'react-aria-components/Text';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
-import { REMARK_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
+import { SIMPLE_KINDS, typedPrefix } from '../../shared/text/line-kinds.ts';
 import list from '../ui/controls/list-box.module.css';
 import { keyNames } from '../ui/keyboard/kbd.tsx';
-import { REMARK_ICONS } from '../ui/text/line-icons.ts';
+import { LINE_ICONS } from '../ui/text/line-looks.ts';
 import styles from './editor.module.css';
 import { toggleStyle } from './nodes/marks.ts';
 import { cellAt } from './table/place.ts';
@@ -30,8 +30,8 @@ interface Entry {
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 const ENTRIES: readonly Entry[] = [
-  ...REMARK_KINDS.map((kind): Entry => {
-    const { Icon } = REMARK_ICONS[kind];
+  ...SIMPLE_KINDS.map((kind): Entry => {
+    const { Icon } = LINE_ICONS[kind];
     return {
       id: kind,
       label: `editor.kind.${kind}`,

@@ -1,8 +1,8 @@
 // What a line of the text is (plain, decision, action item, remark) and how one becomes another. Positions and nodes only.
 
 import type { Fragment, Node, ResolvedPos, Schema } from '@tiptap/pm/model';
-import { LINE_KINDS, type LineKind } from '../../shared/text/line-kinds.ts';
-import { readRemark } from './nodes/remark-view.ts';
+import type { LineKind } from '../../shared/text/line-kinds.ts';
+import { isLine, kindOf as kindOfLine, nodeOf } from '../../shared/text/line-nodes.ts';
 
 export type { LineKind };
 
@@ -29,9 +29,8 @@ export function lineAt($pos: ResolvedPos): Line | null {
 }
 
 export function kindOf(node: Node): LineKind | null {
-  const { name } = node.type;
-  if (name === 'remark') return readRemark(node).kind;
-  return name === 'actionItem' || name === 'decision' ? name : null;
+  const line = { type: node.type.name, attrs: node.attrs };
+  return isLine(line) ? kindOfLine(line) : null;
 }
 
 /** `old` as `kind`. Progress notes of an action become paragraphs after it; marks, text and line breaks are kept. */
@@ -47,27 +46,11 @@ export function buildLine(
   const notes: Node[] = [];
   for (const part of isAction ? old.children.slice(1) : [])
     notes.push(schema.node('paragraph', null, part.content));
+  if (kind === 'paragraph') return { nodes: [paragraph, ...notes], offset: 1 };
+  if (kind === 'actionItem') return { nodes: [schema.node(kind, fresh, paragraph), ...notes], offset: 2 };
   // A question that becomes a parked topic is the same one still, also for those who write on it at that moment.
-  const id = old.type.name === 'remark' ? String(old.attrs.id) : fresh.id;
-  return { nodes: [lineOf(kind, paragraph, fresh, id), ...notes], offset: kind === 'actionItem' ? 2 : 1 };
-}
-
-function lineOf(
-  kind: LineKind | 'paragraph',
-  paragraph: Node,
-  fresh: { readonly id: string; readonly status: string },
-  remark: string,
-): Node {
-  const { schema } = paragraph.type;
-  if (kind === 'paragraph') return paragraph;
-  switch (LINE_KINDS[kind].node) {
-    case 'actionItem':
-      return schema.node('actionItem', fresh, [paragraph]);
-    case 'decision':
-      return schema.node('decision', { id: fresh.id }, paragraph.content);
-    case 'remark':
-      return schema.node('remark', { id: remark, kind }, paragraph.content);
-  }
+  const id = old.type.name === nodeOf(kind) ? String(old.attrs.id) : fresh.id;
+  return { nodes: [schema.node(nodeOf(kind), { id, kind }, paragraph.content), ...notes], offset: 1 };
 }
 
 /** What one line says; `null` for more than one. */

@@ -12,14 +12,12 @@ import { Paragraph } from '@tiptap/extension-paragraph';
 import { Text } from '@tiptap/extension-text';
 import type { TextImages } from '../ui/text/text-images.tsx';
 import { ListKeys } from './keyboard/list-keys.ts';
-import { ActionItem, ProgressNote } from './nodes/action-item.ts';
 import type { ActionHost } from './nodes/action-view.ts';
-import { Decision } from './nodes/decision.ts';
 import { ImageNode } from './nodes/image.ts';
+import { lineExtensions } from './nodes/line-extensions.ts';
 import { safeLink } from './nodes/link.ts';
 import { Bullets, Numbers, Quote } from './nodes/lists.ts';
 import { STYLE_EXTENSIONS } from './nodes/marks.ts';
-import { Remark } from './nodes/remark.ts';
 import { Table, TableCell, TableRow } from './nodes/table.ts';
 import { DisputedMark } from './review/disputed-mark.ts';
 import { Delimiters } from './typed/delimiters.ts';
@@ -59,10 +57,7 @@ export function schemaExtensions(host: SchemaHost): readonly AnyExtension[] {
     TableRow,
     TableCell,
     HorizontalRule,
-    ActionItem.configure({ host: host.actions }),
-    ProgressNote,
-    Decision,
-    Remark,
+    ...lineExtensions(host.actions),
     ImageNode.configure({ images: host.images ?? null }),
     safeLink(host.openLink),
     ...STYLE_EXTENSIONS,

@@ -1,79 +1,107 @@
-// The kinds of line that minutes track. What differs by layer (icons, translations) is a `Record<LineKind, ...>` there,
-// so a kind added here does not compile until every layer knows it. See docs/line-kinds.md.
+// The kinds of line that minutes track. Types, validation, the editor's schema and the file formats derive from this table.
+// What differs by layer (icons, messages) does not compile until it knows a new kind. See docs/line-kinds.md.
 
-interface KindSpec {
-  /** The rich text node that holds it. Kinds without fields of their own share `remark`. */
-  readonly node: 'actionItem' | 'decision' | 'remark';
-  /** Also part of the Markdown format. */
-  readonly name: string;
+import type { ActionId, DecisionId, RemarkId } from '../domain/ids.ts';
+import type { Translations } from '../domain/language.ts';
+import { DATE, NOTE, PEOPLE, REFERENCE, type RichAttr, STATUS } from './rich-text-attrs.ts';
+
+export interface KindSpec {
   /** Starts its number (Q3) and, typed with a colon, creates the line. Unique; publications store it. */
   readonly letter: Uppercase<string>;
-  /** For a line with a checkbox, which is followed up until it is ticked. */
-  readonly followUp: {
-    /** Its state once ticked. Also part of the Markdown format. */
-    readonly settled: string;
-  } | null;
+  /** Printed in exports; typed with a colon, each creates the line. The English one is part of the Markdown format. */
+  readonly names: Translations;
+  /** Other words that create it, in lowercase and without accents. */
+  readonly synonyms?: readonly string[];
+  /** Stored as a `remark` node, whose only field is the checkbox `settled`. Any other kind is a node named by its key. */
+  readonly isRemark?: true;
+  /** Fields that hold one of some choices, or none. Each choice has printed words; the English are part of the Markdown format. */
+  readonly choices?: Readonly<Record<string, Readonly<Record<string, Translations>>>>;
+  /** Other fields. They are stored, checked and copied like any, but each view and format needs code to word them. */
+  readonly attrs?: Readonly<Record<string, RichAttr>>;
 }
 
-/** In menu order. The keys are stored in documents and files. */
+/** In menu order. The keys of kinds, fields and choices are stored in documents and files. */
 export const LINE_KINDS = {
-  decision: { node: 'decision', name: 'Decision', letter: 'D', followUp: null },
-  actionItem: {
-    node: 'actionItem',
-    name: 'Action item',
-    letter: 'A',
-    followUp: { settled: 'done' },
+  decision: {
+    letter: 'D',
+    names: ['Decision', 'Beschluss', 'Décision', 'Acuerdo'],
+    synonyms: ['entscheidung'],
+    attrs: { replaces: REFERENCE as RichAttr<DecisionId | null> },
   },
-  information: { node: 'remark', name: 'Information', letter: 'I', followUp: null },
+  actionItem: {
+    letter: 'A',
+    names: ['Action item', 'Aufgabe', 'Action', 'Tarea'],
+    synonyms: ['todo', 'to-do', 'to do', 'task', 'tache', 'a faire', 'accion'],
+    attrs: {
+      assignees: PEOPLE,
+      helpers: PEOPLE,
+      due: DATE,
+      status: STATUS,
+      /** The meeting it waits for, as written; only with status `deferred`. */
+      deferredTo: NOTE,
+      /** The meeting it came from, as written. */
+      carriedFrom: NOTE,
+    },
+  },
+  information: {
+    letter: 'I',
+    names: ['Information', 'Information', 'Information', 'Información'],
+    synonyms: ['info'],
+    isRemark: true,
+  },
   question: {
-    node: 'remark',
-    name: 'Question',
     letter: 'Q',
-    followUp: { settled: 'answered' },
+    names: ['Question', 'Frage', 'Question', 'Pregunta'],
+    isRemark: true,
+    choices: { settled: { answered: ['answered', 'beantwortet', 'résolue', 'respondida'] } },
   },
   topic: {
-    node: 'remark',
-    name: 'Parked topic',
     letter: 'T',
-    followUp: { settled: 'taken up' },
+    names: ['Parked topic', 'Zurückgestellt', 'Sujet en attente', 'Tema aplazado'],
+    synonyms: ['parked', 'zuruckgestelltes thema'],
+    isRemark: true,
+    choices: { settled: { discussed: ['taken up', 'aufgegriffen', 'repris', 'retomado'] } },
   },
 } as const satisfies Readonly<Record<string, KindSpec>>;
 
 export type LineKind = keyof typeof LINE_KINDS;
 
-export type RemarkKind = {
-  [K in LineKind]: (typeof LINE_KINDS)[K]['node'] extends 'remark' ? K : never;
+type KindsWith<P extends keyof KindSpec> = {
+  [K in LineKind]: P extends keyof (typeof LINE_KINDS)[K] ? K : never;
 }[LineKind];
+
+export type RemarkKind = KindsWith<'isRemark'>;
+/** Has code of its own in each view and format. */
+export type CustomKind = KindsWith<'attrs'>;
+/** Shown, printed and read back from its entry in the table alone. */
+export type SimpleKind = Exclude<LineKind, CustomKind>;
+
+type Part<K extends LineKind, P extends string> =
+  (typeof LINE_KINDS)[K] extends Record<P, infer T> ? T : object;
+type Values<A> = { readonly [F in keyof A]: A[F] extends RichAttr<infer T> ? T : never };
+type Chosen<C> = { readonly [F in keyof C]: keyof C[F] | null };
+type IdsIn<C> = { [F in keyof C]: keyof C[F] }[keyof C];
+
+export type ChoiceId = { [K in LineKind]: IdsIn<Part<K, 'choices'>> }[LineKind];
+
+/** Of a kind with a node of its own. */
+export type LineAttrs<K extends LineKind> = {
+  readonly id: K extends 'actionItem' ? ActionId : K extends 'decision' ? DecisionId : RemarkId;
+} & Values<Part<K, 'attrs'>> &
+  Chosen<Part<K, 'choices'>>;
+
+export const specOf = (kind: LineKind): KindSpec => LINE_KINDS[kind];
 
 export const ALL_LINE_KINDS = Object.keys(LINE_KINDS) as readonly LineKind[];
+export const REMARK_KINDS = ALL_LINE_KINDS.filter((kind): kind is RemarkKind => 'isRemark' in specOf(kind));
+export const SIMPLE_KINDS = ALL_LINE_KINDS.filter((kind): kind is SimpleKind => !specOf(kind).attrs);
 
-export const REMARK_KINDS: readonly RemarkKind[] = ALL_LINE_KINDS.filter(
-  (kind): kind is RemarkKind => LINE_KINDS[kind].node === 'remark',
-);
-
-export function isRemarkKind(value: unknown): value is RemarkKind {
-  return REMARK_KINDS.some((kind) => kind === value);
-}
-
-type FollowUpKind = {
-  [K in LineKind]: (typeof LINE_KINDS)[K]['followUp'] extends null ? never : K;
-}[LineKind];
-
-export function needsFollowUp(kind: LineKind): kind is FollowUpKind {
-  return LINE_KINDS[kind].followUp !== null;
+/** Whether it has a checkbox, and is followed up until that is ticked. */
+export function needsFollowUp(kind: LineKind): boolean {
+  return kind === 'actionItem' || specOf(kind).choices?.settled !== undefined;
 }
 
 /** What to type at the start of a line: "q:". */
 export function typedPrefix(kind: LineKind): string {
   return `${LINE_KINDS[kind].letter.toLowerCase()}:`;
-}
-
-/** "answered", "taken up"; '' for a kind without a checkbox. */
-export function settledWord(kind: LineKind): string {
-  return LINE_KINDS[kind].followUp?.settled ?? '';
-}
-
-/** The settled word, or '' while the remark is open. */
-export function remarkState(remark: { readonly kind: RemarkKind; readonly settled: boolean }): string {
-  return remark.settled ? settledWord(remark.kind) : '';
 }

@@ -1,23 +1,36 @@
-// The kinds of attribute that nodes of a rich text have: how to check one and what stands in for it.
+// The kinds of attribute that nodes of a rich text have: how to check one, what stands in for it, and its JSON Schema.
 
-import { isRemarkKind } from './line-kinds.ts';
+import type { PersonId } from '../domain/ids.ts';
+import type { CalendarDate } from '../domain/time.ts';
 import { safeHref } from './safe-href.ts';
 
-export interface RichAttr {
+export interface RichAttr<T = unknown> {
   /** Stands in where the attribute is missing or unreadable; it never claims something nobody wrote. */
-  readonly fallback: null | string | number | boolean | readonly string[];
+  readonly fallback: T;
   readonly check: (value: unknown) => boolean;
+  /** Its JSON Schema. */
+  readonly schema: Readonly<Record<string, unknown>>;
+  readonly holdsPeople?: true;
 }
 
-export const STATUSES: readonly unknown[] = ['open', 'in-progress', 'done', 'deferred', 'cancelled'];
+export const STATUSES = ['open', 'in-progress', 'done', 'deferred', 'cancelled'] as const;
 const MAX_REFERENCES = 500;
 
 const isId = (value: unknown): boolean => typeof value === 'string' && /^[A-Za-z0-9_-]{1,128}$/.test(value);
 const isText = (value: unknown): boolean => typeof value === 'string' && value.length <= 10_000;
-const orNull =
-  (check: RichAttr['check']): RichAttr['check'] =>
-  (value) =>
-    value === null || check(value);
+const STRING = { type: 'string' };
+
+function nullable<T>(schema: RichAttr['schema'], check: RichAttr['check']): RichAttr<T | null> {
+  return {
+    fallback: null,
+    check: (value) => value === null || check(value),
+    schema: { anyOf: [schema, { type: 'null' }] },
+  };
+}
+
+export function oneOf<T>(fallback: NoInfer<T>, values: readonly T[]): RichAttr<T> {
+  return { fallback, check: (value) => values.includes(value as T), schema: { enum: values } };
+}
 
 export function isCalendarDate(value: unknown): boolean {
   const match = typeof value === 'string' ? /^(\d{4})-(\d{2})-(\d{2})$/.exec(value) : null;
@@ -29,33 +42,37 @@ export function isCalendarDate(value: unknown): boolean {
 }
 
 /** '' is an element that has no id yet; registers and commands pass over it. */
-export const ID: RichAttr = { fallback: '', check: (value) => value === '' || isId(value) };
-export const REFERENCE: RichAttr = { fallback: null, check: orNull(isId) };
-export const DATE: RichAttr = { fallback: null, check: orNull(isCalendarDate) };
-export const NOTE: RichAttr = { fallback: null, check: orNull(isText) };
-export const PEOPLE: RichAttr = {
+export const ID: RichAttr<string> = {
+  fallback: '',
+  check: (value) => value === '' || isId(value),
+  schema: STRING,
+};
+export const REFERENCE = nullable<string>(STRING, isId);
+export const DATE = nullable<CalendarDate>({ ...STRING, pattern: '^\\d{4}-\\d{2}-\\d{2}$' }, isCalendarDate);
+export const NOTE = nullable<string>(STRING, isText);
+export const PERSON: RichAttr<PersonId | null> = { ...nullable(STRING, isId), holdsPeople: true };
+export const PEOPLE: RichAttr<readonly PersonId[]> = {
   fallback: [],
   check: (value) => Array.isArray(value) && value.length <= MAX_REFERENCES && value.every(isId),
+  schema: { type: 'array', items: STRING },
+  holdsPeople: true,
 };
 
-export const WORDS: RichAttr = { fallback: '', check: isText };
+export const WORDS: RichAttr<string> = { fallback: '', check: isText, schema: STRING };
 /** Percent. */
-export const WIDTH: RichAttr = {
-  fallback: null,
-  check: orNull((value) => Number.isInteger(value) && Number(value) >= 10 && Number(value) <= 100),
-};
-export const LEVEL: RichAttr = { fallback: 1, check: (value) => value === 1 || value === 2 || value === 3 };
-export const LIST_START: RichAttr = {
+export const WIDTH = nullable<number>(
+  { type: 'number', minimum: 10, maximum: 100 },
+  (value) => Number.isInteger(value) && Number(value) >= 10 && Number(value) <= 100,
+);
+export const LEVEL = oneOf(1, [1, 2, 3]);
+export const LIST_START: RichAttr<number> = {
   fallback: 1,
   check: (value) => Number.isInteger(value) && Number(value) >= 0 && Number(value) < 1e9,
+  schema: { type: 'integer' },
 };
-export const STATUS: RichAttr = { fallback: 'open', check: (value) => STATUSES.includes(value) };
-export const REMARK_KIND: RichAttr = {
-  fallback: 'information',
-  check: isRemarkKind,
-};
-export const FLAG: RichAttr = { fallback: false, check: (value) => typeof value === 'boolean' };
-export const HREF: RichAttr = {
-  fallback: '',
+export const STATUS = oneOf('open', STATUSES);
+export const FLAG: RichAttr<boolean> = { ...oneOf(false, [false, true]), schema: { type: 'boolean' } };
+export const HREF: RichAttr<string> = {
+  ...WORDS,
   check: (value) => typeof value === 'string' && safeHref(value) !== null,
 };

@@ -4,20 +4,18 @@
 
 import { fail, ok, type Result } from '../base/result.ts';
 import { evenRows } from './even-rows.ts';
-import type { RichDoc, RichInline, RichMark, RichProblem } from './rich-text.ts';
+import { LINE_NODES } from './line-nodes.ts';
+import type { LineNode, RichDoc, RichInline, RichMark, RichProblem } from './rich-text.ts';
 import {
   DATE,
   FLAG,
   HREF,
-  ID,
   LEVEL,
   LIST_START,
   NOTE,
-  PEOPLE,
+  PERSON,
   REFERENCE,
-  REMARK_KIND,
   type RichAttr,
-  STATUS,
   WIDTH,
   WORDS,
 } from './rich-text-attrs.ts';
@@ -35,6 +33,12 @@ export type RichMarkRule = Pick<RichNodeRule, 'attrs'>;
 const block = { group: 'block', marks: true, attrs: {} } as const;
 const inline = { content: '', group: 'inline', marks: true, attrs: {} } as const;
 const part = { group: '', marks: true, attrs: {} } as const;
+const lines = Object.fromEntries(
+  [...LINE_NODES].map(([type, attrs]): [string, RichNodeRule] => [
+    type,
+    { ...block, content: type === 'actionItem' ? 'paragraph progressNote*' : 'inline*', attrs },
+  ]),
+);
 
 export const RICH_NODES = {
   doc: { ...part, content: 'block+' },
@@ -49,23 +53,9 @@ export const RICH_NODES = {
   tableRow: { ...part, content: 'tableCell+' },
   tableCell: { ...part, content: 'block+' },
   horizontalRule: { ...block, content: '' },
-  actionItem: {
-    ...block,
-    content: 'paragraph progressNote*',
-    attrs: {
-      id: ID,
-      assignees: PEOPLE,
-      helpers: PEOPLE,
-      due: DATE,
-      status: STATUS,
-      deferredTo: NOTE,
-      carriedFrom: NOTE,
-    },
-  },
-  progressNote: { ...part, content: 'inline*', attrs: { date: DATE, by: REFERENCE } },
-  decision: { ...block, content: 'inline*', attrs: { id: ID, replaces: REFERENCE } },
-  remark: { ...block, content: 'inline*', attrs: { id: ID, kind: REMARK_KIND, settled: FLAG } },
   image: { ...block, content: '', attrs: { file: REFERENCE, alt: WORDS, width: WIDTH } },
+  ...(lines as Record<LineNode['type'], RichNodeRule>),
+  progressNote: { ...part, content: 'inline*', attrs: { date: DATE, by: PERSON } },
   hardBreak: inline,
   text: inline,
 } as const satisfies Record<string, RichNodeRule>;
@@ -97,6 +87,16 @@ export function markRule(name: unknown): RichMarkRule | null {
   return typeof name === 'string' && Object.hasOwn(RICH_MARKS, name)
     ? RICH_MARKS[name as RichMarkName]
     : null;
+}
+
+/** A node's attributes, with `change` applied to each that holds a person or a list of them. */
+export function withPeopleMapped<A extends object>(
+  type: string,
+  attrs: A,
+  change: (value: unknown) => unknown,
+): A {
+  const people = Object.entries(attrs).filter(([name]) => nodeRule(type)?.attrs[name]?.holdsPeople);
+  return { ...attrs, ...Object.fromEntries(people.map(([name, value]) => [name, change(value)])) };
 }
 
 /** Index of the first child that has no place in `content` (its length if one is missing at the end), or -1. */

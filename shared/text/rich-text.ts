@@ -2,9 +2,10 @@
 // editor, the text model, the importers and the exporters speak of the same nodes by the same names.
 // This file is types only. What is allowed where is checked by shared/text/rich-text-check.ts.
 
-import type { ActionId, AttachmentId, DecisionId, PersonId, RemarkId } from '../domain/ids.ts';
+import type { AttachmentId, PersonId, RemarkId } from '../domain/ids.ts';
 import type { CalendarDate } from '../domain/time.ts';
-import type { RemarkKind } from './line-kinds.ts';
+import type { LineAttrs, LineKind, RemarkKind } from './line-kinds.ts';
+import type { STATUSES } from './rich-text-attrs.ts';
 
 export interface RichDoc {
   readonly type: 'doc';
@@ -20,9 +21,7 @@ export type RichBlock =
   | CodeBlock
   | Table
   | HorizontalRule
-  | ActionItemNode
-  | DecisionNode
-  | RemarkNode
+  | LineNode
   | ImageNode;
 
 export interface Paragraph {
@@ -87,22 +86,19 @@ export interface HorizontalRule {
   readonly type: 'horizontalRule';
 }
 
-export type ActionStatus = 'open' | 'in-progress' | 'done' | 'deferred' | 'cancelled';
+/** A line of one of the kinds in line-kinds.ts. */
+export type LineNode = ActionItemNode | RemarkNode | NodeOfKind<Exclude<LineKind, RemarkKind | 'actionItem'>>;
+
+type NodeOfKind<K> = K extends LineKind
+  ? { readonly type: K; readonly attrs: LineAttrs<K>; readonly content?: readonly RichInline[] }
+  : never;
+
+export type ActionStatus = (typeof STATUSES)[number];
 
 /** An action item: one paragraph of what is to be done, then dated progress notes. */
 export interface ActionItemNode {
   readonly type: 'actionItem';
-  readonly attrs: {
-    readonly id: ActionId;
-    readonly assignees: readonly PersonId[];
-    readonly helpers: readonly PersonId[];
-    readonly due: CalendarDate | null;
-    readonly status: ActionStatus;
-    /** The meeting it waits for, as written; only with status `deferred`. */
-    readonly deferredTo: string | null;
-    /** The meeting it came from, as written. */
-    readonly carriedFrom: string | null;
-  };
+  readonly attrs: LineAttrs<'actionItem'>;
   readonly content: readonly (Paragraph | ProgressNote)[];
 }
 
@@ -112,13 +108,7 @@ export interface ProgressNote {
   readonly content?: readonly RichInline[];
 }
 
-export interface DecisionNode {
-  readonly type: 'decision';
-  readonly attrs: { readonly id: DecisionId; readonly replaces: DecisionId | null };
-  readonly content?: readonly RichInline[];
-}
-
-export type { RemarkKind };
+export type DecisionNode = NodeOfKind<'decision'>;
 
 export interface RemarkNode {
   readonly type: 'remark';

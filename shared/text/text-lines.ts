@@ -2,8 +2,8 @@
 // (headings, bold) is left out; what an action item, decision or remark is, whom it concerns and where a link goes are words.
 
 import type { PersonId } from '../domain/ids.ts';
-import { needsFollowUp } from './line-kinds.ts';
-import type { ActionItemNode, RichBlock, RichDoc, RichInline, TableRow } from './rich-text.ts';
+import { isSimpleLine, lineLabel, type SimpleLine } from './line-nodes.ts';
+import type { ActionItemNode, DecisionNode, RichBlock, RichDoc, RichInline, TableRow } from './rich-text.ts';
 import { unmarkedText } from './scripts.ts';
 import { FIXED_WORDING, type Wording } from './wording.ts';
 
@@ -26,55 +26,41 @@ export function textLines(
   wording: Wording = FIXED_WORDING,
 ): readonly TextLine[] {
   const { t } = wording;
-  const lines: TextLine[] = [];
-  const add = (words: string, source?: object, about: Partial<TextLine> = {}) => {
-    if (words.trim() !== '') lines.push({ id: null, ...about, words: words.trim(), source });
-  };
-  const visit = (block: RichBlock): void => {
+  const labelled = (line: SimpleLine | DecisionNode): TextLine => ({
+    words: t('history.labelled', { label: lineLabel(line, t), value: inlineWords(line.content) }),
+    id: `${line.type} ${line.attrs.id}`,
+    source: line.content,
+  });
+  const linesOf = (block: RichBlock): readonly TextLine[] => {
+    if (isSimpleLine(block) || block.type === 'decision') return [labelled(block)];
     switch (block.type) {
+      case 'paragraph':
+      case 'heading':
+        return [{ words: inlineWords(block.content), id: null, source: block.content }];
       case 'bulletList':
       case 'orderedList':
-        for (const entry of block.content) entry.content.forEach(visit);
-        break;
+        return block.content.flatMap((entry) => entry.content.flatMap(linesOf));
       case 'blockquote':
-        block.content.forEach(visit);
-        break;
+        return block.content.flatMap(linesOf);
       case 'table':
-        for (const row of block.content) lines.push(...rowLines(row, nameOf, wording));
-        break;
+        return block.content.flatMap((row) => rowLines(row, nameOf, wording));
       case 'codeBlock':
-        for (const line of inlineWords(block.content).split('\n')) add(line, block.content);
-        break;
+        return inlineWords(block.content)
+          .split('\n')
+          .map((words) => ({ words, id: null, source: block.content }));
       case 'actionItem':
-        for (const line of actionLines(block, nameOf, wording)) add(line.words, line.source, line);
-        break;
-      case 'decision':
-        add(t('history.line.decision', { text: inlineWords(block.content) }), block.content, {
-          id: `decision ${block.attrs.id}`,
-        });
-        break;
-      case 'remark': {
-        const { kind, settled } = block.attrs;
-        const label = t(settled && needsFollowUp(kind) ? `editor.settled.${kind}` : `editor.kind.${kind}`);
-        const words = t('history.labelled', { label, value: inlineWords(block.content) });
-        add(words, block.content, { id: `remark ${block.attrs.id}` });
-        break;
+        return actionLines(block, nameOf, wording);
+      case 'image': {
+        const { alt, file } = block.attrs;
+        const words = alt ? t('editor.image.name', { text: alt }) : t('common.image');
+        return [{ words, id: `image ${file}`, source: block.attrs }];
       }
-      case 'image':
-        add(
-          block.attrs.alt ? t('editor.image.name', { text: block.attrs.alt }) : t('common.image'),
-          block.attrs,
-          { id: `image ${block.attrs.file}` },
-        );
-        break;
       case 'horizontalRule':
-        break;
-      default:
-        add(inlineWords(block.content), block.content);
+        return [];
     }
   };
-  doc.content.forEach(visit);
-  return lines;
+  const lines = doc.content.flatMap(linesOf).map((line) => ({ ...line, words: line.words.trim() }));
+  return lines.filter(({ words }) => words !== '');
 }
 
 /** A row is one line, unless something in it is a line by itself: an action item, say. */

@@ -1,5 +1,5 @@
 import { t } from '../../../shared/i18n/translate.ts';
-import { REMARK_KINDS, typedPrefix } from '../../../shared/text/line-kinds.ts';
+import { SIMPLE_KINDS, typedPrefix } from '../../../shared/text/line-kinds.ts';
 import { Kbd } from '../../ui/keyboard/kbd.tsx';
 import { KEYS } from '../../ui/keyboard/shortcuts.ts';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
@@ -47,7 +47,7 @@ const viewShortcuts = (): readonly ShortcutGroup[] => [
     rows: [
       { label: t('search.kind.action'), keys: ['Ctrl Shift A', 'a:'] },
       { label: t('common.decision'), keys: ['Ctrl Shift D', 'd:'] },
-      ...REMARK_KINDS.map((kind) => ({
+      ...SIMPLE_KINDS.map((kind) => ({
         label: t(`editor.kind.${kind}`),
         keys: [typedPrefix(kind)],
       })),

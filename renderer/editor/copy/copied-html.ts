@@ -2,18 +2,14 @@
 // all others. Pasting takes that away (paste/plain-html.ts).
 
 import { DOMSerializer, type Fragment, type Node, type Schema, type Slice } from '@tiptap/pm/model';
+import { LINE_NODES } from '../../../shared/text/line-nodes.ts';
+import { dataName } from '../nodes/attributes.ts';
 import { enteredNodes, labelOf } from './labels.ts';
 
 /** On words that are there for other apps only. */
 export const LABEL = 'data-quorum-label';
 
-const LABELLED: readonly (readonly [node: string, selector: string])[] = [
-  ['actionItem', '[data-action-item]'],
-  ['progressNote', '[data-progress-note]'],
-  ['decision', '[data-decision]'],
-  ['remark', '[data-remark]'],
-  ['image', '[data-image]'],
-];
+const LABELLED: readonly string[] = [...LINE_NODES.keys(), 'progressNote', 'image'];
 
 export class CopiedHtml extends DOMSerializer {
   /** The editor asks for the HTML of what is copied without saying where in its lines that begins. */
@@ -34,10 +30,10 @@ export class CopiedHtml extends DOMSerializer {
     const entered = this.slice && enteredNodes(this.slice);
     const lines: Node[] = [];
     content.descendants((node) => {
-      if (LABELLED.some(([name]) => name === node.type.name)) lines.push(node);
+      if (LABELLED.includes(node.type.name)) lines.push(node);
     });
     // Both in the order of the text.
-    const elements = html.querySelectorAll(LABELLED.map(([, selector]) => selector).join());
+    const elements = html.querySelectorAll(LABELLED.map((name) => `[${dataName(name)}]`).join());
     for (const [index, element] of elements.entries()) {
       const node = lines[index];
       const words = node && !entered?.has(node) ? labelOf(node) : '';

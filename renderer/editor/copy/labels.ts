@@ -3,10 +3,11 @@
 import type { Node, Slice } from '@tiptap/pm/model';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { lineLabel } from '../../../shared/text/line-nodes.ts';
 import type { ProgressNote } from '../../../shared/text/rich-text.ts';
-import { remarkLabel } from '../../ui/text/line-labels.ts';
+import { kindOf } from '../line-nodes.ts';
 import { readAction, statusFact } from '../nodes/action-words.ts';
-import { readRemark } from '../nodes/remark-view.ts';
+import { readLine } from '../nodes/line-view.ts';
 import { copiedName } from './people.ts';
 
 /** "Action item: Mara Okafor, due 16 March 2026: ", for a copied line (copy/people.ts). '' for what needs none. */
@@ -14,10 +15,6 @@ export function labelOf(node: Node): string {
   switch (node.type.name) {
     case 'actionItem':
       return `${[t('editor.kind.actionItem'), actionFacts(node)].filter(Boolean).join(': ')}: `;
-    case 'decision':
-      return `${t('editor.kind.decision')}: `;
-    case 'remark':
-      return `${remarkLabel(readRemark(node))}: `;
     case 'progressNote': {
       const { date, by } = node.attrs as ProgressNote['attrs'];
       const head = [date && formatDate(date, 'long'), by && copiedName(by)].filter(Boolean).join(', ');
@@ -26,7 +23,7 @@ export function labelOf(node: Node): string {
     case 'image':
       return [t('common.image'), node.attrs.alt].filter(Boolean).join(': ');
     default:
-      return '';
+      return kindOf(node) ? `${lineLabel(readLine(node), t)}: ` : '';
   }
 }
 

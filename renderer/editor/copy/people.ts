@@ -6,9 +6,7 @@ import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { findPerson } from '../../../shared/domain/people/aliases.ts';
 import { findByName } from '../../../shared/domain/people/person-search.ts';
-
-/** Attributes that hold a person, or a list of them. */
-const PEOPLE = ['assignees', 'helpers', 'by'];
+import { withPeopleMapped } from '../../../shared/text/rich-text-check.ts';
 
 /** "p7:Hugo Brandt" for "p7", with spaces that part no list. */
 export function withNames(content: Fragment, people: readonly Person[]): Fragment {
@@ -50,9 +48,8 @@ function mapPeople(content: Fragment, change: (person: string) => string): Fragm
   return Fragment.from(
     content.content.map((node) => {
       if (node.isText) return node;
-      const named = Object.entries(node.attrs).filter(([name]) => PEOPLE.includes(name));
-      const attrs = Object.fromEntries(named.map(([name, value]) => [name, changed(value)]));
-      return node.type.create({ ...node.attrs, ...attrs }, mapPeople(node.content, change), node.marks);
+      const attrs = withPeopleMapped(node.type.name, node.attrs, changed);
+      return node.type.create(attrs, mapPeople(node.content, change), node.marks);
     }),
   );
 }

@@ -1,75 +1,40 @@
-// How attributes of our own nodes travel through the clipboard: as data attributes, read back with care, because what is
-// pasted may come from anywhere.
+// How attributes of our own nodes travel through the clipboard: as data attributes, checked when they are read back, because
+// what is pasted may come from anywhere.
 
-import type { Attribute } from '@tiptap/core';
-import type { ActionStatus } from '../../../shared/text/rich-text.ts';
+import type { Attribute, Attributes } from '@tiptap/core';
+import { LINE_NODES } from '../../../shared/text/line-nodes.ts';
+import type { RichAttr } from '../../../shared/text/rich-text-attrs.ts';
+import { RICH_NODES, type RichNodeName } from '../../../shared/text/rich-text-check.ts';
 
-const STATUSES: readonly string[] = [
-  'open',
-  'in-progress',
-  'done',
-  'deferred',
-  'cancelled',
-] satisfies ActionStatus[];
-const DATE = /^\d{4}-\d{2}-\d{2}$/;
+/** `data-action-item` for `actionItem`. */
+export function dataName(name: string): string {
+  return `data-${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
 
-type Spec = Pick<Attribute, 'default' | 'parseHTML' | 'renderHTML'>;
+export const LINE_SELECTOR = [...LINE_NODES.keys()].map((type) => `[${dataName(type)}]`).join();
 
-export function textAttribute(name: string, fallback: string | null): Spec {
+export function attributesOf(type: RichNodeName): Attributes {
+  const rules = Object.entries<RichAttr>(RICH_NODES[type].attrs);
+  return Object.fromEntries(rules.map(([name, rule]) => [name, attribute(type, name, rule)]));
+}
+
+function attribute(type: string, name: string, { fallback, check, holdsPeople }: RichAttr): Attribute {
+  // A remark's kind is the value of the attribute that marks it: data-remark="question".
+  const data = dataName(name === 'kind' ? type : name);
   return {
     default: fallback,
-    parseHTML: (element) => element.getAttribute(`data-${name}`) || fallback,
-    renderHTML: (attrs) => rendered(name, attrs[camel(name)]),
-  };
-}
-
-export function dateAttribute(name: string): Spec {
-  return {
-    ...textAttribute(name, null),
     parseHTML: (element) => {
-      const text = element.getAttribute(`data-${name}`);
-      return text && DATE.test(text) ? text : null;
+      const text = element.getAttribute(data);
+      if (typeof fallback === 'boolean') return text !== null;
+      // People travel with their names (copy/people.ts), and are checked once those are taken off.
+      if (holdsPeople)
+        return text ? (Array.isArray(fallback) ? text.split(' ').filter(Boolean) : text) : fallback;
+      return (text ? [text, Number(text)].find(check) : null) ?? fallback;
+    },
+    renderHTML: ({ [name]: value }) => {
+      if (typeof value === 'boolean') return value ? { [data]: '' } : {};
+      const text = [value].flat().join(' ');
+      return text === '' ? {} : { [data]: text };
     },
   };
-}
-
-export function statusAttribute(): Spec {
-  return {
-    ...textAttribute('status', 'open'),
-    parseHTML: (element) => {
-      const text = element.getAttribute('data-status');
-      return text && STATUSES.includes(text) ? text : 'open';
-    },
-  };
-}
-
-export function numberAttribute(name: string): Spec {
-  return {
-    default: null,
-    parseHTML: (element) => {
-      const text = element.getAttribute(`data-${name}`) ?? '';
-      return /^\d{1,3}$/.test(text) ? Number(text) : null;
-    },
-    renderHTML: (attrs) => rendered(name, attrs[name] === null ? null : String(attrs[name])),
-  };
-}
-
-/** A list of ids. Ids have no spaces. */
-export function idsAttribute(name: string): Spec {
-  return {
-    default: [],
-    parseHTML: (element) => (element.getAttribute(`data-${name}`) ?? '').split(' ').filter(Boolean),
-    renderHTML: (attrs) => {
-      const ids: unknown = attrs[name];
-      return rendered(name, Array.isArray(ids) ? ids.join(' ') : null);
-    },
-  };
-}
-
-function rendered(name: string, value: unknown): Record<string, string> {
-  return typeof value === 'string' && value !== '' ? { [`data-${name}`]: value } : {};
-}
-
-function camel(name: string): string {
-  return name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 }

@@ -6,7 +6,7 @@ import { Fragment, type Node, type ResolvedPos } from '@tiptap/pm/model';
 import { NodeSelection, Plugin, TextSelection, type Transaction } from '@tiptap/pm/state';
 import { pickFiles } from '../../platform/pick-files.ts';
 import type { TextImages } from '../../ui/text/text-images.tsx';
-import { numberAttribute, textAttribute } from './attributes.ts';
+import { attributesOf } from './attributes.ts';
 import { imageView } from './image-view.ts';
 
 declare module '@tiptap/core' {
@@ -24,11 +24,7 @@ export const ImageNode = TiptapNode.create<{ readonly images: TextImages | null 
   atom: true,
   draggable: true,
   addOptions: () => ({ images: null }),
-  addAttributes: () => ({
-    file: textAttribute('file', null),
-    alt: textAttribute('alt', ''),
-    width: numberAttribute('width'),
-  }),
+  addAttributes: () => attributesOf('image'),
   parseHTML: () => [{ tag: 'figure[data-image]' }],
   renderHTML: ({ HTMLAttributes }) => ['figure', { 'data-image': '', ...HTMLAttributes }],
   addNodeView() {

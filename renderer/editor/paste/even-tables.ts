@@ -1,6 +1,8 @@
 // Tables of other apps as simple ones: a cell that spans several is one with empty ones beside it, a table within a table is
 // lines, and a frame around text (one column, as mails and pages have it) is no table.
 
+import { LINE_SELECTOR } from '../nodes/attributes.ts';
+
 const WIDEST_SPAN = 50;
 
 export function evenTables(page: Document): void {
@@ -62,7 +64,7 @@ function linesOf(page: Document, row: HTMLTableRowElement): ChildNode[] {
   const cells = [...row.cells].filter(
     (cell) => cell.textContent?.trim() !== '' || cell.querySelector('figure'),
   );
-  if (row.querySelector('ul, ol, pre, blockquote, figure, [data-action-item], [data-decision]'))
+  if (row.querySelector(`ul, ol, pre, blockquote, figure, ${LINE_SELECTOR}`))
     return cells.flatMap((cell) => asParagraphs(page, cell));
   for (const part of row.querySelectorAll('p, div, br, hr, h1, h2, h3, h4, h5, h6'))
     part.replaceWith(' ', ...part.childNodes, ' ');

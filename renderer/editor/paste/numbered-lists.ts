@@ -1,6 +1,7 @@
 // Pasted lists keep the numbers that they showed: a list that skips is split, and letters or "2.1" stay in the text.
 
 import { LIST_LABEL, listLabels, numberOfLabel } from '../../../shared/text/list-numbers.ts';
+import { LINE_SELECTOR } from '../nodes/attributes.ts';
 import { attributesOf, rename } from './elements.ts';
 
 /** Before anything is taken out of a list. */
@@ -58,8 +59,7 @@ function firstLine(page: Document, parent: Element): Element {
   );
   if (!(first instanceof Element)) return parent;
   if (/^(?:P|H[1-6])$/.test(first.tagName)) return rename(first, 'p');
-  if (first.tagName === 'DIV' && !first.matches('[data-action-item], [data-decision], [data-remark]'))
-    return firstLine(page, first);
+  if (first.tagName === 'DIV' && !first.matches(LINE_SELECTOR)) return firstLine(page, first);
   if (/^(?:DIV|UL|OL|TABLE|PRE|BLOCKQUOTE|HR|FIGURE)$/.test(first.tagName))
     return parent.insertBefore(page.createElement('p'), first);
   return first.querySelector('p, div, figure') ? firstLine(page, first) : parent;

@@ -6,7 +6,6 @@ import { Fragment, type Node, Slice } from '@tiptap/pm/model';
 import { Plugin, Selection, TextSelection } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import type { AttachmentId, NewId } from '../../../shared/domain/ids.ts';
-import { NODES_WITH_ID } from '../../../shared/text/nodes-with-id.ts';
 import { nodeRule } from '../../../shared/text/rich-text-check.ts';
 import type { TextImages } from '../../ui/text/text-images.tsx';
 import { CopiedHtml } from '../copy/copied-html.ts';
@@ -14,7 +13,7 @@ import { copiedText } from '../copy/copied-text.ts';
 import { withDisputeLabels } from '../copy/disputes.ts';
 import { withShownNumbers } from '../copy/numbers.ts';
 import { withNames, withPeople } from '../copy/people.ts';
-import { buildLine, lineAt, onlyWords } from '../line-nodes.ts';
+import { buildLine, kindOf, lineAt, onlyWords } from '../line-nodes.ts';
 import { imagesIn, pastedImages } from '../nodes/image.ts';
 import { pasteCells } from '../table/paste-cells.ts';
 import type { PeopleHost } from '../typed/people-choices.ts';
@@ -198,7 +197,7 @@ function put(view: EditorView, slice: Slice): boolean {
 /** Words of a task, table or numbered list at an edge would be poured into the line where they are pasted, and be none any more. */
 function withWholeLines({ content, openStart, openEnd }: Slice): Slice {
   const isLine = (node: Node | null) =>
-    node !== null && [...NODES_WITH_ID, 'table', 'orderedList'].includes(node.type.name);
+    node !== null && (kindOf(node) !== null || ['table', 'orderedList'].includes(node.type.name));
   const [first, last] = [isLine(content.firstChild), isLine(content.lastChild)];
   const nodes = content.content.map((node) => (isLine(node) ? complete(node) : node));
   const end = content.lastChild;
@@ -228,7 +227,7 @@ export function fresh(
       nodes.push(node);
       return;
     }
-    const isOwn = NODES_WITH_ID.includes(node.type.name) && !keep(node);
+    const isOwn = kindOf(node) !== null && !keep(node);
     const attrs = { ...safeAttrs(node), ...(isOwn && { id: newId() }) };
     nodes.push(node.type.create(attrs, fresh(node.content, newId, keep), node.marks));
   });

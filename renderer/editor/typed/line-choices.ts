@@ -8,10 +8,9 @@ import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { ENGLISH, type MessageKey, type MessageValues } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { needsFollowUp } from '../../../shared/text/line-kinds.ts';
+import { choicesOf } from '../../../shared/text/line-nodes.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { type Line, lineAt } from '../line-nodes.ts';
-import { readRemark } from '../nodes/remark-view.ts';
 import { cellAt } from '../table/place.ts';
 import { TABLE_ACTS } from '../table/tables.ts';
 import { actionAt } from './action-at.ts';
@@ -39,7 +38,7 @@ export function lineChoices({ now }: LineHost, editor: Editor, typed: string): r
     // A note of progress is a part of its action item, and stays one.
     const isOffered = ({ id }: Command) => id !== line?.kind && !(id === 'table' && cellAt($from));
     const lines = line?.kind === 'actionItem' ? [] : LINES.filter(isOffered);
-    const commands = [...settling(line), ...inTable($from), ...lines, IMAGE, timeNow(time)];
+    const commands = [...(line ? fieldChoices(line) : []), ...inTable($from), ...lines, IMAGE, timeNow(time)];
     // Typing goes on in the line after these, however much of the name was typed.
     return matching(commands, typed).map((choice) => ({ ...choice, isWhole: false }));
   }
@@ -83,22 +82,21 @@ const STATES = (['in-progress', 'done', 'open', 'cancelled'] satisfies ActionSta
   }),
 );
 
-/** In a question or a parked topic: that it is settled, or open again. */
-function settling(line: Line | null): readonly Command[] {
-  if (line?.node.type.name !== 'remark') return [];
-  const { kind, settled } = readRemark(line.node);
-  if (!needsFollowUp(kind)) return [];
-  return [
-    {
-      id: 'settle',
-      label: settled ? 'editor.insert.reopen' : `editor.settle.${kind}`,
+/** Sets a field of the line, such as that a question is answered, or takes that back. */
+function fieldChoices({ kind, node, pos }: Line): readonly Command[] {
+  return choicesOf(kind).map(({ id, field, value }): Command => {
+    const isSet = node.attrs[field] === value;
+    return {
+      id,
+      label: isSet ? 'editor.insert.reopen' : `editor.choose.${id}`,
       hint: '',
       take: (editor, range) => {
         const tr = editor.state.tr.delete(range.from, range.to);
-        editor.view.dispatch(tr.setNodeAttribute(line.pos, 'settled', !settled).scrollIntoView());
+        const next = isSet ? node.type.spec.attrs?.[field]?.default : value;
+        editor.view.dispatch(tr.setNodeAttribute(pos, field, next).scrollIntoView());
       },
-    },
-  ];
+    };
+  });
 }
 
 function inTable($from: ResolvedPos): readonly Command[] {

@@ -4,37 +4,14 @@ import type { Editor } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
 import { Selection } from '@tiptap/pm/state';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
+import { ALL_LINE_KINDS, specOf } from '../../../shared/text/line-kinds.ts';
 import { type LineKind, lineAt } from '../line-nodes.ts';
 
-// i18n-ignore: what is typed, without accents; every language works whatever the interface shows
-const LABELS: Readonly<Record<LineKind, readonly string[]>> = {
-  actionItem: [
-    'a',
-    'action',
-    'action item',
-    'todo',
-    'to-do',
-    'to do',
-    'task',
-    'aufgabe',
-    'tache',
-    'a faire',
-    'tarea',
-    'accion',
-  ],
-  decision: ['d', 'decision', 'beschluss', 'entscheidung', 'acuerdo'],
-  information: ['i', 'info', 'information', 'informacion'],
-  question: ['q', 'question', 'frage', 'pregunta'],
-  topic: [
-    't',
-    'parked',
-    'parked topic',
-    'zuruckgestellt',
-    'zuruckgestelltes thema',
-    'sujet en attente',
-    'tema aplazado',
-  ],
-};
+/** Without accents. Every language works, whatever the interface shows. */
+function labelsOf(kind: LineKind): readonly string[] {
+  const { letter, names, synonyms = [] } = specOf(kind);
+  return [letter, ...names, ...synonyms].map(foldName);
+}
 
 export interface LinePrefix {
   readonly kind: LineKind;
@@ -50,7 +27,7 @@ export function findPrefix($at: ResolvedPos, typed: string): LinePrefix | null {
   if (label === undefined || (label === 'a' && isAnswer($at))) return null;
   // "À :" heads a French email, so a single letter keeps its accent.
   const word = label.length > 2 && label === label.trim() ? foldName(label) : label;
-  const kind = (Object.keys(LABELS) as LineKind[]).find((each) => LABELS[each].includes(word));
+  const kind = ALL_LINE_KINDS.find((each) => labelsOf(each).includes(word));
   if (!kind || lineAt($at)?.kind === kind) return null;
   return { kind, status: checkbox?.[1] === 'x' ? 'done' : 'open' };
 }

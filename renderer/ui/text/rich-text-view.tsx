@@ -1,18 +1,24 @@
 // Preparation notes and minutes as plain elements, read-only: no editor is loaded for it. Links leave through
 // safeHref, so a text from a peer cannot carry a script. It does not know where the text is kept.
 
-import { Circle, CircleCheck, Diamond } from 'lucide-react';
-import { Fragment, type ReactNode } from 'react';
+import { Circle, CircleCheck } from 'lucide-react';
+import { Fragment, type ReactElement, type ReactNode } from 'react';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { findPerson } from '../../../shared/domain/people/aliases.ts';
 import { type LinkedText, withMentions } from '../../../shared/domain/tickets/mentions.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { remarkState } from '../../../shared/text/line-kinds.ts';
+import {
+  isSettled,
+  isSimpleLine,
+  kindOf,
+  lineLabel,
+  type SimpleLine,
+} from '../../../shared/text/line-nodes.ts';
 import { STYLE_TAGS } from '../../../shared/text/marks.ts';
 import type {
   ActionItemNode,
-  RemarkNode,
+  DecisionNode,
   RichBlock,
   RichDoc,
   RichInline,
@@ -22,8 +28,7 @@ import type {
 import { safeHref } from '../../../shared/text/safe-href.ts';
 import { cx } from '../cx.ts';
 import { Chip, type Tone } from '../display/chip.tsx';
-import { REMARK_ICONS } from './line-icons.ts';
-import { remarkLabel } from './line-labels.ts';
+import { LINE_ICONS } from './line-looks.ts';
 import styles from './rich-text-view.module.css';
 import { TextImageView } from './text-images.tsx';
 import { TicketLink, useTickets } from './tickets.tsx';
@@ -51,7 +56,14 @@ function Blocks({ blocks, people }: BlocksProps) {
   return blocks.map((block, index) => <BlockView key={index} block={block} people={people} />);
 }
 
-function BlockView({ block, people }: { readonly block: RichBlock; readonly people: readonly Person[] }) {
+function BlockView({
+  block,
+  people,
+}: {
+  readonly block: RichBlock;
+  readonly people: readonly Person[];
+}): ReactElement {
+  if (isSimpleLine(block) || block.type === 'decision') return <LabelledLine line={block} />;
   switch (block.type) {
     case 'paragraph':
       return <p>{inline(block.content)}</p>;
@@ -81,21 +93,8 @@ function BlockView({ block, people }: { readonly block: RichBlock; readonly peop
       return <hr />;
     case 'image':
       return <TextImageView {...block.attrs} />;
-    case 'decision':
-      return (
-        <div className={cx(styles.line, styles.decision)} dir="auto">
-          <Diamond size={14} />
-          <div>
-            <bdi className={styles.kind}>{t('common.decision')}</bdi> {inline(block.content)}
-          </div>
-        </div>
-      );
     case 'actionItem':
       return <ActionLine action={block} people={people} />;
-    case 'remark':
-      return <RemarkLine remark={block} />;
-    default:
-      return null;
   }
 }
 
@@ -121,14 +120,14 @@ function TableView({ table, people }: { readonly table: Table; readonly people: 
   );
 }
 
-function RemarkLine({ remark }: { readonly remark: RemarkNode }) {
-  const state = remarkState(remark.attrs);
-  const Icon = state === '' ? REMARK_ICONS[remark.attrs.kind].Icon : CircleCheck;
+function LabelledLine({ line }: { readonly line: SimpleLine | DecisionNode }) {
+  const isDecision = line.type === 'decision';
+  const Icon = isSettled(line) ? CircleCheck : LINE_ICONS[kindOf(line)].Icon;
   return (
-    <div className={cx(styles.line, styles.remark)} dir="auto">
-      <Icon size={16} />
+    <div className={cx(styles.line, isDecision ? styles.decision : styles.remark)} dir="auto">
+      <Icon size={isDecision ? 14 : 16} />
       <div>
-        <bdi className={styles.kind}>{remarkLabel(remark.attrs)}</bdi> {inline(remark.content)}
+        <bdi className={styles.kind}>{lineLabel(line, t)}</bdi> {inline(line.content)}
       </div>
     </div>
   );

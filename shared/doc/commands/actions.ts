@@ -12,7 +12,7 @@ import {
 } from '../../text/crdt/lines.ts';
 import type { Line } from '../../text/crdt/model.ts';
 import type { Fields } from '../../text/flatten.ts';
-import type { ActionItemNode } from '../../text/rich-text.ts';
+import type { ActionItemNode, LineNode } from '../../text/rich-text.ts';
 import { textOf, toRuns } from '../../text/runs.ts';
 import { command } from '../entity.ts';
 import { findEntity } from '../locate.ts';
@@ -70,12 +70,7 @@ function edit(doc: Y.Doc, line: TextLineRef | null, attrs: Fields): boolean {
   return line !== null;
 }
 
-function findLine(
-  doc: Y.Doc,
-  item: ItemId,
-  kind: 'actionItem' | 'decision' | 'remark',
-  id: string,
-): TextLineRef | null {
+function findLine(doc: Y.Doc, item: ItemId, kind: LineNode['type'], id: string): TextLineRef | null {
   if (!findEntity(doc, 'items', item)) return null;
   const texts = [itemText(doc, item, 'minutes'), itemText(doc, item, 'prep')];
   const lines = texts.flatMap((text) => (text ? linesWithId(text) : []));

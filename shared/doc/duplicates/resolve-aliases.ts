@@ -1,25 +1,27 @@
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { canonicalIds, findPerson, type MergedPerson } from '../../domain/people/aliases.ts';
+import { isLine } from '../../text/line-nodes.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
-import type { RichBlock } from '../../text/rich-text.ts';
+import type { LineNode, ProgressNote, RichBlock } from '../../text/rich-text.ts';
+import { withPeopleMapped } from '../../text/rich-text-check.ts';
 
 /** Points the texts at canonical people and drops the aliases, so that exports and registers never see any. */
 export function resolveAliases(record: MeetingRecord): MeetingRecord {
   const people: readonly MergedPerson[] = record.people;
   const merged = people.filter(({ aliases }) => aliases !== undefined);
   if (merged.length === 0) return record;
+  const canonical = (value: unknown): unknown =>
+    Array.isArray(value)
+      ? canonicalIds(merged, value)
+      : value && (findPerson(merged, String(value))?.id ?? value);
+  const inNode = <N extends LineNode | ProgressNote>(node: N): N => ({
+    ...node,
+    attrs: withPeopleMapped(node.type, node.attrs, canonical),
+  });
   const inBlock = (block: RichBlock): RichBlock => {
-    if (block.type !== 'actionItem') return block;
-    const assignees = canonicalIds(merged, block.attrs.assignees);
-    const helpers = canonicalIds(merged, block.attrs.helpers);
-    const content = block.content.map((part) => {
-      if (part.type !== 'progressNote' || part.attrs.by === null) return part;
-      return {
-        ...part,
-        attrs: { ...part.attrs, by: findPerson(merged, part.attrs.by)?.id ?? part.attrs.by },
-      };
-    });
-    return { ...block, attrs: { ...block.attrs, assignees, helpers }, content };
+    if (block.type !== 'actionItem') return isLine(block) ? inNode(block) : block;
+    const content = block.content.map((part) => (part.type === 'progressNote' ? inNode(part) : part));
+    return { ...inNode(block), content };
   };
   const inItem = (item: RecordItem): RecordItem => ({
     ...item,

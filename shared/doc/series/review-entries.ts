@@ -4,7 +4,7 @@ import type * as Y from 'yjs';
 import type { MeetingId } from '../../domain/ids.ts';
 import type { ReviewEntry } from '../../domain/registers/register-lines.ts';
 import type { Task } from '../../domain/registers/tasks.ts';
-import { STATUSES } from '../../text/rich-text-attrs.ts';
+import { STATUS } from '../../text/rich-text-attrs.ts';
 import { MAX_ENTRIES } from '../check-document.ts';
 import { command } from '../entity.ts';
 import { isEntityId } from '../schema.ts';
@@ -24,7 +24,7 @@ export function readReview(doc: Y.Doc): Readonly<Record<string, ReviewEntry>> {
 
 function readEntry(value: unknown): ReviewEntry | null {
   const { meeting, status, isEdited } = Object(value);
-  if (!STATUSES.includes(status) || typeof meeting !== 'string' || !isEntityId(meeting)) return null;
+  if (!STATUS.check(status) || typeof meeting !== 'string' || !isEntityId(meeting)) return null;
   return { meeting: meeting as MeetingId, status, ...(isEdited === true && { isEdited }) };
 }
 

@@ -1,7 +1,9 @@
 // The action items and decisions of one meeting as plain lines that need the meeting no more: with its title, its people and
 // the titles of its items. What registers are made of, of one meeting and across all; kept as a cache, derived from the texts.
 
-import type { ActionItemNode, ActionStatus, RemarkNode, RichInline } from '../../text/rich-text.ts';
+import type { SimpleKind } from '../../text/line-kinds.ts';
+import { isSettled, kindOf } from '../../text/line-nodes.ts';
+import type { ActionItemNode, ActionStatus, RichInline } from '../../text/rich-text.ts';
 import { readAttendance } from '../attendance/attendance.ts';
 import { type ItemAttendance, itemAttendance } from '../attendance/room-words.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
@@ -63,9 +65,11 @@ export interface DecisionLine extends ItemOfLine, LineNumber {
   readonly room: (ItemAttendance & { readonly zone: TimeZone | null }) | null;
 }
 
-/** Information, a question or a parked topic. */
-export interface RemarkLine extends ItemOfLine, LineNumber, Omit<RemarkNode['attrs'], 'id'> {
+/** Of any other kind. */
+export interface RemarkLine extends ItemOfLine, LineNumber {
   readonly id: RemarkId;
+  readonly kind: SimpleKind;
+  readonly settled: boolean;
   readonly text: string;
 }
 
@@ -158,7 +162,8 @@ export function registerLines(record: MeetingRecord): RegisterLines {
     }),
     remarks: remarks.flatMap(({ remark, item, text, ...number }) => {
       const place = places.get(item);
-      return place ? [{ ...remark.attrs, ...place, ...number, text }] : [];
+      const line = { id: remark.attrs.id, kind: kindOf(remark), settled: isSettled(remark) };
+      return place ? [{ ...line, ...place, ...number, text }] : [];
     }),
   };
 }

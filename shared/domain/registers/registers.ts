@@ -2,12 +2,13 @@
 // Derived each time, never stored. Knows nothing of screens or formats.
 
 import { LINE_KINDS } from '../../text/line-kinds.ts';
+import { isLine, kindOf, type SimpleLine } from '../../text/line-nodes.ts';
 import type {
   ActionItemNode,
   DecisionNode,
+  LineNode,
   ListItem,
   ProgressNote,
-  RemarkNode,
   RichBlock,
   RichDoc,
   RichInline,
@@ -34,7 +35,7 @@ export interface RegisteredDecision extends LineNumber {
 }
 
 export interface RegisteredRemark extends LineNumber {
-  readonly remark: RemarkNode;
+  readonly remark: SimpleLine;
   readonly item: ItemId;
   readonly text: string;
 }
@@ -42,7 +43,7 @@ export interface RegisteredRemark extends LineNumber {
 export interface Registers {
   readonly actions: readonly RegisteredAction[];
   readonly decisions: readonly RegisteredDecision[];
-  /** Information, questions and parked topics, settled ones too. */
+  /** The lines of all other kinds, settled ones too. */
   readonly remarks: readonly RegisteredRemark[];
 }
 
@@ -56,17 +57,15 @@ export function collectRegisters(record: MeetingRecord): Registers {
   const numberOf = createNumbering(record.publications, record.numbers);
 
   const visit = (node: RichNode, item: ItemId): void => {
-    if (node.type === 'actionItem') {
-      actions.push({ action: node, item, text: actionText(node), ...numberOf(nameOf(node)) });
-    } else if (node.type === 'decision') {
-      const text = oneLine(plainText(node.content ?? []));
-      decisions.push({ decision: node, item, text, ...numberOf(nameOf(node)) });
-    } else if (node.type === 'remark') {
-      const text = oneLine(plainText(node.content ?? []));
-      remarks.push({ remark: node, item, text, ...numberOf(nameOf(node)) });
-    } else {
+    if (!isLine(node)) {
       for (const child of childrenOf(node)) visit(child, item);
+      return;
     }
+    const text = node.type === 'actionItem' ? actionText(node) : oneLine(plainText(node));
+    const entry = { item, text, ...numberOf(nameOf(node)) };
+    if (node.type === 'actionItem') actions.push({ action: node, ...entry });
+    else if (node.type === 'decision') decisions.push({ decision: node, ...entry });
+    else remarks.push({ remark: node, ...entry });
   };
 
   for (const item of agendaItems(record.days)) {
@@ -76,9 +75,8 @@ export function collectRegisters(record: MeetingRecord): Registers {
   return { actions, decisions, remarks };
 }
 
-function nameOf(node: ActionItemNode | DecisionNode | RemarkNode): string {
-  const kind = node.type === 'remark' ? node.attrs.kind : node.type;
-  return lineName(LINE_KINDS[kind].letter, node.attrs.id);
+function nameOf(node: LineNode): string {
+  return lineName(LINE_KINDS[kindOf(node)].letter, node.attrs.id);
 }
 
 /** The numbers of all lines that there are, by their names, in agenda order. */

@@ -1,11 +1,13 @@
 // What a meeting says, cut into the passages that search finds and leads to. Kept as a cache, derived from the meeting.
 // An action item or decision is a passage of its own and no part of the text it stands in: nothing is found twice.
 
+import { chosenIn, isLine } from '../../text/line-nodes.ts';
+import { mapBlocks } from '../../text/map-blocks.ts';
 import type { ActionItemNode, RichBlock, RichDoc } from '../../text/rich-text.ts';
 import { textLines } from '../../text/text-lines.ts';
-
 import { isTranscript, type TranscriptSpan, transcriptSpans } from '../files/transcript.ts';
 import type { ItemId, PersonId, ProposalId } from '../ids.ts';
+import { inLanguage, type Language } from '../language.ts';
 import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
 import { actionText, collectRegisters, plainText, progressNotes } from '../registers/registers.ts';
 import type { CalendarDate } from '../time.ts';
@@ -61,20 +63,24 @@ const BLANK = {
   outcome: '',
 } as const;
 
-/** What texts said when they were last asked, with the names of that time: most do not change from one time to the next. */
-const wordsIn = new WeakMap<RichDoc, { readonly everybody: string; readonly words: string }>();
+/** What texts said when they were last asked, with the language and names of that time: most do not change from one time to the next. */
+const wordsIn = new WeakMap<RichDoc, { readonly key: string; readonly words: string }>();
 
 /** In agenda order; then what belongs to no item. Passages that say nothing are left out. */
 export function passagesOf(record: MeetingRecord): readonly Passage[] {
   const names = new Map(record.people.map(({ id, name }) => [id, name]));
   const namesOf = (people: readonly PersonId[]) => people.flatMap((id) => names.get(id) || []);
-  const everybody = JSON.stringify([...names]);
+  const language = record.meta.language ?? 'en';
+  const key = JSON.stringify([language, ...names]);
   const words = (doc: RichDoc) => {
     const last = wordsIn.get(doc);
-    if (last?.everybody === everybody) return last.words;
-    const text = textLines({ ...doc, content: doc.content.flatMap(said) }, (id) => names.get(id) ?? '');
+    if (last?.key === key) return last.words;
+    const text = textLines(
+      mapBlocks(doc, (block) => said(block, language)),
+      (id) => names.get(id) ?? '',
+    );
     const words = text.map((line) => line.words).join('\n');
-    wordsIn.set(doc, { everybody, words });
+    wordsIn.set(doc, { key, words });
     return words;
   };
   const { actions, decisions } = collectRegisters(record);
@@ -145,25 +151,19 @@ function saysSomething({ kind, title, text }: Passage): boolean {
 }
 
 /** The block without action items and decisions, and without the labels that `textLines` would add. */
-function said(block: RichBlock): readonly RichBlock[] {
-  switch (block.type) {
-    case 'actionItem':
-    case 'decision':
-      return [];
-    case 'remark':
-      return [{ type: 'paragraph', content: block.content ?? [] }];
-    case 'image':
-      return [{ type: 'paragraph', content: [{ type: 'text', text: block.attrs.alt }] }];
-    case 'bulletList':
-    case 'orderedList': {
-      const content = block.content.map((entry) => ({ ...entry, content: entry.content.flatMap(said) }));
-      return [{ ...block, content }];
-    }
-    case 'blockquote':
-      return [{ ...block, content: block.content.flatMap(said) }];
-    default:
-      return [block];
-  }
+function said(block: RichBlock, language: Language): RichBlock {
+  if (block.type === 'actionItem' || block.type === 'decision') return { type: 'paragraph' };
+  if (block.type === 'image')
+    return { type: 'paragraph', content: [{ type: 'text', text: block.attrs.alt }] };
+  if (!isLine(block)) return block;
+  // A tick is no word, but a choice such as a result is.
+  const chosen = chosenIn(block).flatMap(({ value, words }) =>
+    value === true ? [] : inLanguage(words, language),
+  );
+  return {
+    type: 'paragraph',
+    content: [...(block.content ?? []), { type: 'text', text: ` ${chosen.join(' ')}` }],
+  };
 }
 
 function actionWords(action: ActionItemNode): string {

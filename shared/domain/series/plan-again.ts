@@ -1,10 +1,11 @@
 // A new meeting made of the plan of another: what is decided before a meeting (who, where, the agenda, its preparation),
 // not what came of it (minutes, the run, who was there) and no files but those its texts show. Pure; it does not choose dates, it is given them.
 
+import { isLine } from '../../text/line-nodes.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../text/rich-text.ts';
 import { filesInTexts } from '../files/text-files.ts';
-import type { ActionId, BlockId, DayId, DecisionId, ItemId, NewId, RemarkId } from '../ids.ts';
+import type { BlockId, DayId, ItemId, NewId } from '../ids.ts';
 import type { Block, Day, MeetingRecord, NextMeeting, Person, RecordItem } from '../meeting.ts';
 import { withOwnMarks } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
@@ -118,16 +119,9 @@ function itemAgain(item: RecordItem, prep: boolean, newId: NewId): RecordItem {
 function textAgain(text: RichDoc, newId: NewId): RichDoc {
   if (plainText(text.content) === '') return EMPTY_RICH_DOC;
   return mapBlocks(text, (block): RichBlock => {
-    switch (block.type) {
-      case 'actionItem':
-        return { ...block, attrs: { ...block.attrs, id: newId() as ActionId } };
-      case 'decision':
-        return { ...block, attrs: { id: newId() as DecisionId, replaces: null } };
-      case 'remark':
-        return { ...block, attrs: { ...block.attrs, id: newId() as RemarkId } };
-      default:
-        return block;
-    }
+    if (!isLine(block)) return block;
+    const attrs = { ...block.attrs, id: newId(), ...(block.type === 'decision' && { replaces: null }) };
+    return { ...block, attrs } as RichBlock;
   });
 }
 

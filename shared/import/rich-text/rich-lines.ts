@@ -1,7 +1,8 @@
 // Lines of running text to blocks: a line that begins with a tick or label is an action item or a decision of its own, the
 // others are one paragraph with breaks.
 
-import type { DecisionId, RemarkId } from '../../domain/ids.ts';
+import type { DecisionId } from '../../domain/ids.ts';
+import { simpleLine } from '../../text/line-nodes.ts';
 import type { RichBlock, RichInline } from '../../text/rich-text.ts';
 import { IMPLIED_DECISION, markerOf } from '../recognise/outcomes/text-markers.ts';
 import { actionNode, type TextContext } from './action-node.ts';
@@ -32,10 +33,8 @@ export function lineBlocks(
     const words = sliceInline(line, marker.length);
     context.report.read(at, marker.label, marker.kind);
     if (marker.kind === 'action') blocks.push(actionNode(words, marker.done, at, context));
-    else if (marker.kind !== 'decision') {
-      const attrs = { id: context.newId() as RemarkId, kind: marker.kind, settled: false };
-      blocks.push({ type: 'remark', attrs, content: words });
-    } else {
+    else if (marker.kind !== 'decision') blocks.push(simpleLine(marker.kind, context.newId(), words));
+    else {
       const attrs = { id: context.newId() as DecisionId, replaces: null };
       const decision: RichBlock = { type: 'decision', attrs, ...(words.length > 0 && { content: words }) };
       const content = marker.label === IMPLIED_DECISION ? words : line;

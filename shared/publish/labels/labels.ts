@@ -1,11 +1,9 @@
 import type { AttendancePhrases } from '../../domain/attendance/attendance-phrases.ts';
-import type { Language } from '../../domain/language.ts';
+import { inLanguage, type Language, type Translations } from '../../domain/language.ts';
 import { TRANSLATIONS } from './translations.ts';
 
 export type Label = keyof typeof TRANSLATIONS;
-export type Translate = (label: Label, ...values: readonly (string | number)[]) => string;
-
-const COLUMNS = { en: 0, de: 1, fr: 2, es: 3 } as const satisfies Record<Language, number>;
+export type Translate = (label: Label | Translations, ...values: readonly (string | number)[]) => string;
 
 export const LOCALES: Readonly<Record<Language, string>> = {
   en: 'en-GB',
@@ -18,10 +16,10 @@ const AMERICAN: Partial<Record<Label, string>> = { apologies: 'Excused' };
 
 export function translator(language: Language, locale: string = LOCALES[language]): Translate {
   const local = locale === 'en-US' ? AMERICAN : {};
+  const wordsOf = (label: Label | Translations): string =>
+    typeof label === 'string' ? (local[label] ?? wordsOf(TRANSLATIONS[label])) : inLanguage(label, language);
   return (label, ...values) =>
-    (local[label] ?? TRANSLATIONS[label][COLUMNS[language]]).replace(/\{(\d)\}/g, (_, index) =>
-      String(values[Number(index)] ?? ''),
-    );
+    wordsOf(label).replace(/\{(\d)\}/g, (_, index) => String(values[Number(index)] ?? ''));
 }
 
 export function attendancePhrases(language: Language, locale: string = LOCALES[language]): AttendancePhrases {

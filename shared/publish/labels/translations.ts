@@ -1,7 +1,8 @@
-// Every label of an export. `{0}` and `{1}` stand for values. The German, French and Spanish texts are model-made and have
+// The labels of exports. `{0}` and `{1}` stand for values. The German, French and Spanish texts are model-made and have
 // not been checked by a native speaker.
 
-type Translations = readonly [en: string, de: string, fr: string, es: string];
+import type { Translations } from '../../domain/language.ts';
+import { LINE_KINDS } from '../../text/line-kinds.ts';
 
 export const TRANSLATIONS = {
   minutes: ['Minutes', 'Protokoll', 'Procès-verbal', 'Acta'],
@@ -131,7 +132,7 @@ export const TRANSLATIONS = {
     'La séance a été levée le {1} à {0}.',
     'La reunión terminó el {1} a las {0}.',
   ],
-  decision: ['Decision', 'Beschluss', 'Décision', 'Acuerdo'],
+  decision: LINE_KINDS.decision.names,
   decisions: ['Decisions', 'Beschlüsse', 'Décisions', 'Acuerdos'],
   replaces: ['replaces {0}', 'ersetzt {0}', 'remplace {0}', 'sustituye a {0}'],
   earlierDecision: [
@@ -155,14 +156,10 @@ export const TRANSLATIONS = {
   deferredTo: ['Deferred to {0}', 'Vertagt auf {0}', 'Reporté à {0}', 'Aplazado a {0}'],
   cancelled: ['Cancelled', 'Gestrichen', 'Annulé', 'Cancelado'],
   overdue: ['Overdue', 'Überfällig', 'En retard', 'Vencido'],
-  information: ['Information', 'Information', 'Information', 'Información'],
-  question: ['Question', 'Frage', 'Question', 'Pregunta'],
+  question: LINE_KINDS.question.names,
   questions: ['Open questions', 'Offene Fragen', 'Questions ouvertes', 'Preguntas abiertas'],
-  answered: ['answered', 'beantwortet', 'résolue', 'respondida'],
-  parked: ['Parked topic', 'Zurückgestellt', 'Sujet en attente', 'Tema aplazado'],
   topic: ['Topic', 'Thema', 'Sujet', 'Tema'],
   topics: ['Parked topics', 'Zurückgestellte Themen', 'Sujets en attente', 'Temas aplazados'],
-  takenUp: ['taken up', 'aufgegriffen', 'repris', 'retomado'],
   cancelledItems: ['Cancelled items', 'Gestrichene Punkte', 'Points annulés', 'Puntos cancelados'],
   reason: ['Reason', 'Grund', 'Motif', 'Motivo'],
   none: ['None recorded.', 'Keine Einträge.', 'Néant.', 'Sin registros.'],

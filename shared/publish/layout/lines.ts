@@ -4,21 +4,14 @@
 import { formatDate, formatDateRange } from '../../domain/calendar/zones.ts';
 import type { PersonId } from '../../domain/ids.ts';
 import { progressNotes } from '../../domain/registers/registers.ts';
-import { LINE_KINDS } from '../../text/line-kinds.ts';
-import type {
-  ActionItemNode,
-  DecisionNode,
-  RemarkKind,
-  RemarkNode,
-  RichInline,
-} from '../../text/rich-text.ts';
+import { LINE_KINDS, type LineKind } from '../../text/line-kinds.ts';
+import { chosenIn, isSimpleLine, kindOf, type SimpleLine } from '../../text/line-nodes.ts';
+import type { ActionItemNode, DecisionNode, LineNode, RichInline } from '../../text/rich-text.ts';
 import type { Label } from '../labels/labels.ts';
 import { bold, dim, type Inline, joined, paragraph, words } from './blocks.ts';
 import type { Context } from './context.ts';
 import type { Block, BoxStyle, Span } from './model.ts';
 import { restateDates } from './stored-dates.ts';
-
-export type LineNode = ActionItemNode | DecisionNode | RemarkNode;
 
 /** The tables at the front, in order, with their columns between "No." and "Item" (label, percent). */
 export const REGISTERS = {
@@ -57,13 +50,12 @@ export interface LineSource {
 }
 
 export function describeLine(node: LineNode, source: LineSource): Line {
+  if (isSimpleLine(node)) return describeSimple(node, source);
   switch (node.type) {
     case 'actionItem':
       return describeAction(node, source);
     case 'decision':
       return describeDecision(node, source);
-    case 'remark':
-      return describeRemark(node, source);
   }
 }
 
@@ -135,27 +127,22 @@ function describeDecision(node: DecisionNode, { context, inline, room }: LineSou
   };
 }
 
-const REMARKS: Readonly<
-  Record<RemarkKind, { name: Label; settled: Label | null; register: RegisterId | null }>
-> = {
-  information: { name: 'information', settled: null, register: null },
-  question: { name: 'question', settled: 'answered', register: 'questions' },
-  topic: { name: 'parked', settled: 'takenUp', register: 'topics' },
-};
+/** The table that lists a line while it is open. Other kinds stand in the text only. */
+const OPEN_POINTS: Partial<Record<LineKind, RegisterId>> = { question: 'questions', topic: 'topics' };
 
-function describeRemark(node: RemarkNode, { context, inline }: LineSource): Line {
-  const { kind, settled } = node.attrs;
-  const remark = REMARKS[kind];
+function describeSimple(node: SimpleLine, { context, inline }: LineSource): Line {
+  const kind = kindOf(node);
+  const chosen = chosenIn(node).map((choice) => `· ${context.t(choice.words)}`);
   const text = inline(node.content);
   return {
     number: `${LINE_KINDS[kind].letter}${context.lineNumber(node)}`,
     slug: kind,
     style: 'dotted',
-    lead: bold(context.t(remark.name)),
-    content: joined(' ', [text, dim(settled && remark.settled ? `· ${context.t(remark.settled)}` : '')]),
+    lead: bold(context.t(LINE_KINDS[kind].names)),
+    content: joined(' ', [text, dim(chosen.join(' '))]),
     details: [],
     people: [],
-    register: settled ? null : remark.register,
+    register: chosen.length > 0 ? null : (OPEN_POINTS[kind] ?? null),
     cells: [text],
   };
 }

@@ -1,12 +1,13 @@
 // The texts of one item or proposal as blocks.
 
 import type { RecordItem } from '../../domain/meeting.ts';
-import type { ImageNode, RichBlock, RichDoc, RichInline } from '../../text/rich-text.ts';
+import { isLine } from '../../text/line-nodes.ts';
+import type { ImageNode, LineNode, RichBlock, RichDoc, RichInline } from '../../text/rich-text.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { isEmptyText } from '../cut-record.ts';
 import { bold, dim, joined, paragraph, words } from './blocks.ts';
 import type { Context, ItemReference } from './context.ts';
-import { describeLine, type Line, type LineNode } from './lines.ts';
+import { describeLine, type Line } from './lines.ts';
 import type { Block, Span } from './model.ts';
 
 export interface PlacedLine extends Line {
@@ -57,6 +58,7 @@ export function createTextLayout(
   const nested = (parent: { readonly content: readonly RichBlock[] }): readonly Block[] =>
     parent.content.flatMap((node) => block(node, true));
   const block = (node: RichBlock, isNested: boolean): readonly Block[] => {
+    if (isLine(node)) return [line(node)];
     switch (node.type) {
       case 'paragraph':
         return paragraph(inline(node.content));
@@ -84,10 +86,6 @@ export function createTextLayout(
         return [{ type: 'rule' }];
       case 'image':
         return image(node, context);
-      case 'actionItem':
-      case 'decision':
-      case 'remark':
-        return [line(node)];
     }
   };
 

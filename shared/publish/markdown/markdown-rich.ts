@@ -2,14 +2,14 @@
 
 import type { AttachmentId, DecisionId, PersonId } from '../../domain/ids.ts';
 import type { Tracker } from '../../domain/tickets/tracker.ts';
-import { LINE_KINDS, remarkState } from '../../text/line-kinds.ts';
+import { LINE_KINDS } from '../../text/line-kinds.ts';
+import { chosenIn, isSimpleLine, kindOf, type SimpleLine } from '../../text/line-nodes.ts';
 import type {
   ActionItemNode,
   DecisionNode,
   ImageNode,
   ListItem,
   ProgressNote,
-  RemarkNode,
   RichBlock,
 } from '../../text/rich-text.ts';
 import { renderInlineMarkdown } from './markdown-inline.ts';
@@ -46,6 +46,7 @@ function separator(before: RichBlock['type'], after: RichBlock['type']): string 
 }
 
 function renderBlock(block: RichBlock, names: MarkdownNames): string {
+  if (isSimpleLine(block)) return renderLine(block, names);
   switch (block.type) {
     case 'paragraph':
       return renderInlineMarkdown(block.content ?? [], 'paragraph', names.tracker);
@@ -76,8 +77,6 @@ function renderBlock(block: RichBlock, names: MarkdownNames): string {
       return renderAction(block, names);
     case 'decision':
       return renderDecision(block, names);
-    case 'remark':
-      return renderRemark(block, names);
   }
 }
 
@@ -137,10 +136,20 @@ function renderNote({ attrs, content }: ProgressNote, names: MarkdownNames): str
 function renderDecision(node: DecisionNode, names: MarkdownNames): string {
   const { replaces } = node.attrs;
   const number = replaces === null ? null : names.decisionNumberOf(replaces);
-  const tail =
-    replaces === null ? '' : ` (replaces ${number === null ? 'an earlier decision' : `D${number}`})`;
+  const earlier = number === null ? 'an earlier decision' : `D${number}`;
+  return renderLine(node, names, replaces === null ? [] : [`replaces ${earlier}`]);
+}
+
+/** "**Question Q2:** Who pays? (answered)" */
+function renderLine(
+  node: SimpleLine | DecisionNode,
+  names: MarkdownNames,
+  own: readonly string[] = [],
+): string {
+  const kind = LINE_KINDS[kindOf(node)];
   const words = renderInlineMarkdown(node.content ?? [], 'action', names.tracker);
-  return `**Decision D${names.lineNumber(node)}:** ${words}${tail}`;
+  const facts = [...own, ...chosenIn(node).map(({ words: [english] }) => english)].join('; ');
+  return `**${kind.names[0]} ${kind.letter}${names.lineNumber(node)}:** ${words}${facts && ` (${facts})`}`;
 }
 
 /** Refers to the file by its name, as it stands in an archive of them. */
@@ -149,11 +158,4 @@ function renderImage({ attrs }: ImageNode, names: MarkdownNames): string {
   const name = file === null ? '' : names.fileNameOf(file);
   const target = encodeURIComponent(name).replace(/[()]/g, (sign) => (sign === '(' ? '%28' : '%29'));
   return `![${fieldText(alt)}](${target})${width === null ? '' : ` <!-- ${width} -->`}`;
-}
-
-function renderRemark(node: RemarkNode, names: MarkdownNames): string {
-  const { name, letter } = LINE_KINDS[node.attrs.kind];
-  const words = renderInlineMarkdown(node.content ?? [], 'action', names.tracker);
-  const state = remarkState(node.attrs);
-  return `**${name} ${letter}${names.lineNumber(node)}:** ${words}${state === '' ? '' : ` (${state})`}`;
 }

@@ -26,7 +26,7 @@ test('the editor: line kinds, menus, links and find', async () => {
   await keyboard.type('\n/');
   await checkPopup(page, 'listbox', 'editor-slash');
   await keyboard.press('Backspace');
-  await byRole(page, 'checkbox', 'editor.settle.topic').click();
+  await byRole(page, 'checkbox', 'editor.choose.discussed').click();
   await keyboard.type(`${own('Sam')} will ${own('pay')}`);
   await byRole(page, 'button', 'editor.suggest.actionItem').waitFor();
   await checkScreen(page, 'editor-suggestion', ['will']);

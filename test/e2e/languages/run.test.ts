@@ -183,7 +183,7 @@ test('a meeting without an agenda, and what is noted in it', async () => {
   await press('actions.remarks.tab');
   await page.getByRole('checkbox').press('Space');
   await page.getByRole('checkbox', { checked: true }).waitFor();
-  await check('notes-questions', 'editor.settle.question');
+  await check('notes-questions', 'editor.choose.answered');
 });
 
 test('an item that was discussed before, started on the wrong date and removed', async () => {

@@ -11,7 +11,7 @@ import { LINE_KINDS, needsFollowUp } from '../../../../shared/text/line-kinds.ts
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
 import { Tick } from '../../../ui/controls/tick.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
-import { settledLabel } from '../../../ui/text/line-labels.ts';
+import { settledLabel } from '../../../ui/text/line-looks.ts';
 import { FromLink } from '../details/from-link.tsx';
 import { LineText } from '../details/task-tickets.tsx';
 import { useLineEdit } from '../editing/use-line-edit.ts';

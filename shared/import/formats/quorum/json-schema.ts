@@ -1,71 +1,47 @@
-// The JSON Schema of the `.json` format, derived from the schema that the reader checks files with. Texts are checked by code
-// there, so they are described here. What JSON Schema cannot say (unique ids, real dates and zones) only the reader checks.
+// The JSON Schema of the `.json` format, derived from the schema that the reader checks files with. Texts derive from
+// `RICH_NODES`. What JSON Schema cannot say (unique ids, real dates and zones) only the reader checks.
 
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
-import { REMARK_KINDS } from '../../../text/line-kinds.ts';
 import { STYLE_MARKS } from '../../../text/marks.ts';
-import type { RichBlock } from '../../../text/rich-text.ts';
+import type { RichAttr } from '../../../text/rich-text-attrs.ts';
+import { RICH_MARKS, RICH_NODES, type RichNodeName } from '../../../text/rich-text-check.ts';
 import { meetingSchema } from './meeting-schema.ts';
 
 type Properties = Record<string, JsonSchema>;
 
 const ref = (name: string): JsonSchema => ({ $ref: `#/$defs/${name}` });
 const list = (items: JsonSchema): JsonSchema => ({ type: 'array', items });
-const nullable = (schema: JsonSchema): JsonSchema => ({ anyOf: [schema, { type: 'null' }] });
-const attrs = (properties: Properties): Properties => ({ attrs: { type: 'object', properties } });
 const node = (type: string, properties: Properties = {}, required: readonly string[] = []): JsonSchema => ({
   type: 'object',
   properties: { type: { const: type }, ...properties },
   required: ['type', ...required],
 });
 
-const text: JsonSchema = { type: 'string' };
-const date = nullable({ type: 'string', pattern: '^\\d{4}-\\d{2}-\\d{2}$' });
-const inline: Properties = { content: list(ref('inline')) };
-const blocks: Properties = { content: list(ref('block')) };
-const listItems: Properties = { content: list(node('listItem', blocks)) };
+function attrs(rules: Readonly<Record<string, RichAttr>>): Properties {
+  const properties = Object.entries(rules).map(([name, { schema }]) => [name, schema]);
+  return properties.length > 0
+    ? { attrs: { type: 'object', properties: Object.fromEntries(properties) } }
+    : {};
+}
 
-const BLOCKS: Readonly<Record<RichBlock['type'], Properties>> = {
-  paragraph: inline,
-  heading: { ...attrs({ level: { enum: [1, 2, 3] } }), ...inline },
-  bulletList: listItems,
-  orderedList: { ...attrs({ start: { type: 'integer' } }), ...listItems },
-  blockquote: blocks,
-  codeBlock: { ...attrs({ language: nullable(text) }), ...inline },
-  table: {
-    ...attrs({ header: { type: 'boolean' } }),
-    content: list(node('tableRow', { content: list(node('tableCell', blocks)) })),
-  },
-  horizontalRule: {},
-  image: attrs({
-    file: nullable(text),
-    alt: text,
-    width: nullable({ type: 'number', minimum: 10, maximum: 100 }),
-  }),
-  actionItem: {
-    ...attrs({
-      id: text,
-      assignees: list(text),
-      helpers: list(text),
-      due: date,
-      status: { enum: ['open', 'in-progress', 'done', 'deferred', 'cancelled'] },
-      deferredTo: nullable(text),
-      carriedFrom: nullable(text),
-    }),
-    content: list({
-      anyOf: [
-        node('paragraph', inline),
-        node('progressNote', { ...attrs({ date, by: nullable(text) }), ...inline }),
-      ],
-    }),
-  },
-  decision: { ...attrs({ id: text, replaces: nullable(text) }), ...inline },
-  remark: {
-    ...attrs({ id: text, kind: { enum: [...REMARK_KINDS] }, settled: { type: 'boolean' } }),
-    ...inline,
-  },
-};
+function nodeSchema(type: string, required: readonly string[] = []): JsonSchema {
+  const rule = RICH_NODES[type as RichNodeName];
+  return node(
+    type,
+    { ...attrs(rule.attrs), ...(rule.content && { content: list(childSchema(rule.content)) }) },
+    required,
+  );
+}
+
+function childSchema(content: string): JsonSchema {
+  const [first = '', ...others] = content.match(/\w+/g) ?? [];
+  if (content.includes('block')) return ref('block');
+  if (first === 'inline' || first === 'text') return ref('inline');
+  return others.length > 0
+    ? { anyOf: [first, ...others].map((type) => nodeSchema(type)) }
+    : nodeSchema(first);
+}
 
 export function meetingJsonSchema(): string {
   const file = v.object({
@@ -78,11 +54,23 @@ export function meetingJsonSchema(): string {
     errorMode: 'ignore',
     overrideSchema: ({ valibotSchema }) => (valibotSchema.type === 'unknown' ? ref('richText') : undefined),
   });
-  const marks = [...STYLE_MARKS.map((type) => node(type)), node('link', attrs({ href: text }), ['attrs'])];
+  const marks = [
+    ...STYLE_MARKS.map((type) => node(type)),
+    node('link', attrs(RICH_MARKS.link.attrs), ['attrs']),
+  ];
   const texts: Properties = {
-    richText: node('doc', blocks, ['content']),
-    block: { anyOf: Object.entries(BLOCKS).map(([type, properties]) => node(type, properties)) },
-    inline: { anyOf: [node('text', { text, marks: list({ anyOf: marks }) }, ['text']), node('hardBreak')] },
+    richText: nodeSchema('doc', ['content']),
+    block: {
+      anyOf: Object.entries(RICH_NODES).flatMap(([type, { group }]) =>
+        group === 'block' ? nodeSchema(type) : [],
+      ),
+    },
+    inline: {
+      anyOf: [
+        node('text', { text: { type: 'string' }, marks: list({ anyOf: marks }) }, ['text']),
+        node('hardBreak'),
+      ],
+    },
   };
   return `${JSON.stringify({ title: 'Quorum meeting, versions 1 and 2', ...schema, $defs: { ...$defs, ...texts } }, null, 2)}\n`;
 }

@@ -1,9 +1,10 @@
-// Texts in the Markdown of docs/formats.md: action items are tasks in a list marked `*`, decisions are paragraphs
-// that begin with "**Decision D3:**", remarks such that begin with "**Question Q2:**".
+// Texts in the Markdown of docs/formats.md: action items are tasks in a list marked `*`, the other kinds of line are
+// paragraphs that begin like "**Decision D3:**".
 
-import type { ActionId, DecisionId, PersonId, RemarkId } from '../../../domain/ids.ts';
+import type { ActionId, DecisionId, PersonId } from '../../../domain/ids.ts';
 import type { CalendarDate } from '../../../domain/time.ts';
-import { LINE_KINDS, needsFollowUp, REMARK_KINDS, settledWord } from '../../../text/line-kinds.ts';
+import { ALL_LINE_KINDS, LINE_KINDS, type LineKind } from '../../../text/line-kinds.ts';
+import { choicesOf, simpleLine } from '../../../text/line-nodes.ts';
 import { appendItem } from '../../../text/list-numbers.ts';
 import {
   type ActionItemNode,
@@ -14,7 +15,7 @@ import {
   type RichDoc,
   type RichInline,
 } from '../../../text/rich-text.ts';
-import { isCalendarDate } from '../../../text/rich-text-attrs.ts';
+import { isCalendarDate, STATUSES } from '../../../text/rich-text-attrs.ts';
 import { checkRichDoc } from '../../../text/rich-text-check.ts';
 import { inlineText, sliceInline } from '../../rich-text/rich-inline.ts';
 import { oneLine } from '../../tree/html-text.ts';
@@ -52,8 +53,7 @@ function richBlock(block: MarkdownBlock | HtmlTable, context: MarkdownTextContex
     case 'paragraph':
       return [
         markdownImage(block.inline, context) ??
-          decisionOf(block.inline, context) ??
-          remarkOf(block.inline, context) ?? { type: 'paragraph', ...contentOf(block.inline.nodes) },
+          numberedLine(block.inline, context) ?? { type: 'paragraph', ...contentOf(block.inline.nodes) },
       ];
     case 'list':
       return block.mark === '*' && block.items.every(isTask)
@@ -104,51 +104,41 @@ function listsOf(block: Extract<MarkdownBlock, { kind: 'list' }>, context: Markd
   return lists;
 }
 
-const DECISION = /^Decision D(\d{1,6}[b-z]*):\s*/;
-
 /** Number of the decision in a line, `null` when it is none. */
 export function decisionNumber(line: Line): string | null {
-  return /^Decision D(\d{1,6}[b-z]*):$/.exec(boldHead(line))?.[1] ?? null;
+  const head = headOf(line);
+  return head?.kind === 'decision' ? head.number : null;
 }
 
-/** The bold text that a line begins with, '' without one. */
-function boldHead({ nodes: [first] }: Line): string {
-  return first?.type === 'text' && first.marks?.some((mark) => mark.type === 'bold') ? first.text : '';
+/** The bold "Question Q2:" that a line begins with. */
+function headOf({ nodes: [first] }: Line): { kind: LineKind; number: string } | null {
+  const bold = first?.type === 'text' && first.marks?.some((mark) => mark.type === 'bold') ? first.text : '';
+  const [, name, letter, number = ''] = /^(.+) ([A-Z])(\d{1,6}[b-z]*):$/.exec(bold) ?? [];
+  const kind = ALL_LINE_KINDS.find(
+    (each) => LINE_KINDS[each].names[0] === name && LINE_KINDS[each].letter === letter,
+  );
+  return kind ? { kind, number } : null;
 }
 
-function decisionOf(line: Line, context: MarkdownTextContext): RichBlock | null {
-  const number = decisionNumber(line);
-  if (number === null) return null;
+function numberedLine(line: Line, context: MarkdownTextContext): RichBlock | null {
+  const head = headOf(line);
+  if (!head || head.kind === 'actionItem') return null;
   const text = inlineText(line.nodes);
-  const tail = /\s*\(replaces (?:D(\d{1,6}[b-z]*)|an earlier decision)\)$/.exec(text);
-  const start = DECISION.exec(text)?.[0].length ?? 0;
-  const replaces = tail?.[1] === undefined ? null : context.decision(tail[1]);
-  const id = context.decision(number) ?? (context.newId() as DecisionId);
-  return {
-    type: 'decision',
-    attrs: { id, replaces },
-    ...contentOf(sliceInline(line.nodes, start, tail?.index)),
-  };
-}
-
-const REMARKS = REMARK_KINDS.map((kind) => {
-  const { name, letter } = LINE_KINDS[kind];
-  return { kind, head: new RegExp(`^${name} ${letter}\\d{1,6}[b-z]*:$`), tail: ` (${settledWord(kind)})` };
-});
-
-function remarkOf(line: Line, context: MarkdownTextContext): RichBlock | null {
-  const head = boldHead(line);
-  const form = REMARKS.find((each) => each.head.test(head));
-  if (!form) return null;
-  const text = inlineText(line.nodes);
-  const settled = needsFollowUp(form.kind) && text.endsWith(form.tail);
-  const start = head.length + (/^\s*/.exec(text.slice(head.length))?.[0].length ?? 0);
-  const end = settled ? text.length - form.tail.length : undefined;
-  return {
-    type: 'remark',
-    attrs: { id: context.newId() as RemarkId, kind: form.kind, settled },
-    ...contentOf(sliceInline(line.nodes, start, end)),
-  };
+  const words = (end?: number) =>
+    unmaskInline(sliceInline(line.nodes, /^.*?\d[b-z]*:\s*/.exec(text)?.[0].length ?? 0, end));
+  if (head.kind === 'decision') {
+    const tail = /\s*\(replaces (?:D(\d{1,6}[b-z]*)|an earlier decision)\)$/.exec(text);
+    const replaces = tail?.[1] === undefined ? null : context.decision(tail[1]);
+    const id = context.decision(head.number) ?? (context.newId() as DecisionId);
+    return { type: 'decision', attrs: { id, replaces }, content: words(tail?.index) };
+  }
+  const tail = / \(([^()]*)\)$/.exec(text);
+  const facts = tail?.[1]?.split('; ') ?? [];
+  const chosen = choicesOf(head.kind).filter(({ words: [english] }) => facts.includes(english));
+  // Brackets that hold anything but one choice for each field are part of the words.
+  return new Set(chosen.map(({ field }) => field)).size === facts.length
+    ? simpleLine(head.kind, context.newId(), words(tail?.index), chosen)
+    : simpleLine(head.kind, context.newId(), words());
 }
 
 const TASK = /^\[([ xX])\](?:\s+|$)/;
@@ -157,8 +147,6 @@ function isTask(item: readonly MarkdownBlock[]): boolean {
   const [first] = item;
   return first?.kind === 'paragraph' && TASK.test(inlineText(first.inline.nodes));
 }
-
-const STATUSES: readonly ActionStatus[] = ['open', 'in-progress', 'done', 'deferred', 'cancelled'];
 
 function actionOf(item: readonly MarkdownBlock[], context: MarkdownTextContext): ActionItemNode {
   const [first, ...below] = item;

@@ -2,6 +2,7 @@
 // plain minutes. It goes by bookmarks and styles, which outlast editing in Word.
 
 import { message } from '../../../i18n/message.ts';
+import { SIMPLE_KINDS } from '../../../text/line-kinds.ts';
 import { createFinding, type Finding } from '../../report/fidelity-report.ts';
 
 /** For mammoth. Link targets are listed for paper; the links themselves are in the text. */
@@ -25,8 +26,10 @@ const ACTION =
   /(<p>)?(?:<a id="\w+"><\/a>)*([☐☑☒]) (?:<a id="\w+"><\/a>)*<strong>A\d+[b-z]*<\/strong> (?:<strong>([^<]*):<\/strong> )?(.*?)(?:<\/p>|(?=<\/li>|<[uo]l>))/gs;
 /** A task of an earlier meeting. It comes back as text, or it would be counted twice. */
 const REVIEWED = /<a id="review_\d+"><\/a>[☐☑☒] /g;
-const LABELLED =
-  /<a id="(decision|information|question|topic)_\d+[b-z]*"><\/a><strong>[^<]*<\/strong> <strong>\w\d+[b-z]*<\/strong> /g;
+const LABELLED = new RegExp(
+  `<a id="(decision|${SIMPLE_KINDS.join('|')})_\\d+[b-z]*"></a><strong>[^<]*</strong> <strong>\\w\\d+[b-z]*</strong> `,
+  'g',
+);
 
 /** What follows an action's words, in the four languages. */
 const FACTS = {

@@ -1,7 +1,6 @@
 // What a meeting's JSON holds of its series (domain/series/from-series.ts).
 
 import * as v from 'valibot';
-import type { ActionStatus } from '../../../text/rich-text.ts';
 import { STATUSES } from '../../../text/rich-text-attrs.ts';
 import { date, id, MOST_ENTRIES, repeat, text, zone } from './field-schemas.ts';
 
@@ -13,7 +12,7 @@ const task = v.object({
   ...{ id, meeting: id, day: v.nullable(date), number: text, text, assignees: people, helpers: people },
   ...{
     due: v.nullable(date),
-    status: v.picklist(STATUSES as readonly ActionStatus[]),
+    status: v.picklist(STATUSES),
     confidential: v.boolean(),
   },
 });

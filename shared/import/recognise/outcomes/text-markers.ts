@@ -1,11 +1,11 @@
 // The marks at the head of a line that make it more than text: ticks and boxes of action items, labels of decisions.
 
-import type { RemarkKind } from '../../../text/rich-text.ts';
+import { SIMPLE_KINDS, type SimpleKind } from '../../../text/line-kinds.ts';
 import { DONE_MARK, OPEN_MARK } from '../../tree/clean-nodes.ts';
 
 export type Marker =
   | { readonly kind: 'action'; readonly done: boolean; readonly length: number; readonly label: string }
-  | { readonly kind: 'decision' | RemarkKind; readonly length: number; readonly label: string };
+  | { readonly kind: 'decision' | SimpleKind; readonly length: number; readonly label: string };
 
 /** Put before a line that only its section or column makes a decision. */
 export const IMPLIED_DECISION = '[decision] ';
@@ -18,7 +18,7 @@ const ACTION =
   /^\s*(?:(?:action(?: item| point)?(?:[ -]A?\d{1,4})?|AI|to[ -]?do|aufgabe|aktion|tâche|à faire|acción|tarea)\s*:|\[action(?: item)?\]:?|#action\b)\s*/i;
 const DECISION =
   /^\s*(?:(?:d[ée]cisi[oó]n|decided|resolved|r[ée]solution|beschluss|beschlossen|entscheidung|acuerdo|resolución)(?: (?:no\.? ?)?[DR]?\d{1,3})?\s*[:—–]|agreed\s*:|\[decision\]:?|#agreed\b|(?:it was )?resolved,? (?=that\b))\s*/i;
-const REMARK = /^\[(information|question|topic)\] /;
+const REMARK = new RegExp(`^\\[(${SIMPLE_KINDS.join('|')})\\] `);
 /** In capitals a label needs no colon: "ACTION on Ann to call", "DECISION to wait". */
 const LOUD_ACTION =
   /^\s*(?:ACTION(?: ITEM)?(?: on| for| ?[–—-])? (?=.*\p{Ll})|Action (?:on |for )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/]+(?: \p{Lu}\p{L}+)?: ))/u;
@@ -39,7 +39,7 @@ export function markerOf(text: string): Marker | null {
     };
   }
   const remark = REMARK.exec(text);
-  if (remark) return { kind: remark[1] as RemarkKind, length: remark[0].length, label: remark[0] };
+  if (remark) return { kind: remark[1] as SimpleKind, length: remark[0].length, label: remark[0] };
   const decision = DECISION.exec(text) ?? LOUD_DECISION.exec(text) ?? SHORT.exec(text);
   if (decision) return { kind: 'decision', length: decision[0].length, label: decision[0] };
   const action = ACTION.exec(text) ?? LOUD_ACTION.exec(text);

@@ -2,6 +2,7 @@
 
 import type * as Y from 'yjs';
 import { isContainer, LAYOUT_FIELDS, LINE_TYPES } from '../../flatten.ts';
+import { REMARK_KINDS } from '../../line-kinds.ts';
 import { nodeRule } from '../../rich-text-check.ts';
 import type { CharId } from '../char-ids.ts';
 import { OVERLAY, overlayOf, weaveOverlays } from '../legacy/overlay.ts';
@@ -156,6 +157,7 @@ function plainValue(value: unknown): unknown {
 function isKnown(name: string, value: unknown): boolean {
   if (value === null) return true;
   if (name === 'type') return LINE_TYPES.has(value);
+  if (name === 'kind') return REMARK_KINDS.some((kind) => kind === value);
   if (name === 'in') return Array.isArray(value) && value.every(isContainer);
   return FIELDS.has(name);
 }

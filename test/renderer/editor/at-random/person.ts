@@ -6,7 +6,7 @@ import * as Y from 'yjs';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import type { ItemId, NewId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
-import { NODES_WITH_ID } from '../../../../shared/text/nodes-with-id.ts';
+import { isLine } from '../../../../shared/text/line-nodes.ts';
 import { createScene, present } from '../../../shared/doc/peers.ts';
 import {
   action,
@@ -79,7 +79,7 @@ export function linesOf({ editors }: Person): readonly { readonly id: string; re
   return editors.flatMap(({ state }) => {
     const lines: { id: string; words: string }[] = [];
     state.doc.descendants((node: Node) => {
-      if (NODES_WITH_ID.includes(node.type.name))
+      if (isLine({ type: node.type.name }))
         lines.push({ id: String(node.attrs.id), words: node.textContent });
       return !node.isTextblock;
     });

@@ -1,28 +1,23 @@
-// The look of a remark inside of the editor: a mark, which is the tick of a question or a parked topic, a word, the text.
+// The look of a line of a simple kind inside the editor: a mark, which is its checkbox if it has one, a label, the text.
 
-import type { Editor } from '@tiptap/core';
+import type { NodeViewRendererProps } from '@tiptap/core';
 import type { Node } from '@tiptap/pm/model';
 import type { NodeView } from '@tiptap/pm/view';
-import { needsFollowUp, remarkState } from '../../../shared/text/line-kinds.ts';
-import type { RemarkNode } from '../../../shared/text/rich-text.ts';
-import { REMARK_ICONS } from '../../ui/text/line-icons.ts';
-import { remarkLabel, settledLabel } from '../../ui/text/line-labels.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { needsFollowUp } from '../../../shared/text/line-kinds.ts';
+import { isSettled, kindOf, lineLabel } from '../../../shared/text/line-nodes.ts';
+import type { LineNode } from '../../../shared/text/rich-text.ts';
+import { LINE_ICONS, settledLabel } from '../../ui/text/line-looks.ts';
 import styles from '../editor.module.css';
 import { button, element, isOutside, leaveByEscape } from './parts.ts';
 
-/** The editor is only mounted on texts whose attributes were checked. */
-export function readRemark(node: Node): RemarkNode['attrs'] {
-  return node.attrs as RemarkNode['attrs'];
+/** Without its content. The editor is only mounted on texts whose attributes were checked. */
+export function readLine({ type, attrs }: Node): LineNode {
+  return { type: type.name, attrs } as LineNode;
 }
 
-interface ViewProps {
-  readonly editor: Editor;
-  readonly node: Node;
-  readonly getPos: () => number | undefined;
-}
-
-export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
-  const { kind } = readRemark(node);
+export function lineView({ editor, node, getPos }: NodeViewRendererProps): NodeView {
+  const kind = kindOf(readLine(node));
   const dom = element('div', styles.remark);
   const mark = needsFollowUp(kind) ? button(styles.mark) : element('span', styles.mark);
   const body = element('div', undefined);
@@ -32,7 +27,7 @@ export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
   dom.setAttribute('role', 'group');
   dom.dir = 'auto';
   dom.dataset.kind = kind;
-  mark.dataset.mark = REMARK_ICONS[kind].glyph;
+  mark.dataset.mark = LINE_ICONS[kind].glyph;
   for (const part of [mark, head]) part.contentEditable = 'false';
   head.append(name);
   body.append(head, text);
@@ -41,13 +36,13 @@ export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
 
   let current = node;
   const show = () => {
-    const state = remarkState(readRemark(current));
-    const label = remarkLabel(readRemark(current));
+    const settled = isSettled(readLine(current));
+    const label = lineLabel(readLine(current), t);
     dom.setAttribute('aria-label', label);
-    dom.toggleAttribute('data-settled', state !== '');
+    dom.toggleAttribute('data-settled', settled);
     name.textContent = label;
     if (!(mark instanceof HTMLButtonElement)) return;
-    mark.setAttribute('aria-checked', String(state !== ''));
+    mark.setAttribute('aria-checked', String(settled));
     mark.disabled = !editor.isEditable;
   };
   if (mark instanceof HTMLButtonElement) {
@@ -60,8 +55,7 @@ export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
     mark.addEventListener('click', () => {
       const pos = getPos();
       if (pos === undefined) return;
-      const { settled } = readRemark(current);
-      editor.view.dispatch(editor.state.tr.setNodeAttribute(pos, 'settled', !settled));
+      editor.view.dispatch(editor.state.tr.setNodeAttribute(pos, 'settled', !current.attrs.settled));
     });
   }
   show();
@@ -70,7 +64,7 @@ export function remarkView({ editor, node, getPos }: ViewProps): NodeView {
     dom,
     contentDOM: text,
     update: (next) => {
-      if (next.type !== current.type || readRemark(next).kind !== kind) return false;
+      if (next.type !== current.type || kindOf(readLine(next)) !== kind) return false;
       current = next;
       show();
       return true;
