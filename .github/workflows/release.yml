@@ -1,26 +1,60 @@
-# Builds the installers for a version tag and attaches them to a draft release. Signing: docs/desktop.md.
+# Builds and tests the installers for a version tag, and attaches them to a draft release. See docs/desktop-internals.md.
 name: Release
 on:
   push:
     tags: ["v*"]
 permissions:
   contents: read
+defaults:
+  run:
+    shell: bash
 
 jobs:
-  build:
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [ubuntu-latest, windows-latest, macos-latest]
-    runs-on: ${{ matrix.os }}
+  tag:
+    runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - run: npm run check
+      - name: Check the tag against the version
+        run: npm run -s check:release -- tag "$GITHUB_REF_NAME" > notes.md
+      - uses: actions/upload-artifact@v4
+        with:
+          name: notes
+          path: notes.md
+
+  build:
+    needs: tag
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    env:
+      WITH_DISPLAY: ${{ matrix.os == 'ubuntu-latest' && 'xvfb-run -a' || '' }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+      - name: Install poppler, and allow Electron's sandbox
+        if: runner.os == 'Linux'
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y poppler-utils xvfb
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Install poppler
+        if: runner.os == 'macOS'
+        run: brew install poppler
+      - name: Install poppler
+        if: runner.os == 'Windows'
+        run: |
+          "$CONDA/Scripts/conda" create -y -p "$RUNNER_TEMP/poppler" --override-channels -c conda-forge poppler
+          echo "$RUNNER_TEMP/poppler/Library/bin" >> "$GITHUB_PATH"
+      # Before the tests, because it fetches the Electron that they then run on.
       - name: Build installers
-        shell: bash
         # A missing secret arrives as an empty string, which electron-builder would take for a certificate's path.
         run: |
           [ -n "$CSC_LINK" ] || unset CSC_LINK
@@ -37,6 +71,10 @@ jobs:
           APPLE_TEAM_ID: ${{ secrets.APPLE_TEAM_ID }}
           WIN_CSC_LINK: ${{ secrets.WIN_CSC_LINK }}
           WIN_CSC_KEY_PASSWORD: ${{ secrets.WIN_CSC_KEY_PASSWORD }}
+      - name: Start the packed app
+        run: $WITH_DISPLAY npm run check:release -- start
+      - name: Run the tests
+        run: $WITH_DISPLAY npm test
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.os }}
@@ -54,6 +92,8 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           merge-multiple: true
-      - run: gh release create "$GITHUB_REF_NAME" --draft --generate-notes --repo "$GITHUB_REPOSITORY" ./*
+      - run: |
+          mv notes.md "$RUNNER_TEMP"
+          gh release create "$GITHUB_REF_NAME" --draft --notes-file "$RUNNER_TEMP/notes.md" --repo "$GITHUB_REPOSITORY" ./*
         env:
           GH_TOKEN: ${{ github.token }}

@@ -34,7 +34,7 @@ export interface Room {
   /** Keys of the members who are still to be sent the series. */
   readonly toGrant?: readonly string[] | undefined;
   readonly relaysRevision?: number;
-  /** The address at which this device last read the log. A 0.1.0 relay keeps none. */
+  /** The address at which this device last read the log. The first release's relay keeps none. */
   readonly logRelay?: string;
 }
 

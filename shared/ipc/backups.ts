@@ -18,7 +18,7 @@ export const BACKUP_LABEL = v.object({
   title: text,
   state: text,
   deleted: v.boolean(),
-  /** The meeting's first day, or `null`. Absent from backups of version 0.1.0. */
+  /** The meeting's first day, or `null`. Absent from backups of releases before 0.3. */
   date: v.optional(v.fallback(v.nullable(v.pipe(v.string(), v.isoDate())), null)),
   /** The profile that made this automatic backup, and that alone may rotate it out. An export names none. */
   device: v.optional(text),

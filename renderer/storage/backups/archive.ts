@@ -49,7 +49,7 @@ const ARCHIVE = v.object({
   room: v.unknown(),
   identity: v.unknown(),
   signingKey: v.unknown(),
-  // Absent from backups of version 0.1.0.
+  // Absent from backups of releases before 0.3.
   userName: v.optional(v.string()),
   /** Those of the meeting's addresses at which this computer hosted it on its network. */
   hostedAt: v.optional(v.array(v.string())),

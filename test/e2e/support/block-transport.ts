@@ -1,6 +1,6 @@
 export type BlockedTransport = 'webrtc' | 'relay-log';
 
-/** An init script. Leaves a page one way to sync: as on a network that passes only HTTPS, or with a 0.1.0 relay. */
+/** An init script. Leaves a page one way to sync: as on a network that passes only HTTPS, or with the first release's relay. */
 export function blockTransport(blocked: BlockedTransport): void {
   if (blocked === 'webrtc') {
     // TURN only, and no TURN server: ICE finds no candidates.

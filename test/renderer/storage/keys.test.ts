@@ -9,7 +9,7 @@ import { MEETING, newPlace, openTestDb, storedText, testClock, writeRows } from 
 const { now } = testClock();
 const ROOM = `room:${MEETING}`;
 const SEED = 'ab'.repeat(32);
-/** As release 0.1.0 stored it. */
+/** As the first release stored it. */
 const released = (fill = 7) => ({
   room: {
     invite: {

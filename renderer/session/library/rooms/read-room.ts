@@ -1,4 +1,4 @@
-// Validates a stored Room. Fields that version 0.1.0 did not have are optional.
+// Validates a stored Room. Fields that the first release did not have are optional.
 
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
