@@ -15,6 +15,10 @@ files:
   - dist/electron/**/*
   - dist/renderer/**/*
   - "!**/*.map"
+  # The app hosts over plain HTTP, where no browser accepts Brotli.
+  - "!**/*.br"
+  # Only the addons of the system and processor that the package is for.
+  - "!dist/electron/native/!(${platform}-${arch})/*"
   - "!**/.vite"
   - "!node_modules"
 extraResources:

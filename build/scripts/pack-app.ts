@@ -17,6 +17,7 @@ import { createPackage } from '@electron/asar';
 import { Arch, build, Platform } from 'electron-builder';
 import { type ElectronBinary, installedElectron } from './electron-binary.ts';
 import { LICENSES_FILE } from './licenses.ts';
+import { linkUnusedLocales } from './link-locales.ts';
 import { ROOT } from './project.ts';
 import { updateFeed } from './update-feed.ts';
 
@@ -62,7 +63,9 @@ export async function packApp(options: { output: string; binary?: ElectronBinary
         directories: { output: options.output },
       },
     });
-    return { folder: unpackedFolder(options.output), runs: madeUp === null };
+    const folder = unpackedFolder(options.output);
+    if (process.platform === 'linux') linkUnusedLocales(folder);
+    return { folder, runs: madeUp === null };
   } finally {
     if (madeUp) rmSync(madeUp, { recursive: true });
   }
@@ -87,7 +90,7 @@ async function makeUpElectron(): Promise<string> {
   write('LICENSE', '');
   write('chrome-sandbox', '');
   write('LICENSES.chromium.html', '');
-  write('locales/en-US.pak', '');
+  for (const locale of ['en-US', 'en-GB', 'de', 'pt-BR']) write(`locales/${locale}.pak`, locale);
   write('default/package.json', '{}');
   mkdirSync(join(folder, 'resources'));
   await createPackage(join(folder, 'default'), join(folder, 'resources', 'default_app.asar'));

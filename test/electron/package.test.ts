@@ -62,7 +62,7 @@ describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
     const odd = files.filter(
       (name) =>
         !/^\/(package\.json|LICENSE|dist|dist\/(electron|renderer)(\/.*)?)$/.test(name) ||
-        /node_modules|\.map$|\.tsx?$|\/\.|\/package\//.test(name),
+        /node_modules|\.map$|\.br$|\.tsx?$|\/\.|\/package\//.test(name),
     );
     expect(odd).toEqual([]);
   });
@@ -72,6 +72,22 @@ describe.skipIf(!BUILT || !CAN_PACK)('the package', () => {
     expect(text).toMatch(/^yjs [\d.]+ \(MIT\)\s+The MIT License/m);
     expect(text).toContain('SIL OPEN FONT LICENSE');
   });
+
+  test('has the addons of this platform only', () => {
+    const addons = ['sodium', 'udx'].map(
+      (name) => `/dist/electron/native/${process.platform}-${process.arch}/${name}-native.node`,
+    );
+    expect(files.filter((name) => name.endsWith('.node')).sort()).toEqual(addons);
+  });
+
+  test.runIf(process.platform === 'linux')(
+    "keeps every locale, but Chromium's texts only in Quorum's languages",
+    () => {
+      const isEnglish = (locale: string) => pak(locale).equals(pak('en-US'));
+      const pak = (locale: string) => readFileSync(join(packed.folder, 'locales', `${locale}.pak`));
+      expect(['pt-BR', 'en-GB', 'de'].filter(isEnglish)).toEqual(['pt-BR']);
+    },
+  );
 
   test('names no update feed unless the build was given one', () => {
     expect(existsSync(join(packed.folder, RESOURCES, 'app-update.yml'))).toBe(false);
