@@ -40,7 +40,8 @@ function machine(): Record<string, string | number> {
 }
 
 function versions(): Record<string, string> {
-  const { dependencies } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  const dependencies = { ...manifest.dependencies, ...manifest.devDependencies };
   const { react, yjs, dexie } = dependencies;
   return { node: process.versions.node, react, yjs, dexie, tiptap: dependencies['@tiptap/core'] };
 }

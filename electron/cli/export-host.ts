@@ -1,6 +1,7 @@
-// Exporting in Node: Typst's native build, and fonts from the installed packages. Each large library is loaded only when its
+// Exporting in Node: Typst's native build, and the page's fonts. Each large library is loaded only when its
 // format is asked for.
 
+import { existsSync, globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -13,7 +14,15 @@ import { fitPicture } from '../../shared/publish/pictures/fit-picture.ts';
 import { CommandError } from './command-error.ts';
 import { redraw } from './redraw.ts';
 
-const require = createRequire(import.meta.url);
+const ROOT = join(import.meta.dirname, '..', '..');
+
+/** A checkout has the font packages, and may not be built. An installed copy has only the files that the build took from them. */
+function fontFile(path: string): string {
+  if (existsSync(join(ROOT, 'renderer'))) return createRequire(import.meta.url).resolve(path);
+  const [folder] = globSync('dist/renderer/assets/typst-fonts-*', { cwd: ROOT });
+  if (!folder) throw new CommandError('The PDF fonts are missing. Install Quorum again.');
+  return join(ROOT, folder, path);
+}
 
 /** The root of Typst's file system. It does not exist on disk: all files are handed over in memory. */
 const WORKSPACE = join(import.meta.dirname, 'typst-workspace');
@@ -21,7 +30,7 @@ const WORKSPACE = join(import.meta.dirname, 'typst-workspace');
 const toBuffer = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 
 export const typesetter: Typesetter = {
-  readFont: (path) => readFile(require.resolve(path)),
+  readFont: async (path) => readFile(fontFile(path)),
   compile: async (source, files, fonts) => {
     const { NodeCompiler } = await import('@myriaddreamin/typst-ts-node-compiler').catch(() => {
       throw new CommandError(

@@ -23,7 +23,7 @@ const LIB0_WEBSOCKET = ['unsuccessfulReconnects', 'lastMessageReceived'];
 describe('the transport of y-webrtc', () => {
   it('is written for the version that is here and pinned', () => {
     expect(JSON.parse(read(`${folder}/package.json`)).version).toBe(Y_WEBRTC_VERSION);
-    expect(JSON.parse(read(`${ROOT}package.json`)).dependencies['y-webrtc']).toBe(Y_WEBRTC_VERSION);
+    expect(JSON.parse(read(`${ROOT}package.json`)).devDependencies['y-webrtc']).toBe(Y_WEBRTC_VERSION);
   });
 
   it('replaces what its source imports, and everything of that kind', () => {
@@ -59,7 +59,7 @@ describe('a bundle with the mesh', () => {
         manifest: false,
         rolldownOptions: {
           input: `${ROOT}renderer/sync/mesh/join-mesh.ts`,
-          preserveEntrySignatures: 'strict',
+          preserveEntrySignatures: 'allow-extension',
         },
       },
     })) as Rolldown.RolldownOutput;

@@ -2,7 +2,7 @@
 // QUORUM_INSTALLS=tarball,git,clone tries the other ways too; QUORUM_PAGE names another page to import.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -71,10 +71,28 @@ describe.skipIf(process.platform === 'win32').each(KINDS)('installed from a %s',
     await expect(convert('missing.md', 'out.json')).rejects.toMatchObject({ code: 2 });
   });
 
+  test('convert has the fonts for other scripts', async () => {
+    const words = ['Привет', 'Ελλάδα', '会议', 'かな', '회의', 'ไทย', 'Հայ', '∰', '😀'];
+    writeFileSync(
+      join(folder, 'scripts.md'),
+      `# Scripts\n\n## Greetings\n\n${words.join(' ')} مرحبا שלום नमस्ते\n`,
+    );
+    await exec(folder, [...quorum.convert, 'scripts.md', 'scripts.pdf']);
+    const text = pdfText(readFileSync(join(folder, 'scripts.pdf')));
+    expect(words.filter((word) => !text.includes(word))).toEqual([]);
+    expect(text).not.toContain('□');
+  });
+
   test('the relay serves the app', async () => {
     const url = await serve([...quorum.relay, '--port', '0'], folder);
     expect((await fetch(`${url}health`)).status).toBe(200);
-    expect(await (await fetch(url)).text()).toContain('<title>Quorum</title>');
+    const page = await (await fetch(url)).text();
+    expect(page).toContain('<title>Quorum</title>');
+    const script = await fetch(url + /assets\/index-[\w-]+\.js/.exec(page)?.[0], {
+      headers: { 'Accept-Encoding': 'br' },
+    });
+    expect(script.headers.get('content-encoding')).toBe('br');
+    expect(await script.text()).toContain('Quorum');
   });
 });
 

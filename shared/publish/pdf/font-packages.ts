@@ -1,4 +1,4 @@
-// The font families that PDFs are set in, and where their files are in the installed packages.
+// The font families that PDFs are set in, and where their files are in the font packages. The build copies those.
 
 export type Face = '400-normal' | '600-normal' | '400-italic' | '600-italic';
 
