@@ -31,7 +31,7 @@ export const PARALLEL_TESTS: readonly string[] = [
   'test/cli/{import,pdf,pdf-samples,pdf-scripts,redaction}.test.ts',
   'test/e2e/{attachments,attendance,copying,editor,editor-tools,everyday,export,frame,history,import}.test.ts',
   'test/e2e/{library,lines-at-random,pasting,plan,proposals,publish,run,search,small-screens}.test.ts',
-  'test/e2e/{carets,full-disk,habits,presence,tasks,twin-slots,typing,zoom-and-contrast}.test.ts',
+  'test/e2e/{carets,full-disk,guest-load,habits,presence,tasks,twin-slots,typing,zoom-and-contrast}.test.ts',
   'test/e2e/languages/{checks,language-setting}.test.ts',
 ];
 

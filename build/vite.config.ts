@@ -4,6 +4,7 @@ import optimizeLocales from '@react-aria/optimize-locales-plugin';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { BROWSER_TARGETS, browserCheck } from './browser-check.ts';
+import { CHUNK_GROUPS } from './chunk-groups.ts';
 import { compiledAhead } from './compiled-ahead.ts';
 import { readManual } from './manual.ts';
 import { offlineFiles } from './offline-files.ts';
@@ -58,19 +59,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 1_500,
     // A stylesheet that comes later has the browser find the styles of the whole page anew.
     cssCodeSplit: false,
-    rolldownOptions: {
-      // Each file has its price at the start, and the bundler would make fifty of what the first screen needs.
-      output: {
-        codeSplitting: {
-          groups: [
-            // It reads a stack trace as it loads, which makes V8 parse its whole chunk again.
-            { name: 'prosemirror-model', test: /node_modules[\\/]prosemirror-model[\\/]/ },
-            { name: 'start', tags: ['$initial'] },
-            { name: 'shared', minShareCount: 2 },
-          ],
-        },
-      },
-    },
+    rolldownOptions: { output: { codeSplitting: { groups: CHUNK_GROUPS } } },
   },
   server: { host: '127.0.0.1', port: 5180, strictPort: true },
 });

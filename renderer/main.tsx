@@ -1,6 +1,7 @@
 // The only composition root of the page: makes the services once and hands them to the app.
 
 import './platform/polyfills.ts';
+import './app/routes/guest-code.ts';
 import '@fontsource-variable/inter/wght.css';
 import './ui/tokens.css';
 import './ui/base.css';
@@ -12,6 +13,7 @@ import { readTimerAddress } from '../shared/ipc/timer-window.ts';
 import { App } from './app/app.tsx';
 import { LockedKeys } from './app/desktop/locked-keys.tsx';
 import { Failure } from './app/errors/failure.tsx';
+import { isOpenedByInvite } from './app/routes/guest-code.ts';
 import { readMeetingPath } from './app/routes/paths.ts';
 import { preloadMeeting } from './app/routes/places.tsx';
 import { computerZone } from './features/settings/computer-zone.ts';
@@ -94,7 +96,8 @@ async function start(root: Root): Promise<void> {
     if (readTimerAddress(location.hash.slice(1)) === null)
       startBackgroundSync(services, relays, () => ({ ...identity, name: preferences.getState().name }));
     leaveOldLog().catch(console.warn);
-    installServiceWorker().catch(console.warn);
+    // Precaching would take a guest's bandwidth. `PrepareForOffline` starts it once the meeting is shown.
+    if (!isOpenedByInvite) installServiceWorker().catch(console.warn);
   }, 1_000);
 }
 

@@ -4,12 +4,11 @@ import { existsSync, globSync, readFileSync, statSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { build } from 'vite';
 import { collectPackages, LICENSES_FILE, licenseTexts } from './licenses.ts';
+import { precompress } from './precompress.ts';
 import { ROOT } from './project.ts';
 
 const STAMP = join(ROOT, 'dist', '.built');
-const CONFIGS = ['vite', 'vite.offline', 'vite.electron', 'vite.preload', 'vite.relay', 'vite.peer'].map(
-  (name) => `build/${name}.config.ts`,
-);
+const AFTER_PAGE = ['vite.offline', 'vite.electron', 'vite.preload', 'vite.relay', 'vite.peer'];
 const SOURCES = [
   'renderer/**/*',
   'shared/**/*',
@@ -29,12 +28,15 @@ export async function buildApp(): Promise<void> {
   const hash = sourceHash();
   const packages = new Set<string>();
   const plugins = () => [collectPackages(packages)];
-  for (const config of CONFIGS) {
-    const configFile = join(ROOT, config);
-    if (existsSync(configFile))
+  const bundle = async (configs: readonly string[]): Promise<void> => {
+    for (const name of configs) {
+      const configFile = join(ROOT, 'build', `${name}.config.ts`);
       await build({ configFile, logLevel: 'warn', plugins: plugins(), worker: { plugins } });
-  }
+    }
+  };
   const page = join(ROOT, 'dist', 'renderer');
+  await bundle(['vite']);
+  await Promise.all([precompress(page), bundle(AFTER_PAGE)]);
   writeFileSync(join(page, LICENSES_FILE), licenseTexts(packages, page));
   writeFileSync(STAMP, hash);
 }

@@ -5,7 +5,7 @@ import { sep } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { answerForApp, newNonce, refuse } from '../security/app-answer.ts';
-import { readAppFile } from '../security/app-files.ts';
+import { findAppFile, readAppFile } from '../security/app-files.ts';
 
 const compress = promisify(gzip);
 const WORTH_COMPRESSING = /^(?:text\/|application\/json|image\/svg|font\/ttf)/;
@@ -37,10 +37,15 @@ export function createAnswerer(
     return reading;
   };
 
-  const shrink = (body: Uint8Array): Promise<Uint8Array> => {
-    const shrinking = compressed.get(body) ?? compress(body);
-    compressed.set(body, shrinking);
-    return shrinking;
+  /** Brotli where the build has left a copy. Browsers accept it only over HTTPS and on localhost, so gzip is made here. */
+  const encode = async (request: IncomingMessage, pathname: string, body: Uint8Array) => {
+    const file = app && accepts(request, 'br') && findAppFile(app, pathname);
+    const brotli = file && (await read(`${file.path}.br`));
+    if (brotli) return { coding: 'br', bytes: brotli };
+    if (!accepts(request, 'gzip')) return null;
+    const gzipped = compressed.get(body) ?? compress(body);
+    compressed.set(body, gzipped);
+    return { coding: 'gzip', bytes: await gzipped };
   };
 
   return {
@@ -65,18 +70,29 @@ export function createAnswerer(
         ...(isTrustworthy(request) ? all : withoutOpener(all)),
         ...(isPinnedPage(request.url ?? '', body) && { 'Cache-Control': 'private, max-age=86400' }),
       };
-      const mayShrink =
+      const isCompressible =
         body.length > SMALL &&
         // Compressing the PDF engine takes longer than sending it to this same computer.
         (WORTH_COMPRESSING.test(headers['Content-Type'] ?? '') ||
-          (pathname.endsWith('.wasm') && !/^(?:localhost|127\.)/.test(request.headers.host ?? ''))) &&
-        /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''));
-      const sent = mayShrink ? await shrink(body) : body;
-      const encoding = mayShrink ? { 'Content-Encoding': 'gzip', Vary: 'Accept-Encoding' } : {};
-      response.writeHead(status, { ...headers, ...encoding, 'Content-Length': sent.length });
+          (pathname.endsWith('.wasm') && !/^(?:localhost|127\.)/.test(request.headers.host ?? '')));
+      const encoded = isCompressible ? await encode(request, pathname, body) : null;
+      const sent = encoded?.bytes ?? body;
+      response.writeHead(status, {
+        ...headers,
+        ...(isCompressible && { Vary: 'Accept-Encoding' }),
+        ...(encoded && { 'Content-Encoding': encoded.coding }),
+        'Content-Length': sent.length,
+      });
       response.end(request.method === 'HEAD' ? undefined : sent);
     },
   };
+}
+
+function accepts({ headers }: IncomingMessage, coding: string): boolean {
+  return String(headers['accept-encoding'] ?? '')
+    .split(',')
+    .map((entry) => entry.toLowerCase().replaceAll(' ', '').split(';q='))
+    .some(([name, weight = '1']) => name === coding && Number(weight) > 0);
 }
 
 /**

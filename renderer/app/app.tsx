@@ -1,7 +1,7 @@
 // The page: what surrounds every place (keys, palette, drop, messages) and which place the address asks for.
 
 import { LucideProvider } from 'lucide-react';
-import { useCallback, useMemo, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import { I18nProvider } from 'react-aria-components/I18nProvider';
 import { Router } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
@@ -14,6 +14,7 @@ import { useLibraryActs } from '../features/library/use-library-acts.ts';
 import type { PreferencesStore } from '../features/settings/preferences.ts';
 import { toWrite } from '../session/meeting/run/to-write.ts';
 import { type Services, ServicesProvider, useServices } from '../session/services.tsx';
+import { whenIdle } from '../session/when-idle.ts';
 import { ViewCommandsProvider } from '../ui/keyboard/view-commands.tsx';
 import { languageStore } from '../ui/language.ts';
 import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
@@ -48,7 +49,6 @@ import { TimerPlace } from './routes/timer-place.tsx';
 import { useGivenInvite } from './routes/use-given-invite.ts';
 import { OtherSaveFailures } from './saving/save-failure.tsx';
 import { useAutomaticBackups } from './saving/use-automatic-backups.ts';
-import { useWhenIdle } from './use-when-idle.ts';
 
 const PALETTE = lazyCode(async () => (await import('./commands/command-palette.tsx')).CommandPalette);
 const MAKE = lazyCode(async () => (await import('../features/library/make-dialog.tsx')).MakeDialog);
@@ -58,7 +58,7 @@ const ADD_TASK = lazyCode(
 );
 const SHORTCUTS = lazyCode(async () => (await import('./commands/shortcuts-dialog.tsx')).ShortcutsDialog);
 
-/** What the next press is likely to need. */
+/** What the next press is likely to need: whoever presses Ctrl K goes on typing. */
 function preload(): void {
   PALETTE.preload();
   MAKE.preload();
@@ -112,7 +112,7 @@ function Shown(props: { readonly preferences: PreferencesStore }) {
 function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const [path, go] = useHashLocation();
   const { host } = useServices();
-  useWhenIdle(preload);
+  useEffect(() => whenIdle(preload), []);
   useAutomaticBackups();
   const [over, setOver] = useState<'palette' | 'shortcuts' | null>(null);
   const [source, setSource] = useState<OpenedFile | null>(null);

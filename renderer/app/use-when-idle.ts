@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 
-/** Loads what will be wanted at once when it is wanted: whoever presses Ctrl K goes on typing. */
+/** Calls `load` once the page is idle, unless the component is gone by then. */
 export function useWhenIdle(load: () => void): void {
   useEffect(() => {
     const handle = requestIdleCallback(load);

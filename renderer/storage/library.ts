@@ -198,7 +198,8 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
       .filter(({ deletedAt }) => deletedAt !== null && deletedAt < before)
       .toArray();
     for (const { id } of expired) await purge(id);
-    await updateIndex(db);
+    // An empty library need not download the worker.
+    if ((await db.meetings.count()) > 0) await updateIndex(db);
     for (const id of await db.meetings.toCollection().primaryKeys()) await thinVersions(db, id, now());
     await dropOldPieces(db, now());
     await sweepBlobs(db, now(), DELETED_KEPT);

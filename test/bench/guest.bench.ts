@@ -10,33 +10,96 @@ import { PEER_FLAGS } from '../e2e/support/bundled-page.ts';
 import { appendToMinutes, inviteLink } from '../e2e/support/meeting.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { releaseCheckout } from './release.ts';
+import { type LinkShape, openLink } from './slow-link.ts';
 
 const RELEASE = 'c126677e';
-/** The first guest makes the relay read and compress its files. */
-const WARM_UPS = 1;
-const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 9);
+const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
 const HOST = 'relay.test';
-const FLAGS = [`--host-resolver-rules=MAP ${HOST} 127.0.0.1`, '--no-proxy-server', ...PEER_FLAGS];
-/** Loopback counts as secure, so it has a service worker, as HTTPS does. */
-const ORIGINS = { 'with a service worker': '127.0.0.1', 'on plain HTTP': HOST };
+const FLAGS = ['--no-proxy-server', ...PEER_FLAGS];
+/** Loopback counts as secure, so it has Brotli and a service worker, as HTTPS does. */
+const ORIGINS = { 'secure origin': '127.0.0.1', 'plain HTTP': HOST };
 const WORDS = 'From the host';
 
+interface Conditions extends LinkShape {
+  readonly name: string;
+  readonly cpuSlowdown: number;
+  /** For the time, as a ratio to the release. */
+  readonly goal: number;
+}
+
+const FAST: Conditions = {
+  name: 'fast link',
+  down: Infinity,
+  up: Infinity,
+  roundTripMs: 0,
+  cpuSlowdown: 1,
+  goal: 0.6,
+};
+const SLOW: Conditions = {
+  name: 'slow link',
+  down: 1_600_000,
+  up: 750_000,
+  roundTripMs: 150,
+  cpuSlowdown: 4,
+  goal: 0.5,
+};
+
+interface Visit {
+  readonly ms: number;
+  readonly bytes: number;
+}
+
+interface Subject {
+  readonly served: ServedApp;
+  readonly route: string;
+}
+
 export async function bench(): Promise<readonly BenchResult[]> {
-  const checkouts = [releaseCheckout(RELEASE), ROOT];
   const results: BenchResult[] = [];
-  for (const [name, hostname] of Object.entries(ORIGINS)) {
-    const [before = 0, now = 0] = await compare(checkouts, hostname);
-    results.push(
-      figure(`link to typing ${name}, median, ${RELEASE}`, before, 'ms'),
-      figure(`link to typing ${name}, median`, now, 'ms'),
-      figure(`link to typing ${name}, ratio`, now / before, 'x', 1.1),
-    );
+  for (const [origin, hostname] of Object.entries(ORIGINS)) {
+    await withMeetings([releaseCheckout(RELEASE), ROOT], hostname, async (subjects) => {
+      // The first guest makes the relay read and compress its files.
+      for (const subject of subjects) await visit(subject, FAST);
+      for (const conditions of [SLOW, FAST])
+        results.push(...(await compare(`${conditions.name}, ${origin}`, subjects, conditions)));
+    });
   }
   return results;
 }
 
-async function compare(checkouts: readonly string[], hostname: string): Promise<readonly number[]> {
-  const subjects: { served: ServedApp; route: string; times: number[] }[] = [];
+async function compare(
+  name: string,
+  subjects: readonly Subject[],
+  conditions: Conditions,
+): Promise<BenchResult[]> {
+  const runs = subjects.map((subject) => ({ subject, visits: [] as Visit[] }));
+  for (let round = 0; round < ROUNDS; round += 1)
+    for (const { subject, visits } of round % 2 ? runs : runs.toReversed())
+      visits.push(await visit(subject, conditions));
+  const medians = (key: keyof Visit) =>
+    runs.map(({ visits }) =>
+      quantile(
+        visits.map((each) => each[key]),
+        0.5,
+      ),
+    );
+  const [[msBefore = 0, ms = 0], [bytesBefore = 0, bytes = 0]] = [medians('ms'), medians('bytes')];
+  return [
+    figure(`${name}: link to typing, ${RELEASE}`, msBefore, 'ms'),
+    figure(`${name}: link to typing`, ms, 'ms'),
+    figure(`${name}: link to typing, ratio`, ms / msBefore, 'x', conditions.goal),
+    figure(`${name}: received until then, ${RELEASE}`, bytesBefore / 1_000, 'kB'),
+    figure(`${name}: received until then`, bytes / 1_000, 'kB'),
+    figure(`${name}: received until then, ratio`, bytes / bytesBefore, 'x'),
+  ];
+}
+
+async function withMeetings(
+  checkouts: readonly string[],
+  hostname: string,
+  use: (subjects: readonly Subject[]) => Promise<void>,
+): Promise<void> {
+  const subjects: Subject[] = [];
   const running: { close(): Promise<void> }[] = [];
   try {
     for (const checkout of checkouts) {
@@ -44,7 +107,10 @@ async function compare(checkouts: readonly string[], hostname: string): Promise<
       const server: ServedApp = await serveApp(0);
       running.push(server);
       const served = { ...server, url: server.url.replace('127.0.0.1', hostname) };
-      const app = await startApp({ served, flags: FLAGS });
+      const app = await startApp({
+        served,
+        flags: [`--host-resolver-rules=MAP ${HOST} 127.0.0.1`, ...FLAGS],
+      });
       running.push(app);
       const host = await app.open();
       await host
@@ -52,26 +118,28 @@ async function compare(checkouts: readonly string[], hostname: string): Promise<
         .first()
         .click();
       await appendToMinutes(host, WORDS);
-      subjects.push({ served, route: new URL(await inviteLink(host)).hash, times: [] });
+      subjects.push({ served, route: new URL(await inviteLink(host)).hash });
     }
-    for (let round = 0; round < WARM_UPS + ROUNDS; round += 1)
-      for (const { served, route, times } of round % 2 ? subjects : subjects.toReversed())
-        times.push(await timeGuest(served, route));
+    await use(subjects);
   } finally {
     for (const each of running.reverse()) await each.close();
   }
-  return subjects.map(({ times }) => quantile(times.slice(WARM_UPS), 0.5));
 }
 
 /** The page drives itself, because Playwright looks for an element only every 100 ms or more. */
-async function timeGuest(served: ServedApp, route: string): Promise<number> {
-  const app = await startApp({ served, flags: FLAGS, keepsApp: true });
+async function visit({ served, route }: Subject, conditions: Conditions): Promise<Visit> {
+  const { host, port } = new URL(served.url);
+  const link = await openLink(Number(port), conditions);
+  const flags = [`--host-resolver-rules=MAP ${host} 127.0.0.1:${link.port}`, ...FLAGS];
+  const app = await startApp({ served, flags, keepsApp: true });
   try {
     const page = await app.context.newPage();
+    const session = await app.context.newCDPSession(page);
+    await session.send('Emulation.setCPUThrottlingRate', { rate: conditions.cpuSlowdown });
     await page.goto(served.url + route, { waitUntil: 'commit' });
-    return await page.evaluate(async (words) => {
+    const { ms, typedAt } = await page.evaluate(async (words) => {
       const until = async (selector: string, text = ''): Promise<HTMLElement> => {
-        while (performance.now() < 60_000) {
+        while (performance.now() < 120_000) {
           await new Promise(requestAnimationFrame);
           const found = [...document.querySelectorAll<HTMLElement>(selector)].find((each) =>
             each.textContent.includes(text),
@@ -87,9 +155,10 @@ async function timeGuest(served: ServedApp, route: string): Promise<number> {
       const word = ` ${Date.now()} `;
       document.execCommand('insertText', false, word);
       await until('[contenteditable="true"]', word.trim());
-      return performance.now();
+      return { ms: performance.now(), typedAt: Date.now() };
     }, WORDS);
+    return { ms, bytes: link.receivedBy(typedAt) };
   } finally {
-    await app.close();
+    await app.close().finally(link.close);
   }
 }

@@ -25,7 +25,7 @@ test('files of the page begin with the word that has them compiled ahead', async
     build: {
       write: false,
       manifest: false,
-      rolldownOptions: { input: '/first.js', preserveEntrySignatures: 'strict' },
+      rolldownOptions: { input: '/first.js', preserveEntrySignatures: 'allow-extension' },
     },
   })) as Rolldown.RolldownOutput;
   const chunks = result.output.filter((part) => part.type === 'chunk');

@@ -81,7 +81,7 @@ export function MeetingFrame(props: MeetingFrameProps) {
   const { place } = props;
   const { opening, reopen } = useOpening(place.id);
   // While the document is read, not after it.
-  useEffect(() => preloadView(place.view), [place.view]);
+  useEffect(() => (place.ofDay ? undefined : preloadView(place.view)), [place.ofDay, place.view]);
   if (opening.kind === 'busy') return <Busy />;
   if (opening.kind === 'failed') return <NotOpened error={opening.error} onReopen={reopen} />;
   return (
@@ -103,12 +103,6 @@ function Entrance(props: MeetingFrameProps) {
   const [, go] = useLocation();
   const isWaiting = useAccess().kind === 'waiting';
   const [hasWaited, setHasWaited] = useState(isWaiting);
-  const [firstView] = useState(props.place.view);
-  // Any earlier, compiling the other views would slow this one down.
-  useEffect(() => {
-    const later = (): void => whenIdle(preloadAll);
-    VIEWS[firstView].fetch().then(later, later);
-  }, [firstView]);
   // Before anything is painted: the view that the address had would only be made to be thrown away (100 ms at 40 items).
   useLayoutEffect(() => {
     if (isWaiting) setHasWaited(true);
@@ -144,6 +138,12 @@ function OpenFrame(props: MeetingFrameProps) {
   const { place, beside } = props;
   const relay = useStore(props.preferences, (chosen) => chosen.relay);
   const [, go] = useLocation();
+  const [firstView] = useState(place.view);
+  // Any earlier, loading the other views would slow this one down.
+  useEffect(() => {
+    const later = (): void => whenIdle(preloadAll);
+    VIEWS[firstView].fetch().then(later, later);
+  }, [firstView]);
   usePlaceTold(place);
   useScrollToLine(place);
   useUnknownItemNotice(place);

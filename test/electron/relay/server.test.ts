@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { brotliCompressSync } from 'node:zlib';
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest';
 import { type Relay, type RelayOptions, startRelay } from '../../../electron/relay/server.ts';
 import { connectClient, type RelayClient, topicOf } from './relay-client.ts';
@@ -206,6 +207,25 @@ describe('over plain HTTP the relay', () => {
       expect(await answer.text()).toBe('let a = 1;\n'.repeat(1_000));
     }
     expect((await fetch(at('/assets/missing.js'))).status).toBe(404);
+  });
+
+  test.each([
+    ['gzip, deflate, br, zstd', 'br'],
+    ['gzip, deflate', 'gzip'],
+    ['br; q=0, gzip;q=0.5', 'gzip'],
+    ['gzip;q=0', null],
+  ])('has a Brotli copy from the build, and answers "%s" with %s', async (accepted, coding) => {
+    const app = mkdtempSync(join(tmpdir(), 'quorum-relay-'));
+    onTestFinished(() => rmSync(app, { recursive: true, force: true }));
+    const code = 'let a = 1;\n'.repeat(1_000);
+    mkdirSync(join(app, 'assets'));
+    writeFileSync(join(app, 'assets', 'index-abc.js'), code);
+    writeFileSync(join(app, 'assets', 'index-abc.js.br'), brotliCompressSync(code));
+    await start({ app });
+    const answer = await fetch(at('/assets/index-abc.js'), { headers: { 'Accept-Encoding': accepted } });
+    expect(answer.headers.get('content-encoding')).toBe(coding);
+    expect(answer.headers.get('vary')).toBe('Accept-Encoding');
+    expect(await answer.text()).toBe(code);
   });
 
   test('is well, says how many there are, and names nobody', async () => {

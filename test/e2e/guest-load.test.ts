@@ -1,0 +1,51 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { serveApp } from '../../build/scripts/serve.ts';
+import { startApp } from './support/app.ts';
+import { PEER_FLAGS } from './support/bundled-page.ts';
+import { appendToMinutes, inviteLink, minutesOf } from './support/meeting.ts';
+
+test('a guest loads the editor before joining, the meeting after it, and everything else last', async () => {
+  const served = await serveApp(0);
+  onTestFinished(() => served.close());
+  const app = await startApp({ served, flags: PEER_FLAGS });
+  onTestFinished(() => app.close());
+  const host = await app.open();
+  await host
+    .getByRole('button', { name: /^Start now/ })
+    .first()
+    .click();
+  await appendToMinutes(host, 'From the host');
+  const link = await inviteLink(host);
+
+  const other = await startApp({ served, flags: PEER_FLAGS });
+  onTestFinished(() => other.close());
+  const guest = await other.context.newPage();
+  const asked: string[] = [];
+  guest.on('request', (request) => asked.push(request.url()));
+  guest.on('websocket', () => asked.push('socket'));
+  await guest.exposeFunction('onPrecache', () => asked.push('precache'));
+  await guest.addInitScript('navigator.serviceWorker.register = () => new Promise(() => onPrecache())');
+  // What the other views share never arrives.
+  await guest.route('**/assets/shared-*.js', () => {});
+  let sendEditor = (): void => {};
+  const editor = new Promise<void>((resolve) => {
+    sendEditor = resolve;
+  });
+  await guest.route('**/assets/live-editor-*.js', (route) => editor.then(() => route.continue()));
+  await guest.clock.install();
+  await guest.goto(link, { waitUntil: 'commit' });
+
+  await guest.getByLabel('Your name').fill('Ines');
+  await guest.clock.fastForward(30_000);
+  await guest.getByLabel('Your name').fill('Ines Maur');
+  expect(asked).toContainEqual(expect.stringContaining('/live-editor-'));
+  expect(asked.filter((each) => /^socket|^precache|\/shared-|-worker-/.test(each))).toEqual([]);
+
+  sendEditor();
+  await guest.getByRole('button', { name: 'Join', exact: true }).click();
+  await minutesOf(guest).getByText('From the host').waitFor();
+  await appendToMinutes(guest, ' and the guest');
+  await minutesOf(host).getByText('and the guest').waitFor();
+  await expect.poll(() => asked).toContain('precache');
+  expect(asked).toContainEqual(expect.stringContaining('/shared-'));
+});
