@@ -14,6 +14,9 @@ function hear<C extends EventChannel>(channel: C, listener: (payload: Events[C])
   return () => ipcRenderer.removeListener(channel, heard);
 }
 
+const locale = process.argv.find((argument) => argument.startsWith('--system-locale='))?.split('=')[1];
+contextBridge.exposeInMainWorld('systemLocale', locale ?? '');
+
 contextBridge.exposeInMainWorld('desktop', {
   openFile: () => ask('file:open', null),
   takeFile: () => ask('file:take', null),

@@ -1,9 +1,9 @@
 // The one window with the app in it. Decides how it looks and what it may; what it shows is the page's business.
 
-import { BrowserWindow, type Rectangle } from 'electron';
+import { app, BrowserWindow, type Rectangle } from 'electron';
 import type { WindowBounds } from '../services/settings-file.ts';
 import { GROUND } from './ground.ts';
-import { PAGE_PREFERENCES } from './page-preferences.ts';
+import { PAGE_PREFERENCES, withLocale } from './page-preferences.ts';
 import { SMALLEST } from './window-state.ts';
 
 export interface MainWindowOptions {
@@ -33,7 +33,7 @@ export function openMainWindow(options: MainWindowOptions): BrowserWindow {
     icon: options.icon,
     show: false,
     backgroundColor: options.darkGround ? GROUND.dark : GROUND.light,
-    webPreferences: { ...PAGE_PREFERENCES, preload: options.preload, spellcheck: true },
+    webPreferences: { ...PAGE_PREFERENCES, ...withLocale(app), preload: options.preload, spellcheck: true },
   });
   if (options.bounds.maximized) window.maximize();
   window.once('ready-to-show', () => window.show());

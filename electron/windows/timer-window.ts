@@ -1,14 +1,14 @@
 // The timers beside the main window: one for a second screen, and a small one over everything. Each is one window, shows
 // the meeting it was last asked for, comes back where it was, and closes with the window that asked for it.
 
-import { BrowserWindow, type BrowserWindowConstructorOptions, type Screen } from 'electron';
+import { app, BrowserWindow, type BrowserWindowConstructorOptions, type Screen } from 'electron';
 import { t } from '../../shared/i18n/translate.ts';
 import { type TimerKind, type TimerWindow, timerAddress } from '../../shared/ipc/timer-window.ts';
 import type { Report } from '../ipc/handle.ts';
 import { APP_URL } from '../security/app-origin.ts';
 import type { SettingsFile } from '../services/settings-file.ts';
 import { WALL_GROUND } from './ground.ts';
-import { PAGE_PREFERENCES } from './page-preferences.ts';
+import { PAGE_PREFERENCES, withLocale } from './page-preferences.ts';
 import { MINI, placeTimer, rememberTimer } from './timer-place.ts';
 
 export interface TimerWindowParts {
@@ -58,7 +58,7 @@ export function createOpenTimer({ screen, settings, preload, icon, report }: Tim
       show: false,
       autoHideMenuBar: true,
       backgroundColor: WALL_GROUND,
-      webPreferences: { ...PAGE_PREFERENCES, preload, spellcheck: false },
+      webPreferences: { ...PAGE_PREFERENCES, ...withLocale(app), preload, spellcheck: false },
     });
     if (kind === 'mini') {
       window.setAlwaysOnTop(true, 'screen-saver');

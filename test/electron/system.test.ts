@@ -1,7 +1,7 @@
 // How the shell works with the operating system. Only real Electron can show these.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { DICTIONARY, reportMissing } from '../../build/scripts/tools.ts';
 import { type LaunchedApp, launchApp, SHELL_RUNS_ON } from '../doubles/launch-app.ts';
@@ -21,6 +21,21 @@ describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', () => {
     await app.startAgain(['quorum:#/join/v1.second']);
     await expect.poll(() => invite.inputValue()).toContain('v1.second');
     expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt);
+  });
+
+  test.runIf(process.platform === 'linux').each([
+    ['en_AU', 'en-GB', '12'],
+    ['C', 'en-US', '12'],
+  ])('formats follow the region %s, which Chromium calls %s', async (locale, nearest, clock) => {
+    for (const name of ['LANGUAGE', 'LC_ALL']) vi.stubEnv(name, `${locale}.UTF-8`);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    app = await launchApp({ renderer });
+    const page = await app.page();
+    await page.getByRole('main').waitFor();
+    expect(await page.evaluate(() => [navigator.language, document.documentElement.dataset.clock])).toEqual([
+      nearest,
+      clock,
+    ]);
   });
 
   test.runIf(existsSync(DICTIONARY) || reportMissing(DICTIONARY))(

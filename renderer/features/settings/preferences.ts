@@ -13,6 +13,7 @@ import { isTimeZone } from '../../../shared/domain/calendar/zones.ts';
 import { isLanguage, type Language } from '../../../shared/domain/language.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
+import { systemLocale } from '../../platform/system-locale.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
 export type Density = 'compact' | 'normal' | 'roomy';
@@ -127,7 +128,7 @@ function same(a: Preferences, b: Preferences): boolean {
 /** Sets the regional formats, and puts the look on the root element, where tokens.css reads it. */
 export function applyLook(root: HTMLElement, preferences: Preferences): void {
   const { theme, density } = preferences;
-  setRegion(navigator.language, preferences);
+  setRegion(systemLocale(), preferences);
   root.dataset.clock = currentRegion().clock;
   if (theme === 'system') delete root.dataset.theme;
   else root.dataset.theme = theme;

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { REGION_OPTIONS, type Region, regionOf } from '../../../shared/domain/calendar/region.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
+import { systemLocale } from '../../platform/system-locale.ts';
 import { Select } from '../../ui/controls/select.tsx';
 import { LanguageRow } from './language-row.tsx';
 import type { PreferencesStore } from './preferences.ts';
@@ -18,7 +19,7 @@ const SETTINGS: readonly (readonly [keyof Region, MessageKey])[] = [
 
 export function RegionGroup({ preferences }: { readonly preferences: PreferencesStore }): ReactNode {
   const chosen = useStore(preferences);
-  const usual = regionOf(navigator.language);
+  const usual = regionOf(systemLocale());
   return (
     <Group id="region" name={t('settings.region')}>
       <LanguageRow preferences={preferences} />

@@ -114,6 +114,10 @@ class FakeApp extends EventEmitter implements Implemented {
 
   addRecentDocument(): void {}
 
+  getSystemLocale(): string {
+    return 'en-US';
+  }
+
   getLocale(): string {
     return 'en-US';
   }

@@ -4,7 +4,7 @@
 export const INVOKE = '__electronInvoke';
 export const DELIVER = '__electronDeliver';
 
-export function preloadScript(source: string): string {
+export function preloadScript(source: string, argv: readonly string[] = []): string {
   return `(() => {
   if (window.top !== window) return;
   const listeners = new Map();
@@ -36,6 +36,7 @@ export function preloadScript(source: string): string {
     if (name !== 'electron') throw new Error('module not found: ' + name);
     return electron;
   };
+  const process = { argv: ${JSON.stringify(argv)} };
   const module = { exports: {} };
   ((require, module, exports) => {${source}
 })(require, module, module.exports);

@@ -182,7 +182,12 @@ export class FakeWebContents extends EventEmitter implements Implemented {
       await page.exposeBinding(INVOKE, ({ frame }, channel: string, payload: unknown) =>
         dispatch(channel, { sender: this, senderFrame: frameFacts(frame) }, payload),
       );
-      await page.addInitScript({ content: preloadScript(readFileSync(this.#preferences.preload, 'utf8')) });
+      await page.addInitScript({
+        content: preloadScript(
+          readFileSync(this.#preferences.preload, 'utf8'),
+          this.#preferences.additionalArguments,
+        ),
+      });
     }
     return page;
   }
