@@ -38,6 +38,8 @@ export async function buildApp(): Promise<void> {
   await bundle(['vite']);
   await Promise.all([precompress(page), bundle(AFTER_PAGE)]);
   writeFileSync(join(page, LICENSES_FILE), licenseTexts(packages, page));
+  // Again: the licence file names the service worker's packages, and the service worker precaches that file.
+  await bundle(['vite.offline']);
   writeFileSync(STAMP, hash);
 }
 

@@ -1,4 +1,5 @@
 // The licence file of the build, checked against other evidence of what the build contains.
+import { createHash } from 'node:crypto';
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -45,6 +46,12 @@ test('covers fonts, data and code that no bundler sees', () => {
     read('LICENSE').trim(),
   ];
   expect(expected.filter((part) => !text.includes(part))).toEqual([]);
+});
+
+test('the service worker keeps this version of the file for offline use', () => {
+  const revision = createHash('sha256').update(text, 'latin1').digest('hex').slice(0, 16);
+  const entry = new RegExp(`${LICENSES_FILE}\\W+revision\\W+(\\w+)`);
+  expect(entry.exec(read('dist/renderer/service-worker.js'))?.[1]).toBe(revision);
 });
 
 test('a bundled package without a licence text fails the build', () => {
