@@ -1,5 +1,5 @@
 // The tables of docs/public-interface.md against the code. The counts keep a name from leaving both unnoticed.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -132,6 +132,17 @@ test('called as in the first release, the readers read what the writers wrote', 
   ).toBe(title);
   expect(readHtmlPage(renderHtml(buildPrintable(record, options)), { nodes: 10_000 }).title).toContain(title);
   expect(readMarkdownPage('# Board', { nodes: 100 }).parts).toMatchObject([{ kind: 'heading', level: 1 }]);
+});
+
+test('the example script converts a page to Markdown', () => {
+  const script = /^ {4}import .*/ms.exec(read('docs/public-interface.md'))?.[0] ?? '';
+  const page = join(ROOT, 'test', 'fixtures', 'pages', 'one-day.md');
+  const output = execFileSync(process.execPath, ['--input-type=module', '-', page], {
+    cwd: ROOT,
+    input: script,
+    encoding: 'utf8',
+  });
+  expect(output.split('\n', 2)).toEqual(['<!-- quorum.meeting 1 -->', `# ${record.meta.title}`]);
 });
 
 test('papers are appended to a finished agenda', async () => {
