@@ -2,10 +2,10 @@
 
 import { createStore } from 'zustand/vanilla';
 import type { Dispose } from '../../shared/base/disposer.ts';
-import type { FileListener } from './mesh/file-channel.ts';
 import {
   type CatchUpListener,
   type DatagramListener,
+  type FileListener,
   type RelayView,
   type RemotePeer,
   SERVER,

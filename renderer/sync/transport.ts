@@ -1,10 +1,8 @@
-// What a session needs from a way of syncing its document. The WebRTC mesh (mesh/) and each relay (relay/) provide it, and
+// What a session needs from a way of syncing its document. Direct links (direct/) and each relay (relay/) provide it, and
 // transport-group.ts makes one of several.
 
 import type { StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../shared/base/disposer.ts';
-import type { Hello, LinkPath, LinkState } from './link/link-types.ts';
-import type { FileChannel } from './mesh/file-channel.ts';
 
 export interface Transport {
   readonly state: StoreApi<TransportState>;
@@ -18,6 +16,46 @@ export interface Transport {
 
 export type DatagramListener = Parameters<Transport['onDatagram']>[0];
 export type CatchUpListener = Parameters<Transport['onCatchUp']>[0];
+
+/** Who is at the other end. */
+export interface Hello {
+  /** Of direct links. */
+  readonly protocol: number;
+  /** Of the document. An app with a lower one can only read. */
+  readonly schema: number;
+  readonly user: string;
+  /** One profile on one computer. */
+  readonly device: string;
+  /** One opening of one meeting. */
+  readonly session: string;
+  /** The session's Yjs client id. */
+  readonly client: number;
+  readonly name: string;
+}
+
+export interface FileListener {
+  /** Again after a reconnection, when messages may have been lost. Called at once for those who are connected already. */
+  onOpen(from: Hello): void;
+  onMessage(from: Hello, bytes: Uint8Array): void;
+  onClose(from: Hello): void;
+}
+
+export type FileFault = 'bad file message' | 'wrong file';
+
+/** Carries the messages of the file exchange (blobs/). */
+export interface FileChannel {
+  listen(listener: FileListener): Dispose;
+  /** False: no link to this session, or too much is queued. */
+  send(session: string, bytes: Uint8Array): boolean;
+  /** Three strikes ban the peer. */
+  strike(who: Hello, fault: FileFault): void;
+}
+
+/** A peer that is silent for this long has left. */
+export const GONE_MS = 15_000;
+
+/** `local`: on this computer. `relayed`: through a TURN server. */
+export type LinkPath = 'local' | 'direct' | 'relayed' | 'unknown';
 
 /** Stands for a relay where a sender is expected. No real user or device has these ids. */
 export const SERVER: Hello = {
@@ -46,11 +84,11 @@ export interface RelayView {
 /** One other device. Two windows of one profile are two sessions of one device. */
 export interface RemotePeer {
   readonly hello: Hello;
-  /** `none`: known only through others. */
-  readonly link: LinkState | 'none';
+  /** `suspect`: silent for a few seconds. `none`: known only through others. */
+  readonly link: 'open' | 'suspect' | 'none';
   readonly path: LinkPath | 'through-peer' | 'server';
-  /** Unvalidated presence that came through a relay. The mesh delivers presence through Yjs awareness instead. */
-  readonly presence?: { readonly state: unknown; readonly activeAt: number };
+  /** Not validated yet. */
+  readonly presence?: { readonly state: unknown; readonly activeAt: number } | undefined;
   /** The attachments that it has, as told through a relay. The mesh tells this on the file channel instead. */
   readonly files?: readonly string[] | undefined;
   /** `performance.now()` when it was last known to be alive, heard directly or through neighbours. */
@@ -60,9 +98,6 @@ export interface RemotePeer {
   readonly equal: boolean;
   /** It stays unequal whatever is exchanged: one end refuses what the other has, or a copy is damaged. */
   readonly differs: boolean;
-  /** Our own changes that it has not confirmed. */
-  readonly unconfirmed: number;
-  readonly queuedBytes: number;
 }
 
 export type BanReason =

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { build, type Rolldown } from 'vite';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
-import { REPLACED, Y_WEBRTC_VERSION } from '../../build/y-webrtc-transport.ts';
+import { ADAPTERS, REPLACED, Y_WEBRTC_VERSION } from '../../build/y-webrtc-transport.ts';
 
 const folder = `${ROOT}node_modules/y-webrtc`;
 const read = (file: string) => readFileSync(file, 'utf8');
@@ -29,12 +29,8 @@ describe('the transport of y-webrtc', () => {
   it('replaces what its source imports, and everything of that kind', () => {
     const source = read(`${folder}/src/y-webrtc.js`);
     const imports = [...source.matchAll(/from '([^']+)'/g)].map(([, name]) => name);
-    for (const name of Object.keys(REPLACED)) expect(imports).toContain(name);
-    expect(source).not.toMatch(/new (?:RTCPeerConnection|WebSocket|BroadcastChannel)/);
-    // For its BroadcastChannel only.
-    expect(source.match(/syncProtocol\.writeSyncStep2\(.+\)\n.*/g)).toEqual([
-      expect.stringContaining('broadcastBcMessage'),
-    ]);
+    for (const name of REPLACED) expect(imports).toContain(name);
+    expect(source).not.toMatch(/new (?:RTCPeerConnection|WebSocket)/);
   });
 
   it('stands for words that are really in what it replaces', () => {
@@ -58,7 +54,7 @@ describe('a bundle with the mesh', () => {
         sourcemap: false,
         manifest: false,
         rolldownOptions: {
-          input: `${ROOT}renderer/sync/mesh/join-mesh.ts`,
+          input: `${ROOT}renderer/sync/direct/mesh.ts`,
           preserveEntrySignatures: 'allow-extension',
         },
       },
@@ -68,15 +64,14 @@ describe('a bundle with the mesh', () => {
     code = chunks.map((chunk) => chunk.code).join('\n');
   }, 60_000);
 
-  it('has y-webrtc, our peer, socket and channel in it', () => {
+  it('has y-webrtc and our adapters in it', () => {
     expect(modules.some((id) => id.includes('/y-webrtc/src/y-webrtc.js'))).toBe(true);
     expect(code).toContain('already exists!');
-    for (const file of ['peer.ts', 'websocket.ts'])
-      expect(modules.some((id) => id.endsWith(`renderer/sync/y-webrtc/${file}`))).toBe(true);
+    expect(modules.some((id) => id.endsWith(ADAPTERS))).toBe(true);
   });
 
-  it('has nothing of simple-peer, lib0’s socket and its channel', () => {
-    for (const part of ['/simple-peer/', '/lib0/websocket', '/lib0/broadcastchannel'])
+  it('has nothing of simple-peer and lib0’s socket', () => {
+    for (const part of ['/simple-peer/', '/lib0/websocket'])
       expect(modules.filter((id) => id.includes(part))).toEqual([]);
     for (const word of [...SIMPLE_PEER, ...LIB0_WEBSOCKET]) expect(code).not.toContain(word);
   });

@@ -10,7 +10,7 @@ let problems: string[] = [];
 let rooms = 0;
 
 beforeAll(async () => {
-  bundled = await bundlePage('test/renderer/sync/mesh/page', PEER_FLAGS);
+  bundled = await bundlePage('test/renderer/sync/direct/page', PEER_FLAGS);
 });
 afterAll(async () => {
   await bundled?.close();

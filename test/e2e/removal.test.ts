@@ -3,7 +3,8 @@
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
-import { writeWhole } from '../../renderer/sync/link/wire.ts';
+import { PACKET } from '../../renderer/sync/direct/messages.ts';
+import { encode } from '../../shared/relay/codec.ts';
 import { attach, makeFile } from '../net/app/files.ts';
 import { inviteLink, minutesOf } from './support/meeting.ts';
 import {
@@ -68,7 +69,9 @@ test('a removed editor’s changes reach nobody, and everyone else keeps theirs'
     onTestFinished(app.close);
     await app.context.addInitScript(makeLogCuttable, name === 'Cy');
     if (name === 'Cy')
-      await app.context.addInitScript(ignoreMessages, [...writeWhole('seal', new Uint8Array())]);
+      await app.context.addInitScript(ignoreMessages, [
+        ...encode(PACKET, { type: 'message', kind: 'seal', body: new Uint8Array() }),
+      ]);
     return app.open(hash);
   };
   const ana = await open('Ana');

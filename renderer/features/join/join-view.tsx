@@ -7,7 +7,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { decodeInvite } from '../../../shared/invite/find-invite.ts';
 import { readPlaceLink } from '../../../shared/invite/place-link.ts';
-import { joinByInvite, prefetchConnection, reachRelays } from '../../session/meeting/room/join-meeting.ts';
+import { joinByInvite, prefetchConnection } from '../../session/meeting/room/join-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { NameField } from '../../ui/controls/name-field.tsx';
@@ -49,9 +49,7 @@ export function JoinView(props: JoinViewProps) {
     if (!invite) return inviteField.current?.focus();
     if (noName) return nameField.current?.focus();
     await submit(async () => {
-      const joined = joinByInvite(services, invite);
-      reachRelays(host, invite);
-      await joined;
+      await joinByInvite(services, invite);
       // Then only: the disk writes one after the other, and the meeting waits for its place on it.
       if (name.trim() !== me.name) props.onName(name.trim());
       props.onJoined(invite.meeting);

@@ -4,7 +4,7 @@
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
 import type { LanState } from '../../../shared/ipc/contract.ts';
 import { HOSTED_AT, TO_HOST } from '../../storage/meeting-rows.ts';
-import { setPeerGateway } from '../../sync/signal/ready-sockets.ts';
+import { setPeerGateway } from '../../sync/open-socket.ts';
 import { fieldsOf } from '../library/rooms/read-room.ts';
 import { readMemories } from '../library/rooms/shared-meetings.ts';
 import type { Services } from '../services.tsx';

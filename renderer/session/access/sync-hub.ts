@@ -6,9 +6,9 @@ import type { Host } from '../../platform/host.ts';
 import { isLoopback } from '../../platform/relay-places.ts';
 import { chooseSigningKey, isSeed } from '../../storage/keys/choose-key.ts';
 import type { Library } from '../../storage/library.ts';
+import { tryWebSocket } from '../../sync/open-socket.ts';
 import { createDeviceKey, type DeviceKey } from '../../sync/relay/keys.ts';
 import { createRelayPool, type OnlineRelay, type RelayPool } from '../../sync/relay/relay-pool.ts';
-import { tryWebSocket } from '../../sync/signal/ready-sockets.ts';
 import type { Room } from '../sync-types.ts';
 
 export interface SyncHub {

@@ -2,7 +2,7 @@
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { FileManifest } from '../../../shared/domain/files/file-pieces.ts';
-import type { FileChannel } from '../mesh/file-channel.ts';
+import type { FileChannel } from '../transport.ts';
 
 /** The files that came here with the meeting (renderer/storage). All of it may reject with the storage's error. */
 export interface FileShelf {

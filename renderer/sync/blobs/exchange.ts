@@ -1,13 +1,13 @@
 // Files of a meeting between the computers of its room. Each says which it has whole; who lacks one asks for it in pieces,
 // of several at once, and asks again for what a cut took away.
 
-import type { Hello } from '../link/link-types.ts';
+import { throttle } from '../../../shared/base/debounce.ts';
+import type { Hello } from '../transport.ts';
 import type { Exchange, ExchangeOptions, FileList, FileProgress, ListedFile } from './exchange-types.ts';
 import { type AskedElsewhere, createFetching, type Fetching } from './fetching.ts';
 import { type FileMessage, readFileMessage, writeFileMessage } from './file-message.ts';
 import { createLender } from './lender.ts';
 import { createOther, type Other, questionName } from './others.ts';
-import { createPause } from './pause.ts';
 
 /** Of one file at a time. */
 const MAX_SOURCES = 3;
@@ -18,8 +18,8 @@ const LATE_MS = 8_000;
 /** A source that answers nothing for so long is asked anew. */
 const SILENT_MS = 60_000;
 const LOOK_MS = 2_000;
-/** What is here is told, and what has come is shown, so often at most. */
-const TELL_MS = 250;
+/** The list of our files is sent, and progress is shown, at most this often. */
+const ANNOUNCE_MS = 250;
 const SHOW_MS = 100;
 
 export function createExchange(options: ExchangeOptions): Exchange {
@@ -29,20 +29,21 @@ export function createExchange(options: ExchangeOptions): Exchange {
   const fetchings = new Map<string, Fetching>();
   let files: FileList = { listed: new Map(), here: new Set(), wanted: [] };
   let offered: readonly string[] = [];
+  let isDisposed = false;
 
   const isLent = (sha256: string) => files.listed.has(sha256) && files.here.has(sha256);
   const lender = createLender(shelf, isLent);
-  const show = createPause(SHOW_MS, options.onChange);
-  const tell = createPause(TELL_MS, () => {
+  const show = throttle(() => isDisposed || options.onChange(), SHOW_MS);
+  const announce = throttle(() => {
     for (const other of others.values()) offer(other, false);
-  });
+  }, ANNOUNCE_MS);
 
-  function say({ hello }: Other, message: FileMessage): boolean {
+  function send({ hello }: Other, message: FileMessage): boolean {
     return way.send(hello.session, writeFileMessage(message));
   }
 
   function offer(to: Other, asks: boolean): void {
-    say(to, { kind: 'have', asks, files: offered });
+    send(to, { kind: 'have', asks, files: offered });
   }
 
   function sourcesOf(sha256: string, { shunned }: Fetching): Other[] {
@@ -74,13 +75,13 @@ export function createExchange(options: ExchangeOptions): Exchange {
     const piece = fetching.next(source.hello, (index) => askedFor(questionName(sha256, index), source));
     if (piece === null || source.asked.has(questionName(sha256, piece))) return false;
     source.asked.set(questionName(sha256, piece), now());
-    return say(
+    return send(
       source,
       piece === 'manifest' ? { kind: 'ask-manifest', sha256 } : { kind: 'ask-piece', sha256, index: piece },
     );
   }
 
-  function goOn(): void {
+  function requestMore(): void {
     // Who is silent takes nobody's place.
     const silent = new Set([...others.values()].filter((other) => silenceOf(other) > LATE_MS));
     // The first leaves a place to the others: a paper does not wait for a film.
@@ -91,7 +92,7 @@ export function createExchange(options: ExchangeOptions): Exchange {
       for (const source of sources.slice(0, MAX_SOURCES)) while (ask(sha256, fetching, source, most));
       most = MAX_ASKED;
     }
-    show.soon();
+    show();
   }
 
   function begin(sha256: string, listed: ListedFile): void {
@@ -104,7 +105,7 @@ export function createExchange(options: ExchangeOptions): Exchange {
         shelf,
         hasRoomFor: (size) => size <= room(),
         onWrong: (source) => way.strike(source, 'wrong file'),
-        onChange: goOn,
+        onChange: requestMore,
       }),
     );
   }
@@ -129,7 +130,7 @@ export function createExchange(options: ExchangeOptions): Exchange {
     }
     from.asked.delete(question);
     if (kind === 'manifest') fetching?.takeManifest(from.hello, answer.manifest);
-    goOn();
+    requestMore();
   }
 
   function onMessage(hello: Hello, bytes: Uint8Array): void {
@@ -139,7 +140,7 @@ export function createExchange(options: ExchangeOptions): Exchange {
     if (message?.kind === 'have' && from.maySpeak.take()) {
       from.has = new Set(message.files);
       if (message.asks) offer(from, false);
-      goOn();
+      requestMore();
     } else if (message?.kind === 'manifest' || message?.kind === 'piece') {
       void take(from, message);
     } else if (message?.kind === 'lacks') {
@@ -147,10 +148,10 @@ export function createExchange(options: ExchangeOptions): Exchange {
       if (questions.length === 0) unasked(from);
       for (const question of questions) from.asked.delete(question);
       from.has = new Set([...(from.has ?? [])].filter((sha256) => sha256 !== message.sha256));
-      goOn();
+      requestMore();
     } else {
       const isQuestion = message?.kind === 'ask-manifest' || message?.kind === 'ask-piece';
-      const isTaken = isQuestion && from.attend(async () => void say(from, await lender.answer(message)));
+      const isTaken = isQuestion && from.attend(async () => void send(from, await lender.answer(message)));
       if (!isTaken) way.strike(hello, 'bad file message');
     }
   }
@@ -163,14 +164,14 @@ export function createExchange(options: ExchangeOptions): Exchange {
       other.asked.clear();
       other.has = null;
       offer(other, true);
-      goOn();
+      requestMore();
     },
     onMessage,
     onClose: ({ session }) => {
       const other = others.get(session);
       if (other) forget(other);
       others.delete(session);
-      goOn();
+      requestMore();
     },
   });
 
@@ -178,7 +179,7 @@ export function createExchange(options: ExchangeOptions): Exchange {
     if (fetchings.size === 0) return;
     for (const other of others.values()) if (silenceOf(other) > SILENT_MS) forget(other);
     for (const fetching of fetchings.values()) fetching.look();
-    goOn();
+    requestMore();
   }, LOOK_MS);
 
   function progress(sha256: string): FileProgress | null {
@@ -194,7 +195,7 @@ export function createExchange(options: ExchangeOptions): Exchange {
     update: (next) => {
       files = next;
       const lent = [...files.listed.keys()].filter(isLent);
-      if (lent.join() !== offered.join()) tell.soon();
+      if (lent.join() !== offered.join()) announce();
       offered = lent;
       const before = new Map(fetchings);
       fetchings.clear();
@@ -205,12 +206,12 @@ export function createExchange(options: ExchangeOptions): Exchange {
         else begin(sha256, listed);
       }
       for (const [sha256, fetching] of before) if (!fetchings.has(sha256)) fetching.reach(false);
-      goOn();
+      requestMore();
     },
     retry: (sha256) => {
       const listed = files.listed.get(sha256);
       if (listed && fetchings.has(sha256)) begin(sha256, listed);
-      goOn();
+      requestMore();
     },
     progress,
     devices: () => {
@@ -223,8 +224,9 @@ export function createExchange(options: ExchangeOptions): Exchange {
     dispose: () => {
       offWay();
       clearInterval(timer);
-      show.stop();
-      tell.stop();
+      isDisposed = true;
+      show.cancel();
+      announce.cancel();
       for (const fetching of fetchings.values()) fetching.reach(false);
       fetchings.clear();
     },

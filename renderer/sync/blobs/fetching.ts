@@ -5,7 +5,7 @@
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { type FileManifest, sizeOfPiece } from '../../../shared/domain/files/file-pieces.ts';
-import type { Hello } from '../link/link-types.ts';
+import type { Hello } from '../transport.ts';
 import type { FileProgress, FileShelf, FileTrouble, ListedFile } from './exchange-types.ts';
 
 export interface Fetching {

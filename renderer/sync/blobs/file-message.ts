@@ -1,4 +1,4 @@
-// What is said about files over their channel (mesh/file-channel.ts). Reading never throws; `null` is nothing that an app of
+// What is said about files over their channel. Reading never throws; `null` is nothing that an app of
 // ours says.
 
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';

@@ -1,7 +1,7 @@
 // The other computers of the room, as far as files go: what each has, what it was asked for, and what it asks.
 
 import { TokenBucket } from '../../../shared/base/token-bucket.ts';
-import type { Hello } from '../link/link-types.ts';
+import type { Hello } from '../transport.ts';
 
 export interface Other {
   readonly hello: Hello;

@@ -2,7 +2,7 @@
 
 import type * as Y from 'yjs';
 import type { Cursor } from '../../../shared/relay/protocol.ts';
-import { createCatchUps } from '../mesh/catch-up.ts';
+import { createCatchUps } from '../catch-up.ts';
 import { SERVER, type Transport } from '../transport.ts';
 import { RelayChange } from '../validation/peer-change.ts';
 import { readUpdate } from '../validation/read-update.ts';

@@ -17,7 +17,7 @@ import {
 import { MAX_POLICY_KEYS, MAX_RECORD_BYTES } from '../../../shared/relay/protocol.ts';
 
 /** UTF-8, cut to `max` UTF-16 code units. */
-function text(max: number): Codec<string> {
+export function text(max: number): Codec<string> {
   const raw = bytes(0, 3 * max);
   return {
     write: (value, output) => raw.write(new TextEncoder().encode(value.slice(0, max)), output),

@@ -6,9 +6,15 @@ import { createStore } from 'zustand/vanilla';
 import { throttle } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { readFileMessage } from '../blobs/file-message.ts';
-import type { Hello } from '../link/link-types.ts';
-import { GONE_MS } from '../mesh/roster.ts';
-import type { DatagramListener, RemotePeer, StoreProblem, Transport, TransportState } from '../transport.ts';
+import {
+  type DatagramListener,
+  GONE_MS,
+  type Hello,
+  type RemotePeer,
+  type StoreProblem,
+  type Transport,
+  type TransportState,
+} from '../transport.ts';
 import { orNull } from './cipher.ts';
 import type { Ephemeral } from './payloads.ts';
 import { MAX_ANNOUNCED_FILES } from './payloads.ts';
@@ -84,8 +90,6 @@ export function createRelayTransport(
       presence: { state, activeAt },
       rttMs: null,
       differs: false,
-      unconfirmed: equal ? 0 : 1,
-      queuedBytes: 0,
     };
   }
 

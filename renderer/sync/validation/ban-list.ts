@@ -1,8 +1,7 @@
 // Peer ban list: what was refused, by name; who did it three times within a while is not listened to until the user
 // allows it again.
 
-import type { Hello } from '../link/link-types.ts';
-import type { BanReason, DroppedPeer } from '../transport.ts';
+import type { BanReason, DroppedPeer, Hello } from '../transport.ts';
 
 const STRIKES = 3;
 /** A fault that long ago says nothing of a device that stays for days. */
@@ -24,15 +23,7 @@ const FAULTS = {
 export type Fault = keyof typeof FAULTS;
 
 /** What is not taken in, but may happen to honest ones. */
-export type Refusal =
-  | 'update too large'
-  | 'document full'
-  | 'too many waiting'
-  | 'presence of strangers'
-  | 'presence in our name'
-  | 'presence removed by others'
-  | 'presence too often'
-  | 'too many links';
+export type Refusal = 'update too large' | 'document full' | 'too many waiting' | 'too many links';
 
 export interface BanList {
   refuse(what: Refusal): void;

@@ -1,4 +1,4 @@
-import type { Hello } from '../link/link-types.ts';
+import type { Hello } from '../transport.ts';
 
 /** The Yjs origin of what came over a link; one for each opening of a link. */
 export class PeerChange {

@@ -29,8 +29,6 @@ export interface UpdateValidator {
   take(delivery: Delivery): void;
   /** Milliseconds for which something has waited for what it builds on; `null`: nothing waits. */
   waitingFor(change: PeerChange): number | null;
-  /** What waits gets as much time again. */
-  giveTime(change: PeerChange): void;
   /** Gives up what waits of it. */
   forget(change: PeerChange): void;
   /** Changes that were there already. */
@@ -47,7 +45,7 @@ interface UpdateValidatorOptions {
 
 interface Waiting extends Delivery {
   readonly facts: UpdateFacts;
-  since: number;
+  readonly since: number;
 }
 
 export function createUpdateValidator(options: UpdateValidatorOptions): UpdateValidator {
@@ -148,9 +146,6 @@ export function createUpdateValidator(options: UpdateValidatorOptions): UpdateVa
     waitingFor: (change) => {
       const since = waiting.filter((item) => item.change === change).map((item) => item.since);
       return since.length > 0 ? now() - Math.min(...since) : null;
-    },
-    giveTime: (change) => {
-      for (const item of waiting) if (item.change === change) item.since = now();
     },
     forget: (change) => {
       waiting = waiting.filter((item) => item.change !== change);

@@ -35,7 +35,7 @@ export async function measureDocuments(
   const mark = `--quorum-test=${process.pid}-${transport}`;
   const background = ['--disable-background-timer-throttling', '--disable-renderer-backgrounding'];
   const { browser, url, close } = await bundlePage(
-    transport === 'ours' ? 'test/renderer/sync/mesh/page' : 'test/bench/stock-page',
+    transport === 'ours' ? 'test/renderer/sync/direct/page' : 'test/bench/stock-page',
     [...PEER_FLAGS, ...background, mark],
     transport === 'stock' ? { configFile: false, base: './', define: { global: 'globalThis' } } : {},
   );

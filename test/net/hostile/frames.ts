@@ -1,7 +1,7 @@
 // Messages that no honest member sends, each drawn at random from a seed.
 import * as encoding from 'lib0/encoding';
 import * as Y from 'yjs';
-import type { MessageKind } from '../../../renderer/sync/link/link-types.ts';
+import type { MessageKind } from '../../../renderer/sync/direct/messages.ts';
 
 export interface HostileMessage {
   readonly kind: MessageKind;
@@ -109,7 +109,7 @@ const ATTACKS: readonly ((random: Random, doc: Y.Doc) => Uint8Array)[] = [
 
 /** `doc` is the room's real document as the member got it. */
 export function hostileMessage(random: Random, doc: Y.Doc): HostileMessage {
-  if (random() < 0.1) return { kind: 'beat', bytes: noise(random, below(random, 500)) };
+  if (random() < 0.1) return { kind: 'heartbeat', bytes: noise(random, below(random, 500)) };
   const attack = ATTACKS[below(random, ATTACKS.length)];
   return { kind: 'frame', bytes: attack?.(random, doc) ?? new Uint8Array() };
 }

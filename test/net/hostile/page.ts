@@ -2,13 +2,12 @@
 // `frames.ts` makes. Each life is a new person on a new device, since the others stop listening soon.
 import { Awareness } from 'y-protocols/awareness';
 import * as Y from 'yjs';
-import { createLink } from '../../../renderer/sync/link/link.ts';
-import type { Link } from '../../../renderer/sync/link/link-types.ts';
-import { PROTOCOL } from '../../../renderer/sync/link/wire.ts';
-import { joinMesh } from '../../../renderer/sync/mesh/join-mesh.ts';
+import { joinMesh } from '../../../renderer/sync/direct/mesh.ts';
+import { PACKET, PROTOCOL } from '../../../renderer/sync/direct/messages.ts';
 import { SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
 import { decodeInvite } from '../../../shared/invite/find-invite.ts';
 import { deriveRoomKeys } from '../../../shared/invite/room-keys.ts';
+import { encode } from '../../../shared/relay/codec.ts';
 import { createRandom, hostileMessage } from './frames.ts';
 
 export interface HostileMember {
@@ -18,11 +17,19 @@ export interface HostileMember {
 
 const PATIENCE = 15_000;
 
+/** The document channels on which the mesh has sent a message, which it does only after the handshake. */
+const channels = new Set<RTCDataChannel>();
+const send = RTCDataChannel.prototype.send as (this: RTCDataChannel, bytes: Uint8Array) => void;
+const [MESSAGE] = encode(PACKET, { type: 'message', kind: 'frame', body: new Uint8Array() });
+RTCDataChannel.prototype.send = function (this: RTCDataChannel, bytes: unknown) {
+  if (this.label === 'link' && (bytes as Uint8Array)[0] === MESSAGE) channels.add(this);
+  send.call(this, bytes as Uint8Array);
+};
+
 async function attack(invite: string, count: number, seed: number): Promise<number> {
   const read = decodeInvite(invite);
   if (!read.ok) throw new Error('No invite');
   const doc = new Y.Doc();
-  const links = new Set<Link>();
   const name = `mallory-${seed}`;
   const mesh = joinMesh({
     doc,
@@ -39,14 +46,8 @@ async function attack(invite: string, count: number, seed: number): Promise<numb
       name,
     },
     unsent: 0,
-    now: () => performance.now(),
-    createLink: (options) => {
-      const link = createLink(options);
-      links.add(link);
-      return link;
-    },
   });
-  const open = () => [...links].filter(({ state }) => state === 'open');
+  const open = () => [...channels].filter(({ readyState }) => readyState === 'open');
   const until = performance.now() + PATIENCE;
   // With the document in hand it can spoil what is there instead of making up something.
   while (open().length === 0 || doc.store.clients.size === 0) {
@@ -57,14 +58,17 @@ async function attack(invite: string, count: number, seed: number): Promise<numb
   let sent = 0;
   for (let index = 0; index < count; index += 1) {
     const { kind, bytes } = hostileMessage(random, doc);
-    for (const link of open()) sent += link.send(kind, bytes) ? 1 : 0;
+    for (const channel of open()) {
+      channel.send(encode(PACKET, { type: 'message', kind, body: bytes }));
+      sent += 1;
+    }
     if (index % 50 === 49) await new Promise((resolve) => setTimeout(resolve, 1));
   }
-  while (open().some(({ queuedBytes }) => queuedBytes > 0)) {
+  while (open().some(({ bufferedAmount }) => bufferedAmount > 0)) {
     if (performance.now() > until) break;
     await new Promise((resolve) => setTimeout(resolve, 20));
   }
-  await mesh.leave();
+  mesh.leave();
   return sent;
 }
 

@@ -121,7 +121,6 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
       files: options.files,
       newId: options.newId,
       apart: monitor.apart,
-      onPresence: monitor.changed,
       beforeMerge: options.beforeMerge,
       onMerge: options.onMerge,
     });
@@ -139,7 +138,7 @@ export function createConnectionLifecycle(options: ConnectionLifecycleOptions): 
 
   function kick(reason: 'online' | 'resume' | 'user'): void {
     if (reason === 'resume') clock.resume();
-    connection?.kick(reason);
+    connection?.retryNow();
     if (!connection) settle();
     monitor.changed();
   }

@@ -5,7 +5,7 @@ import type * as Y from 'yjs';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
 import { createExchange } from '../../../sync/blobs/exchange.ts';
-import { PROTOCOL } from '../../../sync/link/wire.ts';
+import { PROTOCOL } from '../../../sync/direct/messages.ts';
 import type { RemotePeer } from '../../../sync/transport.ts';
 import type { ReplicaOptions } from '../../access/replica.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
@@ -15,7 +15,7 @@ import { withRelayedCopies } from './file-copies.ts';
 import { type MergeOptions, watchMerges } from './merges.ts';
 import type { SessionHere } from './people.ts';
 import { createPresence, type Place, type Presence } from './presence.ts';
-import { type PresenceState, readPresence } from './presence-state.ts';
+import { readPresence } from './presence-state.ts';
 import type { RoomClock } from './room-clock.ts';
 import { openTransports, type Transports } from './transports.ts';
 
@@ -39,8 +39,6 @@ export interface ConnectionOptions {
   readonly files: Pick<FollowedFiles, 'connect'>;
   readonly newId: () => string;
   readonly apart: MergeOptions['apart'];
-  /** Somebody said something new of themselves. */
-  readonly onPresence: () => void;
   readonly beforeMerge: () => void;
   readonly onMerge: (merge: Merge) => void;
 }
@@ -55,7 +53,7 @@ export function createConnector(doc: Y.Doc): Connector {
   let awareness = new Awareness(doc);
   return {
     connect: (options) => {
-      // Yjs took another number, because somebody else wrote under this one; y-webrtc looks for that of the document.
+      // Yjs took another number, because somebody else wrote under this one.
       if (awareness.clientID !== doc.clientID) {
         awareness.destroy();
         awareness = new Awareness(doc);
@@ -85,7 +83,6 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
     unsent,
   });
   const { transport } = transports;
-  const others = watchOthers(awareness, options.onPresence);
   const size = watchSize(doc);
   const offClock = clock.connect(transport);
   const offFiles = options.files.connect((parts) =>
@@ -115,7 +112,7 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
       transport.state
         .getState()
         .peers.filter(({ hello }) => hello.device !== device)
-        .map((peer) => ({ peer, ...others.of(peer) })),
+        .map((peer) => ({ peer, ...presenceOf(peer) })),
     get docBytes() {
       return size.bytes;
     },
@@ -124,7 +121,6 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
       offMerges();
       offFiles();
       offClock();
-      others.dispose();
       size.dispose();
       presence.dispose();
       return transports.leave();
@@ -132,33 +128,12 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
   };
 }
 
-/** What others say of themselves, read once for each time they say it. */
-function watchOthers(awareness: Awareness, onChange: () => void) {
-  const read = new Map<number, { readonly state: PresenceState | null; readonly activeAt: number }>();
-  const nothing = { state: null, activeAt: 0 };
-
-  const onAwareness = (changed: { added: number[]; updated: number[]; removed: number[] }): void => {
-    const activeAt = performance.now();
-    const clients = [...changed.added, ...changed.updated, ...changed.removed];
-    for (const client of clients) {
-      if (client === awareness.clientID) continue;
-      const state = readPresence(awareness.getStates().get(client));
-      if (state) read.set(client, { state, activeAt });
-      else read.delete(client);
-    }
-    if (clients.some((client) => client !== awareness.clientID)) onChange();
-  };
-
-  awareness.on('change', onAwareness);
-  onAwareness({ added: [...awareness.getStates().keys()], updated: [], removed: [] });
-  return {
-    /** Only what somebody says of themselves: the link has proven who they are. */
-    of: ({ hello, presence }: RemotePeer) => {
-      const said = presence ? { ...presence, state: readPresence(presence.state) } : read.get(hello.client);
-      return said?.state?.user === hello.user ? said : nothing;
-    },
-    dispose: () => awareness.off('change', onAwareness),
-  };
+/** Presence counts only for the user whom the transport names. */
+function presenceOf({ hello, presence }: RemotePeer): Omit<SessionHere, 'peer'> {
+  const state = readPresence(presence?.state);
+  return presence && state?.user === hello.user
+    ? { state, activeAt: presence.activeAt }
+    : { state: null, activeAt: 0 };
 }
 
 /** Counted once; from then on what comes is added. */

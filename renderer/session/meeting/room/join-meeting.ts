@@ -1,8 +1,6 @@
 // Joining by an invite, before the meeting is opened: a place for it on this computer, and its room.
 
 import type { Invite } from '../../../../shared/invite/invite.ts';
-import type { Host } from '../../../platform/host.ts';
-import { prepareSocket } from '../../../sync/signal/ready-sockets.ts';
 import { withInvite } from '../../access/with-invite.ts';
 import { readRoomMemory } from '../../library/rooms/room-memory.ts';
 import type { Services } from '../../services.tsx';
@@ -11,14 +9,6 @@ import { fetchConnection } from './connection-code.ts';
 /** Fetches the code that connects while the invite is being read. A failure is met, and told, when the meeting opens. */
 export function prefetchConnection(): void {
   fetchConnection().catch(() => undefined);
-}
-
-/** Begins to reach the relays of an invite that somebody joins by. A failure is met, and told, when the meeting opens. */
-export function reachRelays(host: Host, { relays }: Invite): void {
-  host.allowRelays(relays).then(
-    () => relays.forEach(prepareSocket),
-    () => undefined,
-  );
 }
 
 /** Moves a meeting that is here already to the room of the invite; in the same room, the invite adds its relays. */

@@ -57,7 +57,7 @@ export function createPresence(
     say();
   }
 
-  // The first to come is told by y-webrtc what the state is, before anything else can be said.
+  // The first peer gets this state as soon as it connects.
   awareness.setLocalState({ ...writePresence(state) });
 
   return {

@@ -6,8 +6,7 @@ import { debounce } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
-import type { Hello } from '../../../sync/link/link-types.ts';
-import type { Transport, TransportState } from '../../../sync/transport.ts';
+import type { Hello, Transport, TransportState } from '../../../sync/transport.ts';
 import type { SharedClock } from '../../sync-types.ts';
 import { followTimer } from '../run/follow-timer.ts';
 import { clockMemory, editTimes } from '../run/timer-memory.ts';
@@ -49,11 +48,10 @@ export function createRoomClock(
       const tickLater = debounce(() => tick());
       const tick = (): void => tickLater.after(core.tick());
       const meet = (state: TransportState) => {
-        const linked = (link: string) => link === 'open' || link === 'suspect' || link === 'restarting';
         const peers = state.peers.map(({ hello, link }) => ({
           session: hello.session,
           name: nameOf(hello),
-          linked: linked(link),
+          linked: link !== 'none',
         }));
         core.setPeers(
           peers,

@@ -4,8 +4,7 @@ import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { deriveRoomKeys } from '../../../../shared/invite/room-keys.ts';
 import { encode } from '../../../../shared/relay/codec.ts';
 import { POLICY } from '../../../../shared/relay/messages.ts';
-import { joinMesh } from '../../../sync/mesh/join-mesh.ts';
-import type { Mesh, MeshOptions } from '../../../sync/mesh/mesh-types.ts';
+import { joinMesh, type Mesh, type MeshOptions } from '../../../sync/direct/mesh.ts';
 import { relayKeysOf } from '../../../sync/relay/keys.ts';
 import type { OnlineRelay } from '../../../sync/relay/relay-pool.ts';
 import { createRelayTransport } from '../../../sync/relay/relay-transport.ts';
@@ -22,7 +21,7 @@ export interface Transports {
   readonly transport: Transport;
   /** `null` for a viewer, in a sealed room, and in a browser without WebRTC. */
   readonly mesh: Pick<Mesh, 'counters' | 'allow'> | null;
-  readonly kick: Mesh['kick'];
+  retryNow(): void;
   leave(): Promise<void>;
 }
 
@@ -44,7 +43,6 @@ export function openTransports(
         relays,
         beforeSignal: () => (hub && hasLog ? checkKeys(group.state, () => requiresKeyCheck(checked)) : null),
         onSeal,
-        now: () => performance.now(),
       })
     : null;
   const isUrgent = (): boolean => group.state.getState().peers.some(({ path }) => path === 'server');
@@ -55,7 +53,7 @@ export function openTransports(
   function onSeal(bytes: Uint8Array): boolean {
     const seal = readSeal(relayKeysOf(room.invite).room, bytes);
     if (!hub || !seal) return false;
-    void mesh?.leave(bytes);
+    mesh?.leave(bytes);
     adoptSeal(hub, room, seal).catch(console.warn);
     return true;
   }
@@ -72,7 +70,7 @@ export function openTransports(
       if (stopped) return void replica.close();
       const transport = createRelayTransport(replica, { ...self, isUrgent });
       const remove = group.add(transport);
-      replica.log.listen({ onSealed: (seal) => void mesh?.leave(encode(POLICY, seal)) });
+      replica.log.listen({ onSealed: (seal) => mesh?.leave(encode(POLICY, seal)) });
       detach = () => {
         remove();
         transport.dispose();
@@ -96,13 +94,14 @@ export function openTransports(
   return {
     transport: group,
     mesh,
-    kick: (reason) => {
-      mesh?.kick(reason);
+    retryNow: () => {
+      mesh?.retryNow();
       hub?.pool.retryNow();
     },
     leave: async () => {
       stopRelays?.();
-      await Promise.all([mesh?.leave(), closing]);
+      mesh?.leave();
+      await closing;
     },
   };
 }

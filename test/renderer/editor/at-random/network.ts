@@ -33,7 +33,7 @@ export function connect(
     ways.some(({ from, to, isOpen }) => from === one && to === other && isOpen);
   for (const { doc } of people) {
     doc.on('update', (update: Uint8Array, origin: unknown) => {
-      // Whoever hears of something tells those whom the one who said it does not reach (renderer/sync/mesh/wire.ts).
+      // Whoever hears of something tells those whom the one who said it does not reach (renderer/sync/direct/peer.ts).
       for (const way of ways) {
         const knows = way.to === origin || isOpen(origin, way.to);
         if (way.from.doc === doc && way.isOpen && !knows) way.waiting.push(update);

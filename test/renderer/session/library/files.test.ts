@@ -11,7 +11,7 @@ import { newId, startTestSession, testPage } from '../test-session.ts';
 
 /** The way out of this computer. */
 const line = vi.hoisted((): { end: FileEnd | null } => ({ end: null }));
-vi.mock('../../../../renderer/sync/mesh/join-mesh.ts', () => ({
+vi.mock('../../../../renderer/sync/direct/mesh.ts', () => ({
   joinMesh: (options: Parameters<typeof fakeMesh>[0]) => fakeMesh(options, line.end ?? undefined),
 }));
 

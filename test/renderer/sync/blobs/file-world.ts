@@ -6,8 +6,7 @@ import { type Library, openLibrary } from '../../../../renderer/storage/library.
 import { createExchange } from '../../../../renderer/sync/blobs/exchange.ts';
 import type { Exchange } from '../../../../renderer/sync/blobs/exchange-types.ts';
 import { type FileMessage, readFileMessage } from '../../../../renderer/sync/blobs/file-message.ts';
-import type { Hello } from '../../../../renderer/sync/link/link-types.ts';
-import type { FileChannel, FileFault, FileListener } from '../../../../renderer/sync/mesh/file-channel.ts';
+import type { FileChannel, FileFault, FileListener, Hello } from '../../../../renderer/sync/transport.ts';
 import { MEETING, newPlace, testClock } from '../../storage/test-db.ts';
 
 let made = 0;

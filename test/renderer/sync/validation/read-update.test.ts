@@ -3,7 +3,7 @@ import * as encoding from 'lib0/encoding';
 import { describe, expect, it } from 'vitest';
 import * as Y from 'yjs';
 import { bringsNews, isReady, readUpdate } from '../../../../renderer/sync/validation/read-update.ts';
-import { seeded } from '../mesh/mesh-world.ts';
+import { seeded } from '../direct/mesh-world.ts';
 
 /** Updates as Yjs makes them, one for each change, of a document with everything that a meeting holds. */
 function writeSome(random: () => number, doc: Y.Doc, changes: number): Uint8Array[] {

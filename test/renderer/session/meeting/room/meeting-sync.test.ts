@@ -21,7 +21,7 @@ import { ME, newId, startTestSession, testPage } from '../../test-session.ts';
 import { type FakeMesh, fakeMesh, peer, RELAY } from './mesh-facts.ts';
 
 const joined = vi.hoisted((): { list: FakeMesh[] } => ({ list: [] }));
-vi.mock('../../../../../renderer/sync/mesh/join-mesh.ts', () => ({
+vi.mock('../../../../../renderer/sync/direct/mesh.ts', () => ({
   joinMesh: (options: Parameters<typeof fakeMesh>[0]) => {
     const mesh = fakeMesh(options);
     joined.list.push(mesh);
@@ -207,20 +207,17 @@ describe('what nobody else has yet', () => {
 });
 
 describe('people', () => {
+  const saying = (who: ReturnType<typeof peer>, state: object) => ({
+    ...who,
+    presence: { state, activeAt: 1 },
+  });
+
   test('are those the links have proven, with what they say of themselves', async () => {
     const { openShared } = await start();
     const { open, mesh } = await openShared();
     const ines = here('ines');
     mesh.set({ peers: [ines] });
-    mesh.options.awareness.states.set(ines.hello.client, {
-      u: 'ines',
-      d: 'ines-desk',
-      n: 'Ines M.',
-      v: 'plan',
-    });
-    mesh.options.awareness.states.set(99, { u: 'nobody', d: 'x', n: 'Nobody' });
-    const changed = { added: [ines.hello.client, 99], updated: [], removed: [] };
-    mesh.options.awareness.emit('change', [changed, 'peer']);
+    mesh.set({ peers: [saying(ines, { u: 'ines', d: 'ines-desk', n: 'Ines M.', v: 'plan' })] });
     expect(open.sync.people.getState().people).toMatchObject([
       { user: 'ines', name: 'Ines M.', view: 'plan' },
     ]);
@@ -233,8 +230,7 @@ describe('people', () => {
     const { awareness } = mesh.options;
     const [zoe, taken] = [here('zoe'), peerColour(ME.name)];
     mesh.set({ peers: [zoe] });
-    awareness.states.set(zoe.hello.client, { u: 'zoe', d: 'zoe-desk', n: 'Zoe', k: taken });
-    awareness.emit('change', [{ added: [zoe.hello.client], updated: [], removed: [] }, 'peer']);
+    mesh.set({ peers: [saying(zoe, { u: 'zoe', d: 'zoe-desk', n: 'Zoe', k: taken })] });
     const { people, ownColour } = open.sync.people.getState();
     expect(people).toMatchObject([{ colour: taken }]);
     expect(ownColour).toBe((taken % 6) + 1);
@@ -245,9 +241,7 @@ describe('people', () => {
     const { openShared } = await start();
     const { open, mesh } = await openShared();
     const ines = here('ines');
-    mesh.options.awareness.states.set(ines.hello.client, { u: 'omar', d: 'd', n: 'Omar', v: 'plan' });
-    mesh.options.awareness.emit('change', [{ added: [ines.hello.client], updated: [], removed: [] }, 'peer']);
-    mesh.set({ peers: [ines] });
+    mesh.set({ peers: [saying(ines, { u: 'omar', d: 'd', n: 'Omar', v: 'plan' })] });
     expect(open.sync.people.getState().people).toMatchObject([{ user: 'ines', name: 'Ines', view: '' }]);
   });
 });
@@ -505,7 +499,7 @@ describe('the page', () => {
     host.resume();
     window.dispatchEvent(new Event('online'));
     open.sync.tryNow();
-    expect(mesh.kicks).toEqual(['resume', 'online', 'user']);
+    expect(mesh.retries).toBe(3);
   });
 });
 

@@ -1,9 +1,13 @@
 // A mesh as the session sees it, in the hands of a test.
 
 import { createStore } from 'zustand/vanilla';
-import type { FileChannel } from '../../../../../renderer/sync/mesh/file-channel.ts';
-import type { Mesh, MeshOptions } from '../../../../../renderer/sync/mesh/mesh-types.ts';
-import type { CaughtUp, RemotePeer, TransportState } from '../../../../../renderer/sync/transport.ts';
+import type { Mesh, MeshOptions } from '../../../../../renderer/sync/direct/mesh.ts';
+import type {
+  CaughtUp,
+  FileChannel,
+  RemotePeer,
+  TransportState,
+} from '../../../../../renderer/sync/transport.ts';
 
 export const RELAY = 'wss://relay.example/signal';
 
@@ -41,8 +45,6 @@ export function peer(
     rttMs: 20,
     equal: true,
     differs: false,
-    unconfirmed: 0,
-    queuedBytes: 0,
     ...rest,
   };
 }
@@ -54,7 +56,7 @@ export interface FakeMesh extends Mesh {
   readonly set: (parts: Partial<TransportState>) => void;
   readonly catchUp: { begin: (from: RemotePeer) => void; end: (from: RemotePeer) => void };
   readonly datagram: (from: RemotePeer, bytes: Uint8Array) => void;
-  readonly kicks: string[];
+  readonly retries: number;
   readonly left: boolean;
 }
 
@@ -63,13 +65,15 @@ export function fakeMesh(options: MeshOptions, files: FileChannel = NO_FILES): F
   const state = createStore<TransportState>(() => meshState({ unsent: options.unsent }));
   const listeners = new Set<Parameters<Mesh['onCatchUp']>[0]>();
   const datagrams = new Set<(session: string, bytes: Uint8Array) => void>();
-  const kicks: string[] = [];
+  let retries = 0;
   const nothing = new Uint8Array();
   let left = false;
   return {
     options,
     state,
-    kicks,
+    get retries() {
+      return retries;
+    },
     get left() {
       return left;
     },
@@ -106,9 +110,11 @@ export function fakeMesh(options: MeshOptions, files: FileChannel = NO_FILES): F
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    kick: (reason) => kicks.push(reason),
+    retryNow: () => {
+      retries += 1;
+    },
     allow: () => {},
-    leave: async () => {
+    leave: () => {
       left = true;
     },
   };

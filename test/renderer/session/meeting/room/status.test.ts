@@ -99,7 +99,7 @@ describe('the status', () => {
     const relays = [{ ...UP, members: 2 }];
     expect(look(0, { mesh: { relays } }).state).toBe('connecting');
     expect(
-      look(100, { mesh: { relays, peers: [peer('ines', { link: 'connecting', equal: false })] } }).state,
+      look(100, { mesh: { relays, peers: [peer('ines', { link: 'suspect', equal: false })] } }).state,
     ).toBe('connecting');
     expect(
       look(200, { mesh: { relays, peers: [peer('ines', { equal: false, lastHeard: 200 })] } }),
@@ -122,21 +122,18 @@ describe('the status', () => {
     );
   });
 
-  test.each(['suspect', 'restarting', 'closed', 'open'] as const)(
-    'sees a cut within 4 s: nothing heard, link %s',
-    (link) => {
-      const look = story();
-      look(0, { mesh: { peers: [peer('ines', { lastHeard: 0 })] } });
-      const cut = look(3_900, { mesh: { peers: [peer('ines', { link, lastHeard: 0 })] } });
-      expect(cut).toMatchObject({ state: 'connecting', peers: 0, since: START + 3_900 });
-      expect(
-        look(6_000, { mesh: { relays: [DOWN], peers: [peer('ines', { link, lastHeard: 0 })] } }),
-      ).toMatchObject({
-        state: 'offline',
-        since: START + 3_900,
-      });
-    },
-  );
+  test.each(['suspect', 'open'] as const)('sees a cut within 4 s: nothing heard, link %s', (link) => {
+    const look = story();
+    look(0, { mesh: { peers: [peer('ines', { lastHeard: 0 })] } });
+    const cut = look(3_900, { mesh: { peers: [peer('ines', { link, lastHeard: 0 })] } });
+    expect(cut).toMatchObject({ state: 'connecting', peers: 0, since: START + 3_900 });
+    expect(
+      look(6_000, { mesh: { relays: [DOWN], peers: [peer('ines', { link, lastHeard: 0 })] } }),
+    ).toMatchObject({
+      state: 'offline',
+      since: START + 3_900,
+    });
+  });
 
   test('is live with who is heard, whatever the computer says of its network', () => {
     const look = story();

@@ -1,0 +1,219 @@
+// What authenticated peers exchange: document updates, presence and heartbeats. Knows nothing of how they connect.
+
+import { bytesToHex } from '@noble/hashes/utils.js';
+import type { Awareness } from 'y-protocols/awareness';
+import * as Y from 'yjs';
+import type { Dispose } from '../../../shared/base/disposer.ts';
+import { decode } from '../../../shared/relay/codec.ts';
+import { createCatchUps } from '../catch-up.ts';
+import { orNull } from '../relay/cipher.ts';
+import type { Hello, Transport, TransportState } from '../transport.ts';
+import type { BanList, Fault } from '../validation/ban-list.ts';
+import { createUpdateValidator } from '../validation/update-validator.ts';
+import type { Connection } from './connection.ts';
+import { createDigest } from './digest.ts';
+import { createHeartbeatSender, noteHeartbeat } from './heartbeats.ts';
+import { decodeFrame, HEARTBEAT, type Part } from './messages.ts';
+import { createOutbox } from './outbox.ts';
+import { createPeer, type Peer, type Peers } from './peer.ts';
+import { receivePresence } from './presence.ts';
+import { createResync } from './resync.ts';
+import { listPeers } from './roster.ts';
+
+export interface ProtocolOptions {
+  readonly doc: Y.Doc;
+  readonly awareness: Awareness;
+  readonly hello: Hello;
+  /** Own changes that nobody had when the last session ended. */
+  readonly unsent: number;
+  /** Resolves once the document as it is now is on disk; `null` if it already is. Peers are acknowledged only then. */
+  readonly whenDurable?: (() => Promise<void> | null) | undefined;
+}
+
+/** For the Connection panel. */
+export type Counters = Record<
+  | 'framesSent'
+  | 'framesReceived'
+  | 'framesSuppressed'
+  | 'bytesSent'
+  | 'bytesReceived'
+  | 'beatsSent'
+  | 'resyncs',
+  number
+>;
+
+export interface Protocol extends Pick<Transport, 'onCatchUp'> {
+  readonly peers: Peers;
+  /** Takes the place of the session's previous connection. */
+  add(hello: Hello, connection: Connection): Peer;
+  remove(peer: Peer): void;
+  receive(peer: Peer, kind: 'frame' | 'heartbeat', bytes: Uint8Array): void;
+  /** Call once a second. */
+  tick(): void;
+  read(): Pick<TransportState, 'peers' | 'unsent' | 'digest'>;
+  counters(): Counters;
+  /** Sends what is queued, and detaches from the document. */
+  readonly dispose: Dispose;
+}
+
+export function createProtocol(options: ProtocolOptions, banList: BanList, onChange: () => void): Protocol {
+  const { doc, hello: self } = options;
+  const now = (): number => performance.now();
+  const peers = new Map<string, Peer>();
+  const counts = {
+    framesSent: 0,
+    framesReceived: 0,
+    bytesSent: 0,
+    bytesReceived: 0,
+    beatsSent: 0,
+    resyncs: 0,
+  };
+  let lastEpoch = 0;
+
+  const digest = createDigest(doc);
+  const catchUps = createCatchUps(doc, now);
+  const validator = createUpdateValidator({ doc, banList, now, onChange: catchUps.changing });
+  const outbox = createOutbox({
+    ...options,
+    device: self.device,
+    peers,
+    onSent: (bytes) => {
+      counts.framesSent += 1;
+      counts.bytesSent += bytes;
+    },
+  });
+  const resync = createResync({
+    doc,
+    digest,
+    peers,
+    validator,
+    banList,
+    request: (peer, isRepeat) => {
+      if (isRepeat) counts.resyncs += 1;
+      outbox.request(peer);
+    },
+  });
+  const sendHeartbeat = createHeartbeatSender({
+    peers,
+    digest,
+    resync,
+    whenDurable: () => options.whenDurable?.() ?? null,
+    onSent: () => {
+      counts.beatsSent += 1;
+    },
+  });
+
+  function onUpdate(): void {
+    resync.noteChange();
+    onChange();
+  }
+
+  /** Heartbeats go first: a peer ignores the presence of someone who has not been introduced. */
+  function tick(): void {
+    peers.forEach(sendHeartbeat);
+    resync.tick();
+    outbox.flush();
+    catchUps.tick((origin) =>
+      [...peers.values()].some((peer) => peer.origin === origin && resync.isReceiving(peer)),
+    );
+  }
+
+  function release({ origin }: Peer): void {
+    catchUps.settled(origin);
+    validator.forget(origin);
+  }
+
+  /** Calls `done` once the part has taken effect, which an update may do later, or never. */
+  function receivePart(peer: Peer, part: Part, done: () => void): Fault | null {
+    if (part.type === 'presence') {
+      if (!receivePresence(peer, part.body)) return 'bad presence';
+      outbox.flushSoon();
+      onChange();
+      done();
+    } else if (part.step === 'step1') {
+      if (!peer.requests.take()) return 'too many requests';
+      if (!orNull(() => Y.decodeStateVector(part.body))) return 'bad frame';
+      outbox.answer(peer, part.body);
+      done();
+    } else {
+      const asked = part.step === 'step2' && resync.isRequested(peer);
+      validator.take({ change: peer.origin, update: part.body, asked, done });
+      if (!asked) return null;
+      resync.answered(peer);
+      resync.tick();
+      // Tells the peer at once that both are in sync.
+      sendHeartbeat(peer);
+    }
+    return null;
+  }
+
+  function receiveFrame(peer: Peer, bytes: Uint8Array): Fault | null {
+    counts.framesReceived += 1;
+    counts.bytesReceived += bytes.length;
+    const frame = decodeFrame(bytes);
+    if (!frame) return 'bad frame';
+    const isWhole = frame.parts.some((part) => part.type === 'sync' && part.step === 'step2');
+    let remaining = frame.parts.length;
+    const done = (): void => {
+      remaining -= 1;
+      if (remaining === 0) peer.acks.applied(frame.position, isWhole);
+    };
+    for (const part of frame.parts) {
+      const fault = receivePart(peer, part, done);
+      if (fault || banList.isDropped(peer.hello.device)) return fault;
+    }
+    return null;
+  }
+
+  function receiveHeartbeat(peer: Peer, bytes: Uint8Array): Fault | null {
+    const heartbeat = decode(HEARTBEAT, bytes);
+    if (!heartbeat) return 'bad beat';
+    noteHeartbeat(peer, heartbeat);
+    outbox.confirm(peer, peer.acks.confirm(heartbeat.ack));
+    if (resync.compare(peer, heartbeat.digest)) {
+      peer.acks.markComplete();
+      if (heartbeat.ack.epoch > 0) outbox.confirm(peer, 'all');
+      catchUps.settled(peer.origin);
+    }
+    onChange();
+    return null;
+  }
+
+  doc.on('update', onUpdate);
+  return {
+    peers,
+    add: (hello, connection) => {
+      const previous = peers.get(hello.session);
+      const peer = createPeer(hello, connection, ++lastEpoch, previous);
+      if (previous) release(previous);
+      peers.set(hello.session, peer);
+      catchUps.opened(peer.origin);
+      tick();
+      return peer;
+    },
+    remove: (peer) => {
+      release(peer);
+      peers.delete(peer.hello.session);
+      peers.forEach(sendHeartbeat);
+    },
+    receive: (peer, kind, bytes) => {
+      const fault = kind === 'frame' ? receiveFrame(peer, bytes) : receiveHeartbeat(peer, bytes);
+      if (fault) banList.strike(peer.hello, fault);
+    },
+    tick,
+    read: () => ({
+      peers: listPeers(self, peers, resync).filter(({ hello }) => !banList.isDropped(hello.device)),
+      unsent: outbox.unsent,
+      digest: bytesToHex(digest.bytes()),
+    }),
+    counters: () => ({ ...counts, framesSuppressed: validator.suppressed }),
+    onCatchUp: catchUps.listen,
+    dispose: () => {
+      outbox.dispose();
+      digest.dispose();
+      doc.off('update', onUpdate);
+      peers.forEach(release);
+      peers.clear();
+    },
+  };
+}

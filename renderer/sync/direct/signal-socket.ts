@@ -1,0 +1,135 @@
+// One WebSocket to a relay's `/signal` route, subscribed to one topic: a watchdog for silence, and reconnection with
+// jittered backoff. The relay is not trusted, and what it sends in the wrong shape is ignored.
+
+import { debounce } from '../../../shared/base/debounce.ts';
+import { tryWebSocket } from '../open-socket.ts';
+import type { RelayView } from '../transport.ts';
+import { asObject, isText, parseObject } from './json.ts';
+
+export interface SignalSocket {
+  readonly view: RelayView;
+  /** The STUN and TURN servers that this relay offers. */
+  readonly iceServers: readonly RTCIceServer[];
+  /** Dropped while there is no connection. */
+  publish(data: string): void;
+  retryNow(): void;
+  close(): void;
+}
+
+export interface SignalSocketEvents {
+  onData(data: string): void;
+  /** `view` has changed. `isBack`: to `up`. */
+  onChange(isBack: boolean): void;
+}
+
+const MAX_MESSAGE_LENGTH = 128 * 1024;
+const MAX_ICE_SERVERS = 8;
+const TICK_MS = 1_000;
+const PING_AFTER_MS = 2_000;
+const TIMEOUT_MS = 5_000;
+/** After many failures Chromium delays each new WebSocket by up to five seconds. */
+const THROTTLED = { failures: 24, timeoutMs: 15_000 } as const;
+const RETRY_MS = { first: 300, max: 3_000, refused: 15_000 } as const;
+
+export function openSignalSocket(url: string, topic: string, events: SignalSocketEvents): SignalSocket {
+  const openLater = debounce(open);
+  const tickLater = debounce(tick, TICK_MS);
+  let socket: WebSocket | null = null;
+  let isOpen = false;
+  let view: RelayView = { url, state: 'trying', members: null };
+  let iceServers: readonly RTCIceServer[] = [];
+  let silentMs = 0;
+  let failures = 0;
+
+  function send(message: object): void {
+    if (isOpen) socket?.send(JSON.stringify(message));
+  }
+
+  function setView(state: RelayView['state'], members: number | null = null): void {
+    const before = view;
+    view = { url, state, members };
+    if (state !== before.state || members !== before.members)
+      events.onChange(state === 'up' && before.state !== 'up');
+  }
+
+  /** Does not wait for the closing handshake, which a dead line never finishes. */
+  function release(): void {
+    openLater.cancel();
+    tickLater.cancel();
+    if (socket) Object.assign(socket, { onopen: null, onmessage: null, onclose: null }).close();
+    socket = null;
+    isOpen = false;
+  }
+
+  function drop(isRefused = false): void {
+    release();
+    // The time that an attempt has waited for an answer counts as backoff.
+    const backoffMs = Math.min(RETRY_MS.max, RETRY_MS.first * 2 ** failures) - silentMs;
+    openLater.after(Math.max(0, isRefused ? RETRY_MS.refused : backoffMs) * (0.5 + Math.random() / 2));
+    failures += 1;
+    setView(isRefused ? 'refused' : failures > 1 ? 'down' : 'trying');
+  }
+
+  /** Counts ticks and not time, so that a page which was frozen does not blame the line. */
+  function tick(): void {
+    const timeoutMs = isOpen || failures < THROTTLED.failures ? TIMEOUT_MS : THROTTLED.timeoutMs;
+    silentMs += TICK_MS;
+    if (silentMs === PING_AFTER_MS) send({ type: 'ping' });
+    if (silentMs < timeoutMs) tickLater();
+    else drop();
+  }
+
+  function receive(text: unknown): void {
+    silentMs = 0;
+    const message = (isText(text, MAX_MESSAGE_LENGTH) && parseObject(text)) || {};
+    const { type, data, count, servers } = message;
+    // Backoff ends only when a connection has lasted.
+    if (type === 'pong') failures = 0;
+    else if (type === 'refused') drop(true);
+    else if (type === 'ice' && Array.isArray(servers))
+      iceServers = servers.slice(0, MAX_ICE_SERVERS).flatMap(readIceServer);
+    else if (message.topic !== topic) return;
+    else if (type === 'publish' && typeof data === 'string') events.onData(data);
+    else if (type === 'members' && typeof count === 'number' && count === count >>> 0) setView('up', count);
+  }
+
+  function open(): void {
+    silentMs = 0;
+    socket = tryWebSocket(url);
+    tickLater();
+    if (!socket) return;
+    socket.onopen = () => {
+      isOpen = true;
+      silentMs = 0;
+      send({ type: 'subscribe', topics: [topic] });
+    };
+    socket.onmessage = ({ data }) => receive(data);
+    socket.onclose = () => drop();
+  }
+
+  open();
+  return {
+    get view() {
+      return view;
+    },
+    get iceServers() {
+      return iceServers;
+    },
+    publish: (data) => send({ type: 'publish', topic, data }),
+    retryNow: () => {
+      if (isOpen) return send({ type: 'ping' });
+      failures = 0;
+      release();
+      open();
+    },
+    close: release,
+  };
+}
+
+/** The browser checks the addresses themselves. */
+function readIceServer(value: unknown): RTCIceServer[] {
+  const { urls, username, credential } = asObject(value) ?? {};
+  const addresses = [urls].flat().filter((address) => isText(address, 512));
+  const login = isText(username, 512) && isText(credential, 512) ? { username, credential } : {};
+  return addresses.length > 0 ? [{ urls: addresses.slice(0, MAX_ICE_SERVERS), ...login }] : [];
+}

@@ -1,0 +1,84 @@
+// A room's signaling over all of its relays, encrypted end to end. A relay can neither read nor forge a message, move it
+// to another room, or deliver it twice.
+
+import { utf8ToBytes } from '@noble/hashes/utils.js';
+import { TokenBucket } from '../../../shared/base/token-bucket.ts';
+import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
+import type { RoomKeys } from '../../../shared/invite/room-keys.ts';
+import { decrypt, encrypt } from '../relay/cipher.ts';
+import type { RelayView } from '../transport.ts';
+import { isText, parseObject } from './json.ts';
+import { readSignal, type Signal } from './signal.ts';
+import { openSignalSocket, type SignalSocketEvents } from './signal-socket.ts';
+
+/** The messages of y-webrtc. `from` and `to` are its peer ids. */
+export type SignalingMessage =
+  | { readonly type: 'announce'; readonly from: string }
+  | { readonly type: 'signal'; readonly from: string; readonly to: string; readonly signal: Signal };
+
+export interface Signaling {
+  relays(): readonly RelayView[];
+  iceServers(): readonly RTCIceServer[];
+  /** Through every relay, because the receiver may have lost one. */
+  publish(message: SignalingMessage): void;
+  retryNow(): void;
+  close(): void;
+}
+
+export interface SignalingOptions extends Pick<SignalSocketEvents, 'onChange'> {
+  readonly relays: readonly string[];
+  readonly keys: Pick<RoomKeys, 'topic' | 'signalKey'>;
+  readonly onMessage: (message: SignalingMessage) => void;
+}
+
+const MAX_ID = 64;
+/** The base64url of a message's 24-byte nonce. */
+const NONCE_LENGTH = 32;
+const REMEMBERED_NONCES = 8_192;
+/** Messages that are decrypted for one relay. A dozen peers that all connect at once send 200. */
+const RATE = { burst: 500, perSecond: 100 } as const;
+
+export function openSignaling({ relays, keys, onMessage, onChange }: SignalingOptions): Signaling {
+  const { topic, signalKey } = keys;
+  const nonces = new Set<string>();
+
+  function receive(data: string): void {
+    const nonce = data.slice(0, NONCE_LENGTH);
+    const encrypted = nonces.has(nonce) ? null : fromBase64Url(data);
+    const plain = encrypted && decrypt(signalKey, topic, encrypted);
+    if (!plain) return;
+    nonces.add(nonce);
+    const [oldest = ''] = nonces;
+    if (nonces.size > REMEMBERED_NONCES) nonces.delete(oldest);
+    const message = readMessage(new TextDecoder().decode(plain));
+    if (message) onMessage(message);
+  }
+
+  const sockets = relays.map((url) => {
+    const limit = new TokenBucket(RATE.burst, RATE.perSecond, () => performance.now());
+    return openSignalSocket(url, topic, { onData: (data) => limit.take() && receive(data), onChange });
+  });
+
+  return {
+    relays: () => sockets.map(({ view }) => view),
+    iceServers: () => sockets.flatMap(({ iceServers }) => iceServers),
+    publish: (message) => {
+      const data = toBase64Url(encrypt(signalKey, topic, utf8ToBytes(JSON.stringify(message))));
+      for (const socket of sockets) socket.publish(data);
+    },
+    retryNow: () => {
+      for (const socket of sockets) socket.retryNow();
+    },
+    close: () => {
+      for (const socket of sockets) socket.close();
+    },
+  };
+}
+
+function readMessage(json: string): SignalingMessage | null {
+  const { type, from, to, signal: value } = parseObject(json) ?? {};
+  if (!isText(from, MAX_ID)) return null;
+  if (type === 'announce') return { type, from };
+  const signal = readSignal(value);
+  return type === 'signal' && isText(to, MAX_ID) && signal ? { type, from, to, signal } : null;
+}

@@ -1,0 +1,20 @@
+// Opens the WebSockets of both transports, through the peer-to-peer tunnel where an address needs it.
+
+import { throughGateway } from '../../shared/invite/peer-address.ts';
+
+let peerGateway: string | null = null;
+
+/** Sockets to peer addresses go through this URL from now on. */
+export function setPeerGateway(url: string | null): void {
+  peerGateway = url;
+}
+
+/** `null` where the browser forbids it: a `ws:` address on an HTTPS page. */
+export function tryWebSocket(url: string): WebSocket | null {
+  try {
+    return new WebSocket(peerGateway === null ? url : throughGateway(url, peerGateway));
+  } catch (error) {
+    if (error instanceof DOMException) return null;
+    throw error;
+  }
+}

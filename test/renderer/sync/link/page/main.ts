@@ -1,4 +1,0 @@
-import * as pairs from './pair.ts';
-
-pairs.watchConnections();
-window.links = pairs;
