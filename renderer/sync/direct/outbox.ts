@@ -52,11 +52,16 @@ export function createOutbox(options: OutboxOptions): Outbox {
     options.onSent(frame.length);
   }
 
-  /** What is too large for one update is left out. The digests then differ, and the peer requests it. */
+  /** As many as fit into one update. A single one that is too large is left out. The digests then differ, and the peer requests it. */
   function takeUpdates({ outbox, acks }: Peer): Part | null {
     if (outbox.length === 0) return null;
     lastBatchAt = performance.now();
-    const body = Y.mergeUpdates(outbox.splice(0));
+    let bytes = 0;
+    const fitting = outbox.filter(({ length }) => {
+      bytes += length;
+      return bytes <= MAX_UPDATE;
+    });
+    const body = Y.mergeUpdates(outbox.splice(0, Math.max(1, fitting.length)));
     if (body.length <= MAX_UPDATE) return { type: 'sync', step: 'update', body };
     acks.markIncomplete();
     return null;
@@ -68,7 +73,8 @@ export function createOutbox(options: OutboxOptions): Outbox {
     for (const peer of peers.values()) {
       const updates = takeUpdates(peer);
       const parts = [updates, presenceFor(peer, peers, awareness)].filter((part) => part !== null);
-      if (parts.length > 0) send(peer, parts, updates && version);
+      if (parts.length > 0) send(peer, parts, updates && peer.outbox.length === 0 ? version : null);
+      if (peer.outbox.length > 0) flushBatch();
     }
   }
 

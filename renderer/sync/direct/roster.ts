@@ -17,7 +17,10 @@ export function listPeers(self: Hello, peers: Peers, resync: Resync): readonly R
       roster.set(client, describeNeighbour(neighbour, via, resync));
     }
   }
-  return [...roster.values()].filter(({ lastHeard }) => performance.now() - lastHeard < GONE_MS);
+  const present = [...roster.values()].filter(({ lastHeard }) => performance.now() - lastHeard < GONE_MS);
+  // A silent session of a device that speaks through another one has crashed.
+  const speaking = new Set(present.flatMap(({ link, hello }) => (link === 'suspect' ? [] : hello.device)));
+  return present.filter(({ link, hello }) => link !== 'suspect' || !speaking.has(hello.device));
 }
 
 function describePeer(peer: Peer, resync: Resync): RemotePeer {

@@ -116,14 +116,14 @@ describe('changes that nobody else has', () => {
     expect(ben.mesh.counters().refused).toEqual({});
   });
 
-  it('many at once that are too large together arrive too', async () => {
+  it('many at once go in pieces that the other takes', async () => {
     const world = createWorld({ msPerKb: 0.1 });
     const anna = world.join('anna');
     const ben = world.join('ben');
     await pass(3_000);
     for (let part = 0; part < 6; part += 1) anna.type('x'.repeat(1_500_000));
-    await pass(7_500);
-    expect([ben.text.length, unsent(anna)]).toEqual([9_000_000, 0]);
+    await pass(2_500);
+    expect([ben.text.length, unsent(anna), ben.mesh.counters().resyncs]).toEqual([9_000_000, 0, 0]);
   });
 
   it('are unsent again from the moment a cut begins, and confirmed after it', async () => {
@@ -227,7 +227,7 @@ describe('who is there', () => {
     expect(names(anna)).toEqual(['ben', 'ben2']);
     world.crash(ben);
     world.join('ben3', { device: 'device-ben' });
-    await pass(16_000);
+    await pass(7_000);
     expect(names(anna)).toEqual(['ben2', 'ben3']);
   });
 
