@@ -40,7 +40,7 @@ test('every title and every word of the texts is in a passage that leads to its 
   for (const text of decided) expect(said.split(text)).toHaveLength(2);
 });
 
-test('an action item in a table names its people as they are called now', () => {
+test('an action item in a table is found once, and names its people as they are called now', () => {
   const [found] = collectRegisters(record).actions;
   const [day] = record.days;
   const [block] = day?.blocks ?? [];
@@ -54,9 +54,11 @@ test('an action item in a table names its people as they are called now', () => 
     content: [{ type: 'table', attrs: { header: false }, content: [{ type: 'tableRow', content: [cell] }] }],
   };
   const days = [{ ...day, blocks: [{ ...block, items: [{ ...item, minutes }] }] }];
-  const said = (name: string) =>
-    passagesOf({ ...record, days, people: [{ ...person, name }] }).find(({ kind }) => kind === 'minutes')
-      ?.text;
-  expect(said('Anna')).toContain('Anna');
-  expect(said('Hannah')).toContain('Hannah');
+  const naming = (name: string) =>
+    passagesOf({ ...record, days, people: [{ ...person, name }] })
+      .filter(
+        (passage) => ['minutes', 'action'].includes(passage.kind) && JSON.stringify(passage).includes(name),
+      )
+      .map(({ kind }) => kind);
+  expect([naming('Anna'), naming('Hannah')]).toEqual([['action'], ['action']]);
 });
