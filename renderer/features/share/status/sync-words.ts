@@ -96,8 +96,10 @@ export function stateSentence(
       return t(status.relayUp ? 'share.state.looking' : 'share.state.connectingToServer');
     case 'connecting':
       return t('share.state.connecting');
-    case 'live':
-      return t('share.state.live', { count: status.peers });
+    case 'live': {
+      const online = t('share.state.live', { count: status.peers });
+      return status.relayUp ? online : `${online} ${t('share.state.withoutServer')}`;
+    }
     case 'degraded':
       return t('share.state.degraded');
   }

@@ -81,6 +81,13 @@ describe('the chip', () => {
 });
 
 describe('the sentence', () => {
+  test('warns while only direct connections keep the meeting going', () => {
+    const live = (relayUp: boolean) =>
+      stateSentence({ ...ALONE, state: 'live', peers: 2, relayUp }, { shared: true, byChoice: false });
+    expect(live(true)).toBe('2 other people are online.');
+    expect(live(false)).toMatch(/^2 other people are online\. The sync server can’t be reached.*reload/);
+  });
+
   test('tells being offline by choice from being cut off', () => {
     const offline: SyncStatus = { ...ALONE, state: 'offline', unsent: 2 };
     expect(stateSentence(offline, { shared: true, byChoice: true })).toMatch(/^You’re working offline/);
