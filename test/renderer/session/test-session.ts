@@ -87,13 +87,14 @@ export interface TestSession {
   readonly db: LibraryDb;
   readonly host: TestHost;
   readonly now: () => Instant;
+  readonly advance: (ms: number) => void;
   readonly id: MeetingId;
   /** Opens the meeting once more, as another window of this computer does. */
   open(): Promise<OpenMeeting>;
 }
 
 export async function startTestSession(): Promise<TestSession> {
-  const [place, { now }, host] = [newPlace(), testClock(), testHost()];
+  const [place, { now, advance }, host] = [newPlace(), testClock(), testHost()];
   const library = await openLibrary({ ...place, newId, now });
   const db = new LibraryDb(place);
   onTestFinished(() => {
@@ -109,5 +110,5 @@ export async function startTestSession(): Promise<TestSession> {
     onTestFinished(() => opened.value.dispose());
     return opened.value;
   };
-  return { library, db, host, now, id, open };
+  return { library, db, host, now, advance, id, open };
 }

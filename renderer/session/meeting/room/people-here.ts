@@ -23,7 +23,8 @@ export interface PeopleHere {
   clear(): void;
   /** Before this person came (back). */
   apart(user: string): Apart;
-  seen(): readonly SeenPerson[];
+  /** Whoever is live counts as seen `now`. */
+  seen(now: Instant): readonly SeenPerson[];
 }
 
 export function followPeople(known: readonly SeenPerson[], now: Instant): PeopleHere {
@@ -65,7 +66,12 @@ export function followPeople(known: readonly SeenPerson[], now: Instant): People
       const since = lost.get(user) ?? null;
       return { since, wasAway: since !== null && since <= awayAt };
     },
-    seen: () => book.people.map(({ user, name, lastSeen }) => ({ user, name, lastSeen })),
+    seen: (now) =>
+      book.people.map(({ user, name, liveness, lastSeen }) => ({
+        user,
+        name,
+        lastSeen: liveness === 'live' ? now : lastSeen,
+      })),
   };
 }
 

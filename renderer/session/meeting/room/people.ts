@@ -18,10 +18,15 @@ export interface SessionHere {
   readonly activeAt: number;
 }
 
-export interface PeopleFacts {
-  readonly sessions: readonly SessionHere[];
+export interface Reach {
   /** Somebody or a relay is heard: who is silent is gone, not this computer. */
   readonly hearing: boolean;
+  /** A relay passes presence on. */
+  readonly forwarded?: boolean | undefined;
+}
+
+export interface PeopleFacts extends Reach {
+  readonly sessions: readonly SessionHere[];
   readonly user: string;
   readonly name: string;
   readonly schema: number;
@@ -119,15 +124,23 @@ function describe(
   return before && samePerson(before, next) ? before : next;
 }
 
+/** This computer has lost its way to the person, so their silence says nothing about them. */
+export function isCutOffFrom({ path }: PersonHere, { hearing, forwarded }: Reach): boolean {
+  return !hearing || (path === 'server' && !forwarded);
+}
+
 /** Not connected any more: by a goodbye, or for too long. */
-function leave(person: PersonHere, heard: number | undefined, { hearing, at, now }: PeopleFacts): PersonHere {
+function leave(person: PersonHere, heard: number | undefined, facts: PeopleFacts): PersonHere {
+  if (person.liveness === 'away') return person;
+  const { at, now } = facts;
   const silent = heard === undefined ? AWAY_AFTER : at - heard;
   // This computer is cut off: they may well be there, and the list says when they were last seen.
-  const liveness: Liveness = !hearing && silent < AWAY_AFTER ? 'doubtful' : 'away';
+  const liveness: Liveness = isCutOffFrom(person, facts) && silent < AWAY_AFTER ? 'doubtful' : 'away';
   const lastSeen =
     person.liveness === 'live' && heard !== undefined ? instantAt(heard, at, now) : person.lastSeen;
   if (person.liveness === liveness && person.caret === null && !person.typing) return person;
-  return { ...person, ...NOWHERE, version: person.version, liveness, lastSeen };
+  const path = liveness === 'doubtful' ? person.path : NOWHERE.path;
+  return { ...person, ...NOWHERE, path, version: person.version, liveness, lastSeen };
 }
 
 function livenessOf(silent: number, hearing: boolean): Liveness {

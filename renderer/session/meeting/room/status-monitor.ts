@@ -9,6 +9,7 @@ import { isReadOnly, rememberPeople } from '../../library/rooms/room-memory.ts';
 import type { Me } from '../../services.tsx';
 import type { People, SyncDetails, SyncStatus } from '../../sync-types.ts';
 import type { Connection } from './connection.ts';
+import { isCutOffFrom, type Reach } from './people.ts';
 import { type Apart, followPeople, samePeople } from './people-here.ts';
 import type { RoomClock } from './room-clock.ts';
 import { isHeard, NOT_SHARED, nextStatus, type StatusMemory } from './status.ts';
@@ -48,6 +49,8 @@ export interface StatusMonitorOptions extends UnsentKeeperOptions {
 /** Milliseconds. */
 const CONFIRMED_EVERY = 10_000;
 const LOOK_EVERY = 500;
+/** A page that reloads or crashes has no time to write down whom it last saw. */
+const KEEP_SEEN_EVERY = 30_000;
 
 export function createStatusMonitor(options: StatusMonitorOptions): StatusMonitor {
   const { me, memory, keeper, room, clock, log } = options;
@@ -58,6 +61,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   let seenMesh: TransportState | null = null;
   let state: StatusMemory = NOT_SHARED;
   let confirmedAt = memory.confirmedAt;
+  let reach: Reach = { hearing: false };
+  let seenKeptAt = now();
   const people = followPeople(memory.room ? memory.people : [], now());
   const status = createStore<SyncStatus>(() => state.status);
   const unsent = createUnsentKeeper(options, changed);
@@ -92,7 +97,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       at,
       now: now(),
     });
-    if (current) lookAround(at);
+    if (current) lookAround(at, mesh?.forwarded);
     if (mesh) log.add(...meshWords(seenMesh, mesh));
     seenMesh = mesh;
     if (confirmedAt === null && state.status.state === 'live' && state.status.unsent === 0) noteConfirmed();
@@ -118,14 +123,19 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     return list.filter(({ liveness }) => liveness === 'live').map(({ name }) => name);
   }
 
-  function lookAround(at: number): void {
+  function lookAround(at: number, forwarded: boolean | undefined): void {
     const sessions = connection?.sessions() ?? [];
     const before = people.store.getState().people;
-    people.update({
-      sessions,
+    const reachBefore = reach;
+    reach = {
+      forwarded,
       hearing:
         state.status.state !== 'offline' &&
         (state.status.relayUp || sessions.some(({ peer }) => isHeard(peer, at))),
+    };
+    people.update({
+      ...reach,
+      sessions,
       user: me.user,
       name: me.name,
       schema: SCHEMA_VERSION,
@@ -134,13 +144,17 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
     });
     const { people: after, ownColour } = people.store.getState();
     connection?.presence.setColour(ownColour);
+    if (sessions.length > 0 && now() - seenKeptAt >= KEEP_SEEN_EVERY) keepSeen();
     if (after === before) return;
-    log.add(...peopleWords(before, after));
+    log.add(
+      ...peopleWords(before, after, (who) => isCutOffFrom(who, reachBefore) || isCutOffFrom(who, reach)),
+    );
     if (!samePeople(before, after)) keepSeen();
   }
 
   function keepSeen(): void {
-    const seen = people.seen();
+    seenKeptAt = now();
+    const seen = people.seen(seenKeptAt);
     keeper
       .change((kept) => ({ ...kept, confirmedAt, people: rememberPeople(kept.people, seen) }), 'soon')
       .catch(console.error);

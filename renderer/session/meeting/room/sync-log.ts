@@ -50,14 +50,21 @@ export function statusWords(
   return lines;
 }
 
-export function peopleWords(before: readonly PersonHere[], after: readonly PersonHere[]): readonly string[] {
-  const known = new Map(before.map((person) => [person.user, person.liveness]));
+/** Nobody is said to be silent or gone whom this computer could not have heard. */
+export function peopleWords(
+  before: readonly PersonHere[],
+  after: readonly PersonHere[],
+  isCutOff: (person: PersonHere) => boolean,
+): readonly string[] {
+  const known = new Map(before.map((person) => [person.user, person]));
   return after.flatMap(({ user, name, liveness }) => {
-    const was = known.get(user) ?? 'away';
+    const person = known.get(user);
+    const was = person?.liveness ?? 'away';
     const who = shownName(name);
     if (was === liveness) return [];
     if (liveness === 'live')
       return [was === 'doubtful' ? t('share.log.back', { name: who }) : t('share.log.here', { name: who })];
+    if (person && isCutOff(person)) return [];
     return [
       liveness === 'doubtful' ? t('share.log.silent', { name: who }) : t('share.log.left', { name: who }),
     ];

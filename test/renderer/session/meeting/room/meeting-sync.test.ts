@@ -224,6 +224,30 @@ describe('people', () => {
     expect(lines(open)).toContain('Ines is here');
   });
 
+  test('are not said to have left when it is this computer that lost the connection', async () => {
+    const { open, mesh } = await (await start()).openShared();
+    const up = mesh.state.getState().relays;
+    const down = [{ url: RELAY, state: 'down', members: null }] as const;
+    const [ines, omar] = [here('ines'), here('omar', { path: 'server' })];
+    mesh.set({ peers: [ines, omar, here('zoe')], forwarded: true });
+    mesh.set({ peers: [ines, omar] });
+    mesh.set({ peers: [ines], forwarded: false });
+    mesh.set({ peers: [], relays: down });
+    mesh.set({ relays: up, forwarded: true });
+    expect(lines(open).filter((line) => /left|responding/.test(line))).toEqual(['Zoe left']);
+  });
+
+  test('are remembered as seen just now and not at their arrival, also if the page ends without a word', async () => {
+    const { openShared, db, id, now, advance } = await start();
+    const { mesh } = await openShared();
+    mesh.set({ peers: [here('ines')] });
+    advance(3_600_000);
+    mesh.set({ peers: [here('ines')] });
+    const lastSeen = async () =>
+      readRoomMemory((await db.settings.get(roomKey(id)))?.value, id).people[0]?.lastSeen;
+    await expect.poll(lastSeen, { timeout: 5_000 }).toBe(now());
+  });
+
   test('wear the colour that they announce, and a newcomer announces another', async () => {
     const { openShared } = await start();
     const { open, mesh } = await openShared();

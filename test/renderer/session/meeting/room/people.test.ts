@@ -126,6 +126,21 @@ describe('who is here', () => {
     expect(look(60_000, [], { hearing: false }).map(({ liveness }) => liveness)).toEqual(['away', 'away']);
   });
 
+  test('stays away, and does not come back in doubt, when this computer is cut off afterwards', () => {
+    const look = room();
+    look(0, [session('ines')]);
+    look(1_000, []);
+    expect(look(2_000, [], { hearing: false })).toMatchObject([{ user: 'ines', liveness: 'away' }]);
+  });
+
+  test('is in doubt, not away, when the server that passed their presence on is lost', () => {
+    const look = room();
+    look(0, [session('ines', {}, { path: 'server' })], { forwarded: true });
+    for (const at of [1_000, 2_000])
+      expect(look(at, [], { forwarded: false })).toMatchObject([{ liveness: 'doubtful' }]);
+    expect(look(60_000, [], { forwarded: false })).toMatchObject([{ liveness: 'away' }]);
+  });
+
   test('is again the same one after coming back', () => {
     const look = room();
     look(0, [session('ines')]);

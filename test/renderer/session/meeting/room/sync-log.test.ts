@@ -38,7 +38,7 @@ describe('the log', () => {
   });
 
   test('calls who gave no name somebody', () => {
-    expect(peopleWords([], [person('', { user: 'omar' })])).toEqual(['Somebody is here']);
+    expect(peopleWords([], [person('', { user: 'omar' })], () => false)).toEqual(['Somebody is here']);
     const dropped = [{ device: 'd', name: '', reason: 'invalid-update' as const, at: 0 }];
     expect(meshWords(meshState(), meshState({ dropped }))).toEqual([
       'Somebody was blocked for sending invalid changes.',
