@@ -9,6 +9,11 @@ export function setPeerGateway(url: string | null): void {
   peerGateway = url;
 }
 
+/** By the system's account. A relay on this computer may answer all the same. */
+export function isOffline(): boolean {
+  return navigator.onLine === false;
+}
+
 /** `null` where the browser forbids it: a `ws:` address on an HTTPS page. */
 export function tryWebSocket(url: string): WebSocket | null {
   try {

@@ -21,6 +21,8 @@ export interface RelayEnvironment {
   setTimer(callback: () => void, ms: number): () => void;
   /** From 0 to 1, for jitter. */
   random(): number;
+  /** The system has no network. Whoever says so calls `retryNow` when it is back. */
+  isOffline?(): boolean;
 }
 
 export type Hello = Extract<ServerMessage, { readonly type: 'hello' }>;
@@ -45,6 +47,8 @@ const CONNECT_TIMEOUT_MS = 10_000;
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS = 15_000;
 const ALERT_RETRY_MS = 1_000;
+/** Attempts fail at once then, and after many of them Chromium delays each new socket by up to five seconds. */
+export const OFFLINE_RETRY_MS = 60_000;
 const EAGER_ATTEMPTS = 60;
 const MISSED_HEARTBEATS = 4;
 const TICK_MS = 1_000;
@@ -82,7 +86,8 @@ export function connect(
 
   const drop = (reason: DisconnectReason): void => {
     release();
-    const max = isEager() && reason === 'unreachable' ? ALERT_RETRY_MS : MAX_RETRY_MS;
+    const usual = isEager() && reason === 'unreachable' ? ALERT_RETRY_MS : MAX_RETRY_MS;
+    const max = environment.isOffline?.() ? OFFLINE_RETRY_MS : usual;
     schedule(open, exponentialBackoff(failures, FIRST_RETRY_MS, max) * (0.5 + environment.random() / 2));
     failures += 1;
     events.onClose(reason);
@@ -148,6 +153,8 @@ export function connect(
   };
 
   const retryNow = (): void => {
+    // The browser may still be throttling, so the attempt needs longer than the last handshake did.
+    if (failures >= EAGER_ATTEMPTS) eagerConnectMs = CONNECT_TIMEOUT_MS;
     failures = 0;
     const hasJustBegun = socket !== null && silentMs === 0;
     if (closed || greeted || hasJustBegun) return;

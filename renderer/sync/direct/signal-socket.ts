@@ -1,8 +1,10 @@
 // One WebSocket to a relay's `/signal` route, subscribed to one topic: a watchdog for silence, and reconnection with
 // jittered backoff. The relay is not trusted, and what it sends in the wrong shape is ignored.
 
+import { exponentialBackoff } from '../../../shared/base/backoff.ts';
 import { debounce } from '../../../shared/base/debounce.ts';
-import { tryWebSocket } from '../open-socket.ts';
+import { OFFLINE_RETRY_MS } from '../../../shared/relay/connection.ts';
+import { isOffline, tryWebSocket } from '../open-socket.ts';
 import type { RelayView } from '../transport.ts';
 import { asObject, isText, parseObject } from './json.ts';
 
@@ -64,7 +66,8 @@ export function openSignalSocket(url: string, topic: string, events: SignalSocke
   function drop(isRefused = false): void {
     release();
     // The time that an attempt has waited for an answer counts as backoff.
-    const backoffMs = Math.min(RETRY_MS.max, RETRY_MS.first * 2 ** failures) - silentMs;
+    const maxMs = isOffline() ? OFFLINE_RETRY_MS : RETRY_MS.max;
+    const backoffMs = exponentialBackoff(failures, RETRY_MS.first, maxMs) - silentMs;
     openLater.after(Math.max(0, isRefused ? RETRY_MS.refused : backoffMs) * (0.5 + Math.random() / 2));
     failures += 1;
     setView(isRefused ? 'refused' : failures > 1 ? 'down' : 'trying');

@@ -5,6 +5,7 @@ import { createRelayClient } from '../../../shared/relay/client.ts';
 import type { RelayClient } from '../../../shared/relay/client-types.ts';
 import type { RelayEnvironment } from '../../../shared/relay/connection.ts';
 import type { RelayInfo } from '../../../shared/relay/protocol.ts';
+import { isOffline } from '../open-socket.ts';
 
 export interface OnlineRelay {
   readonly address: string;
@@ -47,7 +48,14 @@ export function createRelayPool(
     entries.set(address, entry);
     allow(address).then(() => {
       if (entries.get(address) !== entry) return;
-      entry.client = createRelayClient({ address, openSocket, setTimer, random: Math.random, onStatus });
+      entry.client = createRelayClient({
+        address,
+        openSocket,
+        setTimer,
+        random: Math.random,
+        isOffline,
+        onStatus,
+      });
       onStatus();
     }, console.warn);
     return entry;

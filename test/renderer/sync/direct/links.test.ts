@@ -1,5 +1,5 @@
 // Links from the first signal to the goodbye, and what a relay or a peer can do to them.
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PACKET, type Packet } from '../../../../renderer/sync/direct/messages.ts';
 import { createLinkId, readSignal } from '../../../../renderer/sync/direct/signal.ts';
 import { decrypt } from '../../../../renderer/sync/relay/cipher.ts';
@@ -245,6 +245,16 @@ describe('the relay', () => {
       expect(relay(anna)).toMatchObject({ state: 'up', members: 2 });
     },
   );
+
+  it('is seldom tried while the system has no network, so that the browser does not throttle its return', async () => {
+    const { net } = await twoLinked();
+    vi.stubGlobal('navigator', { onLine: false });
+    onTestFinished(() => void vi.stubGlobal('navigator', { onLine: true }));
+    net.stopRelay();
+    net.relay = 'down';
+    await pass(120_000);
+    expect(net.socketsOpened).toBeLessThan(25);
+  });
 
   it('is tried at once when the network is back', async () => {
     const { net, anna } = await twoLinked();
