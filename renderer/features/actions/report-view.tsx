@@ -44,7 +44,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
   const today = wallTime(now(), ownZone).date;
   const { people, me, ownId, ownName, sayWho } = useSelf(all);
   const write = useWriteStored();
-  const [look, setLook] = useFilters('all', {
+  const [look, setLook, keepLook] = useFilters('all', {
     ...NO_FILTER,
     who: me === null ? '' : ME,
     show: 'open',
@@ -69,7 +69,7 @@ function Report({ lineHref, all }: ReportViewProps & { readonly all: AllRegister
   return (
     <RegisterContext value={screen}>
       <div className={cx(styles.report, shown === 'actions' && chosen && styles.withDetails)}>
-        <main className={styles.main}>
+        <main className={styles.main} onPointerDownCapture={keepLook} onKeyDownCapture={keepLook}>
           <div className={styles.head}>
             <h1>{t('actions.report')}</h1>
             <Segmented

@@ -16,12 +16,18 @@ export const NO_FILTER = { text: '', who: '', place: '', due: 'any' } as const;
 
 const looks = createStore<Readonly<Record<string, Look>>>(() => ({}));
 
-/** `start` is what one sees first. */
-export function useFilters(place: string, start: Look): readonly [Look, (change: Partial<Look>) => void] {
+/** `start` is what one sees first. It may change as meetings arrive, until a filter is changed or `keep` is called. */
+export function useFilters(
+  place: string,
+  start: Look,
+): readonly [look: Look, change: (patch: Partial<Look>) => void, keep: () => void] {
   const look = useStore(looks, (all) => all[place]) ?? start;
   const change = useCallback(
     (patch: Partial<Look>) => looks.setState((all) => ({ [place]: { ...(all[place] ?? look), ...patch } })),
     [place, look],
   );
-  return [look, change];
+  const keep = (): void => {
+    if (!looks.getState()[place]) change({});
+  };
+  return [look, change, keep];
 }

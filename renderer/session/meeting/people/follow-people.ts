@@ -76,7 +76,13 @@ export function followPeople(
   }
 
   for (const store of [registers, open.access, open.sync.room]) off.add(store.subscribe(check));
-  off.add(open.meeting.subscribe(({ people }, before) => people !== before.people && check()));
+  off.add(
+    open.meeting.subscribe(({ people, run, days }, before) => {
+      // A past meeting that is started, or moved, lists its people again.
+      const isRevived = run !== before.run || days.at(-1)?.date !== before.days.at(-1)?.date;
+      if (people !== before.people || isRevived) check();
+    }),
+  );
   off.add(
     open.sync.status.subscribe((status, before) => isArriving(before) && !isArriving(status) && check()),
   );
