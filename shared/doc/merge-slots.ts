@@ -4,13 +4,13 @@
 import type * as Y from 'yjs';
 import type { ItemId } from '../domain/ids.ts';
 import { conflictsIn } from '../text/crdt/conflicts.ts';
-import { type Edit, isVisible, type SharedText } from '../text/crdt/model.ts';
+import type { SharedText } from '../text/crdt/model.ts';
 import { baseOrder } from '../text/crdt/read/order.ts';
 import { indexOf, layoutOf } from '../text/crdt/read/text-index.ts';
 import { type Draft, newDraft } from '../text/crdt/write/draft.ts';
 import { editLines, idOf, removeLines, shownDrafts } from '../text/crdt/write/edit-lines.ts';
 import { containersOf, type Fields } from '../text/flatten.ts';
-import { textOf } from '../text/runs.ts';
+import { deletedCopies } from './deleted-copies.ts';
 import { writeDerived } from './derived-writes.ts';
 import { compare } from './entity.ts';
 import { isRemoved } from './removal.ts';
@@ -19,12 +19,12 @@ import {
   hashOf,
   hasSources,
   ITEM_TEXTS,
-  isMove,
   noteSource,
   ownFields,
   readSources,
   type Source,
   sourceOf,
+  supersedes,
   type TextName,
 } from './slot-sources.ts';
 import { fragment, itemText } from './texts.ts';
@@ -48,13 +48,13 @@ export function slotsFromLists(doc: Y.Doc): Map<ItemId, Entity[]> {
   return rounds;
 }
 
-/** False if there was nothing to do. */
-export function mergeSlots(doc: Y.Doc, round: ItemId): boolean {
-  const names = ITEM_TEXTS.filter((name) => mergesOf(doc, round, name).length > 0);
+/** False if there was nothing to do. Without `movesLines`, the list is left as it is. */
+export function mergeSlots(doc: Y.Doc, round: ItemId, { movesLines = true } = {}): boolean {
+  const names = ITEM_TEXTS.filter((name) => mergesOf(doc, round, name, movesLines).length > 0);
   if (names.length === 0 || checkVersion(doc) === 'newer') return false;
   writeDerived(doc, (copy) => {
     for (const name of names) {
-      const merges = mergesOf(copy, round, name);
+      const merges = mergesOf(copy, round, name, movesLines);
       for (const merge of merges) mergeSlot(merge);
       // Last, because the lines that stay then forget under which bullet they were written.
       const moved = new Set(merges.flatMap(({ left }) => left.map(idOf)));
@@ -71,21 +71,19 @@ interface Merge {
   readonly notes: SharedText;
   readonly sources: ReadonlyMap<string, Source>;
   readonly left: readonly Draft[];
-  /** Copies of lines that somebody deleted from the list meanwhile. */
+  /** Copies of lines that somebody deleted meanwhile. */
   readonly deleted: ReadonlySet<string>;
 }
 
-function mergesOf(doc: Y.Doc, round: ItemId, name: TextName): Merge[] {
+function mergesOf(doc: Y.Doc, round: ItemId, name: TextName, movesLines: boolean): Merge[] {
   const [item, list] = [entityOf(doc, 'items', round), itemText(doc, round, name)];
   return (slotsFromLists(doc).get(round) ?? []).flatMap((slot) => {
     const notes = fragment(slot.get(name));
     if (!item || !list?.length || !notes || isRemoved(slot)) return [];
     if ([list, notes].some((text) => layoutOf(text).unknown.length > 0)) return [];
     const sources = readSources(slot, name);
-    const [left, lines] = [leftBehind(list, sources), shownDrafts(notes).filter(idOf)];
-    const deleted = new Set(
-      lines.filter((line) => isDeletedIn(item, list, line, sources.get(idOf(line)))).map(idOf),
-    );
+    const [left, lines] = [movesLines ? leftBehind(list, sources) : [], shownDrafts(notes).filter(idOf)];
+    const deleted = deletedCopies({ round: item, list, notes, sources }, lines);
     const isDue = left.length > 0 || deleted.size > 0 || once(lines, sources).length < lines.length;
     return isDue ? { slot, name, list, notes, sources, left, deleted } : [];
   });
@@ -133,23 +131,6 @@ function leftBehind(list: SharedText, sources: ReadonlyMap<string, Source>): Dra
       ({ kind, readings }) => kind === 'deleted-line' && readings.length <= 2,
     );
   });
-}
-
-/** Whether somebody deleted exactly the words of this unedited copy from the list, without knowing that they had moved. */
-function isDeletedIn(round: Entity, list: SharedText, copy: Draft, source: Source | undefined): boolean {
-  if (!source || copy.runs.length === 0 || hashOf(copy) !== source.hash) return false;
-  const segment = indexOf(list)
-    .strands()
-    .flatMap(({ segments }) => segments)
-    .find(({ id }) => id === source.line);
-  if (!segment || segment.spans.some(isVisible)) return false;
-  const seen = new Map(source.clocks);
-  const isNew = (edit: Edit): boolean => edit.clock > (seen.get(edit.client) ?? -1);
-  const words = segment.spans.filter(
-    ({ hiddenBy }) =>
-      hiddenBy.every(isNew) && hiddenBy.some((edit) => edit.kind === 'delete' && !isMove(round, edit)),
-  );
-  return textOf(words) === textOf(copy.runs);
 }
 
 /** One level up from where its writer put it. */
@@ -200,10 +181,7 @@ function depthOf(entry: Entry | undefined): number {
 /** Whether `b` can go: nobody has edited it, and `a` was copied from the same or a later state. Never true both ways. */
 function replaces(a: Entry, b: Entry): boolean {
   const [later, earlier] = [a.source, b.source];
-  if (!later || !earlier || hashOf(b.draft) !== earlier.hash) return false;
-  const clocks = new Map(later.clocks);
-  const hasSeen = earlier.clocks.every(([client, clock]) => clock <= (clocks.get(client) ?? -1));
-  if (!hasSeen && later.hash !== earlier.hash) return false;
+  if (!later || !earlier || hashOf(b.draft) !== earlier.hash || !supersedes(later, earlier)) return false;
   const size = (source: Source): number => source.clocks.reduce((sum, [, clock]) => sum + clock + 1, 0);
   return (
     hashOf(a.draft) !== later.hash ||

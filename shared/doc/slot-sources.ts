@@ -45,6 +45,16 @@ export function sourceOf(text: SharedText, line: Draft): Source {
   return { line: idOf(line), hash: hashOf(line), clocks: clocks.sort((a, b) => a[0] - b[0] || a[1] - b[1]) };
 }
 
+/** Whether `later` is the same line, with the same words or in a state that has seen `earlier`. */
+export function supersedes(later: Source, earlier: Source): boolean {
+  if (later.line !== earlier.line) return false;
+  const clocks = new Map(later.clocks);
+  return (
+    later.hash === earlier.hash ||
+    earlier.clocks.every(([client, clock]) => clock <= (clocks.get(client) ?? -1))
+  );
+}
+
 const PREFIX = 'source/';
 
 /** `copy` is the line in the slot; `null` for the bullet that became its title. */

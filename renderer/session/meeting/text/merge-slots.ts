@@ -1,4 +1,5 @@
 import * as Y from 'yjs';
+import { type Delayed, debounce, throttle } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { mergeSlots, slotsFromLists } from '../../../../shared/doc/merge-slots.ts';
 import { rootOf } from '../../../../shared/doc/schema.ts';
@@ -7,18 +8,19 @@ import type { ItemId } from '../../../../shared/domain/ids.ts';
 /** Milliseconds without an edit, so that a line does not move while it is typed. */
 const CALM = 3_000;
 
+/** Copies in a slot are merged before anybody can see them: deleting a duplicate by hand would delete the line. */
+const AT_ONCE = 50;
+
 /** Merges the slots of a round (shared/doc/merge-slots.ts) when the meeting opens, and after edits to the round. */
 export function keepSlotsMerged(doc: Y.Doc, mayEdit: () => boolean): { isWaiting(): boolean; stop: Dispose } {
   const items: unknown = rootOf(doc, 'items');
-  const timers = new Map<ItemId, ReturnType<typeof setTimeout>>();
+  const merges = new Map<ItemId, readonly Delayed[]>();
   let rounds = slotsFromLists(doc);
   const later = (round: ItemId): void => {
-    clearTimeout(timers.get(round));
-    const merge = (): void => {
-      timers.delete(round);
-      if (mayEdit()) mergeSlots(doc, round);
-    };
-    timers.set(round, setTimeout(merge, CALM));
+    const merge = (movesLines: boolean) => () => mayEdit() && mergeSlots(doc, round, { movesLines });
+    const own = merges.get(round) ?? [throttle(merge(false), AT_ONCE), debounce(merge(true), CALM)];
+    merges.set(round, own);
+    for (const schedule of own) schedule();
   };
   const onTransaction = ({ changed, changedParentTypes }: Y.Transaction): void => {
     if ([...changed.keys()].some((type) => type === items || type.parent === items))
@@ -31,10 +33,10 @@ export function keepSlotsMerged(doc: Y.Doc, mayEdit: () => boolean): { isWaiting
   for (const round of rounds.keys()) later(round);
   doc.on('afterTransaction', onTransaction);
   return {
-    isWaiting: () => timers.size > 0,
+    isWaiting: () => [...merges.values()].flat().some((merge) => merge.isPending()),
     stop: () => {
       doc.off('afterTransaction', onTransaction);
-      for (const timer of timers.values()) clearTimeout(timer);
+      for (const merge of [...merges.values()].flat()) merge.cancel();
     },
   };
 }

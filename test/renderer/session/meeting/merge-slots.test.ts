@@ -37,3 +37,20 @@ test.each([
   vi.advanceTimersByTime(2_000);
   expect(plainText(readRichText(slot).doc).trim()).toBe(expected);
 });
+
+test('two copies of a line become one at once, before anybody could delete one as a duplicate', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { doc, item } = createScene();
+  const id = item({ title: 'Teams' });
+  writeRichText(present(itemText(doc, id, 'minutes')), loans('Fines are down'));
+  const peer = fork(doc);
+  writeRichText(present(itemText(peer, id, 'minutes')), loans('Fines are down by half'));
+  onTestFinished(keepLinesApart(doc, () => true));
+  for (const each of [doc, peer]) makeRound(each, id, slotsOfLists(each, id, []));
+  vi.advanceTimersByTime(10_000);
+  meet(doc, peer);
+  vi.advanceTimersByTime(100);
+  const slot = present(itemText(doc, present(itemOf(doc, id).slots[0]).id, 'minutes'));
+  expect(plainText(readRichText(slot).doc).trim()).toBe('Fines are down by half');
+});

@@ -293,6 +293,36 @@ describe('D46 a line of a list that became a round stands once, in its slot', ()
     },
   );
 
+  describe('when two convert different versions apart', () => {
+    function converted(): { doc: Y.Doc; peer: Y.Doc; id: ItemId } {
+      const { doc, id } = scene();
+      const peer = fork(doc);
+      write(peer, id, edited('Fines are down by half.', DESKS));
+      for (const each of [doc, peer]) convert(each, id);
+      return { doc, peer, id };
+    }
+
+    test.each([0, 1])('a line that person %i deletes in the slot is gone for both', (who) => {
+      const { doc, peer, id } = converted();
+      const [one, first] = who === 0 ? [doc, FINES] : [peer, 'Fines are down by half.'];
+      write(one, loans(one, id), list(bullet(first)));
+      expect(settle(id, doc, peer)).toEqual(NOTES.with(1, 'Fines are down by half.'));
+    });
+
+    test('a rewording that the deleter had not seen stays', () => {
+      const { doc, peer, id } = converted();
+      write(doc, loans(doc, id), list(bullet(DESKS)));
+      expect(settle(id, doc, peer)).toEqual(NOTES.with(1, `Fines are down by half. | ${DESKS}`));
+    });
+
+    test.each([0, 1])('a typo that person %i takes back is no deletion', (who) => {
+      const { doc, peer, id } = converted();
+      const [one, first] = who === 0 ? [doc, FINES] : [peer, 'Fines are down by half.'];
+      for (const last of [`${DESKS} x`, DESKS]) write(one, loans(one, id), list(bullet(first), bullet(last)));
+      expect(settle(id, doc, peer)).toEqual(NOTES.with(1, `Fines are down by half. | ${DESKS}`));
+    });
+  });
+
   test('and two slots for one team are found, when somebody renamed its bullet and converted too', () => {
     const { doc, id } = scene();
     const peer = fork(doc);
