@@ -116,7 +116,7 @@ export interface PersonHere {
   readonly item: ItemId | null;
   readonly caret: Caret | null;
   readonly typing: boolean;
-  readonly path: 'local' | 'direct' | 'relayed' | 'through-peer' | 'server' | 'unknown';
+  readonly path: 'direct' | 'relayed' | 'through-peer' | 'server' | 'unknown';
   readonly rttMs: number | null;
   /** Has everything that is here. */
   readonly upToDate: boolean;

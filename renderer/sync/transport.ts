@@ -55,7 +55,7 @@ export interface FileChannel {
 export const GONE_MS = 15_000;
 
 /** `local`: on this computer. `relayed`: through a TURN server. */
-export type LinkPath = 'local' | 'direct' | 'relayed' | 'unknown';
+export type LinkPath = 'direct' | 'relayed' | 'unknown';
 
 /** Stands for a relay where a sender is expected. No real user or device has these ids. */
 export const SERVER: Hello = {

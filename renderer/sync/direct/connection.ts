@@ -161,6 +161,5 @@ export function openConnection(options: ConnectionOptions): Connection | null {
 function pathOf(pc: RTCPeerConnection): LinkPath {
   const pair = pc.sctp?.transport?.iceTransport?.getSelectedCandidatePair?.();
   if (pair?.local?.type === 'relay' || pair?.remote?.type === 'relay') return 'relayed';
-  if (!pair?.local || !pair.remote) return 'unknown';
-  return pair.local.address && pair.local.address === pair.remote.address ? 'local' : 'direct';
+  return pair?.local && pair.remote ? 'direct' : 'unknown';
 }

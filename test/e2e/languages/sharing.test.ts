@@ -94,7 +94,7 @@ test('hosting and connection states, with the others played by the test', { time
   await press(page, 'common.close');
 
   await page.evaluate((name) => {
-    const paths = ['local', 'direct', 'relayed', 'through-peer', 'server', 'unknown', 'direct'] as const;
+    const paths = ['direct', 'direct', 'relayed', 'through-peer', 'server', 'unknown', 'direct'] as const;
     window.fake.people(paths.map((path, n) => ({ name: `${name} ${n}`, path, rttMs: 30, upToDate: n < 3 })));
     window.fake.details({
       relays: [{ url: 'wss://relay.example.org/signal', state: 'up', members: 8 }],

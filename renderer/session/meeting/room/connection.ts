@@ -78,7 +78,9 @@ function openConnection(doc: Y.Doc, awareness: Awareness, options: ConnectionOpt
       device,
       session,
       client: awareness.clientID,
-      name,
+      get name() {
+        return source.me().name;
+      },
     },
     unsent,
   });

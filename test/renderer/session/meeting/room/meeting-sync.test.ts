@@ -474,6 +474,13 @@ describe('the shared clock', () => {
   });
 });
 
+test('after a rename, new links are greeted with the new name', async () => {
+  const { openShared } = await start();
+  const { open, mesh } = await openShared();
+  open.sync.setName('Mara O.');
+  expect({ ...mesh.options.hello }.name).toBe('Mara O.');
+});
+
 describe('who writes', () => {
   test('is noted in the document with the first edit, not before', async () => {
     const { open: openIt } = await start();
