@@ -21,12 +21,15 @@ async function main(): Promise<void> {
   ensureTestTools();
   await ensureBuild();
   const results: BenchResult[] = [];
+  // Libraries log to stdout, which is for the JSON alone.
+  const print = process.stdout.write.bind(process.stdout);
+  process.stdout.write = process.stderr.write.bind(process.stderr);
   for (const name of wanted.length > 0 ? wanted : names) {
     console.error(`bench ${name} ...`);
     const { bench }: { bench: Bench } = await import(`../../test/bench/${name}.bench.ts`);
     results.push(...(await bench()));
   }
-  console.log(JSON.stringify({ machine: machine(), versions: versions(), results }, null, 2));
+  print(`${JSON.stringify({ machine: machine(), versions: versions(), results }, null, 2)}\n`);
 }
 
 function machine(): Record<string, string | number> {
