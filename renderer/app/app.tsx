@@ -47,6 +47,7 @@ import {
 import { Places, preloadMeeting } from './routes/places.tsx';
 import { TimerPlace } from './routes/timer-place.tsx';
 import { useGivenInvite } from './routes/use-given-invite.ts';
+import { useIsJoining } from './routes/use-is-joining.ts';
 import { OtherSaveFailures } from './saving/save-failure.tsx';
 import { useAutomaticBackups } from './saving/use-automatic-backups.ts';
 
@@ -112,7 +113,8 @@ function Shown(props: { readonly preferences: PreferencesStore }) {
 function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   const [path, go] = useHashLocation();
   const { host } = useServices();
-  useEffect(() => whenIdle(preload), []);
+  const isJoining = useIsJoining(path);
+  useEffect(() => (isJoining ? undefined : whenIdle(preload)), [isJoining]);
   useAutomaticBackups();
   const [over, setOver] = useState<'palette' | 'shortcuts' | null>(null);
   const [source, setSource] = useState<OpenedFile | null>(null);
@@ -186,7 +188,7 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
   });
   useShortcuts(commands);
   useRestoreFocus();
-  useFollowUp(preferences);
+  useFollowUp(preferences, isJoining);
   useHostEvents(host, commands, toImport);
 
   return (

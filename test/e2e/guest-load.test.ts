@@ -42,10 +42,13 @@ test('a guest loads the editor before joining, the meeting after it, and everyth
   expect(asked.filter((each) => /^socket|^precache|\/shared-|-worker-/.test(each))).toEqual([]);
 
   sendEditor();
+  // Half a minute has passed, so the page prepares for working offline. The other views still wait for the meeting.
+  await expect.poll(() => asked).toContain('precache');
+  await guest.getByLabel('Your name').fill('Ines Maurer');
+  expect(asked).not.toContainEqual(expect.stringContaining('/shared-'));
   await guest.getByRole('button', { name: 'Join', exact: true }).click();
   await minutesOf(guest).getByText('From the host').waitFor();
   await appendToMinutes(guest, ' and the guest');
   await minutesOf(host).getByText('and the guest').waitFor();
-  await expect.poll(() => asked).toContain('precache');
-  expect(asked).toContainEqual(expect.stringContaining('/shared-'));
+  await expect.poll(() => asked).toContainEqual(expect.stringContaining('/shared-'));
 });

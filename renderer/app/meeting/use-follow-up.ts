@@ -13,7 +13,7 @@ import { REPORT } from '../routes/paths.ts';
 const NAME_DEBOUNCE = 1_000;
 
 /** For as long as this window is open: reminds of due tasks, gives series documents to meetings that lack one, and keeps the user listed. */
-export function useFollowUp(preferences: PreferencesStore): void {
+export function useFollowUp(preferences: PreferencesStore, isJoining: boolean): void {
   const current = useServices();
   const toasts = useToasts();
   const services = useEffectEvent(() => current);
@@ -25,6 +25,7 @@ export function useFollowUp(preferences: PreferencesStore): void {
     if (preferences.getState().notices) showNotice({ title, text, name: 'quorum:due', route: REPORT });
   });
   useEffect(() => {
+    if (isJoining) return;
     const off = createDisposer();
     let isMounted = true;
     whenIdle(() => {
@@ -41,7 +42,7 @@ export function useFollowUp(preferences: PreferencesStore): void {
       isMounted = false;
       off.dispose();
     };
-  }, []);
+  }, [isJoining]);
   const { name } = current.me;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new name is carried into the meetings anew
   useEffect(() => {
