@@ -1,6 +1,7 @@
 // The one warning about the day's pace, with what can be done about it. Shows nothing while all is well.
 
 import { type ReactNode, useEffect } from 'react';
+import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import { type PaceWarning, paceWarning } from '../../../../shared/domain/run/pace-warning.ts';
 import type { RunItem } from '../../../../shared/domain/run/run-order.ts';
 import { MINUTE } from '../../../../shared/domain/time.ts';
@@ -49,7 +50,12 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
     return (
       !readOnly && (
         <section aria-label={t('run.pace.title')} className={styles.pace}>
-          <p>{t('run.pace.offPlan', { duration: minutesWord(minutes * MINUTE), late: minutes > 0 })}</p>
+          <p>
+            {t(wallTime(now, zone).date === day.date ? 'run.pace.offPlan' : 'run.pace.offPlanOtherDate', {
+              duration: minutesWord(minutes * MINUTE),
+              late: minutes > 0,
+            })}
+          </p>
           <Button size="sm" onPress={() => controls.shift(day.id, minutes)}>
             {t('run.pace.move')}
           </Button>

@@ -1,5 +1,6 @@
 // The report as a plain table, for spreadsheets. Pure.
 
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { Cell } from '../../../../shared/domain/files/csv.ts';
 import { formatClock, hasPlannedLength } from '../../../../shared/domain/plan/plan-times.ts';
@@ -44,14 +45,15 @@ export function timesRows(report: readonly ReportDay[], zone: TimeZone): readonl
 
 /** "Planned 10:00–11:30 · Actual 10:20–12:20", or "Started 10:20" while it runs. */
 export function timesWord(
-  { plannedStart, plannedEnd, moved, held }: ReportDay,
+  { day, date, plannedStart, plannedEnd, moved, held }: ReportDay,
   clock: (at: Instant) => string,
 ): string {
   const range = (by: number) =>
     plannedStart &&
     plannedEnd && { start: clock((plannedStart + by) as Instant), end: clock((plannedEnd + by) as Instant) };
   const [announced, shifted] = [range(0), moved && range(moved)];
-  const planned = announced && t('run.times.plannedRange', announced);
+  const on = day.date === date ? '' : `${formatDate(day.date, 'short')}, `;
+  const planned = announced && t('run.times.plannedRange', { ...announced, start: on + announced.start });
   const movedTo = shifted && t('run.times.movedRange', shifted);
   const actual = (held?.sittings ?? []).map(({ start, end }) =>
     end === null

@@ -89,6 +89,8 @@ describe('planned against actual', () => {
     const [report] = reportRun([short], deriveRun(presses), ZONE);
     expect(report && timesWord(report, clock)).toBe('Planned 10:00–11:30 · Actual 10:20–12:20');
     expect(report?.late && endWord(report.late).text).toBe('50 min late');
+    const postponed = report && { ...report, date: '2031-01-01' as typeof report.date };
+    expect(postponed && timesWord(postponed, clock)).toMatch(/^Planned \w+ \d+ \w+, 10:00–11:30/);
     expect(report?.sums).toEqual([
       { kind: 'unused', planned: 0, spent: minutes(60), over: minutes(60) },
       { kind: 'total', planned: minutes(90), spent: minutes(120), over: minutes(30) },
