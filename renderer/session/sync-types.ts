@@ -146,6 +146,8 @@ export interface Merge {
   readonly authors: readonly string[];
   /** Names of those who came back; none where this computer was the one that had been away. */
   readonly returned: readonly string[];
+  /** They are here for the first time. */
+  readonly areNew?: boolean;
   readonly changes: readonly MergedChange[];
   /** Values of this computer that lost against one set apart. */
   readonly replaced?: readonly Replaced[];

@@ -36,7 +36,10 @@ export function stripWords(strip: SyncStrip): StripWords {
       return {
         lead:
           returned.length > 0
-            ? t('share.notice.returned', { names: nameList(returned), count: returned.length })
+            ? t(strip.merge.areNew ? 'share.notice.joined' : 'share.notice.returned', {
+                names: nameList(returned),
+                count: returned.length,
+              })
             : t('share.notice.backOnline'),
         text: [
           merged,

@@ -39,6 +39,8 @@ interface Open {
   readonly clocks: ReadonlyMap<number, number>;
   readonly from: Set<string>;
   readonly apart: number;
+  /** All who came were never here before. */
+  readonly areNew: boolean;
   /** Who came back, by user; `null` once this computer is known to be the one that did. */
   readonly returned: ReadonlyMap<string, string> | null;
 }
@@ -51,15 +53,18 @@ export function watchMerges(options: MergeOptions): Dispose {
   function finish(): void {
     finishLater.cancel();
     if (!open) return;
-    const { before, findReplaced, clocks, apart, returned } = open;
+    const { before, findReplaced, clocks, apart, areNew, returned } = open;
     open = null;
     const changes = compareRecords(before, readRecord(doc), WORDING);
     if (changes.length === 0) return;
     const authors = authorsSince(doc, clocks, user);
     const replaced = findReplaced();
-    const worthAStrip = changes.length >= SMALL || apart >= SOON || replaced.length > 0;
     const names = [...(returned?.values() ?? [])].map(shownName);
-    onMerge({ id: newId(), at: now(), authors, returned: names, changes, replaced, worthAStrip });
+    // A newcomer's app adds them to the people.
+    const isArrival =
+      areNew && changes.every(({ item, after }) => !item && names.some((name) => after.includes(name)));
+    const worthAStrip = changes.length >= SMALL || (apart >= SOON && !isArrival) || replaced.length > 0;
+    onMerge({ id: newId(), at: now(), authors, returned: names, areNew, changes, replaced, worthAStrip });
   }
 
   const off = transport.onCatchUp({
@@ -69,11 +74,12 @@ export function watchMerges(options: MergeOptions): Dispose {
       if (!parted || doc.store.clients.size === 0) return;
       const { since, wasAway } = parted;
       const apart = since === null ? SOON : now() - since;
+      const areNew = since === null && !wasAway && (open?.areNew ?? true);
       const others = open ? open.returned : new Map<string, string>();
       const returned = wasAway || !others ? null : new Map(others).set(other, name);
       if (open) {
         open.from.add(session);
-        open = { ...open, returned, apart: Math.max(open.apart, apart) };
+        open = { ...open, returned, areNew, apart: Math.max(open.apart, apart) };
         return;
       }
       options.beforeMerge();
@@ -83,6 +89,7 @@ export function watchMerges(options: MergeOptions): Dispose {
         clocks: Y.decodeStateVector(Y.encodeStateVector(doc)),
         from: new Set([session]),
         apart,
+        areNew,
         returned,
       };
       finishLater();

@@ -324,6 +324,20 @@ describe('a reconnect', () => {
     expect(lines(open).at(-1)).toMatch(/^\d changes from INES and OMAR merged$/);
   });
 
+  test('of a newcomer is no return, and is silent if it only adds them to the people', async () => {
+    const { openShared } = await start();
+    const { open, mesh } = await openShared();
+    const arrive = (user: string, write: (doc: Y.Doc) => void) => {
+      mesh.catchUp.begin(here(user));
+      comeIn(open.doc, user, write);
+      mesh.catchUp.end(here(user));
+    };
+    arrive('ines', (doc) => void addPerson(doc, newId, { name: 'Ines' }));
+    arrive('omar', (doc) => editMeta(doc, { title: 'Later' }));
+    const told = open.sync.merges.getState().merges.filter(({ worthAStrip }) => worthAStrip);
+    expect(told.map((merge) => stripWords({ kind: 'merged', merge }).lead)).toEqual(['Omar has joined.']);
+  });
+
   test('that brings little and soon is told without a strip, and one that brings nothing not at all', async () => {
     const { openShared } = await start();
     const { open, mesh } = await openShared();
