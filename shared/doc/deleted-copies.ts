@@ -1,9 +1,10 @@
-// A line of a list that became a round can be deleted in the list, or in one of several copies in the slot. The copies that
-// the deleter never saw follow it, unless somebody edited them (RULES.md, D46).
+// A line of a list that became a round can be deleted, whole or in part, in the list, or in one of its copies in the slot. The
+// copies that the deleter never saw follow it, unless somebody edited them (RULES.md, D46).
 
-import { type Edit, isVisible, type Segment, type SharedText } from '../text/crdt/model.ts';
+import type { CharId } from '../text/crdt/char-ids.ts';
+import { type Clocks, isVisible, type Segment, type SharedText, type Span } from '../text/crdt/model.ts';
 import { indexOf, layoutOf } from '../text/crdt/read/text-index.ts';
-import type { Draft } from '../text/crdt/write/draft.ts';
+import { type Draft, newDraft } from '../text/crdt/write/draft.ts';
 import { idOf } from '../text/crdt/write/edit-lines.ts';
 import { textOf } from '../text/runs.ts';
 import { isDerivedClient } from './derived-writes.ts';
@@ -47,15 +48,69 @@ function isDeletedInSlot(notes: SharedText, id: string): boolean {
   );
 }
 
+/** A line of the list that has moved to its slot: its characters in the state of `source`, and which of them somebody deleted apart. */
+function movedLine(round: Entity, list: SharedText, source: Source): { span: Span; isDeleted: boolean }[] {
+  const spans = segmentOf(list, source.line)?.spans ?? [];
+  if (spans.some(isVisible)) return [];
+  const seen = new Map(source.clocks);
+  const isNew = ({ client, clock }: CharId): boolean => clock > (seen.get(client) ?? -1);
+  return spans
+    .filter((span) => !isNew(span) && span.hiddenBy.every(isNew))
+    .map((span) => ({
+      span,
+      isDeleted: span.hiddenBy.some((edit) => edit.kind === 'delete' && !isMove(round, edit)),
+    }));
+}
+
 /** Whether somebody deleted exactly the words of this copy from the list, without knowing that they had moved. */
 function isDeletedInList(round: Entity, list: SharedText, copy: Draft, source: Source): boolean {
-  const segment = segmentOf(list, source.line);
-  if (!segment || segment.spans.some(isVisible)) return false;
-  const seen = new Map(source.clocks);
-  const isNew = (edit: Edit): boolean => edit.clock > (seen.get(edit.client) ?? -1);
-  const words = segment.spans.filter(
-    ({ hiddenBy }) =>
-      hiddenBy.every(isNew) && hiddenBy.some((edit) => edit.kind === 'delete' && !isMove(round, edit)),
-  );
-  return textOf(words) === textOf(copy.runs);
+  const deleted = movedLine(round, list, source).flatMap(({ span, isDeleted }) => (isDeleted ? span : []));
+  return textOf(deleted) === textOf(copy.runs);
+}
+
+/** The characters that are left of a line after a deletion that nothing shows, and the clocks of that state. */
+interface Shortened {
+  readonly kept: readonly Span[];
+  readonly clocks: Clocks;
+}
+
+function shortenedInList({ round, list, sources }: Slot, old: Source): Shortened | null {
+  const parts = movedLine(round, list, old);
+  const kept = parts.flatMap(({ span, isDeleted }) => (isDeleted ? [] : span));
+  const isKnown = (other: Source): boolean =>
+    other.line === old.line && movedLine(round, list, other).every(({ isDeleted }) => !isDeleted);
+  if (!kept[0] || kept.length === parts.length || [...sources.values()].some(isKnown)) return null;
+  return { kept, clocks: [...indexOf(list).strand(kept[0].strand).clocks] };
+}
+
+/** In another copy, which a merge removed meanwhile. */
+function shortenedInSlot({ notes, sources }: Slot, copy: Draft, old: Source): Shortened | null {
+  const byPerson = ({ hiddenBy }: Span): readonly CharId[] =>
+    hiddenBy.filter(({ client }) => !isDerivedClient(client));
+  for (const [id, other] of sources) {
+    if (id === idOf(copy) || !supersedes(other, old) || hashOf(copy) !== old.hash) continue;
+    const spans = segmentOf(notes, id)?.spans ?? [];
+    const [kept, deletions] = [spans.filter((span) => byPerson(span).length === 0), spans.flatMap(byPerson)];
+    if (!kept[0] || spans.some(isVisible) || deletions.length === 0 || textOf(kept) === textOf(copy.runs))
+      continue;
+    const clocks = new Map(old.clocks);
+    for (const { client, clock } of deletions) clocks.set(client, Math.max(clock, clocks.get(client) ?? 0));
+    return { kept, clocks: [...clocks] };
+  }
+  return null;
+}
+
+/** The new wording of those of `lines` from which somebody deleted some words elsewhere. */
+export function shortenedCopies(slot: Slot, lines: readonly Draft[]): { draft: Draft; source: Source }[] {
+  return lines.flatMap((copy) => {
+    const old = slot.sources.get(idOf(copy));
+    const shortened = old && (shortenedInList(slot, old) ?? shortenedInSlot(slot, copy, old));
+    if (!old || !shortened) return [];
+    const draft = newDraft(
+      copy.fields,
+      shortened.kept.map(({ text, formats }) => ({ text, formats })),
+    );
+    const clocks = shortened.clocks.toSorted((a, b) => a[0] - b[0]);
+    return { draft, source: { line: old.line, hash: hashOf(draft), clocks } };
+  });
 }

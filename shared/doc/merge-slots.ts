@@ -10,22 +10,25 @@ import { indexOf, layoutOf } from '../text/crdt/read/text-index.ts';
 import { type Draft, newDraft } from '../text/crdt/write/draft.ts';
 import { editLines, idOf, removeLines, shownDrafts } from '../text/crdt/write/edit-lines.ts';
 import { containersOf, type Fields } from '../text/flatten.ts';
-import { deletedCopies } from './deleted-copies.ts';
+import { deletedCopies, shortenedCopies } from './deleted-copies.ts';
 import { writeDerived } from './derived-writes.ts';
 import { compare } from './entity.ts';
 import { isRemoved } from './removal.ts';
-import { type Entity, entityOf, rootOf } from './schema.ts';
+import { type Entity, entityOf } from './schema.ts';
 import {
   hashOf,
   hasSources,
   ITEM_TEXTS,
+  madeByKey,
   noteSource,
   ownFields,
   readSources,
   type Source,
+  slotsOf,
   sourceOf,
   supersedes,
   type TextName,
+  wasConverted,
 } from './slot-sources.ts';
 import { fragment, itemText } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
@@ -36,23 +39,16 @@ interface Entry {
   readonly source: Source | undefined;
 }
 
-/** The slots that were made from a list, by their round. */
-export function slotsFromLists(doc: Y.Doc): Map<ItemId, Entity[]> {
-  const rounds = new Map<ItemId, Entity[]>();
-  for (const id of [...rootOf(doc, 'items').keys()].sort()) {
-    const slot = entityOf(doc, 'items', id);
-    const round = slot?.get('parent') as ItemId;
-    if (slot && typeof round === 'string' && hasSources(slot))
-      rounds.set(round, [...(rounds.get(round) ?? []), slot]);
-  }
-  return rounds;
-}
-
 /** False if there was nothing to do. Without `movesLines`, the list is left as it is. */
 export function mergeSlots(doc: Y.Doc, round: ItemId, { movesLines = true } = {}): boolean {
   const names = ITEM_TEXTS.filter((name) => mergesOf(doc, round, name, movesLines).length > 0);
-  if (names.length === 0 || checkVersion(doc) === 'newer') return false;
+  if ((names.length === 0 && keptByUndo(doc, round).length === 0) || checkVersion(doc) === 'newer')
+    return false;
   writeDerived(doc, (copy) => {
+    for (const slot of keptByUndo(copy, round)) {
+      entityOf(copy, 'items', round)?.set('kind', 'round');
+      slot.set(madeByKey(0), true);
+    }
     for (const name of names) {
       const merges = mergesOf(copy, round, name, movesLines);
       for (const merge of merges) mergeSlot(merge);
@@ -64,6 +60,15 @@ export function mergeSlots(doc: Y.Doc, round: ItemId, { movesLines = true } = {}
   return true;
 }
 
+/** The slots that outlast the undo of their round, because somebody wrote in them. The item stays a round for them. */
+function keptByUndo(doc: Y.Doc, round: ItemId): Entity[] {
+  const item = entityOf(doc, 'items', round);
+  if (!item || item.get('kind') === 'round' || !wasConverted(item)) return [];
+  const slots = slotsOf(doc, round);
+  const isMade = (slot: Entity): boolean => [...slot.keys()].some((key) => key.startsWith(madeByKey('')));
+  return slots.some(isMade) ? [] : slots.filter((slot) => !isRemoved(slot));
+}
+
 interface Merge {
   readonly slot: Entity;
   readonly name: TextName;
@@ -73,23 +78,28 @@ interface Merge {
   readonly left: readonly Draft[];
   /** Copies of lines that somebody deleted meanwhile. */
   readonly deleted: ReadonlySet<string>;
+  readonly shortened: readonly Entry[];
 }
 
 function mergesOf(doc: Y.Doc, round: ItemId, name: TextName, movesLines: boolean): Merge[] {
   const [item, list] = [entityOf(doc, 'items', round), itemText(doc, round, name)];
-  return (slotsFromLists(doc).get(round) ?? []).flatMap((slot) => {
-    const notes = fragment(slot.get(name));
-    if (!item || !list?.length || !notes || isRemoved(slot)) return [];
-    if ([list, notes].some((text) => layoutOf(text).unknown.length > 0)) return [];
-    const sources = readSources(slot, name);
-    const [left, lines] = [movesLines ? leftBehind(list, sources) : [], shownDrafts(notes).filter(idOf)];
-    const deleted = deletedCopies({ round: item, list, notes, sources }, lines);
-    const isDue = left.length > 0 || deleted.size > 0 || once(lines, sources).length < lines.length;
-    return isDue ? { slot, name, list, notes, sources, left, deleted } : [];
-  });
+  return slotsOf(doc, round)
+    .filter(hasSources)
+    .flatMap((slot) => {
+      const notes = fragment(slot.get(name));
+      if (!item || !list?.length || !notes || isRemoved(slot)) return [];
+      if ([list, notes].some((text) => layoutOf(text).unknown.length > 0)) return [];
+      const sources = readSources(slot, name);
+      const [left, lines] = [movesLines ? leftBehind(list, sources) : [], shownDrafts(notes).filter(idOf)];
+      const deleted = deletedCopies({ round: item, list, notes, sources }, lines);
+      const shortened = movesLines ? shortenedCopies({ round: item, list, notes, sources }, lines) : [];
+      const isDue =
+        left.length + shortened.length > 0 || deleted.size > 0 || once(lines, sources).length < lines.length;
+      return isDue ? { slot, name, list, notes, sources, left, deleted, shortened } : [];
+    });
 }
 
-function mergeSlot({ slot, name, list, notes, sources, left, deleted }: Merge): void {
+function mergeSlot({ slot, name, list, notes, sources, left, deleted, shortened }: Merge): void {
   const order = baseOrder(indexOf(list).strands()).map(({ id }) => id);
   const known = [...sources.values()];
   let entries: Entry[] = [];
@@ -97,7 +107,10 @@ function mergeSlot({ slot, name, list, notes, sources, left, deleted }: Merge): 
     entries = once(
       lines.filter((line) => idOf(line) && !deleted.has(idOf(line))),
       sources,
+      order,
     );
+    for (const entry of shortened)
+      add(entries, { ...entry, draft: newDraft(entry.draft.fields, entry.draft.runs) }, -1);
     for (const line of left) {
       const source = sourceOf(list, line);
       if (known.some((old) => old.line === source.line && old.hash === source.hash)) continue;
@@ -147,11 +160,22 @@ function fieldsInSlot({ fields, origin }: Draft, copy: Draft | undefined): Field
   };
 }
 
-/** The slot's lines, with a second copy of the notes folded into the first. */
-function once(lines: readonly Draft[], sources: ReadonlyMap<string, Source>): Entry[] {
+/** The slot's lines, with a second copy of the notes folded into the first. `order` has the ids of the list's lines. */
+function once(
+  lines: readonly Draft[],
+  sources: ReadonlyMap<string, Source>,
+  order: readonly string[] = [],
+): Entry[] {
   const entries: Entry[] = [];
+  const rankOf = (entry?: Entry): number => (entry?.source ? order.indexOf(entry.source.line) : Infinity);
   let at = -1;
-  for (const draft of lines) at = add(entries, { draft, source: sources.get(idOf(draft)) }, at);
+  for (const draft of lines) {
+    const [entry, before, count] = [{ draft, source: sources.get(idOf(draft)) }, at, entries.length];
+    at = add(entries, entry, at);
+    // What only the second copy has before this line goes before it.
+    for (; entries.length === count && at < before && rankOf(entries[before]) < rankOf(entry); at += 1)
+      entries.splice(at, 0, ...entries.splice(before, 1));
+  }
   return entries;
 }
 

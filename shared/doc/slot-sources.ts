@@ -3,6 +3,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as Y from 'yjs';
+import type { ItemId } from '../domain/ids.ts';
 import type { AgendaItem } from '../domain/meeting.ts';
 import { type CharId, isCount, isTuples } from '../text/crdt/char-ids.ts';
 import type { Clocks, SharedText } from '../text/crdt/model.ts';
@@ -13,7 +14,7 @@ import { type Fields, LAYOUT_FIELDS } from '../text/flatten.ts';
 import { toInline } from '../text/runs.ts';
 import { isDerivedClient } from './derived-writes.ts';
 import { IMPORTED } from './origins.ts';
-import { type Entity, entityOf } from './schema.ts';
+import { type Entity, entityOf, rootOf } from './schema.ts';
 
 export const ITEM_TEXTS = ['prep', 'minutes'] as const;
 export type TextName = (typeof ITEM_TEXTS)[number];
@@ -79,7 +80,38 @@ export function readSources(slot: Entity, name: TextName): Map<string, Source> {
   return sources;
 }
 
-const conversionKey = (client: number): string => `conversions/${client}`;
+const conversionKey = (client: number | ''): string => `conversions/${client}`;
+export const madeByKey = (client: number | ''): string => `madeBy${client}`;
+
+export function wasConverted(item: Entity): boolean {
+  return [...item.keys()].some((key) => key.startsWith(conversionKey('')));
+}
+
+/** The items that somebody gave their slots all at once. */
+export function convertedRounds(doc: Y.Doc): ItemId[] {
+  return [...rootOf(doc, 'items').keys()].filter((id): id is ItemId => {
+    const item = entityOf(doc, 'items', id);
+    return Boolean(item && wasConverted(item));
+  });
+}
+
+/** Removed ones included, by id. */
+export function slotsOf(doc: Y.Doc, round: ItemId): Entity[] {
+  return [...rootOf(doc, 'items').keys()].sort().flatMap((id) => {
+    const slot = entityOf(doc, 'items', id);
+    return slot?.get('parent') === round ? [slot] : [];
+  });
+}
+
+const SEEN = 'seen/';
+
+/** The state vector of each converter. */
+export function seenAtConversions(round: Entity): Map<number, number>[] {
+  return [...round].flatMap(([key, value]) => {
+    const seen = key.startsWith(SEEN) && parseJson(value);
+    return isTuples(seen, 2) ? new Map(seen as Clocks) : [];
+  });
+}
 
 /** Notes the clocks at which `convert` starts and ends, each before a peer can see what follows. No undo takes that back. */
 export function noteConversion(doc: Y.Doc, round: Entity, convert: () => void): void {
@@ -87,6 +119,10 @@ export function noteConversion(doc: Y.Doc, round: Entity, convert: () => void): 
     const clocks = [...conversionClocks(round, doc.clientID), Y.getState(doc.store, doc.clientID)];
     doc.transact(() => round.set(conversionKey(doc.clientID), clocks), IMPORTED);
   };
+  const seen = [...Y.decodeStateVector(Y.encodeStateVector(doc))].filter(
+    ([client]) => !isDerivedClient(client),
+  );
+  doc.transact(() => round.set(`${SEEN}${doc.clientID}`, JSON.stringify(seen)), IMPORTED);
   note();
   try {
     convert();
@@ -95,7 +131,7 @@ export function noteConversion(doc: Y.Doc, round: Entity, convert: () => void): 
   }
 }
 
-function conversionClocks(round: Entity, client: number): number[] {
+export function conversionClocks(round: Entity, client: number): number[] {
   const clocks = round.get(conversionKey(client));
   return Array.isArray(clocks) ? clocks.filter(isCount) : [];
 }
@@ -120,11 +156,16 @@ export function twinSlots(doc: Y.Doc, slots: readonly AgendaItem[]): AgendaItem[
 }
 
 function parseSource(json: string): Source | null {
+  const parsed = parseJson(json);
+  const [line, hash, clocks]: unknown[] = Array.isArray(parsed) ? parsed : [];
+  return typeof line === 'string' && typeof hash === 'string' && isTuples(clocks, 2)
+    ? { line, hash, clocks: clocks as Clocks }
+    : null;
+}
+
+function parseJson(json: unknown): unknown {
   try {
-    const [line, hash, clocks] = JSON.parse(json);
-    return typeof line === 'string' && typeof hash === 'string' && isTuples(clocks, 2)
-      ? { line, hash, clocks }
-      : null;
+    return JSON.parse(String(json));
   } catch {
     return null;
   }

@@ -48,4 +48,7 @@ test('D46: a team that got two slots is named on screen until one is deleted', a
   await page.getByRole('button', { name: 'Actions for Loans desk' }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await notice.waitFor({ state: 'detached' });
+  const edited = page.getByRole('status').filter({ hasText: 'was edited while somebody else' });
+  await page.getByRole('button', { name: 'Mark as checked' }).click();
+  await edited.waitFor({ state: 'detached' });
 });

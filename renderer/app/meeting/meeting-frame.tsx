@@ -38,8 +38,8 @@ import { useMeetingKeys } from '../commands/use-meeting-keys.ts';
 import { ErrorBoundary } from '../errors/error-boundary.tsx';
 import { NotOpened } from '../errors/not-opened.tsx';
 import { MeetingStrips } from '../notices/meeting-strips.tsx';
+import { RoundNotice } from '../notices/round-notice.tsx';
 import { MeetingNotice } from '../notices/series-notices.tsx';
-import { TwinSlotsNotice } from '../notices/twin-slots-notice.tsx';
 import { useConfidentialNotice } from '../notices/use-confidential-notice.ts';
 import { useUnknownItemNotice } from '../notices/use-unknown-item-notice.ts';
 import { PdfOffer } from '../offline/pdf-offer.tsx';
@@ -178,11 +178,11 @@ function OpenFrame(props: MeetingFrameProps) {
               onShowMerge={(id) => beside.show({ kind: 'merge', id })}
               onShowConnection={() => beside.show({ kind: 'connection' })}
               otherwise={
-                <TwinSlotsNotice>
+                <RoundNotice>
                   <MeetingNotice>
                     <PdfOffer />
                   </MeetingNotice>
-                </TwinSlotsNotice>
+                </RoundNotice>
               }
             />
           </MovedOnStrip>

@@ -21,6 +21,7 @@ import { type Entity, entityOf, REMOVED } from '../schema.ts';
 import { entityIn, shellOf } from '../seed-record.ts';
 import {
   ITEM_TEXTS,
+  madeByKey,
   noteConversion,
   noteSource,
   type Source,
@@ -73,7 +74,7 @@ export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[]): bo
       replaceFields(entity, place);
       entity.set(REMOVED, false);
       // Keeps the slot when another who made it undoes that: its lines stay deleted from the round then.
-      entity.set(`madeBy${doc.clientID}`, true);
+      entity.set(madeByKey(doc.clientID), true);
     }
     for (const name of ITEM_TEXTS) {
       const text = itemText(doc, id, name);

@@ -75,7 +75,21 @@ function remove(doc: Y.Doc, pick: number, reworded: Set<string>): string | undef
   spot.siblings.splice(spot.siblings.indexOf(spot.note), 1);
   doc.transact(() => replaceText(present(itemText(doc, spot.id, 'minutes')), spot.text as RichDoc), 'editor');
   const word = present(wordsOf(spot.note)?.text);
-  reworded.add(word);
+  reworded.add(headOf(spot.note));
+  return word;
+}
+
+/** Deletes the second word of a note that nobody has reworded, and returns it. */
+function shorten(doc: Y.Doc, pick: number, reworded: Set<string>): string | undefined {
+  const all = spotsOf(doc).filter(({ note }) => /^x\w+ xlong\d$/.test(wordsOf(note)?.text ?? ''));
+  const spot = all[pick % all.length];
+  const words = spot && wordsOf(spot.note);
+  const [head = '', word] = words?.text?.split(' ') ?? [];
+  const isOnce = all.filter(({ note }) => wordsOf(note)?.text === words?.text).length === 1;
+  if (!spot || !words || !isOnce || reworded.has(head)) return undefined;
+  words.text = head;
+  reworded.add(head);
+  doc.transact(() => replaceText(present(itemText(doc, spot.id, 'minutes')), spot.text as RichDoc), 'editor');
   return word;
 }
 
@@ -85,6 +99,7 @@ test('D46: every word that anybody wrote stands once for each slot of its team, 
     'write',
     'write',
     'delete',
+    'shorten',
     'convert',
     'convert',
     'undo',
@@ -97,8 +112,8 @@ test('D46: every word that anybody wrote stands once for each slot of its team, 
       const scene = createScene();
       const id = scene.item({ title: 'Teams' });
       const teams = list(
-        bullet('Loans', list(bullet('xa1'), bullet('xa2'))),
-        bullet('Archive', list(bullet('xb1'))),
+        bullet('Loans', list(bullet('xa1'), bullet('xa2 xlong1'))),
+        bullet('Archive', list(bullet('xb1 xlong2'))),
       );
       writeRichText(present(itemText(scene.doc, id, 'minutes')), {
         type: 'doc',
@@ -106,11 +121,13 @@ test('D46: every word that anybody wrote stands once for each slot of its team, 
       } as RichDoc);
       const docs = [0, 1, 2].map(() => fork(scene.doc));
       const undo = docs.map((doc) => createUndoManager(doc));
-      const [written, reworded] = [new Set(['xa1', 'xa2', 'xb1']), new Set<string>()];
+      const [written, reworded] = [new Set(['xa1', 'xa2', 'xb1', 'xlong1', 'xlong2']), new Set<string>()];
       for (const [step, [who, kind, pick]] of script.entries()) {
         const doc = present(docs[who]);
         if (kind === 'write' && write(doc, pick, `xw${step}`, reworded)) written.add(`xw${step}`);
-        if (kind === 'delete') written.delete(remove(doc, pick, reworded) ?? '');
+        if (kind === 'delete')
+          for (const word of remove(doc, pick, reworded)?.split(' ') ?? []) written.delete(word);
+        if (kind === 'shorten') written.delete(shorten(doc, pick, reworded) ?? '');
         if (kind === 'convert')
           makeRound(
             doc,

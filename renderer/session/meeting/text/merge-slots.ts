@@ -1,8 +1,9 @@
 import * as Y from 'yjs';
 import { type Delayed, debounce, throttle } from '../../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
-import { mergeSlots, slotsFromLists } from '../../../../shared/doc/merge-slots.ts';
+import { mergeSlots } from '../../../../shared/doc/merge-slots.ts';
 import { rootOf } from '../../../../shared/doc/schema.ts';
+import { convertedRounds } from '../../../../shared/doc/slot-sources.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 
 /** Milliseconds without an edit, so that a line does not move while it is typed. */
@@ -15,7 +16,7 @@ const AT_ONCE = 50;
 export function keepSlotsMerged(doc: Y.Doc, mayEdit: () => boolean): { isWaiting(): boolean; stop: Dispose } {
   const items: unknown = rootOf(doc, 'items');
   const merges = new Map<ItemId, readonly Delayed[]>();
-  let rounds = slotsFromLists(doc);
+  let rounds = new Set(convertedRounds(doc));
   const later = (round: ItemId): void => {
     const merge = (movesLines: boolean) => () => mayEdit() && mergeSlots(doc, round, { movesLines });
     const own = merges.get(round) ?? [throttle(merge(false), AT_ONCE), debounce(merge(true), CALM)];
@@ -24,13 +25,13 @@ export function keepSlotsMerged(doc: Y.Doc, mayEdit: () => boolean): { isWaiting
   };
   const onTransaction = ({ changed, changedParentTypes }: Y.Transaction): void => {
     if ([...changed.keys()].some((type) => type === items || type.parent === items))
-      rounds = slotsFromLists(doc);
+      rounds = new Set(convertedRounds(doc));
     for (const type of rounds.size > 0 ? changedParentTypes.keys() : []) {
       if (!(type instanceof Y.Map) || type.parent !== items) continue;
       for (const id of [type._item?.parentSub, type.get('parent')] as ItemId[]) if (rounds.has(id)) later(id);
     }
   };
-  for (const round of rounds.keys()) later(round);
+  for (const round of rounds) later(round);
   doc.on('afterTransaction', onTransaction);
   return {
     isWaiting: () => [...merges.values()].flat().some((merge) => merge.isPending()),

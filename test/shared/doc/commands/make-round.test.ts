@@ -6,10 +6,11 @@ import {
   slotsOfLists,
 } from '../../../../renderer/session/meeting/agenda/round-slots.ts';
 import { checkDocument } from '../../../../shared/doc/check-document.ts';
-import { removeItem } from '../../../../shared/doc/commands/items.ts';
+import { editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
 import { makeRound } from '../../../../shared/doc/commands/make-round.ts';
 import { addPerson } from '../../../../shared/doc/commands/people.ts';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
+import { markChecked, needsCheck } from '../../../../shared/doc/edited-apart.ts';
 import { partLines } from '../../../../shared/doc/line-ids.ts';
 import { mergeSlots } from '../../../../shared/doc/merge-slots.ts';
 import { readMeeting } from '../../../../shared/doc/read-meeting.ts';
@@ -259,6 +260,8 @@ describe('D46 a line of a list that became a round stands once, in its slot', ()
 
   test.each([
     ['adds words', edited('Fines are down by half.', DESKS), 'Fines are down by half. | Two desks close.'],
+    ['only deletes a word', edited('Fines are.', DESKS), 'Fines are. | Two desks close.'],
+    ['deletes letters', edited('Fine are down', 'Two desk close.'), 'Fine are down | Two desk close.'],
     ['takes a word out', edited(FINES, 'Desks close.'), 'Fines are down. | Desks close.'],
     [
       'adds a line',
@@ -272,6 +275,7 @@ describe('D46 a line of a list that became a round stands once, in its slot', ()
       write(peer, id, content);
       for (const each of convertsToo ? [doc, peer] : [doc]) convert(each, id);
       expect(settle(id, doc, peer)).toEqual(NOTES.with(1, expected));
+      expect(needsCheck(doc, id)).toBe(true);
       const direct = scene();
       write(direct.doc, direct.id, content);
       convert(direct.doc, direct.id);
@@ -340,6 +344,31 @@ describe('D46 a line of a list that became a round stands once, in its slot', ()
     removeItem(doc, present(twins()[0]).id);
     expect(twins()).toEqual([]);
     expect(settle(id, doc, peer)).toContain(NOTES[1]);
+  });
+
+  test('in both versions when words were deleted in the list and others added in the slot', () => {
+    const { doc, id } = scene();
+    const peer = fork(doc);
+    write(peer, id, edited('Fines are.', DESKS));
+    convert(doc, id);
+    write(doc, loans(doc, id), list(bullet('Fines are down. Good.'), bullet(DESKS)));
+    expect(settle(id, doc, peer)).toEqual(NOTES.with(1, `Fines are down. Good. | Fines are. | ${DESKS}`));
+  });
+
+  test('and a move that was made apart is told until somebody has looked', () => {
+    const { doc, id } = scene();
+    const [peer, twin] = [fork(doc), fork(doc)];
+    write(peer, id, edited(DESKS, FINES));
+    for (const each of [doc, twin]) convert(each, id);
+    write(doc, loans(doc, id), list(bullet('Fines are down again.'), bullet(DESKS)));
+    write(doc, id, line('Loans went first.'));
+    settle(id, doc, twin);
+    expect(needsCheck(doc, id)).toBe(false);
+    settle(id, doc, peer);
+    expect(needsCheck(doc, id)).toBe(true);
+    markChecked(peer, id);
+    settle(id, doc, peer);
+    expect(needsCheck(doc, id)).toBe(false);
   });
 
   test('when somebody ticks an action item apart', () => {
@@ -416,6 +445,10 @@ describe('D46 a line of a list that became a round stands once, in its slot', ()
       `${NOTES[0]} | Archive | Order shelves | Ben`,
       'Fines are down again. | Two desks close.',
     ]);
+    expect(outline(doc)).toEqual(['Morning: Teams (Loans)']);
+    editItem(doc, id, { kind: 'topic' });
+    settle(id, doc, peer);
+    expect(outline(doc)).toEqual(['Morning: Teams, Loans']);
   });
 
   test('and what is written in the emptied round afterwards stays there', () => {

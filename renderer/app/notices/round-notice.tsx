@@ -1,0 +1,63 @@
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { throttle } from '../../../shared/base/debounce.ts';
+import { markChecked, needsCheck } from '../../../shared/doc/edited-apart.ts';
+import { twinSlots } from '../../../shared/doc/slot-sources.ts';
+import type { ItemId } from '../../../shared/domain/ids.ts';
+import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
+import { formatList, t } from '../../../shared/i18n/translate.ts';
+import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { Button } from '../../ui/controls/button.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
+
+const LOOK_MS = 1_000;
+
+/** Tells what a merge could not settle in a round that was made from a list (RULES.md, D46). Else it shows `children`. */
+export function RoundNotice({ children }: { readonly children: ReactNode }): ReactNode {
+  const { doc } = useOpenMeeting();
+  const days = useMeeting((meeting) => meeting.days);
+  const rounds = useMemo(
+    () =>
+      agendaItems(days)
+        .filter(({ slots }) => slots.length > 0)
+        .map(({ id, title, slots }) => ({ id, title, twins: twinSlots(doc, slots) })),
+    [doc, days],
+  );
+  const [unchecked, setUnchecked] = useState<ItemId>();
+  useEffect(() => {
+    const look = (): void => setUnchecked(rounds.find(({ id }) => needsCheck(doc, id))?.id);
+    const lookSoon = throttle(look, LOOK_MS);
+    look();
+    if (rounds.length === 0) return;
+    doc.on('update', lookSoon);
+    return () => {
+      doc.off('update', lookSoon);
+      lookSoon.cancel();
+    };
+  }, [doc, rounds]);
+  const round = rounds.find(({ twins }) => twins.length > 0) ?? rounds.find(({ id }) => id === unchecked);
+  if (!round) return children;
+  const slots = formatList([...new Set(round.twins.map(({ title }) => title))]);
+  const check = (): void => {
+    markChecked(doc, round.id);
+    setUnchecked(undefined);
+  };
+  return (
+    <section aria-label={t('app.notice')}>
+      <Strip
+        tone="warn"
+        role="status"
+        actions={
+          !slots && (
+            <Button size="sm" onPress={check}>
+              {t('app.editedApart.checked')}
+            </Button>
+          )
+        }
+      >
+        {slots
+          ? t('app.twinSlots', { round: round.title, slots })
+          : t('app.editedApart', { round: round.title })}
+      </Strip>
+    </section>
+  );
+}
