@@ -21,6 +21,7 @@ const TEN = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I', 'J'];
 const STARTS = [
   { size: 2, rounds: 50 },
   { size: 5, rounds: 20 },
+  { size: 10, rounds: 5 },
 ];
 const SIZES_MB = [1, 5, 20];
 const CUTS: readonly (readonly [CutKind, number])[] = [
