@@ -54,7 +54,7 @@ export function joinMeeting(db: LibraryDb, id: MeetingId, { title, room, now }: 
     await Promise.all([
       db.meetings.put({ ...fresh, ...known, deletedAt: null }),
       listed ? undefined : putDerived(db, id, 0, derived),
-      db.settings.put({ key, value: db.vault.seal(key, value) }),
+      db.settings.put({ key, value: db.vault.encrypt(key, value) }),
     ]);
     return had;
   });

@@ -33,12 +33,12 @@ export function createSettings(db: LibraryDb): Settings {
       return () => subscription.unsubscribe();
     },
     put: async (key, value) => {
-      await db.settings.put({ key, value: db.vault.seal(key, value) });
+      await db.settings.put({ key, value: db.vault.encrypt(key, value) });
     },
     update: (key, change) =>
       db.transaction('rw', db.settings, async () => {
         const value = change(await get(key));
-        await db.settings.put({ key, value: db.vault.seal(key, value) });
+        await db.settings.put({ key, value: db.vault.encrypt(key, value) });
         return value;
       }),
     watch: (key, onChange) => {

@@ -70,7 +70,7 @@ test('a removed editor’s changes reach nobody, and everyone else keeps theirs'
     await app.context.addInitScript(makeLogCuttable, name === 'Cy');
     if (name === 'Cy')
       await app.context.addInitScript(ignoreMessages, [
-        ...encode(PACKET, { type: 'message', kind: 'seal', body: new Uint8Array() }),
+        ...encode(PACKET, { type: 'message', kind: 'rotation', body: new Uint8Array() }),
       ]);
     return app.open(hash);
   };

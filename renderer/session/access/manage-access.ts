@@ -11,14 +11,14 @@ import type { RelayClient } from '../../../shared/relay/client-types.ts';
 import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
 import { type Member, writeRecord } from '../../sync/relay/records.ts';
 import { deliverPolicy, post, RelayError, readEntries, rotateRoom } from '../../sync/relay/room-admin.ts';
-import { writeDeletion } from '../../sync/relay/seal-policy.ts';
+import { writeDeletion } from '../../sync/relay/rotation-policy.ts';
 import { readSeriesEntries, type SeriesEntry, writeSeriesEntry } from '../../sync/relay/series-entry.ts';
 import { addToSeriesLog, emptySeriesLog, rewriteSeriesLog } from '../../sync/relay/series-log.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { readMemories, readMemory, updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { LinkChoice, Room } from '../sync-types.ts';
-import { sealsOf } from './membership.ts';
+import { rotationsOf } from './membership.ts';
 import { isInSeries, replaceSeries, roomOf } from './series-keys.ts';
 import { offerSeries, shareSeries } from './share-series.ts';
 import type { SyncHub } from './sync-hub.ts';
@@ -97,8 +97,8 @@ export async function resetLinks(
         return rewriteSeriesLog(log, to);
       },
     });
-    await replaceSeries(hub, series, next?.access, next?.seal);
-    // Read after the seal, so that a meeting added a moment before it is not missed.
+    await replaceSeries(hub, series, next?.access, next?.rotation);
+    // Read after the rotation, so that a meeting added a moment before it is not missed.
     const listed = readSeriesEntries(series, await readEntries({ ...rotation, keys: relayKeysOf(series) }));
     const others = new Map(listed.map((entry) => [entry.meeting, entry]));
     for (const [id, { room: other }] of memories)
@@ -133,7 +133,7 @@ export async function deleteFromRelays(hub: SyncHub, room: Room): Promise<void> 
   const owner = ownerSigner(room.invite, hub.device);
   const online = hub.pool.online(room.invite.relays);
   if (!owner || online.length === 0) throw new RelayError(owner ? 'offline' : 'forbidden');
-  const earlier = sealsOf(room.seals).filter((seal) => equalBytes(seal.owner, owner.publicKey));
+  const earlier = rotationsOf(room.seals).filter((rotation) => equalBytes(rotation.owner, owner.publicKey));
   for (const policy of [...earlier, relayKeysOf(room.invite).policy])
     await Promise.all(online.map(({ client }) => deliverPolicy(client, owner, writeDeletion(owner, policy))));
 }

@@ -12,7 +12,7 @@ import { readMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
 import { type BackgroundContext, runPass } from './background-pass.ts';
 import { type Checkpoint, loadCheckpoint } from './checkpoints.ts';
-import { pendingSeal } from './membership.ts';
+import { pendingRotation } from './membership.ts';
 import { confirmClosed, keepCopies, savedElsewhere, writeReceipt } from './receipts.ts';
 
 export interface MeetingWatcher {
@@ -103,7 +103,7 @@ export function watchClosedMeeting(
 
   async function round(): Promise<boolean> {
     const checkpoint = await loadCheckpoint(hub.library, room, relay);
-    if (checkpoint && !pendingSeal(room)) await untilWork(checkpoint);
+    if (checkpoint && !pendingRotation(room)) await untilWork(checkpoint);
     recheck = () => {};
     const release = await acquire();
     try {

@@ -31,7 +31,7 @@ export interface Membership {
   register(me: Me): void;
 }
 
-const MAX_SEALS = 20;
+const MAX_ROTATIONS = 20;
 
 export function followMembership(
   { library, device }: SyncHub,
@@ -112,32 +112,32 @@ export function applyRoomEnd({ library, device }: SyncHub, { invite }: Room, end
     if (end.kind === 'deleted') return { ended: 'deleted' };
     if (end.kind === 'excluded')
       return { ended: room.members?.some(({ key }) => key === device.id) ? 'removed' : 'expired' };
-    const remaining = new Set(end.seal.readers.map((key) => bytesToHex(key)));
+    const remaining = new Set(end.rotation.readers.map((key) => bytesToHex(key)));
     return {
       invite: withAccess(room.invite, end.next),
       members: (room.members ?? []).filter(({ key }) => remaining.has(key)),
-      seals: withSeal(room.seals, end.seal),
+      seals: withRotation(room.seals, end.rotation),
     };
   });
 }
 
-/** Stores a seal that came from a peer. A remaining member moves on only after reading the rest of the old log. */
-export async function adoptSeal(shared: SyncHub, room: Room, seal: Policy): Promise<void> {
+/** Stores a rotation that came from a peer. A remaining member moves on only after reading the rest of the old log. */
+export async function adoptRotation(shared: SyncHub, room: Room, rotation: Policy): Promise<void> {
   const hub = await shared.inRoom(room);
-  const end = endOf(seal, hub.device);
+  const end = endOf(rotation, hub.device);
   if (end.kind !== 'rotated') return applyRoomEnd(hub, room, end);
-  return updateRoom(hub.library, room.invite, ({ seals }) => ({ seals: withSeal(seals, seal) }));
+  return updateRoom(hub.library, room.invite, ({ seals }) => ({ seals: withRotation(seals, rotation) }));
 }
 
-/** The seal of the room that this device has yet to move on from. */
-export function pendingSeal({ invite, seals }: Room): Policy | undefined {
-  return sealsOf(seals?.slice(-1)).find((seal) => roomIdOf(seal) === relayKeysOf(invite).room);
+/** The rotation of the room that this device has yet to move on from. */
+export function pendingRotation({ invite, seals }: Room): Policy | undefined {
+  return rotationsOf(seals?.slice(-1)).find((rotation) => roomIdOf(rotation) === relayKeysOf(invite).room);
 }
 
-export function withSeal(seals: Room['seals'], seal: Policy): readonly string[] {
-  return [...new Set([...(seals ?? []), toBase64Url(encode(POLICY, seal))])].slice(-MAX_SEALS);
+export function withRotation(seals: Room['seals'], rotation: Policy): readonly string[] {
+  return [...new Set([...(seals ?? []), toBase64Url(encode(POLICY, rotation))])].slice(-MAX_ROTATIONS);
 }
 
-export function sealsOf(seals: Room['seals'] = []): readonly Policy[] {
-  return seals.flatMap((seal) => decode(POLICY, fromBase64Url(seal) ?? new Uint8Array()) ?? []);
+export function rotationsOf(seals: Room['seals'] = []): readonly Policy[] {
+  return seals.flatMap((rotation) => decode(POLICY, fromBase64Url(rotation) ?? new Uint8Array()) ?? []);
 }

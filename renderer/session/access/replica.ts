@@ -22,7 +22,7 @@ import { updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
 import { loadCheckpoint, saveCheckpoint } from './checkpoints.ts';
-import { applyRoomEnd, followMembership, pendingSeal, sealsOf } from './membership.ts';
+import { applyRoomEnd, followMembership, pendingRotation, rotationsOf } from './membership.ts';
 import { keepCopies, savedElsewhere } from './receipts.ts';
 import type { SyncHub } from './sync-hub.ts';
 
@@ -66,7 +66,7 @@ export async function openReplica(
   const checkpoint = coverage && kept;
   const cursor = checkpoint?.cursor ?? null;
 
-  const log = openRoomLog({ client: relay.client, keys, device, seal: pendingSeal(room) }, cursor);
+  const log = openRoomLog({ client: relay.client, keys, device, rotation: pendingRotation(room) }, cursor);
   const reader = readLog(doc, log, { cursor, coverage: coverage ?? createCoverage() });
   const membership = followMembership(hub, room, log, checkpoint);
   const isUrgent = session?.isUrgent ?? (() => true);
@@ -128,17 +128,17 @@ export async function openReplica(
   }
 
   /** A relay that is new to this room, or was restored, may still have the previous rooms open. */
-  function deliverSeals(): void {
-    for (const seal of [room.seriesSeals, room.seals].flatMap((seals) => sealsOf(seals)))
-      deliverPolicy(relay.client, device, seal).catch(console.warn);
+  function deliverRotations(): void {
+    for (const rotation of [room.seriesSeals, room.seals].flatMap((seals) => rotationsOf(seals)))
+      deliverPolicy(relay.client, device, rotation).catch(console.warn);
   }
 
-  if (!cursor) deliverSeals();
+  if (!cursor) deliverRotations();
   log.listen({
     onReset: () => {
       through = -1;
       copiedSeq = -1;
-      deliverSeals();
+      deliverRotations();
     },
     onLive: () => {
       refusal = null;

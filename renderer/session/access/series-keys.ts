@@ -6,7 +6,7 @@ import { relayKeysOf } from '../../sync/relay/keys.ts';
 import type { RoomMemory } from '../library/rooms/room-memory.ts';
 import { readMemories, updateMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
-import { withSeal } from './membership.ts';
+import { withRotation } from './membership.ts';
 import { TAKEN } from './series-link.ts';
 import type { SyncHub } from './sync-hub.ts';
 
@@ -23,11 +23,11 @@ export async function replaceSeries(
   { library }: SyncHub,
   old: RoomAccess,
   next: RoomAccess | undefined,
-  seal?: Policy,
+  rotation?: Policy,
 ): Promise<void> {
   const replace = ({ room }: RoomMemory): Partial<RoomMemory> => {
     if (!isInSeries(room, old)) return {};
-    const seals = seal && { seriesSeals: withSeal(room.seriesSeals, seal) };
+    const seals = rotation && { seriesSeals: withRotation(room.seriesSeals, rotation) };
     const lost = !next && ({ lostSeries: true } as const);
     return { room: { ...room, invite: withSeries(room.invite, next), ...seals, ...lost } };
   };

@@ -136,7 +136,7 @@ export function watchSeries(
     onEnd: (end) => {
       const rotated = end.kind === 'rotated' ? end : undefined;
       working = working
-        .then(() => replaceSeries(hub, series, rotated?.next, rotated?.seal))
+        .then(() => replaceSeries(hub, series, rotated?.next, rotated?.rotation))
         .catch(console.warn);
     },
   });

@@ -59,9 +59,9 @@ export async function backUpLibrary(
     const device = target === 'backups' ? String(Object(identity).device) : undefined;
     // Only the invite counts: who was last seen changes at every sync.
     const invite = Object(db.vault.open(roomKey(meeting), room)).room;
-    const sealedWith = Object(signingKey).wrappedKey ?? Object(room).room?.wrappedKey;
+    const wrappedKey = Object(signingKey).wrappedKey ?? Object(room).room?.wrappedKey;
     const facts = [await rowKeys(db, meeting), title, date, deleted, attachments.length];
-    const state = String(crc32(encodeAny([...facts, invite, sealedWith, userName, hostedAt])));
+    const state = String(crc32(encodeAny([...facts, invite, wrappedKey, userName, hostedAt])));
     if (state === before?.label?.state && device === before.label.device) return;
     const bytes = encodeArchive({ meeting: row, ...(await readRows(db, meeting)), attachments, ...sharing });
     if (bytes.length > MAX_BACKUP_BYTES) throw new UserError(message('desktop.backup.tooLarge'));

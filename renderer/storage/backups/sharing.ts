@@ -37,7 +37,7 @@ export async function readSharing(db: LibraryDb, id: MeetingId, target: BackupTa
   return {
     // An export is for another device, whose keychain could not open the keys.
     room: target === 'export' ? memory : stored,
-    signingKey: target === 'export' ? key : db.vault.seal(SIGNING_KEY, key),
+    signingKey: target === 'export' ? key : db.vault.encrypt(SIGNING_KEY, key),
     identity: await setting(db, IDENTITY),
     userName: textsOf([Object(await setting(db, PREFERENCES)).name])[0] ?? '',
     hostedAt: relaysOf(room).includes(own[0] ?? '') ? own : [],
@@ -66,7 +66,7 @@ export async function prepareSharing(
     if (!memory) return {};
     await restoreIdentity(db, archive, known, isCopy);
     if (isCopy) return {};
-    await db.settings.put({ key: roomKey(id), value: db.vault.seal(roomKey(id), memory) });
+    await db.settings.put({ key: roomKey(id), value: db.vault.encrypt(roomKey(id), memory) });
     return room && !room.ended ? restoreHosting(db, id, room, archive) : {};
   };
 }
@@ -102,7 +102,7 @@ async function restoreIdentity(
   if (!isNew) return;
   const present = await setting(db, SIGNING_KEY);
   if (present) await keepEarlierKey(db, present);
-  await db.settings.put({ key: SIGNING_KEY, value: db.vault.seal(SIGNING_KEY, key) });
+  await db.settings.put({ key: SIGNING_KEY, value: db.vault.encrypt(SIGNING_KEY, key) });
 }
 
 async function restoreHosting(

@@ -1,6 +1,6 @@
 /** Encrypts the secret part of a setting. Synchronous where it has to work inside a transaction. */
 export interface SettingsVault {
-  seal(key: string, value: unknown): unknown;
+  encrypt(key: string, value: unknown): unknown;
   /** Throws for a value that is locked: taken for absent, it would be overwritten. */
   open(key: string, stored: unknown): unknown;
   /** Asks the keychain if needed; true when `open` will succeed. */
@@ -9,7 +9,7 @@ export interface SettingsVault {
 
 /** A browser has no keychain. */
 export const NO_VAULT: SettingsVault = {
-  seal: (_, value) => value,
+  encrypt: (_, value) => value,
   open: (_, stored) => stored,
   unlock: async () => true,
 };

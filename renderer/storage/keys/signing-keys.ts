@@ -3,7 +3,7 @@
 import type { LibraryDb } from '../library-db.ts';
 import { SIGNING_KEY } from './vault.ts';
 
-/** Prefix of the settings with those earlier keys, each sealed as `SIGNING_KEY` is. */
+/** Prefix of the settings with those earlier keys, each encrypted as `SIGNING_KEY` is. */
 export const EARLIER_KEYS = 'keys.retired:';
 
 /** The present key first. Those that the keychain cannot open are left out. */
@@ -19,8 +19,8 @@ export async function readSigningKeys(db: LibraryDb): Promise<unknown[]> {
   return keys;
 }
 
-/** `stored` is sealed or in the clear, and must be unlocked. */
+/** `stored` is encrypted or in the clear, and must be unlocked. */
 export async function keepEarlierKey(db: LibraryDb, stored: unknown): Promise<void> {
-  const value = db.vault.seal(SIGNING_KEY, db.vault.open(SIGNING_KEY, stored));
+  const value = db.vault.encrypt(SIGNING_KEY, db.vault.open(SIGNING_KEY, stored));
   await db.settings.add({ key: EARLIER_KEYS + crypto.randomUUID(), value });
 }

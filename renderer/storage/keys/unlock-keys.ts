@@ -5,9 +5,9 @@ import type { LibraryDb, SettingRow } from '../library-db.ts';
 import { ROOMS } from '../meeting-rows.ts';
 import { COPIED } from '../safety/copy-meetings.ts';
 import { EARLIER_KEYS, keepEarlierKey } from './signing-keys.ts';
-import { isSealed, SIGNING_KEY, secretOf, type Vault } from './vault.ts';
+import { isEncrypted, SIGNING_KEY, secretOf, type Vault } from './vault.ts';
 
-/** So that every window seals with the same data key. */
+/** So that every window encrypts with the same data key. */
 const CURRENT = 'keys.current';
 /** Prefix of settings that each hold the rows set aside at one start. */
 const LOCKED = 'keys.locked:';
@@ -33,11 +33,11 @@ export async function unlockKeys(
     const batch = value as SettingRow[];
     if ((await lockedAmong(batch, vault)).length === 0) await takeBack(db, key, batch);
   }
-  if (current && (current !== preferred?.value || rows.some(isClear))) await sealAll(db, vault, current);
+  if (current && (current !== preferred?.value || rows.some(isClear))) await encryptAll(db, vault, current);
 }
 
 function isClear({ key, value }: SettingRow): boolean {
-  return !isSealed(secretOf(key, value));
+  return !isEncrypted(secretOf(key, value));
 }
 
 async function secretRows(db: LibraryDb): Promise<SettingRow[]> {
@@ -54,16 +54,16 @@ async function lockedAmong(rows: readonly SettingRow[], vault: Vault): Promise<S
   return locked;
 }
 
-function sealAll(db: LibraryDb, vault: Vault, current: string): Promise<void> {
+function encryptAll(db: LibraryDb, vault: Vault, current: string): Promise<void> {
   return db.transaction('rw', db.settings, async () => {
-    const sealed = (await secretRows(db))
+    const encrypted = (await secretRows(db))
       .filter(isClear)
-      .map(({ key, value }) => ({ key, value: vault.seal(key, value) }));
+      .map(({ key, value }) => ({ key, value: vault.encrypt(key, value) }));
     for (const { key, value } of await db.settings.where('key').startsWith(EARLIER_KEYS).toArray())
-      if (!isSealed(value)) sealed.push({ key, value: vault.seal(SIGNING_KEY, value) });
-    await db.settings.bulkPut([...sealed, { key: CURRENT, value: current }]);
+      if (!isEncrypted(value)) encrypted.push({ key, value: vault.encrypt(SIGNING_KEY, value) });
+    await db.settings.bulkPut([...encrypted, { key: CURRENT, value: current }]);
     // The safety copies still hold them in the clear; this has them written again.
-    if (sealed.length > 0) await db.settings.delete(COPIED);
+    if (encrypted.length > 0) await db.settings.delete(COPIED);
   });
 }
 

@@ -10,13 +10,13 @@ import type { SettingsVault } from './settings-vault.ts';
 export const SIGNING_KEY = 'identity.key';
 
 /** In base64, because safety copies are JSON. */
-interface Sealed {
+interface Encrypted {
   readonly wrappedKey: string;
   readonly ciphertext: string;
 }
 
 export interface Vault extends SettingsVault {
-  /** Chooses the data key to seal with: `preferred` if it unwraps, else a new one. `null` without a keychain. */
+  /** Chooses the data key to encrypt with: `preferred` if it unwraps, else a new one. `null` without a keychain. */
   chooseKey(preferred: unknown): Promise<string | null>;
 }
 
@@ -25,7 +25,7 @@ export function secretOf(key: string, value: unknown): unknown {
   return key.startsWith(ROOMS) ? Object(value).room : undefined;
 }
 
-export function isSealed(secret: unknown): secret is Sealed {
+export function isEncrypted(secret: unknown): secret is Encrypted {
   return typeof Object(secret).wrappedKey === 'string';
 }
 
@@ -51,7 +51,7 @@ export function createVault(keychain: Keychain): Vault {
 
   function open(key: string, stored: unknown): unknown {
     const secret = secretOf(key, stored);
-    if (!isSealed(secret)) return stored;
+    if (!isEncrypted(secret)) return stored;
     return withSecret(
       key,
       stored,
@@ -61,7 +61,7 @@ export function createVault(keychain: Keychain): Vault {
 
   return {
     open,
-    seal(key, value) {
+    encrypt(key, value) {
       const secret = secretOf(key, value);
       if (!secret || !current) return value;
       return withSecret(key, value, {

@@ -8,8 +8,8 @@ import { type LinksOptions, openLinks } from './links.ts';
 import { type Counters, createProtocol, type ProtocolOptions } from './protocol.ts';
 
 export interface MeshOptions extends ProtocolOptions, LinksOptions {
-  /** A peer says that the owner has sealed the room. Returns whether that is true. */
-  readonly onSeal?: ((seal: Uint8Array) => boolean) | undefined;
+  /** A peer says that the owner has closed the room. Returns whether that is true. */
+  readonly onRotation?: ((rotation: Uint8Array) => boolean) | undefined;
 }
 
 export interface Mesh extends Transport {
@@ -18,8 +18,8 @@ export interface Mesh extends Transport {
   retryNow(): void;
   /** Lifts a ban. */
   allow(device: string): void;
-  /** Says goodbye, after passing on `seal`. */
-  leave(seal?: Uint8Array): void;
+  /** Says goodbye, after passing on `rotation`. */
+  leave(rotation?: Uint8Array): void;
 }
 
 const TICK_MS = 1_000;
@@ -53,7 +53,7 @@ export function joinMesh(options: MeshOptions): Mesh {
     onMessage: (peer, kind, bytes) => {
       if (kind === 'frame' || kind === 'heartbeat') protocol.receive(peer, kind, bytes);
       else if (kind === 'file') for (const listener of fileListeners) listener.onMessage(peer.hello, bytes);
-      else if (!options.onSeal?.(bytes)) banList.strike(peer.hello, 'bad frame');
+      else if (!options.onRotation?.(bytes)) banList.strike(peer.hello, 'bad frame');
     },
     onDatagram: ({ hello }, bytes) => {
       for (const listener of datagramListeners) listener(hello.session, bytes);
@@ -83,14 +83,14 @@ export function joinMesh(options: MeshOptions): Mesh {
     state.setState(read());
   }
 
-  function leave(seal?: Uint8Array): void {
+  function leave(rotation?: Uint8Array): void {
     if (hasLeft) return;
     hasLeft = true;
     const peers = [...protocol.peers.values()];
     clearInterval(timer);
     protocol.dispose();
     // Last, because the first release closes a link on a message that it does not know.
-    if (seal) for (const { connection } of peers) connection.send('seal', seal);
+    if (rotation) for (const { connection } of peers) connection.send('rotation', rotation);
     links.close();
   }
 

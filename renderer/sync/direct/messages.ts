@@ -62,8 +62,8 @@ const float64 = bigEndian('Float64', 8);
 const body = bytes(0, MAX_MESSAGE_BYTES);
 const name = text(MAX_NAME);
 
-/** `seal`: the owner's signed end of the room. */
-const kind = oneOf(['frame', 'heartbeat', 'file', 'seal']);
+/** `rotation`: the owner's signed end of the room. */
+const kind = oneOf(['frame', 'heartbeat', 'file', 'rotation']);
 export type MessageKind = Decoded<typeof kind>;
 
 /** One message of a data channel. */

@@ -12,10 +12,10 @@ export function encrypt(key: Uint8Array, context: string, plain: Uint8Array): Ui
 }
 
 /** `null` unless it was made with this key and context. */
-export function decrypt(key: Uint8Array, context: string, sealed: Uint8Array): Uint8Array | null {
+export function decrypt(key: Uint8Array, context: string, encrypted: Uint8Array): Uint8Array | null {
   return orNull(() =>
-    xchacha20poly1305(key, sealed.subarray(0, NONCE_BYTES), utf8ToBytes(context)).decrypt(
-      sealed.subarray(NONCE_BYTES),
+    xchacha20poly1305(key, encrypted.subarray(0, NONCE_BYTES), utf8ToBytes(context)).decrypt(
+      encrypted.subarray(NONCE_BYTES),
     ),
   );
 }

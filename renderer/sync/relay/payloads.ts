@@ -59,7 +59,7 @@ export const SIGNED_MEMBER = struct({ member: MEMBER, signature: bytes(64) });
 export const GRANT = struct({ recipient: bytes(32), ephemeralKey: bytes(32), envelope: encryptedAccess });
 export type Grant = Decoded<typeof GRANT>;
 
-/** The data of a policy that seals a room: the next room's keys, encrypted for each remaining device. */
+/** The data of a policy that closes a room: the next room's keys, encrypted for each remaining device. */
 export const ROTATION = struct({
   ephemeralKey: bytes(32),
   /** In the order of the policy's readers. */

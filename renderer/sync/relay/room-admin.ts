@@ -13,7 +13,7 @@ import { roomIdOf, type Signer } from '../../../shared/relay/signing.ts';
 import { type DeviceKey, ownerSigner, relayKeysOf } from './keys.ts';
 import { type LogEntry, type Member, mergeMembers, writeMemberRecord } from './records.ts';
 import { openRoomLog, type RoomEnd, type RoomLog, type RoomTarget } from './room-log.ts';
-import { writeSeal } from './seal-policy.ts';
+import { writeRotation } from './rotation-policy.ts';
 
 export class RelayError extends Error {
   readonly code: Refusal | 'offline';
@@ -79,13 +79,13 @@ export interface Rotation {
 }
 
 /**
- * Moves a room's members to new keys. The seal is the only commit point: the owner learns the new keys from it like
+ * Moves a room's members to new keys. The rotation is the only commit point: the owner learns the new keys from it like
  * everyone else, so a crash leaves either the old room or the new one in force. `null`: the room is gone.
  */
 export function rotateRoom(
   access: RoomAccess,
   rotation: Rotation,
-): Promise<{ readonly access: RoomAccess; readonly seal: Policy } | null> {
+): Promise<{ readonly access: RoomAccess; readonly rotation: Policy } | null> {
   const { client, device, known, remove } = rotation;
   const keys = relayKeysOf(access);
   return withLog({ client, device, keys }, async (log, entries, end) => {
@@ -104,9 +104,9 @@ export function rotateRoom(
       ...members.map((member) => writeMemberRecord(nextKeys, device, member)),
       ...(rotation.carry?.(entries, access, next) ?? []),
     ]);
-    const seal = writeSeal(owner, keys.policy, next, members);
-    await orThrow(log.requests.setPolicy(seal));
-    return { access: next, seal };
+    const rotation = writeRotation(owner, keys.policy, next, members);
+    await orThrow(log.requests.setPolicy(rotation));
+    return { access: next, rotation };
   });
 }
 

@@ -8,19 +8,19 @@ import { decrypt, encrypt } from './cipher.ts';
 import type { DeviceKey, RelayKeys } from './keys.ts';
 import { EPHEMERAL, type Ephemeral } from './payloads.ts';
 import { type LogEntry, readRecord } from './records.ts';
-import { openSeal } from './seal-policy.ts';
+import { openRotation } from './rotation-policy.ts';
 
 export interface RoomTarget {
   readonly client: RelayClient;
   readonly keys: RelayKeys;
   readonly device: DeviceKey;
-  /** The room's verified seal, if a peer has already passed it on. */
-  readonly seal?: Policy | undefined;
+  /** The room's verified rotation, if a peer has already passed it on. */
+  readonly rotation?: Policy | undefined;
 }
 
 export type RoomEnd =
-  | { readonly kind: 'rotated'; readonly next: RoomAccess; readonly seal: Policy }
-  /** Sealed, with no keys for this device. */
+  | { readonly kind: 'rotated'; readonly next: RoomAccess; readonly rotation: Policy }
+  /** Closed, with no keys for this device. */
   | { readonly kind: 'excluded' }
   | { readonly kind: 'deleted' };
 
@@ -31,7 +31,7 @@ export interface RoomListener {
   onLive?(cursor: Cursor, sinceSnapshot: number): void;
   onInterrupted?(reason: Refusal | 'offline'): void;
   /** The room's keys are no longer current. Comes at once, ahead of queued entries. */
-  onSealed?(seal: Policy): void;
+  onRotated?(rotation: Policy): void;
   /** For `rotated`, after the room's last entry. */
   onEnd?(end: RoomEnd): void;
   onEphemeral?(message: Ephemeral, peer: string): void;
@@ -56,19 +56,19 @@ export interface RoomLog {
 /** Verifying a backlog in JavaScript yields to the page after this long. */
 const SLICE_MS = 30;
 
-export function endOf(seal: Policy, device: DeviceKey): RoomEnd {
-  if (seal.deleted) return { kind: 'deleted' };
-  const next = openSeal(seal, device);
-  return next ? { kind: 'rotated', next, seal } : { kind: 'excluded' };
+export function endOf(rotation: Policy, device: DeviceKey): RoomEnd {
+  if (rotation.deleted) return { kind: 'deleted' };
+  const next = openRotation(rotation, device);
+  return next ? { kind: 'rotated', next, rotation } : { kind: 'excluded' };
 }
 
-export function openRoomLog({ client, keys, device, seal }: RoomTarget, from: Cursor | null): RoomLog {
+export function openRoomLog({ client, keys, device, rotation }: RoomTarget, from: Cursor | null): RoomLog {
   const listeners = new Set<RoomListener>();
   let queue: Promise<void> = Promise.resolve();
   let cursor = from;
   let live = false;
   let history = false;
-  const known = seal && endOf(seal, device);
+  const known = rotation && endOf(rotation, device);
   let rotated = known?.kind === 'rotated' ? known : null;
   let subscription = subscribe();
 
@@ -114,11 +114,11 @@ export function openRoomLog({ client, keys, device, seal }: RoomTarget, from: Cu
     subscription = subscribe();
   }
 
-  function onPolicy(seal: Policy): void {
-    for (const listener of listeners) listener.onSealed?.(seal);
-    const how = endOf(seal, device);
+  function onPolicy(rotation: Policy): void {
+    for (const listener of listeners) listener.onRotated?.(rotation);
+    const how = endOf(rotation, device);
     rotated = how.kind === 'rotated' ? how : null;
-    // A sealed room admits remaining members by their device keys, to read what they have missed.
+    // A closed room admits remaining members by their device keys, to read what they have missed.
     if (rotated) resubscribe();
     else end(how);
   }
@@ -127,7 +127,7 @@ export function openRoomLog({ client, keys, device, seal }: RoomTarget, from: Cu
     return client.subscribe({
       room: keys.room,
       signer: rotated ? device : keys.signer,
-      policy: rotated?.seal ?? keys.policy,
+      policy: rotated?.rotation ?? keys.policy,
       cursor,
       history,
       onPolicy,

@@ -1,11 +1,11 @@
 // A direct link proves only the edit secret, which a removed editor still knows. So links are set up only while a relay
-// confirms that the room is not sealed. Links that are already open need no relay.
+// confirms that the room is not closed. Links that are already open need no relay.
 
 import type { Transport, TransportState } from '../../../sync/transport.ts';
 
 const WAIT_MS = 3_000;
 
-/** A relay too full to create the room has no seal for it either. */
+/** A relay too full to create the room has no rotation for it either. */
 function isConfirmed({ forwarded, problem }: TransportState): boolean {
   return forwarded === true || problem === 'server-full';
 }

@@ -8,10 +8,10 @@ import { joinMesh, type Mesh, type MeshOptions } from '../../../sync/direct/mesh
 import { relayKeysOf } from '../../../sync/relay/keys.ts';
 import type { OnlineRelay } from '../../../sync/relay/relay-pool.ts';
 import { createRelayTransport } from '../../../sync/relay/relay-transport.ts';
-import { readSeal } from '../../../sync/relay/seal-policy.ts';
+import { readRotation } from '../../../sync/relay/rotation-policy.ts';
 import type { Transport } from '../../../sync/transport.ts';
 import { createTransportGroup } from '../../../sync/transport-group.ts';
-import { adoptSeal, pendingSeal } from '../../access/membership.ts';
+import { adoptRotation, pendingRotation } from '../../access/membership.ts';
 import { openReplica, type ReplicaOptions } from '../../access/replica.ts';
 import type { SyncHub } from '../../access/sync-hub.ts';
 import { requiresKeyCheck } from '../../library/rooms/room-memory.ts';
@@ -19,7 +19,7 @@ import { checkKeys } from './key-check.ts';
 
 export interface Transports {
   readonly transport: Transport;
-  /** `null` for a viewer, in a sealed room, and in a browser without WebRTC. */
+  /** `null` for a viewer, in a closed room, and in a browser without WebRTC. */
   readonly mesh: Pick<Mesh, 'counters' | 'allow'> | null;
   retryNow(): void;
   leave(): Promise<void>;
@@ -33,7 +33,7 @@ export function openTransports(
   const { stored, room } = source;
   const { secret, relays, writeKey } = room.invite;
   const group = createTransportGroup();
-  const canLink = !writeKey && !pendingSeal(room) && (!hub || typeof RTCPeerConnection === 'function');
+  const canLink = !writeKey && !pendingRotation(room) && (!hub || typeof RTCPeerConnection === 'function');
   const mesh = canLink
     ? joinMesh({
         ...self,
@@ -42,7 +42,7 @@ export function openTransports(
         keys: deriveRoomKeys(secret),
         relays,
         beforeSignal: () => (hub && hasLog ? checkKeys(group.state, () => requiresKeyCheck(checked)) : null),
-        onSeal,
+        onRotation,
       })
     : null;
   const isUrgent = (): boolean => group.state.getState().peers.some(({ path }) => path === 'server');
@@ -50,11 +50,11 @@ export function openTransports(
   let checked = room;
   let closing: Promise<unknown> = Promise.resolve();
 
-  function onSeal(bytes: Uint8Array): boolean {
-    const seal = readSeal(relayKeysOf(room.invite).room, bytes);
-    if (!hub || !seal) return false;
+  function onRotation(bytes: Uint8Array): boolean {
+    const rotation = readRotation(relayKeysOf(room.invite).room, bytes);
+    if (!hub || !rotation) return false;
     mesh?.leave(bytes);
-    adoptSeal(hub, room, seal).catch(console.warn);
+    adoptRotation(hub, room, rotation).catch(console.warn);
     return true;
   }
 
@@ -70,7 +70,7 @@ export function openTransports(
       if (stopped) return void replica.close();
       const transport = createRelayTransport(replica, { ...self, isUrgent });
       const remove = group.add(transport);
-      replica.log.listen({ onSealed: (seal) => mesh?.leave(encode(POLICY, seal)) });
+      replica.log.listen({ onRotated: (rotation) => mesh?.leave(encode(POLICY, rotation)) });
       detach = () => {
         remove();
         transport.dispose();

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { adoptSeal, sealsOf } from '../../../../renderer/session/access/membership.ts';
+import { adoptRotation, rotationsOf } from '../../../../renderer/session/access/membership.ts';
 import { inheritSeries } from '../../../../renderer/session/access/series-link.ts';
 import { NO_ROOM } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
@@ -99,7 +99,7 @@ test('a removal outlasts restoring the relay to before it', async () => {
   await eventually(() => ben.room(id)).toMatchObject({ ended: 'removed' });
 });
 
-test('a seal that came from a peer is delivered to a relay that lacks it, and the old log is still read', async () => {
+test('a rotation that came from a peer is delivered to a relay that lacks it, and the old log is still read', async () => {
   const { server, ana, ben, id, open, invite, member } = await startTeam();
   await ben.join(invite);
   await member('Ben');
@@ -109,11 +109,11 @@ test('a seal that came from a peer is delivered to a relay that lacks it, and th
   await server.backUp();
   await targetOf(ana, invite, invite);
   await open.sync.resetLinks(null);
-  const seal = await vi.waitUntil(async () => sealsOf((await ana.room(id))?.seals)[0], 30_000);
+  const rotation = await vi.waitUntil(async () => rotationsOf((await ana.room(id))?.seals)[0], 30_000);
   await ana.quit();
   await server.restore();
 
-  await adoptSeal(ben.hub, await vi.waitUntil(() => ben.room(id)), seal);
+  await adoptRotation(ben.hub, await vi.waitUntil(() => ben.room(id)), rotation);
   ben.launch();
   await eventually(async () => (await ben.room(id))?.invite.secret).toEqual(
     (await ana.room(id))?.invite.secret,

@@ -143,15 +143,15 @@ describe('a link', () => {
     expect(files.map((each) => Buffer.compare(each, file))).toEqual(taken.filter(Boolean).map(() => 0));
   });
 
-  it('passes a seal on before it closes', async () => {
+  it('passes a rotation on before it closes', async () => {
     const world = createWorld();
-    const onSeal = vi.fn(() => true);
-    const [anna, ben] = [world.join('anna'), world.join('ben', { onSeal })];
+    const onRotation = vi.fn(() => true);
+    const [anna, ben] = [world.join('anna'), world.join('ben', { onRotation })];
     await pass(3_000);
     anna.type('last words');
     anna.mesh.leave(Uint8Array.of(1, 2));
     await pass(100);
-    expect([onSeal.mock.calls, ben.text.toString(), names(ben)]).toEqual([
+    expect([onRotation.mock.calls, ben.text.toString(), names(ben)]).toEqual([
       [[Uint8Array.of(1, 2)]],
       'last words',
       [],

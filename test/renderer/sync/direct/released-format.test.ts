@@ -31,7 +31,7 @@ test.each<[string, Packet]>([
   ['02', { type: 'activate' }],
   ['0301', { type: 'goodbye', refused: true }],
   ['04010708', { type: 'message', kind: 'heartbeat', body }],
-  ['04030708', { type: 'message', kind: 'seal', body }],
+  ['04030708', { type: 'message', kind: 'rotation', body }],
   ['0502000000010000012c0708', { type: 'firstChunk', kind: 'file', id: 1, total: 300, body }],
   ['06000000010708', { type: 'nextChunk', id: 1, body }],
   ['07', { type: 'receipt' }],

@@ -9,7 +9,7 @@ import {
   writeMemberRecord,
   writeRecord,
 } from '../../../../renderer/sync/relay/records.ts';
-import { openSeal, readSeal, writeSeal } from '../../../../renderer/sync/relay/seal-policy.ts';
+import { openRotation, readRotation, writeRotation } from '../../../../renderer/sync/relay/rotation-policy.ts';
 import { SERVER } from '../../../../renderer/sync/transport.ts';
 import { type Codec, decode, encode } from '../../../../shared/relay/codec.ts';
 import { POLICY } from '../../../../shared/relay/messages.ts';
@@ -66,39 +66,39 @@ describe('whatever a relay lets through, a member', () => {
   });
 });
 
-test('a seal gives each remaining device the keys of its role, and others none', () => {
-  const seal = writeSeal(owner, editor.policy, next, [member(owner, 'edit'), member(ben, 'view')]);
-  expect([owner, ben, cy].map((device) => openSeal(seal, device))).toEqual([
+test('a rotation gives each remaining device the keys of its role, and others none', () => {
+  const rotation = writeRotation(owner, editor.policy, next, [member(owner, 'edit'), member(ben, 'view')]);
+  expect([owner, ben, cy].map((device) => openRotation(rotation, device))).toEqual([
     next,
     relayKeysOf(next).viewAccess,
     null,
   ]);
-  expect(openSeal(seal, { ...cy, publicKey: owner.publicKey })).toBeNull();
+  expect(openRotation(rotation, { ...cy, publicKey: owner.publicKey })).toBeNull();
   fc.assert(
     fc.property(
-      mutated(seal.data),
-      (data) => void expect([null, next]).toContainEqual(openSeal({ ...seal, data }, owner)),
+      mutated(rotation.data),
+      (data) => void expect([null, next]).toContainEqual(openRotation({ ...rotation, data }, owner)),
     ),
     { seed: 1, numRuns: 200 },
   );
 });
 
-test('a seal from a peer counts only if the owner signed it for this room', () => {
-  const read = (policy: Policy) => readSeal(editor.room, encode(POLICY, policy));
-  const seal = writeSeal(owner, editor.policy, next, [member(owner, 'edit')]);
-  const bens = writeSeal(ben, editor.policy, next, [member(ben, 'edit')]);
-  expect(read(seal)).toEqual(seal);
+test('a rotation from a peer counts only if the owner signed it for this room', () => {
+  const read = (policy: Policy) => readRotation(editor.room, encode(POLICY, policy));
+  const rotation = writeRotation(owner, editor.policy, next, [member(owner, 'edit')]);
+  const bens = writeRotation(ben, editor.policy, next, [member(ben, 'edit')]);
+  expect(read(rotation)).toEqual(rotation);
   for (const other of [
     editor.policy,
     bens,
     { ...bens, owner: owner.publicKey },
-    writeSeal(owner, relayKeysOf(next).policy, next, []),
+    writeRotation(owner, relayKeysOf(next).policy, next, []),
   ])
     expect(read(other)).toBeNull();
   fc.assert(
     fc.property(
-      mutated(encode(POLICY, seal)),
-      (input) => void expect([null, seal]).toContainEqual(readSeal(editor.room, input)),
+      mutated(encode(POLICY, rotation)),
+      (input) => void expect([null, rotation]).toContainEqual(readRotation(editor.room, input)),
     ),
     { seed: 1, numRuns: 200 },
   );

@@ -1,4 +1,4 @@
-// The policy that seals a room. It ends all writing there and hands the next room's keys to the devices that remain.
+// The policy that closes a room. It ends all writing there and hands the next room's keys to the devices that remain.
 
 import { equalBytes } from '@noble/ciphers/utils.js';
 import { hexToBytes } from '@noble/hashes/utils.js';
@@ -12,7 +12,7 @@ import type { DeviceKey } from './keys.ts';
 import { ROTATION } from './payloads.ts';
 import type { Member } from './records.ts';
 
-export function writeSeal(
+export function writeRotation(
   owner: Signer,
   { salt }: Policy,
   next: RoomAccess,
@@ -28,14 +28,14 @@ export function writeSeal(
 }
 
 /** The keys of the next room; `null` when this device got none. */
-export function openSeal({ data, readers }: Policy, device: DeviceKey): RoomAccess | null {
+export function openRotation({ data, readers }: Policy, device: DeviceKey): RoomAccess | null {
   const rotation = decode(ROTATION, data);
   const envelope = rotation?.envelopes[readers.findIndex((key) => equalBytes(key, device.publicKey))];
   return rotation && envelope ? openEnvelope({ ...rotation, envelope }, device) : null;
 }
 
-/** `null` unless the bytes are a seal or deletion of this room, signed by its owner. */
-export function readSeal(room: RoomId, bytes: Uint8Array): Policy | null {
+/** `null` unless the bytes are a rotation or deletion of this room, signed by its owner. */
+export function readRotation(room: RoomId, bytes: Uint8Array): Policy | null {
   const policy = decode(POLICY, bytes);
   return policy && policy.version > 0 && verifyPolicy(room, policy) ? policy : null;
 }
