@@ -24,11 +24,15 @@ export interface Room {
   readonly self?: string;
   /** Access is over: this device was removed, its link was reset before it joined, or the owner stopped sharing. */
   readonly ended?: 'removed' | 'expired' | 'deleted';
-  /** The policies that closed the earlier rooms of the meeting and of its series, in base64url. */
+  /** The key rotations that closed the earlier rooms of the meeting and of its series, in base64url. */
   readonly seals?: readonly string[];
   readonly seriesSeals?: readonly string[];
   /** It was in a series whose link stopped working for this device. It comes back with a new link. */
-  readonly lostSeries?: true;
+  readonly lostSeries?: true | undefined;
+  /** Its rooms from before that can no longer be erased. */
+  readonly wasHandedOver?: true;
+  /** This device became a viewer while it had changes that nobody else has. */
+  readonly hasUnsendable?: true | undefined;
   /** The keys of a series link that was shown. The series is shared once the link is copied or used. */
   readonly offered?: RoomAccess | undefined;
   /** Keys of the members who are still to be sent the series. */
@@ -39,6 +43,18 @@ export interface Room {
 }
 
 export type { BanReason, Member };
+
+/** Any change of access gives new keys to all who stay, so earlier links stop working. An empty one does only that. */
+export interface AccessChange {
+  /** New roles by the members' keys; `null` removes. */
+  readonly roles?: Readonly<Record<string, MemberRole | null>>;
+  /** The next owner. The present one stays as an editor. */
+  readonly owner?: Member;
+  /** Takes the meeting out of its series, and erases it from its relays. */
+  readonly stopsSharing?: boolean;
+}
+
+export type OnProgress = (progress: { readonly done: number; readonly total: number }) => void;
 
 export interface LinkChoice {
   readonly role: MemberRole;
@@ -193,10 +209,10 @@ export interface MeetingSync {
   inviteFor(choice: LinkChoice, how?: 'preview'): Promise<Invite>;
   /** Owner only: shares the series, and gives it to these members in their roles. Needs no connection. */
   bringAlong(members: readonly Member[]): Promise<void>;
-  /** Owner only: moves all members but `remove` to new keys. Earlier links stop working. */
-  resetLinks(remove: Member | null): Promise<void>;
+  /** Owner only, for all that the meeting's series link covers. Once begun, it is finished in the background if it rejects. */
+  changeAccess(change: AccessChange, onProgress?: OnProgress): Promise<void>;
   /** Owner only: erases the meeting from its relays. Everyone keeps their copy. */
-  stopSharing(): Promise<void>;
+  stopSharing(onProgress?: OnProgress): Promise<void>;
   /** Replaces the relays, for all members and for all that its series link covers. */
   setRelays(relays: readonly string[]): Promise<void>;
   /** Stays a copy on this computer, no longer connected. */

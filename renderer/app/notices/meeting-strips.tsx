@@ -3,6 +3,7 @@
 
 import { Check, Lock, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useAccess, useOpenMeeting, useSaveState } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
@@ -17,7 +18,8 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
   const [repaired, setRepaired] = useState(false);
   const access = useAccess();
   const { state, problem, retry } = useSaveState();
-  const { doc } = useOpenMeeting();
+  const { doc, sync } = useOpenMeeting();
+  const hasUnsendable = useStore(sync.room, ({ room }) => room?.hasUnsendable);
   const { drop } = useToasts();
   // An undo that is offered after the meeting was left would reach nothing.
   useEffect(() => () => drop('meeting'), [drop]);
@@ -37,6 +39,7 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
       <Notice>
         <Strip tone={access.reason === 'view-only' ? 'neutral' : 'warn'} icon={<Lock />}>
           {t(`app.readOnly.${access.reason}`)}
+          {access.reason === 'view-only' && hasUnsendable && ` ${t('app.readOnly.unsendable')}`}
         </Strip>
       </Notice>
     );

@@ -15,6 +15,7 @@ import styles from '../app.module.css';
 import { Failure } from '../errors/failure.tsx';
 import type { BesideMeeting } from '../meeting/beside.ts';
 import { preloadView } from '../meeting/meeting-code.ts';
+import { AccessNotices } from '../notices/access-notices.tsx';
 import { HomeNotices } from '../notices/series-notices.tsx';
 import { useBackupOffer } from '../saving/use-backup-offer.tsx';
 import { Busy } from './busy.tsx';
@@ -196,7 +197,14 @@ function LibraryPlaces(props: PlacesProps) {
           allHref={`#${MEETINGS}`}
           deletedHref={`#${DELETED}`}
           offer={restore.offer}
-          notices={place.kind === 'home' && <HomeNotices all={kept.all} />}
+          notices={
+            place.kind === 'home' && (
+              <>
+                <AccessNotices all={kept.all} />
+                <HomeNotices all={kept.all} />
+              </>
+            )
+          }
           tasks={place.kind === 'home' && <HomeTasks />}
         />
       ) : (

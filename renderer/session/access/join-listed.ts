@@ -63,6 +63,7 @@ export async function joinListed(
     if (leftSeriesOf === owner) return purgeStored(library, meeting);
     if (taken.has(nameOf(entry))) return false;
     if (room?.ended && room.lostSeries) return hasSeriesOwner(series, room.invite);
+    if (room?.lostSeries && !room.invite.series) return roomOf(room.invite) === roomOf(access);
     if (room)
       return isInSeries(room, series) && (roomOf(room.invite) === roomOf(access) || room.ended !== undefined);
     return !taken.has(meeting) && (await library.logEnd(meeting)) === 0;

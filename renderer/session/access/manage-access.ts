@@ -1,4 +1,4 @@
-// What the Share dialog does: links by role and scope, removing people, moving to other relays, ending the sharing.
+// What the Share dialog does: links by role and scope, moving to other relays, ending the sharing.
 // Operations that need a relay reject with a RelayError.
 
 import { equalBytes } from '@noble/ciphers/utils.js';
@@ -7,19 +7,14 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { type Invite, type RoomAccess, withAccess, withSeries } from '../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
-import type { RelayClient } from '../../../shared/relay/client-types.ts';
 import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
 import { type Member, writeRecord } from '../../sync/relay/records.ts';
-import { deliverPolicy, post, RelayError, readEntries, rotateRoom } from '../../sync/relay/room-admin.ts';
+import { deliverPolicy, post, RelayError } from '../../sync/relay/room-admin.ts';
 import { writeDeletion } from '../../sync/relay/rotation-policy.ts';
-import { readSeriesEntries, type SeriesEntry, writeSeriesEntry } from '../../sync/relay/series-entry.ts';
-import { addToSeriesLog, emptySeriesLog, rewriteSeriesLog } from '../../sync/relay/series-log.ts';
-import { listMeetings } from '../library/read-library.ts';
 import { readMemories, readMemory, updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
-import type { Me } from '../services.tsx';
 import type { LinkChoice, Room } from '../sync-types.ts';
 import { rotationsOf } from './membership.ts';
-import { isInSeries, replaceSeries, roomOf } from './series-keys.ts';
+import { isInSeries, replaceSeries } from './series-keys.ts';
 import { offerSeries, shareSeries } from './share-series.ts';
 import type { SyncHub } from './sync-hub.ts';
 
@@ -57,79 +52,8 @@ export async function bringAlong(
   }));
 }
 
-/**
- * Rotates the keys of a meeting, and of its series with all its meetings. The series goes first, so that no new key is
- * listed where the removed person reads. This meeting goes last, so that after a failure they are still listed in it.
- */
-export async function resetLinks(
-  hub: SyncHub,
-  room: Room,
-  { user, name }: Me,
-  remove: string | null,
-  /** For a meeting that is about to be deleted from its relays. */
-  isSeriesOnly = false,
-): Promise<void> {
-  const { library, device } = hub;
-  const { series, meeting, relays } = room.invite;
-  if (!ownerSigner(room.invite, device)) throw new RelayError('forbidden');
-  const self: Member = { key: device.id, user, name, role: 'edit' };
-  const rotation = { client: clientOf(hub, relays), device, remove, known: [self] };
-  const memories = await readMemories(library);
-  // Before there are new keys: a link that was only shown stops working too, and whoever is removed is sent nothing.
-  for (const [id, { room: other }] of memories)
-    if (
-      (other?.offered && id === meeting) ||
-      (other?.toGrant?.length && (id === meeting || (series && isInSeries(other, series))))
-    )
-      await updateRoom(library, other.invite, ({ toGrant }) => ({
-        offered: undefined,
-        toGrant: toGrant?.filter((key) => key !== remove),
-      }));
-  if (series && ownerSigner(series, device)) {
-    const next = await rotateRoom(series, {
-      ...rotation,
-      carry: (entries, from, to) => {
-        const log = addToSeriesLog(emptySeriesLog(), from, entries);
-        if (isSeriesOnly) {
-          log.listed.delete(meeting);
-          log.withdrawn.set(meeting, roomOf(room.invite));
-        }
-        return rewriteSeriesLog(log, to);
-      },
-    });
-    await replaceSeries(hub, series, next?.access, next?.rotation);
-    // Read after the rotation, so that a meeting added a moment before it is not missed.
-    const listed = readSeriesEntries(series, await readEntries({ ...rotation, keys: relayKeysOf(series) }));
-    const others = new Map(listed.map((entry) => [entry.meeting, entry]));
-    for (const [id, { room: other }] of memories)
-      if (isInSeries(other, series)) others.set(id, { ...other.invite, access: other.invite });
-    const here = new Set(
-      (await listMeetings(library)).flatMap(({ id, deletedAt }) => (deletedAt === null ? id : [])),
-    );
-    const absent: SeriesEntry[] = [];
-    for (const [id, entry] of others) {
-      if (id === meeting || !ownerSigner(entry.access, device)) continue;
-      const local = memories.get(id)?.room;
-      const client = clientOf(hub, local?.invite.relays ?? relays);
-      const moved = await rotateRoom(entry.access, {
-        ...rotation,
-        client,
-        known: [self, ...(local?.members ?? [])],
-      });
-      if (moved && !(local && here.has(id))) absent.push({ ...entry, access: moved.access });
-    }
-    // The series' watcher lists the new keys only of the meetings that this device syncs.
-    if (next && absent.length > 0)
-      await post(
-        { ...rotation, keys: relayKeysOf(next.access) },
-        absent.map((entry) => writeSeriesEntry(next.access, entry)),
-      );
-  }
-  if (!isSeriesOnly) await rotateRoom(room.invite, { ...rotation, known: [self, ...(room.members ?? [])] });
-}
-
 /** Erases the meeting from its reachable relays, under its present and earlier keys. */
-export async function deleteFromRelays(hub: SyncHub, room: Room): Promise<void> {
+export async function deleteFromRelays(hub: SyncHub, room: Pick<Room, 'invite' | 'seals'>): Promise<void> {
   const owner = ownerSigner(room.invite, hub.device);
   const online = hub.pool.online(room.invite.relays);
   if (!owner || online.length === 0) throw new RelayError(owner ? 'offline' : 'forbidden');
@@ -186,15 +110,9 @@ export async function leaveLink(hub: SyncHub, series: RoomAccess): Promise<void>
     isInSeries(follows ? all.get(follows)?.room : room, series),
   );
   // First, so that the series' watcher takes none of them back.
-  await replaceSeries(hub, series, undefined);
+  await replaceSeries(hub, series, null);
   const left = { room: null, follows: undefined, leftSeriesOf: bytesToHex(relayKeysOf(series).policy.owner) };
   await hub.library.together(() =>
     Promise.all(covered.map(([id]) => updateMemory(hub.library, id, () => left))),
   );
-}
-
-function clientOf({ pool }: SyncHub, relays: readonly string[]): RelayClient {
-  const [relay] = pool.online(relays);
-  if (!relay) throw new RelayError('offline');
-  return relay.client;
 }

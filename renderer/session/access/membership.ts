@@ -1,7 +1,6 @@
 // Follows what a meeting's log says about access: who has joined, new keys, its series, removal, and a move to other relays.
 
 import { equalBytes } from '@noble/ciphers/utils.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
 import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
 import { roleOf, withAccess } from '../../../shared/invite/invite.ts';
 import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
@@ -10,14 +9,16 @@ import { POLICY } from '../../../shared/relay/messages.ts';
 import type { Policy } from '../../../shared/relay/protocol.ts';
 import { roomIdOf } from '../../../shared/relay/signing.ts';
 import { openEnvelope } from '../../sync/relay/envelopes.ts';
-import { relayKeysOf } from '../../sync/relay/keys.ts';
+import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
 import type { Grant, Payload } from '../../sync/relay/payloads.ts';
 import { type Member, mergeMembers, writeMemberRecord } from '../../sync/relay/records.ts';
 import type { RoomEnd, RoomLog } from '../../sync/relay/room-log.ts';
 import { endOf } from '../../sync/relay/room-log.ts';
+import { isFinal, membersAfter } from '../../sync/relay/rotation-policy.ts';
 import { hasSeriesOwner } from '../../sync/relay/series-entry.ts';
 import { cleanName } from '../identity.ts';
-import { updateRoom } from '../library/rooms/shared-meetings.ts';
+import { sameInvite, unsentIn } from '../library/rooms/room-memory.ts';
+import { updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
 import type { Checkpoint } from './checkpoints.ts';
@@ -42,6 +43,8 @@ export function followMembership(
   let registeredAs = self === device.id ? (known?.registeredAs ?? null) : null;
   let registeredBy = known?.registeredBy;
   let listedUser = members?.find(({ key }) => key === device.id)?.user;
+  /** While the log is read from its start: the members whom it has not listed so far. */
+  let unlisted = known ? [] : (members ?? []);
   let attempted: string | null = null;
   let move: Extract<Payload, { type: 'relays' }> | null = null;
 
@@ -68,6 +71,7 @@ export function followMembership(
   log.listen({
     onReset: () => {
       registeredAs = null;
+      unlisted = members ?? [];
     },
     onEntries: (entries) => {
       const joined: Member[] = [];
@@ -77,6 +81,7 @@ export function followMembership(
         if (entry.type !== 'relays' || entry.revision <= (move?.revision ?? 0)) continue;
         if (entry.relays.length > 0 && entry.relays.every(isRelayAddress)) move = entry;
       }
+      unlisted = unlisted.filter(({ key }) => !joined.some((member) => member.key === key));
       const own = joined.findLast(({ key, role }) => key === device.id && role === roleOf(invite));
       registeredAs = own?.name ?? registeredAs;
       listedUser = own?.user ?? listedUser;
@@ -86,6 +91,9 @@ export function followMembership(
     },
     onLive: () => {
       attempted = null;
+      // After a hand-over or a restore the log lacks those who are away.
+      for (const member of invite.owner && ownerSigner(invite, device) ? unlisted : [])
+        if (member.key !== device.id) void log.append(writeMemberRecord(log.keys, device, member));
       applyMove();
     },
   });
@@ -108,16 +116,24 @@ export function followMembership(
 }
 
 export function applyRoomEnd({ library, device }: SyncHub, { invite }: Room, end: RoomEnd): Promise<void> {
-  return updateRoom(library, invite, (room) => {
+  const changeOf = (room: Room, unsent: number): Partial<Room> => {
     if (end.kind === 'deleted') return { ended: 'deleted' };
     if (end.kind === 'excluded')
       return { ended: room.members?.some(({ key }) => key === device.id) ? 'removed' : 'expired' };
-    const remaining = new Set(end.rotation.readers.map((key) => bytesToHex(key)));
+    const hasUnsendable = roleOf(end.next) === 'view' && (unsent > 0 || room.hasUnsendable);
     return {
       invite: withAccess(room.invite, end.next),
-      members: (room.members ?? []).filter(({ key }) => remaining.has(key)),
+      members: membersAfter(end.rotation, room.members ?? []),
       seals: withRotation(room.seals, end.rotation),
+      hasUnsendable: hasUnsendable || undefined,
+      ...(isFinal(end.rotation) && { wasHandedOver: true }),
     };
+  };
+  return updateMemory(library, invite.meeting, (memory) => {
+    const { room } = memory;
+    return room && sameInvite(room.invite, invite)
+      ? { room: { ...room, ...changeOf(room, unsentIn(memory)) } }
+      : {};
   });
 }
 

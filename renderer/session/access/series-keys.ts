@@ -3,11 +3,14 @@
 import { type RoomAccess, withSeries } from '../../../shared/invite/invite.ts';
 import type { Policy } from '../../../shared/relay/protocol.ts';
 import { relayKeysOf } from '../../sync/relay/keys.ts';
+import { mergeMembers } from '../../sync/relay/records.ts';
+import { membersAfter } from '../../sync/relay/rotation-policy.ts';
 import type { RoomMemory } from '../library/rooms/room-memory.ts';
 import { readMemories, updateMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
 import { withRotation } from './membership.ts';
 import { TAKEN } from './series-link.ts';
+import { membersIn, readSeriesMembers, seriesMembersKey } from './series-members.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export const roomOf = (access: RoomAccess): string => relayKeysOf(access).room;
@@ -22,14 +25,20 @@ export function isInSeries(room: Room | null | undefined, series: RoomAccess): r
 export async function replaceSeries(
   { library }: SyncHub,
   old: RoomAccess,
-  next: RoomAccess | undefined,
-  rotation?: Policy,
+  moved: { readonly next: RoomAccess; readonly rotation: Policy } | null,
 ): Promise<void> {
+  if (moved) {
+    const members = membersAfter(moved.rotation, await readSeriesMembers(library.settings, old));
+    await library.settings.update(seriesMembersKey(moved.next), (kept) =>
+      mergeMembers([...members, ...membersIn(kept)]),
+    );
+  }
   const replace = ({ room }: RoomMemory): Partial<RoomMemory> => {
     if (!isInSeries(room, old)) return {};
-    const seals = rotation && { seriesSeals: withRotation(room.seriesSeals, rotation) };
-    const lost = !next && ({ lostSeries: true } as const);
-    return { room: { ...room, invite: withSeries(room.invite, next), ...seals, ...lost } };
+    const facts = moved
+      ? { seriesSeals: withRotation(room.seriesSeals, moved.rotation) }
+      : ({ lostSeries: true } as const);
+    return { room: { ...room, invite: withSeries(room.invite, moved?.next), ...facts } };
   };
   const covered = [...(await readMemories(library))].filter(([, { room }]) => isInSeries(room, old));
   await library.together(() => Promise.all(covered.map(([id]) => updateMemory(library, id, replace))));

@@ -1,15 +1,11 @@
 // Which documents of a series its link covers, and adding more. A series has one link, which each of them carries.
 
 import { equalBytes } from '@noble/ciphers/utils.js';
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { isDerivedId } from '../../../shared/domain/series/next-id.ts';
 import type { Instant, TimeZone } from '../../../shared/domain/time.ts';
-import type { RoomAccess } from '../../../shared/invite/invite.ts';
 import { MAX_RELAYS } from '../../../shared/invite/invite-code.ts';
-import { readSecretOf } from '../../../shared/invite/room-keys.ts';
 import type { Library } from '../../storage/library.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import type { RoomMemory } from '../library/rooms/room-memory.ts';
@@ -18,11 +14,6 @@ import type { Room } from '../sync-types.ts';
 import { canExtendSeries } from './series-link.ts';
 
 export type MemoryOf = (id: MeetingId) => RoomMemory;
-
-/** The setting with the devices that have joined by a series link. */
-export function seriesMembersKey(series: RoomAccess): string {
-  return `series.members.${bytesToHex(sha256(readSecretOf(series)))}`;
-}
 
 export function documentsOf(
   all: readonly MeetingSummary[],

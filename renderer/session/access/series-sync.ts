@@ -5,7 +5,7 @@ import { debounce } from '../../../shared/base/debounce.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { type RoomAccess, roleOf } from '../../../shared/invite/invite.ts';
 import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
-import { mergeMembers, writeGrants, writeMemberRecord } from '../../sync/relay/records.ts';
+import { type Member, mergeMembers, writeGrants, writeMemberRecord } from '../../sync/relay/records.ts';
 import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import { orThrow, post } from '../../sync/relay/room-admin.ts';
 import { openRoomLog } from '../../sync/relay/room-log.ts';
@@ -20,7 +20,7 @@ import { priorityOf } from './download-order.ts';
 import { joinListed } from './join-listed.ts';
 import type { MeetingWatcher } from './meeting-watcher.ts';
 import { isInSeries, replaceSeries, roomOf } from './series-keys.ts';
-import { seriesMembersKey } from './series-sharing.ts';
+import { membersIn, seriesMembersKey } from './series-members.ts';
 
 export interface SharedSeries {
   readonly series: RoomAccess;
@@ -44,7 +44,7 @@ export function watchSeries(
   const isOwner = ownerSigner(series, device) !== null;
   const log = openRoomLog({ client, keys, device }, null);
   let known = emptySeriesLog();
-  let membersKept = 0;
+  let membersKept = -1;
   let working: Promise<void> = Promise.resolve();
   let isQueued = false;
   const retry = debounce(recheck, RETRY_MS);
@@ -53,10 +53,21 @@ export function watchSeries(
     const { user, name } = me();
     if (!known.members.some((member) => member.key === device.id && member.role === role))
       await orThrow(log.append(writeMemberRecord(keys, device, { key: device.id, user, name, role })));
+    if (known.members.length === membersKept) return;
+    const listed = [...known.members];
+    const kept = await keepMembers();
+    // After a hand-over or a restore the log lacks those who are away.
+    for (const member of isOwner ? kept : [])
+      if (!listed.some(({ key }) => key === member.key))
+        await orThrow(log.append(writeMemberRecord(keys, device, member)));
+    membersKept = listed.length;
+  }
+
+  function keepMembers(): Promise<readonly Member[]> {
     const members = known.members.map((member) => ({ ...member, name: cleanName(member.name) }));
-    if (members.length !== membersKept)
-      await library.settings.put(seriesMembersKey(series), mergeMembers(members));
-    membersKept = members.length;
+    return library.settings.update(seriesMembersKey(series), (kept) =>
+      mergeMembers([...membersIn(kept), ...members]),
+    );
   }
 
   /** The keys under which the log is still to list a meeting. */
@@ -127,6 +138,7 @@ export function watchSeries(
   log.listen({
     onReset: () => {
       known = emptySeriesLog();
+      membersKept = -1;
     },
     onEntries: (more) => {
       addToSeriesLog(known, series, more);
@@ -134,9 +146,9 @@ export function watchSeries(
     },
     onLive: recheck,
     onEnd: (end) => {
-      const rotated = end.kind === 'rotated' ? end : undefined;
       working = working
-        .then(() => replaceSeries(hub, series, rotated?.next, rotated?.rotation))
+        .then(keepMembers)
+        .then(() => replaceSeries(hub, series, end.kind === 'rotated' ? end : null))
         .catch(console.warn);
     },
   });

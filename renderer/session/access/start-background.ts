@@ -8,6 +8,7 @@ import type { Me, Services } from '../services.tsx';
 import type { BackgroundSync } from './background-sync.ts';
 import type { RelayService } from './relay-service.ts';
 import { canExtendSeries } from './series-link.ts';
+import { type StoredChange, watchChanges } from './stored-changes.ts';
 
 export function startBackgroundSync(
   { library, host, now }: Pick<Services, 'library' | 'host' | 'now'>,
@@ -16,6 +17,7 @@ export function startBackgroundSync(
 ): Dispose {
   const off = createDisposer();
   let meetings: readonly SharedMeeting[] = [];
+  let changes: readonly StoredChange[] = [];
   let background: BackgroundSync | null = null;
   let loading: Promise<void> | null = null;
   let retryNow = (): void => {};
@@ -33,8 +35,8 @@ export function startBackgroundSync(
       warns = !warns;
       host.setUnsent(warns);
     }
-    background?.update(meetings, new Set(relays.claimed.getState().map(({ id }) => id)));
-    if (loading || !meetings.some(({ room }) => room)) return;
+    background?.update(meetings, new Set(relays.claimed.getState().map(({ id }) => id)), changes);
+    if (loading || (changes.length === 0 && !meetings.some(({ room }) => room))) return;
     loading = load().then(update, (error: unknown) => {
       console.warn('Background sync could not start', error);
       loading = null;
@@ -46,7 +48,16 @@ export function startBackgroundSync(
     update();
   }
 
-  off.add(() => show([]));
+  off.add(() => {
+    changes = [];
+    show([]);
+  });
+  off.add(
+    watchChanges(library.settings, (all) => {
+      changes = all;
+      update();
+    }),
+  );
   off.add(watchSharedMeetings(library, show));
   off.add(relays.claimed.subscribe(update));
   off.add(host.onResumed(() => (background ? retryNow() : update())));

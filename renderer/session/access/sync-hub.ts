@@ -16,7 +16,7 @@ export interface SyncHub {
   readonly pool: RelayPool;
   readonly device: DeviceKey;
   /** The same with the key that this device has in that room: a restored meeting keeps its own. */
-  inRoom(room: Room): Promise<SyncHub>;
+  inRoom(room: Pick<Room, 'invite' | 'self'>): Promise<SyncHub>;
   /** Whether this relay's acknowledgement means that another computer's disk has the change. */
   isOtherDisk(relay: OnlineRelay): Promise<boolean>;
 }

@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { RoomAccess } from '../../../shared/invite/invite.ts';
-import { readMember } from '../library/rooms/read-room.ts';
 import { useServices } from '../services.tsx';
 import type { Member } from '../sync-types.ts';
-import { seriesMembersKey } from './series-sharing.ts';
+import { membersIn, seriesMembersKey } from './series-members.ts';
 
 /** The devices that have joined by a series link, as far as this one has heard. */
 export function useSeriesMembers(series: RoomAccess | undefined): readonly Member[] {
@@ -11,5 +10,5 @@ export function useSeriesMembers(series: RoomAccess | undefined): readonly Membe
   const key = series && seriesMembersKey(series);
   const [kept, setKept] = useState<unknown>();
   useEffect(() => (key ? settings.watch(key, setKept) : undefined), [settings, key]);
-  return key && Array.isArray(kept) ? kept.flatMap(readMember) : [];
+  return key ? membersIn(kept) : [];
 }

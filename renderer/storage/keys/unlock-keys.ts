@@ -5,7 +5,7 @@ import type { LibraryDb, SettingRow } from '../library-db.ts';
 import { ROOMS } from '../meeting-rows.ts';
 import { COPIED } from '../safety/copy-meetings.ts';
 import { EARLIER_KEYS, keepEarlierKey } from './signing-keys.ts';
-import { isEncrypted, SIGNING_KEY, secretOf, type Vault } from './vault.ts';
+import { isEncrypted, SECRETS, SIGNING_KEY, secretOf, type Vault } from './vault.ts';
 
 /** So that every window encrypts with the same data key. */
 const CURRENT = 'keys.current';
@@ -42,7 +42,7 @@ function isClear({ key, value }: SettingRow): boolean {
 
 async function secretRows(db: LibraryDb): Promise<SettingRow[]> {
   const [rooms, signing] = await Promise.all([
-    db.settings.where('key').startsWith(ROOMS).toArray(),
+    db.settings.where('key').startsWithAnyOf(ROOMS, SECRETS).toArray(),
     db.settings.get(SIGNING_KEY),
   ]);
   return rooms.concat(signing ?? []).filter(({ key, value }) => secretOf(key, value));
@@ -83,6 +83,8 @@ function takeBack(db: LibraryDb, name: string, batch: readonly SettingRow[]): Pr
       .filter(isRoom)
       .filter(({ key }) => meetings.has(key.slice(ROOMS.length) as MeetingId));
     await db.settings.bulkPut(rooms.filter(({ key }) => !shared.has(key)));
+    for (const row of batch.filter(({ key }) => key.startsWith(SECRETS)))
+      if (!(await db.settings.get(row.key))) await db.settings.put(row);
     // New meetings get the key that more of the present ones were shared with.
     const candidates = [batch.find(({ key }) => key === SIGNING_KEY), await db.settings.get(SIGNING_KEY)];
     if (rooms.length < shared.size) candidates.reverse();

@@ -8,6 +8,10 @@ import { ROOMS } from '../meeting-rows.ts';
 import type { SettingsVault } from './settings-vault.ts';
 
 export const SIGNING_KEY = 'identity.key';
+/** Prefix of other settings that are secret as a whole. */
+export const SECRETS = 'secret:';
+
+const isSecret = (key: string): boolean => key === SIGNING_KEY || key.startsWith(SECRETS);
 
 /** In base64, because safety copies are JSON. */
 interface Encrypted {
@@ -21,7 +25,7 @@ export interface Vault extends SettingsVault {
 }
 
 export function secretOf(key: string, value: unknown): unknown {
-  if (key === SIGNING_KEY) return value;
+  if (isSecret(key)) return value;
   return key.startsWith(ROOMS) ? Object(value).room : undefined;
 }
 
@@ -30,7 +34,7 @@ export function isEncrypted(secret: unknown): secret is Encrypted {
 }
 
 function withSecret(key: string, value: unknown, secret: unknown): unknown {
-  return key === SIGNING_KEY ? secret : { ...Object(value), room: secret };
+  return isSecret(key) ? secret : { ...Object(value), room: secret };
 }
 
 export function createVault(keychain: Keychain): Vault {

@@ -1,16 +1,13 @@
 // Attachments on a relay. To the file exchange the relay looks like one more peer, so that downloads resume and are
 // verified in the same way. A file is stored as its encrypted pieces and then its manifest, which marks it complete.
 
-import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
-import { bytesToHex, concatBytes, hexToBytes } from '@noble/hashes/utils.js';
 import { isSha256 } from '../../../shared/domain/files/file-pieces.ts';
-import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
-import { deriveKey } from '../../../shared/invite/room-keys.ts';
 import type { FileShelf } from '../blobs/exchange-types.ts';
 import { type FileMessage, readFileMessage, writeFileMessage } from '../blobs/file-message.ts';
 import { createLender, type Question } from '../blobs/lender.ts';
 import type { FileChannel, FileListener, Hello } from '../transport.ts';
-import { decrypt, encrypt, orNull } from './cipher.ts';
+import { blobNamesOf, MANIFEST } from './blob-names.ts';
+import { decrypt, encrypt } from './cipher.ts';
 import { writeRecord } from './records.ts';
 import { orThrow, RelayError } from './room-admin.ts';
 import type { RoomLog } from './room-log.ts';
@@ -32,15 +29,10 @@ export interface BlobOptions {
   readonly listed: () => readonly string[];
 }
 
-const NONCE_BYTES = 12;
-const MANIFEST = 'm.';
 const RETRY_MS = 15_000;
 
 export function openBlobStore(log: RoomLog, { server, shelf, listed }: BlobOptions): BlobStore {
-  const [blobKey, nameKey] = [
-    deriveKey(log.keys.contentKey, 'blob'),
-    deriveKey(log.keys.contentKey, 'blob-name'),
-  ];
+  const { key: blobKey, manifestOf, piecesOf, hashOf } = blobNamesOf(log.keys);
   const listeners = new Set<FileListener>();
   const lender = createLender(shelf, () => true);
   const notHere = new Set<string>();
@@ -56,25 +48,8 @@ export function openBlobStore(log: RoomLog, { server, shelf, listed }: BlobOptio
   const due = (): readonly string[] =>
     listed().filter((file) => isSha256(file) && !stored.has(file) && !notHere.has(file));
 
-  /** Deterministic encryption of the hash: members agree on the name, and the relay cannot recognise a known file. */
-  function nameOf(sha256: string): string {
-    const nonce = deriveKey(nameKey, sha256, NONCE_BYTES);
-    return toBase64Url(concatBytes(nonce, chacha20poly1305(nameKey, nonce).encrypt(hexToBytes(sha256))));
-  }
-
-  function hashOf(name: string): string[] {
-    const bytes = fromBase64Url(name.slice(MANIFEST.length));
-    const hash =
-      bytes &&
-      orNull(() =>
-        chacha20poly1305(nameKey, bytes.subarray(0, NONCE_BYTES)).decrypt(bytes.subarray(NONCE_BYTES)),
-      );
-    return hash?.length === 32 ? [bytesToHex(hash)] : [];
-  }
-
-  const piecesOf = (sha256: string): string => `p.${nameOf(sha256)}.`;
   const blobName = (asked: Question): string =>
-    asked.kind === 'ask-piece' ? piecesOf(asked.sha256) + asked.index : MANIFEST + nameOf(asked.sha256);
+    asked.kind === 'ask-piece' ? piecesOf(asked.sha256) + asked.index : manifestOf(asked.sha256);
 
   function tell(bytes: Uint8Array): void {
     for (const listener of listeners) listener.onMessage(server, bytes);

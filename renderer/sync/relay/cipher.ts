@@ -4,6 +4,8 @@ import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 
 const NONCE_BYTES = 24;
+/** The nonce and the tag. */
+export const CIPHER_OVERHEAD = NONCE_BYTES + 16;
 
 /** `context` is authenticated too, so that a ciphertext made for one purpose is useless for another. */
 export function encrypt(key: Uint8Array, context: string, plain: Uint8Array): Uint8Array {

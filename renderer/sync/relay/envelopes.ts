@@ -2,10 +2,10 @@
 
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import { concatBytes, hexToBytes } from '@noble/hashes/utils.js';
-import { decodeAccess, encodeAccess } from '../../../shared/invite/access-code.ts';
+import { decodeAccess, encodeAccess, MAX_ACCESS_BYTES } from '../../../shared/invite/access-code.ts';
 import type { MemberRole, RoomAccess } from '../../../shared/invite/invite.ts';
 import { deriveKey } from '../../../shared/invite/room-keys.ts';
-import { decrypt, encrypt, orNull } from './cipher.ts';
+import { CIPHER_OVERHEAD, decrypt, encrypt, orNull } from './cipher.ts';
 import { type DeviceKey, relayKeysOf } from './keys.ts';
 
 /** One for each recipient, with the keys of their role. */
@@ -23,6 +23,11 @@ export function writeEnvelopes(
     return encrypt(envelopeKey(shared, ephemeralKey, recipient), 'envelope', encodeAccess(access[role]));
   });
   return { ephemeralKey, envelopes };
+}
+
+/** Every member can tell: a viewer's access has one key more. */
+export function roleOfEnvelope({ length }: Uint8Array): MemberRole {
+  return length === MAX_ACCESS_BYTES + CIPHER_OVERHEAD ? 'view' : 'edit';
 }
 
 /** `null` unless it is for this device. */

@@ -15,6 +15,7 @@ import {
   union,
 } from '../../../shared/relay/codec.ts';
 import { MAX_POLICY_KEYS, MAX_RECORD_BYTES } from '../../../shared/relay/protocol.ts';
+import { CIPHER_OVERHEAD } from './cipher.ts';
 
 /** UTF-8, cut to `max` UTF-16 code units. */
 export function text(max: number): Codec<string> {
@@ -28,7 +29,7 @@ export function text(max: number): Codec<string> {
 const id = identifier(1, 64);
 const name = text(120);
 const update = bytes(0, MAX_RECORD_BYTES);
-const encryptedAccess = bytes(0, MAX_ACCESS_BYTES + 40);
+const encryptedAccess = bytes(0, MAX_ACCESS_BYTES + CIPHER_OVERHEAD);
 
 export const MAX_RANKS = 100_000;
 

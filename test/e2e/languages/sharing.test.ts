@@ -64,7 +64,7 @@ test('sharing, joining and removing', { timeout: 120_000 }, async () => {
     await press(page, 'common.cancel');
   }
   await byRole(page.getByRole('dialog'), 'button', 'common.removeNamed', { name }).click();
-  await check(page, 'remove', 'share.remove.others');
+  await check(page, 'remove', 'share.change.others');
   await press(page, 'common.remove');
   await guest.getByText(t('share.ended.removed')).waitFor();
   await guest.locator('[data-connection-chip]').click();

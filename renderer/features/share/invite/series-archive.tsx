@@ -14,7 +14,7 @@ import type { Room } from '../../../session/sync-types.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
-import { Question } from '../members/room-questions.tsx';
+import { Question } from '../members/question.tsx';
 import styles from './series-archive.module.css';
 
 /** For the series page. Shows nothing for a series that is private, or shared whole. */

@@ -2,13 +2,16 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../../shared/invite/invite.ts';
+import { coversInvite } from '../../../session/access/stored-changes.ts';
+import { useUnfinishedChanges } from '../../../session/access/use-unfinished-changes.ts';
 import { useMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
-import type { Member } from '../../../session/sync-types.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
-import { isOwner } from '../members/access-words.ts';
+import { type AccessAsk, AccessQuestion, ResetQuestion } from '../members/access-question.tsx';
+import { isOwner, ownerKey } from '../members/access-words.ts';
 import { MemberList } from '../members/member-list.tsx';
-import { KeepQuestion, LeaveQuestion, ResetQuestion, StopQuestion } from '../members/room-questions.tsx';
+import { KeepQuestion, LeaveQuestion, StopQuestion } from '../members/room-questions.tsx';
+import { usePeopleWithAccess } from '../members/use-people-with-access.ts';
 import type { RelayPreference } from '../network/connect-ways.tsx';
 import { useOwnServer } from '../network/use-own-server.ts';
 import { NetworkDetails, OtherDevices } from '../network/ways-part.tsx';
@@ -29,8 +32,12 @@ export function ShareDialog(props: ShareDialogProps) {
   const point = useOwnServer();
   const series = useSeriesChoice(room);
   const isMeeting = useMeeting(({ meta }) => !meta.kind);
-  const [asks, setAsks] = useState<Member | 'reset' | 'stop' | 'leave' | 'keep' | null>(null);
+  const [asks, setAsks] = useState<AccessAsk | 'reset' | 'stop' | 'leave' | 'keep' | null>(null);
   const close = () => setAsks(null);
+  const people = usePeopleWithAccess(room);
+  const isUnfinished = useUnfinishedChanges().some((change) => room && coversInvite(change, room.invite));
+  const isSeries = room?.invite.series !== undefined;
+  const question = { scope: isSeries ? 'series' : 'meeting', isUnfinished, onClose: close } as const;
   const { relay, onRelay, onClose } = props;
   const needsWay = room !== null && isOnlyLocal(room.invite) && roleOf(room.invite) === 'edit';
   const wasShared = useRef(room !== null);
@@ -58,24 +65,28 @@ export function ShareDialog(props: ShareDialogProps) {
           </div>
         ) : room ? (
           <div className={styles.sections}>
-            <InvitePart room={room} own={point.own} series={series} />
+            {isUnfinished ? (
+              <p role="status">{t('share.change.unfinished')}</p>
+            ) : (
+              <InvitePart room={room} own={point.own} series={series} />
+            )}
             {needsWay && <OtherDevices room={room} relay={relay} onRelay={onRelay} />}
-            <MemberList room={room} onRemove={setAsks} />
+            <MemberList room={room} people={people} onAsk={isOwner(room) && !isUnfinished ? setAsks : null} />
             {!needsWay && <NetworkDetails room={room} />}
             <div className={styles.acts}>
               {isOwner(room) && (
                 <>
-                  <Button size="sm" onPress={() => setAsks('reset')}>
+                  <Button size="sm" isDisabled={isUnfinished} onPress={() => setAsks('reset')}>
                     {t('share.reset.open')}
                   </Button>
                   {isMeeting && (
-                    <Button size="sm" onPress={() => setAsks('stop')}>
+                    <Button size="sm" isDisabled={isUnfinished} onPress={() => setAsks('stop')}>
                       {t('share.stop.open')}
                     </Button>
                   )}
                 </>
               )}
-              <Button size="sm" onPress={() => setAsks('leave')}>
+              <Button size="sm" isDisabled={isUnfinished} onPress={() => setAsks('leave')}>
                 {t('share.leave.open')}
               </Button>
             </div>
@@ -84,16 +95,24 @@ export function ShareDialog(props: ShareDialogProps) {
           <FirstShare point={point} relay={relay} onRelay={onRelay} />
         )}
       </Dialog>
-      {asks !== null && asks !== 'stop' && asks !== 'leave' && asks !== 'keep' && (
-        <ResetQuestion
-          remove={asks === 'reset' ? null : asks}
-          isSeries={room?.invite.series !== undefined}
+      {asks === 'reset' && <ResetQuestion {...question} />}
+      {asks !== null && typeof asks === 'object' && <AccessQuestion {...asks} {...question} />}
+      {asks === 'stop' && (
+        <StopQuestion
+          isSeries={isSeries}
+          isUnfinished={isUnfinished}
+          wasHandedOver={room?.wasHandedOver === true}
           onClose={close}
         />
       )}
-      {asks === 'stop' && <StopQuestion isSeries={room?.invite.series !== undefined} onClose={close} />}
       {asks === 'keep' && <KeepQuestion onClose={close} />}
-      {asks === 'leave' && <LeaveQuestion isSeries={room?.invite.series !== undefined} onClose={close} />}
+      {asks === 'leave' && (
+        <LeaveQuestion
+          isSeries={isSeries}
+          isNeeded={room?.self === (room && ownerKey(room)) && people.length > 0}
+          onClose={close}
+        />
+      )}
     </>
   );
 }

@@ -1,73 +1,130 @@
+import type { ReactNode } from 'react';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../../shared/invite/invite.ts';
 import { usePeopleHere } from '../../../session/meeting/meeting-context.tsx';
 import { markOf } from '../../../session/meeting/people/use-people.ts';
 import { useServices } from '../../../session/services.tsx';
-import type { Member, Room } from '../../../session/sync-types.ts';
+import type { Room } from '../../../session/sync-types.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Select } from '../../../ui/controls/select.tsx';
 import { Avatar } from '../../../ui/display/avatar.tsx';
 import styles from '../invite/share-dialog.module.css';
 import row from '../status/person-row.module.css';
-import { isOwner, ownerKey } from './access-words.ts';
+import type { AccessAsk } from './access-question.tsx';
+import { ownerKey } from './access-words.ts';
+import type { PersonWithAccess } from './people-with-access.ts';
 
-/** Everyone who has joined, online or not: one row per device. */
-export function MemberList({
-  room,
-  onRemove,
-}: {
+export interface MemberListProps {
   readonly room: Room;
-  readonly onRemove: (member: Member) => void;
-}) {
+  readonly people: readonly PersonWithAccess[];
+  /** Given to the owner. */
+  readonly onAsk: ((ask: AccessAsk) => void) | null;
+}
+
+/** Everyone who has joined, online or not. */
+export function MemberList({ room, people, onAsk }: MemberListProps): ReactNode {
   const { me } = useServices();
-  const here = usePeopleHere();
-  const self: Member = { key: room.self ?? '', user: me.user, name: me.name, role: roleOf(room.invite) };
-  const listed = (room.members ?? []).filter(({ key }) => key !== room.self);
+  const here = usePeopleHere().filter(({ liveness }) => liveness === 'live');
+  const listed = new Set(people.flatMap(({ devices }) => devices.map(({ user }) => user)));
   // Connected directly but in no member list: an older app, or a relay that stores nothing.
-  const unlisted = here
-    .filter(
-      ({ user, liveness, path }) =>
-        liveness === 'live' && path !== 'server' && !listed.some((member) => member.user === user),
-    )
-    .map(({ user, name }): Member => ({ key: user, user, name, role: 'edit' }));
+  const unlisted = here.filter(({ user, path }) => path !== 'server' && !listed.has(user));
   return (
     <section aria-labelledby="share-members">
       <h3 id="share-members">{t('share.members.title')}</h3>
       <ul className={styles.members}>
-        {[self, ...listed, ...unlisted].map((member) => {
-          const name = member === self ? me.name || t('common.you') : shownName(member.name);
-          const isOnline = here.some(({ user, liveness }) => user === member.user && liveness === 'live');
+        <Row
+          avatar={<Avatar name={me.name} />}
+          name={me.name || t('common.you')}
+          facts={[t('share.thisDevice')]}
+        >
+          <Role of={room.self === ownerKey(room) ? 'owner' : roleOf(room.invite)} />
+        </Row>
+        {people.map((person) => {
+          const { devices, isGuest } = person;
+          const present = here.find(({ user }) => devices.some((device) => device.user === user));
+          const facts = [
+            t(present ? 'share.members.here' : 'share.members.away'),
+            ...(devices.length > 1 ? [t('share.members.devices', { count: devices.length })] : []),
+            ...(isGuest ? [t('share.members.guest')] : []),
+          ];
+          const mark = markOf(here, present?.user ?? devices[0]?.user ?? '');
           return (
-            <li key={member.key} className={styles.member}>
-              <Avatar name={member.name} {...(member !== self && { mark: markOf(here, member.user) })} />
-              <span className={row.who}>
-                <span className={row.name}>{name}</span>
-                <span className={row.how}>
-                  {member === self
-                    ? t('share.thisDevice')
-                    : isOnline
-                      ? t('share.members.here')
-                      : t('share.members.away')}
-                </span>
-              </span>
-              {isOwner(room) && listed.includes(member) && (
-                <Button
-                  size="sm"
-                  variant="quiet"
-                  aria-label={t('common.removeNamed', { name })}
-                  onPress={() => onRemove(member)}
-                >
-                  {t('common.remove')}
-                </Button>
-              )}
-              <span className={styles.role}>
-                {member.key === ownerKey(room) ? t('share.role.owner') : t(`share.role.${member.role}`)}
-              </span>
-            </li>
+            <Row
+              key={devices[0]?.key}
+              avatar={<Avatar name={person.name} mark={mark} />}
+              name={shownName(person.name)}
+              facts={facts}
+            >
+              {onAsk ? <Controls room={room} person={person} onAsk={onAsk} /> : <Role of={person.role} />}
+            </Row>
           );
         })}
+        {unlisted.map(({ user, name }) => (
+          <Row
+            key={user}
+            avatar={<Avatar name={name} mark={markOf(here, user)} />}
+            name={shownName(name)}
+            facts={[t('share.members.here')]}
+          >
+            <Role of="edit" />
+          </Row>
+        ))}
       </ul>
-      {listed.length + unlisted.length === 0 && <p className={styles.note}>{t('share.members.empty')}</p>}
+      {people.length + unlisted.length === 0 && <p className={styles.note}>{t('share.members.empty')}</p>}
     </section>
+  );
+}
+
+function Row(props: {
+  readonly avatar: ReactNode;
+  readonly name: string;
+  readonly facts: readonly string[];
+  readonly children: ReactNode;
+}): ReactNode {
+  return (
+    <li className={styles.member}>
+      {props.avatar}
+      <span className={row.who}>
+        <span className={row.name}>{props.name}</span>
+        <span className={row.how}>{props.facts.join(' · ')}</span>
+      </span>
+      {props.children}
+    </li>
+  );
+}
+
+function Role({ of }: { readonly of: PersonWithAccess['role'] }): ReactNode {
+  return <span className={styles.role}>{t(`share.role.${of}`)}</span>;
+}
+
+function Controls(props: {
+  readonly room: Room;
+  readonly person: PersonWithAccess;
+  readonly onAsk: (ask: AccessAsk) => void;
+}): ReactNode {
+  const { room, person, onAsk } = props;
+  const name = shownName(person.name);
+  const roles =
+    room.invite.owner && !person.isGuest ? (['edit', 'view', 'owner'] as const) : (['edit', 'view'] as const);
+  return (
+    <span className={styles.controls}>
+      <Button
+        size="sm"
+        variant="quiet"
+        aria-label={t('common.removeNamed', { name })}
+        onPress={() => onAsk({ to: 'remove', person })}
+      >
+        {t('common.remove')}
+      </Button>
+      <Select
+        label={t('share.members.roleOf', { name })}
+        hideLabel
+        size="sm"
+        items={roles.map((id) => ({ id, label: t(`share.role.${id}`) }))}
+        value={person.role}
+        onChange={(to) => onAsk({ to, person })}
+      />
+    </span>
   );
 }

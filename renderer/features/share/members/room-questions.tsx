@@ -1,88 +1,18 @@
-// Acts that change with whom one works. They ask, because undo would not bring the others back.
+// Asks before sharing ends, for everybody or for this device.
 
-import { type ReactNode, useState } from 'react';
-import { shownName } from '../../../../shared/i18n/display-names.ts';
+import { useState } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useMeeting, useSync, useSyncStatus } from '../../../session/meeting/meeting-context.tsx';
-import type { Member } from '../../../session/sync-types.ts';
-import { Button } from '../../../ui/controls/button.tsx';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
-import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
-import { useSubmit } from '../../../ui/use-submit.ts';
 import styles from '../invite/share-dialog.module.css';
 import { unsentWords } from '../status/sync-words.ts';
-import { failureWords } from './access-words.ts';
+import { Question } from './question.tsx';
 
-export function Question(props: {
-  readonly title: string;
-  readonly act: string;
-  readonly run: () => Promise<void>;
-  readonly onClose: () => void;
-  readonly children: ReactNode;
-}) {
-  const { busy, problem, submit } = useSubmit(failureWords);
-  const run = () => submit(props.run);
-  return (
-    <Dialog
-      title={props.title}
-      role="alertdialog"
-      onClose={props.onClose}
-      size="sm"
-      footer={
-        <>
-          <Button onPress={props.onClose}>{t('common.cancel')}</Button>
-          <Button variant="primary" isDisabled={busy} onPress={() => void run()}>
-            {props.act}
-          </Button>
-        </>
-      }
-    >
-      <div className={styles.question}>
-        {props.children}
-        {problem && (
-          <p className={styles.wrong} role="status">
-            {problem}
-          </p>
-        )}
-      </div>
-    </Dialog>
-  );
-}
-
-export function ResetQuestion(props: {
-  readonly remove: Member | null;
+export function StopQuestion(props: {
   readonly isSeries: boolean;
-  readonly onClose: () => void;
-}) {
-  const { remove, onClose } = props;
-  const sync = useSync();
-  const { show } = useToasts();
-  const name = remove && shownName(remove.name);
-  const scope = props.isSeries ? 'series' : 'meeting';
-  return (
-    <Question
-      title={name ? t('share.remove.title', { name }) : t('share.reset.title')}
-      act={name ? t('common.remove') : t('share.reset.confirm')}
-      onClose={onClose}
-      run={async () => {
-        await sync.resetLinks(remove);
-        show({ text: name ? t('share.remove.done', { name }) : t('share.reset.done'), tone: 'ok' });
-        onClose();
-      }}
-    >
-      {name && <p>{t('share.remove.effect', { name, scope })}</p>}
-      <p>{t('share.reset.effect', { scope })}</p>
-      <p>{t(name ? 'share.remove.others' : 'share.reset.others')}</p>
-    </Question>
-  );
-}
-
-export function StopQuestion({
-  isSeries,
-  onClose,
-}: {
-  readonly isSeries: boolean;
+  readonly isUnfinished: boolean;
+  readonly wasHandedOver: boolean;
   readonly onClose: () => void;
 }) {
   const sync = useSync();
@@ -91,14 +21,16 @@ export function StopQuestion({
     <Question
       title={t('share.stop.title')}
       act={t('share.stop.confirm')}
-      onClose={onClose}
-      run={async () => {
-        await sync.stopSharing();
+      isUnfinished={props.isUnfinished}
+      onClose={props.onClose}
+      run={async (onProgress) => {
+        await sync.stopSharing(onProgress);
         show({ text: t('share.stop.done') });
       }}
     >
       <p>{t('share.stop.effect')}</p>
-      {isSeries && <p>{t('share.reset.effect', { scope: 'series' })}</p>}
+      {props.wasHandedOver && <p>{t('share.stop.earlier')}</p>}
+      {props.isSeries && <p>{t('share.reset.effect', { scope: 'series' })}</p>}
       <p>{t('share.stop.copies')}</p>
     </Question>
   );
@@ -106,20 +38,25 @@ export function StopQuestion({
 
 export function LeaveQuestion({
   isSeries,
+  isNeeded,
   onClose,
 }: {
   readonly isSeries: boolean;
+  /** The others would have no owner. */
+  readonly isNeeded: boolean;
   readonly onClose: () => void;
 }) {
   const sync = useSync();
   const isMeeting = useMeeting(({ meta }) => !meta.kind);
   const [leavesSeries, setLeavesSeries] = useState(!isMeeting);
+  const [isSure, setSure] = useState(false);
   const pending = unsentWords(useSyncStatus());
   const { show } = useToasts();
   return (
     <Question
       title={t('share.leave.title')}
       act={t('share.leave.confirm')}
+      isDisabled={isNeeded && !isSure}
       onClose={onClose}
       run={async () => {
         await sync.leaveRoom(leavesSeries ? 'series' : 'meeting');
@@ -137,6 +74,12 @@ export function LeaveQuestion({
       )}
       {pending && <p className={styles.wrong}>{pending}</p>}
       <p>{t('share.leave.rejoin')}</p>
+      {isNeeded && (
+        <>
+          <p className={styles.wrong}>{t('share.leave.owner')}</p>
+          <Checkbox label={t('share.leave.anyway')} checked={isSure} onChange={setSure} />
+        </>
+      )}
     </Question>
   );
 }

@@ -19,6 +19,8 @@ export function readRoom(kept: unknown, meeting: MeetingId): Room | null {
     seals,
     seriesSeals,
     lostSeries,
+    wasHandedOver,
+    hasUnsendable,
     offered,
     toGrant,
     relaysRevision,
@@ -41,6 +43,8 @@ export function readRoom(kept: unknown, meeting: MeetingId): Room | null {
     ...(Array.isArray(seals) && { seals: textsOf(seals) }),
     ...(Array.isArray(seriesSeals) && { seriesSeals: textsOf(seriesSeals) }),
     ...(lostSeries === true && { lostSeries }),
+    ...(wasHandedOver === true && { wasHandedOver }),
+    ...(hasUnsendable === true && { hasUnsendable }),
     ...(offered !== undefined && { offered: readAccess(offered) }),
     ...(Array.isArray(toGrant) && { toGrant: textsOf(toGrant) }),
     ...(isInstant(relaysRevision) && { relaysRevision }),
@@ -56,7 +60,7 @@ function readAccess(kept: unknown): RoomAccess | undefined {
 }
 
 /** A safety copy is JSON, in which bytes have become an object with numbered fields. */
-function readKey(kept: unknown): Uint8Array | null {
+export function readKey(kept: unknown): Uint8Array | null {
   if (kept instanceof Uint8Array) return kept.length === SECRET_LENGTH ? kept : null;
   const values = Object.values(fieldsOf(kept));
   return values.length === SECRET_LENGTH && values.every(Number.isInteger)

@@ -4,7 +4,7 @@
 import { isSha256 } from '../../../../shared/domain/files/file-pieces.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
-import type { Invite } from '../../../../shared/invite/invite.ts';
+import type { Invite, RoomAccess } from '../../../../shared/invite/invite.ts';
 import { isId } from '../../identity.ts';
 import type { Room } from '../../sync-types.ts';
 import { fieldsOf, isInstant, readRoom, textOf } from './read-room.ts';
@@ -127,7 +127,7 @@ export function unsentIn(memory: RoomMemory): number {
   return Object.values(memory.unsent).reduce((sum, count) => sum + count, 0);
 }
 
-export function sameInvite(a: Invite, b: Invite): boolean {
+export function sameInvite(a: RoomAccess, b: RoomAccess): boolean {
   return a.secret.length === b.secret.length && a.secret.every((byte, i) => byte === b.secret[i]);
 }
 

@@ -189,16 +189,17 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
     },
     inviteFor: (choice, how) => managing().then((m) => m.inviteFor(m.hub, m.current, choice, now(), how)),
     bringAlong: (members) => managing().then((m) => m.bringAlong(m.hub, m.current, members, now())),
-    resetLinks: async (remove) => {
-      const { resetLinks, hub, current } = await managing();
-      await resetLinks(hub, current, lifecycle.me(), remove?.key ?? null);
+    changeAccess: async (change, onProgress) => {
+      const { hub, current } = await managing();
+      const { changeAccess } = await import('../../access/change-access.ts');
+      await changeAccess(hub, current, lifecycle.me(), change, onProgress);
     },
-    stopSharing: async () => {
+    stopSharing: async (onProgress) => {
       if (meeting.getState().meta.kind) throw new UserError(message('share.error.seriesDocument'));
-      const { deleteFromRelays, resetLinks, hub, current } = await managing();
+      const { deleteFromRelays, hub, current } = await managing();
       // A link to the series is one of this meeting's links, and opens the later meetings too.
-      if (current.invite.series) await resetLinks(hub, current, lifecycle.me(), null, true);
-      await deleteFromRelays(hub, current);
+      if (current.invite.series) await sync.changeAccess({ stopsSharing: true }, onProgress);
+      else await deleteFromRelays(hub, current);
       await keep(() => null);
     },
     setRelays: (relays) => managing().then((m) => m.moveRelays(m.hub, m.current, relays, now())),

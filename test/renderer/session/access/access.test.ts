@@ -13,7 +13,7 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import type { Invite, RoomAccess } from '../../../../shared/invite/invite.ts';
 import { newId, testPage } from '../test-session.ts';
-import { type Device, eventually, startDevice, startTeam } from './team.ts';
+import { type Device, eventually, startDevice, startTeam, without } from './team.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 beforeEach(() => void testPage());
@@ -42,9 +42,9 @@ test('a viewer follows but cannot write, stays a viewer under new keys, and can 
   await expect(post(target, [writeRecord(target.keys, { type: 'files' })])).rejects.toMatchObject({
     code: 'forbidden',
   });
-  await expect(viewed.sync.resetLinks(null)).rejects.toMatchObject({ code: 'forbidden' });
+  await expect(viewed.sync.changeAccess({})).rejects.toMatchObject({ code: 'forbidden' });
 
-  await open.sync.resetLinks(null);
+  await open.sync.changeAccess({});
   await ana.write(id, 'after');
   await eventually(() => ben.words(id)).toBe('after');
   expect(viewed.access.getState()).toMatchObject({ reason: 'view-only' });
@@ -69,8 +69,8 @@ test('the removed person is told and cut off; someone offline through two resets
   }
   await ben.write(id, 'offline');
   await cy.write(id, 'unwanted');
-  await open.sync.resetLinks(await member('Cy'));
-  await open.sync.resetLinks(null);
+  await open.sync.changeAccess(without(await member('Cy')));
+  await open.sync.changeAccess({});
   await ana.write(id, 'secret');
 
   cy.launch();
@@ -91,7 +91,7 @@ test('a removal outlasts restoring the relay to before it', async () => {
   await ben.quit();
   await server.backUp();
   await targetOf(ana, invite, invite);
-  await open.sync.resetLinks(await member('Ben'));
+  await open.sync.changeAccess(without(await member('Ben')));
   await eventually(async () => (await ana.room(id))?.seals).toHaveLength(1);
   await ana.synced(id);
   await server.restore();
@@ -108,7 +108,7 @@ test('a rotation that came from a peer is delivered to a relay that lacks it, an
   await ana.synced(id);
   await server.backUp();
   await targetOf(ana, invite, invite);
-  await open.sync.resetLinks(null);
+  await open.sync.changeAccess({});
   const rotation = await vi.waitUntil(async () => rotationsOf((await ana.room(id))?.seals)[0], 30_000);
   await ana.quit();
   await server.restore();
@@ -164,7 +164,7 @@ test('removal from a series covers all its meetings, also those that others miss
   for (const meeting of [second, third, fourth])
     await eventually(async () => (await cy.room(meeting))?.members?.map(({ name }) => name)).toContain('Cy');
   await planNext(ben, second, 'apart');
-  await open.sync.resetLinks(await member('Cy'));
+  await open.sync.changeAccess(without(await member('Cy')));
   for (const meeting of [id, second, third, fourth])
     await eventually(() => cy.room(meeting)).toMatchObject({ ended: 'removed' });
 

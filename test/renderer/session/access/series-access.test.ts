@@ -1,5 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { addToLink, seriesMembersKey } from '../../../../renderer/session/access/series-sharing.ts';
+import { seriesMembersKey } from '../../../../renderer/session/access/series-members.ts';
+import { addToLink } from '../../../../renderer/session/access/series-sharing.ts';
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
 import { beginRestoring } from '../../../../renderer/session/library/restoring.ts';
 import { addTask } from '../../../../renderer/session/series/task-list.ts';
@@ -14,7 +15,7 @@ import type { BackupFolder } from '../../../../shared/ipc/backups.ts';
 import { openTestDb } from '../../storage/test-db.ts';
 import { date } from '../series/desk.ts';
 import { newId, testPage } from '../test-session.ts';
-import { eventually, startDevice, startServer } from './team.ts';
+import { eventually, startDevice, startServer, without } from './team.ts';
 import { addWeek, arrived, listedIn, memberOf, SERIES, startSharedWeekly, targetOf } from './weekly-team.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -56,7 +57,7 @@ test('a removal covers the series document, the task list, and meetings that the
   await arrived(ana, ...all);
   await ana.library.remove(unseen);
   for (const each of all) await memberOf(ben, each, 'Ben');
-  await open.sync.resetLinks(await memberOf(ana, id, 'Ben'));
+  await open.sync.changeAccess(without(await memberOf(ana, id, 'Ben')));
   for (const each of all) await eventually(() => ben.room(each)).toMatchObject({ ended: 'removed' });
   await eventually(async () => (await ana.room(id))?.seals).toHaveLength(1);
   const cy = await startDevice('Cy');
@@ -70,8 +71,8 @@ test('a new link brings the whole series to somebody who was removed, or who tri
   const apart = await ana.open(await ana.create());
   await ben.join(await apart.sync.share([server.address]));
   for (const each of [seriesId, next.id]) await memberOf(ana, each, 'Ben');
-  await apart.sync.resetLinks(await memberOf(ana, apart.id, 'Ben'));
-  await open.sync.resetLinks(await memberOf(ana, id, 'Ben'));
+  await apart.sync.changeAccess(without(await memberOf(ana, apart.id, 'Ben')));
+  await open.sync.changeAccess(without(await memberOf(ana, id, 'Ben')));
   for (const each of [id, seriesId, next.id, apart.id])
     await eventually(() => ben.room(each)).toMatchObject({ ended: 'removed' });
   const cy = await startDevice('Cy');
@@ -176,6 +177,6 @@ test('a backup restores a series with its sharing, although the server offers th
   await eventually(() => ben.words(id)).toContain('Restored');
   expect(await restore(seriesId).finally(end)).toBe(seriesId);
   await eventually(() => ben.words(seriesId)).toContain('Unsent');
-  await (await fresh.open(id)).sync.resetLinks(await memberOf(fresh, id, 'Ben'));
+  await (await fresh.open(id)).sync.changeAccess(without(await memberOf(fresh, id, 'Ben')));
   await eventually(() => ben.room(seriesId)).toMatchObject({ ended: 'removed' });
 });

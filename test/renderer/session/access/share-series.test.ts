@@ -18,7 +18,7 @@ import { occurrenceId, taskListId } from '../../../../shared/domain/series/next-
 import { para } from '../../../shared/publish/sample-record.ts';
 import { date, NEWS, rewrite } from '../series/desk.ts';
 import { testPage } from '../test-session.ts';
-import { type Device, eventually, startDevice } from './team.ts';
+import { type Device, eventually, startDevice, without } from './team.ts';
 import {
   addWeek,
   arrived,
@@ -128,7 +128,7 @@ test('members who are brought along get the series in their roles, however long 
   await eventually(async () => (await ana.room(id))?.toGrant).toEqual([]);
   await ana.write(id, 'After');
   await eventually(() => later.words(id)).toContain('After');
-  await open.sync.resetLinks(await memberOf(ana, id, 'Removed'));
+  await open.sync.changeAccess(without(await memberOf(ana, id, 'Removed')));
   await eventually(async () => (await ana.room(seriesId))?.seals).toHaveLength(1);
   await ana.write(seriesId, 'Team');
   await ana.synced(seriesId);

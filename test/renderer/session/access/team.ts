@@ -32,6 +32,8 @@ const REMOTE = 'relay.test';
 
 export const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 30_000, interval: 100 });
 
+export const without = (member: { key: string } | null) => ({ roles: { [member?.key ?? '']: null } });
+
 export async function startServer(options: Partial<RelayOptions> = {}, database?: Uint8Array) {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-team-'));
   const [file, backup] = [join(folder, 'relay.db'), join(folder, 'backup.db')];

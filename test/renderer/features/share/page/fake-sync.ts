@@ -60,7 +60,7 @@ export function fakeSync(
     },
     inviteFor: () => Promise.reject(Object.assign(new Error(), { code: 'forbidden' })),
     bringAlong: async () => {},
-    resetLinks: async () => {
+    changeAccess: async () => {
       asked.push('reset links');
       enter(room.getState().room?.invite.relays ?? [], 9);
     },

@@ -1,0 +1,57 @@
+// Begins a change of access, and finishes one that was begun. Both reject with a RelayError.
+
+import { equalBytes } from '@noble/ciphers/utils.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
+import { SECRET_LENGTH } from '../../../shared/invite/invite.ts';
+import { ownerSigner } from '../../sync/relay/keys.ts';
+import { RelayError } from '../../sync/relay/room-admin.ts';
+import type { Me } from '../services.tsx';
+import type { AccessChange, OnProgress, Room } from '../sync-types.ts';
+import { rotateKeys } from './rotate-keys.ts';
+import { forgetChange, readChanges, type StoredChange, storeChange } from './stored-changes.ts';
+import type { SyncHub } from './sync-hub.ts';
+
+export async function changeAccess(
+  hub: SyncHub,
+  { invite }: Room,
+  { user, name }: Me,
+  change: AccessChange,
+  onProgress?: OnProgress,
+): Promise<void> {
+  const { library, device } = hub;
+  if (![invite, invite.series ?? invite].every((access) => ownerSigner(access, device)))
+    throw new RelayError('forbidden');
+  if (hub.pool.online(invite.relays).length === 0) throw new RelayError('offline');
+  const self = { key: device.id, user, name, role: 'edit' } as const;
+  const stored = { ...change, invite, self, seed: randomBytes(SECRET_LENGTH) };
+  if (!(await storeChange(library.settings, stored))) throw new RelayError('stale-policy');
+  await finishChange(hub, stored, onProgress);
+}
+
+/** By library, and there by change. */
+const running = new WeakMap<
+  SyncHub['library'],
+  Map<string, { done: Promise<void>; listeners: OnProgress[] }>
+>();
+
+/** Joins an attempt that this window has begun, and waits for one of another window. */
+export function finishChange(hub: SyncHub, change: StoredChange, onProgress?: OnProgress): Promise<void> {
+  const attempts = running.get(hub.library) ?? new Map();
+  running.set(hub.library, attempts);
+  const name = bytesToHex(sha256(change.seed));
+  const listeners: OnProgress[] = attempts.get(name)?.listeners ?? [];
+  if (onProgress) listeners.push(onProgress);
+  const run = async (): Promise<void> => {
+    const { settings } = hub.library;
+    if (!(await readChanges(settings)).some(({ seed }) => equalBytes(seed, change.seed))) return;
+    const own = await hub.inRoom({ invite: change.invite, self: change.self.key });
+    await rotateKeys(own, change, (progress) => listeners.forEach((listener) => void listener(progress)));
+    await forgetChange(settings, change);
+  };
+  const locks: LockManager | undefined = navigator.locks;
+  const begin = (): Promise<void> => (locks ? locks.request(`quorum:rotation:${name}`, run) : run());
+  const done = attempts.get(name)?.done ?? begin().finally(() => attempts.delete(name));
+  attempts.set(name, { done, listeners });
+  return done;
+}

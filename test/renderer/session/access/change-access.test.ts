@@ -1,0 +1,181 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { rotationsOf } from '../../../../renderer/session/access/membership.ts';
+import { readSeriesMembers } from '../../../../renderer/session/access/series-members.ts';
+import { readChanges } from '../../../../renderer/session/access/stored-changes.ts';
+import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
+import { deliverPolicy } from '../../../../renderer/sync/relay/room-admin.ts';
+import { writeDeletion } from '../../../../renderer/sync/relay/rotation-policy.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
+import { roleOf } from '../../../../shared/invite/invite.ts';
+import { date } from '../series/desk.ts';
+import { testPage } from '../test-session.ts';
+import { type Device, eventually, startDevice, without } from './team.ts';
+import {
+  arrived,
+  memberOf,
+  repeat,
+  SERIES,
+  startSharedWeekly,
+  startWeekly,
+  targetOf,
+} from './weekly-team.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+beforeEach(() => void testPage());
+
+async function plan(device: Device, series: MeetingId, on: string): Promise<MeetingId> {
+  const open = await device.open(occurrenceId(series, date(on)));
+  await open.dispose();
+  await device.write(open.id, 'Planned');
+  return open.id;
+}
+
+const membersOfSeries = async (device: Device, id: MeetingId) => {
+  const series = (await device.room(id))?.invite.series;
+  return series
+    ? (await readSeriesMembers(device.library.settings, series)).map(({ name }) => name).sort()
+    : [];
+};
+
+const moved = (device: Device, id: MeetingId, times: number) =>
+  eventually(async () => {
+    const room = await device.room(id);
+    return [room?.seals?.length, room?.seriesSeals?.length];
+  }).toEqual([times, times]);
+
+test.each([
+  ['keeps the series, because the owner had heard of him', true],
+  ['is told that he lost it, if she had not', false],
+])('after the relay is restored to before Ben joined and links are reset, he %s', async (_, hasHeard) => {
+  const { server, ana, ben, id, open } = await startWeekly();
+  const seriesId = await repeat(ana, open);
+  const meetingLink = await open.sync.share([server.address]);
+  const link = await open.sync.inviteFor(SERIES);
+  await eventually(() => ana.room(seriesId)).not.toBeNull();
+  await ana.synced(seriesId);
+  await server.backUp();
+  await ben.join(meetingLink);
+  await memberOf(ana, id, 'Ben');
+  if (!hasHeard) ana.setNetwork(false);
+  await ben.join(link);
+  await eventually(() => membersOfSeries(hasHeard ? ana : ben, id)).toContain('Ben');
+  ben.setNetwork(false);
+  ana.setNetwork(false);
+  await server.restore();
+  ana.setNetwork(true);
+  await targetOf(ana, link, link);
+  await open.sync.changeAccess({});
+  const next = await plan(ana, seriesId, '2030-01-08');
+  ben.setNetwork(true);
+  if (hasHeard) return arrived(ben, next);
+  await eventually(async () => (await ben.room(id))?.lostSeries).toBe(true);
+  await moved(ana, id, 1);
+  await ben.join(await open.sync.inviteFor(SERIES));
+  await arrived(ben, next);
+});
+
+test('a meeting that the owner deleted, and nobody else has, opens for a newcomer with its file', async () => {
+  const { ana, ben, id, open, seriesId } = await startSharedWeekly();
+  await ben.quit();
+  const old = await ana.open(await plan(ana, seriesId, '2030-01-08'));
+  const file = await ana.attach(old, new File([new Uint8Array(300_000).fill(7)], 'plan.bin'));
+  await eventually(() => old.sync.status.getState()).toMatchObject({
+    unsent: 0,
+    unsentFiles: 0,
+  });
+  await old.dispose();
+  await ana.library.remove(old.id);
+  await open.sync.changeAccess({});
+  await moved(ana, id, 1);
+  const cy = await startDevice('Cy');
+  await cy.join(await open.sync.inviteFor(SERIES));
+  await eventually(() => cy.words(old.id)).toContain('Planned');
+  const theirs = await cy.open(old.id);
+  await eventually(() => theirs.files.states.getState().get(file)?.here).toBe(true);
+});
+
+test.each([0, 2])(
+  'a removal that was cut off after %i meetings is finished at the next start',
+  async (cutAt) => {
+    const { ana, ben, id, open, seriesId } = await startSharedWeekly();
+    const all = [
+      id,
+      seriesId,
+      await plan(ana, seriesId, '2030-01-08'),
+      await plan(ana, seriesId, '2030-01-15'),
+    ];
+    for (const each of all) await memberOf(ana, each, 'Ben');
+    const cut = ({ done }: { done: number }) => done === cutAt && ana.setNetwork(false);
+    await expect(open.sync.changeAccess(without(await memberOf(ana, id, 'Ben')), cut)).rejects.toThrow();
+    await ana.quit();
+    expect((await ben.room(id))?.ended).toBeUndefined();
+
+    const again = await startDevice('Ana', undefined, ana.place);
+    for (const each of all) await eventually(() => ben.room(each)).toMatchObject({ ended: 'removed' });
+    await eventually(() => readChanges(again.library.settings)).toEqual([]);
+    for (const each of all) await moved(again, each, 1);
+    const cy = await startDevice('Cy');
+    await cy.join(await (await again.open(id)).sync.inviteFor(SERIES));
+    await arrived(cy, ...all);
+  },
+);
+
+test('an editor becomes a viewer everywhere, is told of unsent edits, and stays one until promoted', async () => {
+  const { ana, ben, id, open, seriesId } = await startSharedWeekly();
+  const { key } = await memberOf(ana, seriesId, 'Ben');
+  await memberOf(ana, id, 'Ben');
+  const roles = async () => {
+    const rooms = [await ben.room(id), await ben.room(seriesId)];
+    return rooms.flatMap((room) => [room?.invite, room?.invite.series]).map((each) => each && roleOf(each));
+  };
+  ben.setNetwork(false);
+  await ben.write(id, 'Unsent');
+  await open.sync.changeAccess({ roles: { [key]: 'view' } });
+  await open.sync.changeAccess({});
+  ben.setNetwork(true);
+  for (const each of [id, seriesId]) await moved(ben, each, 2);
+  expect(await roles()).toEqual(Array(4).fill('view'));
+  expect([(await ben.room(id))?.hasUnsendable, (await ben.room(seriesId))?.hasUnsendable]).toEqual([
+    true,
+    undefined,
+  ]);
+  expect(await ana.words(id)).not.toContain('Unsent');
+
+  await open.sync.changeAccess({ roles: { [key]: 'edit' } });
+  await eventually(roles).toEqual(Array(4).fill('edit'));
+  await eventually(() => ana.words(id)).toContain('Unsent');
+  expect((await ben.room(id))?.hasUnsendable).toBeUndefined();
+});
+
+test('after a hand-over only the new owner manages, and somebody who was away through it all carries on', async () => {
+  const { ana, ben, id, open, seriesId, link } = await startSharedWeekly();
+  const cy = await startDevice('Cy');
+  await cy.join(link);
+  const all = [id, seriesId, await plan(ana, seriesId, '2030-01-08')];
+  for (const each of all) for (const name of ['Ben', 'Cy']) await memberOf(ana, each, name);
+  cy.setNetwork(false);
+  await cy.write(id, 'Away');
+  await open.sync.changeAccess({});
+  await moved(ana, id, 1);
+  await open.sync.changeAccess({ owner: await memberOf(ana, id, 'Ben') });
+  for (const device of [ana, ben]) for (const each of all) await moved(device, each, 2);
+  await expect(open.sync.changeAccess({})).rejects.toMatchObject({ code: 'forbidden' });
+
+  // She still has the key of the closed rooms.
+  const room = await vi.waitUntil(() => ana.room(id));
+  const { client } = await targetOf(ana, link, link);
+  for (const policy of rotationsOf([...(room.seals ?? []), ...(room.seriesSeals ?? [])]))
+    await deliverPolicy(client, ana.hub.device, writeDeletion(ana.hub.device, policy));
+
+  await (await ben.open(id)).sync.changeAccess(without(await memberOf(ben, id, 'Ana')));
+  for (const each of all) await eventually(() => ana.room(each)).toMatchObject({ ended: 'removed' });
+  const next = await plan(ben, seriesId, '2030-01-15');
+  cy.setNetwork(true);
+  await arrived(cy, next);
+  await eventually(() => ben.words(id)).toContain('Away');
+  for (const each of all) await moved(cy, each, 3);
+  const theirs = await vi.waitUntil(() => cy.room(next));
+  expect(relayKeysOf(theirs.invite).policy.owner).toEqual(ben.hub.device.publicKey);
+  await eventually(() => membersOfSeries(ben, id)).toEqual(['Ben', 'Cy']);
+});
