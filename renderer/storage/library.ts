@@ -12,7 +12,7 @@ import type { Instant } from '../../shared/domain/time.ts';
 import { dropOldPieces } from './files/file-pieces.ts';
 import { type MeetingShelf, openShelf, shareFiles } from './files/meeting-files.ts';
 import { sweepBlobs } from './files/unused-blobs.ts';
-import { readSigningKeys } from './keys/signing-keys.ts';
+import { adoptSigningKeys, readSigningKeys } from './keys/signing-keys.ts';
 import { type DatabaseOptions, LibraryDb } from './library-db.ts';
 import { derive, derivedTables, putDerived } from './lists/derived.ts';
 import { updateIndex } from './lists/indexer.ts';
@@ -72,6 +72,7 @@ export interface Library {
   shelf(id: MeetingId): MeetingShelf;
   readonly settings: Settings;
   signingKeys(): Promise<readonly unknown[]>;
+  adoptSigningKeys(current: string, others: readonly string[]): Promise<void>;
   readonly search: Search;
   readonly failures: SaveFailures;
   /** Makes the list anew from the documents. */
@@ -233,6 +234,7 @@ export async function openLibrary(options: LibraryOptions): Promise<Library> {
     shelf: (id) => openShelf(db, id, now),
     settings,
     signingKeys: () => readSigningKeys(db),
+    adoptSigningKeys: (current, others) => adoptSigningKeys(db, current, others),
     search,
     failures,
     rebuildIndex: () => updateIndex(db, now()),

@@ -1,53 +1,113 @@
-// Changes of access that would otherwise go unnoticed, told on Home.
+// What Home says about access: changes that would otherwise go unnoticed, and the offer of a recovery code.
 
 import type { ReactNode } from 'react';
+import { useLocation } from 'wouter';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { t } from '../../../shared/i18n/translate.ts';
-import { useUnfinishedChanges } from '../../session/access/use-unfinished-changes.ts';
+import { shownName } from '../../../shared/i18n/display-names.ts';
+import { formatList, t } from '../../../shared/i18n/translate.ts';
+import { REPLACEMENTS, replacementsIn } from '../../session/access/lost-keys.ts';
+import { isOwned, PERSONAL, personalIn } from '../../session/access/personal/personal-state.ts';
+import { CHANGES, changesIn } from '../../session/access/stored-changes.ts';
+import { useSetting } from '../../session/access/use-setting.ts';
 import { updateMemory } from '../../session/library/rooms/shared-meetings.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
+import { DEVICES } from '../routes/paths.ts';
+
+const OFFER_CLOSED = 'personal.offerClosed';
 
 export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[] }): ReactNode {
   const { library } = useServices();
+  const { settings } = library;
   const memoryOf = useSharingStates();
-  const changes = useUnfinishedChanges();
+  const [changes] = useSetting(CHANGES, changesIn);
+  const [replacements] = useSetting(REPLACEMENTS, replacementsIn);
+  const [personal, isKnown] = useSetting(PERSONAL, personalIn);
+  const [isOfferClosed, isOfferKnown] = useSetting(OFFER_CLOSED, Boolean);
   const lost = new Map<string, MeetingId[]>();
-  for (const { id, series, title, deletedAt } of all) {
+  let ownsSeries = false;
+  for (const { id, series, title } of all.filter(({ deletedAt }) => deletedAt === null)) {
     const { room } = memoryOf(id);
-    if (deletedAt === null && room?.lostSeries && !room.invite.series && !room.ended)
+    ownsSeries ||= Boolean(room?.invite.series) && isOwned(room);
+    if (room?.lostSeries && !room.invite.series && !room.ended)
       lost.set(series || title, [...(lost.get(series || title) ?? []), id]);
   }
-  const dismiss = (ids: readonly MeetingId[]): void => {
-    const forget = (id: MeetingId): Promise<void> =>
-      updateMemory(library, id, ({ room }) => ({ room: room && { ...room, lostSeries: undefined } }));
-    library.together(() => Promise.all(ids.map(forget))).catch(console.error);
-  };
+  const forgetLoss = (id: MeetingId): Promise<void> =>
+    updateMemory(library, id, ({ room }) => ({ room: room && { ...room, lostSeries: undefined } }));
+  const markTold = (id: string): Promise<unknown> =>
+    settings.update(REPLACEMENTS, (kept) =>
+      replacementsIn(kept).map((each) => (each.id === id ? { ...each, names: [] } : each)),
+    );
+  const named = (title: string): string => title || t('common.untitledMeeting');
   return (
     <>
       {changes.map(({ invite }) => (
-        <Strip key={invite.meeting} tone="warn" role="status" boxed>
-          <strong>{invite.title || t('common.untitledMeeting')}</strong> {t('share.change.unfinished')}
-        </Strip>
+        <Notice key={invite.meeting}>
+          <strong>{named(invite.title)}</strong> {t('share.change.unfinished')}
+        </Notice>
       ))}
+      {replacements.map(
+        ({ id, title, names }) =>
+          names.length > 0 && (
+            <Notice key={id} onClose={() => markTold(id)}>
+              {t('share.devices.othersLoss', {
+                names: formatList([...new Set(names.map(shownName))]),
+                title: named(title),
+              })}
+            </Notice>
+          ),
+      )}
       {[...lost].map(([name, ids]) => (
-        <Strip
-          key={name}
-          tone="warn"
-          role="status"
-          boxed
-          actions={
-            <Button size="sm" variant="quiet" onPress={() => dismiss(ids)}>
+        <Notice key={name} onClose={() => library.together(() => Promise.all(ids.map(forgetLoss)))}>
+          {t('share.lostSeries', { name: named(name) })}
+        </Notice>
+      ))}
+      {(personal?.isShutOut || personal?.hasNewCode) && (
+        <Notice leadsToDevices>
+          {t(personal.isShutOut ? 'share.devices.shutOut' : 'share.devices.recovery.changed')}
+        </Notice>
+      )}
+      {ownsSeries && isKnown && !personal && isOfferKnown && !isOfferClosed && (
+        <Notice isCalm leadsToDevices onClose={() => settings.put(OFFER_CLOSED, true)}>
+          {t('share.devices.recovery.offer')}
+        </Notice>
+      )}
+    </>
+  );
+}
+
+function Notice(props: {
+  readonly isCalm?: boolean;
+  readonly leadsToDevices?: boolean;
+  readonly onClose?: () => Promise<unknown>;
+  readonly children: ReactNode;
+}): ReactNode {
+  const [, go] = useLocation();
+  const { onClose } = props;
+  return (
+    <Strip
+      tone={props.isCalm ? 'neutral' : 'warn'}
+      role="status"
+      boxed
+      actions={
+        <>
+          {props.leadsToDevices && (
+            <Button size="sm" onPress={() => go(DEVICES)}>
+              {t('share.devices.title')}
+            </Button>
+          )}
+          {onClose && (
+            <Button size="sm" variant="quiet" onPress={() => void onClose().catch(console.error)}>
               {t('common.close')}
             </Button>
-          }
-        >
-          {t('share.lostSeries', { name: name || t('common.untitledMeeting') })}
-        </Strip>
-      ))}
-    </>
+          )}
+        </>
+      }
+    >
+      {props.children}
+    </Strip>
   );
 }

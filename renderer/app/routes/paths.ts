@@ -13,6 +13,7 @@ export const DELETED = '/deleted';
 export const REPORT = '/actions';
 export const IMPORT = '/import';
 export const SETTINGS = '/settings';
+export const DEVICES = '/devices';
 export const JOIN = '/join';
 export const SEARCH = '/search';
 

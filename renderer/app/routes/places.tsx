@@ -22,6 +22,7 @@ import { Busy } from './busy.tsx';
 import { HomeTasks } from './home-tasks.tsx';
 import {
   DELETED,
+  DEVICES,
   HOME,
   IMPORT,
   JOIN,
@@ -43,6 +44,7 @@ import { usePageTitle } from './use-page-title.ts';
 
 const MEETING = lazyCode(async () => (await import('../meeting/meeting-frame.tsx')).MeetingFrame);
 const IMPORTING = lazyCode(async () => (await import('../../features/import/import-view.tsx')).ImportView);
+const LINKING = lazyCode<object>(async () => (await import('./devices-place.tsx')).DevicesPlace);
 const JOINING = lazyCode(async () => (await import('../../features/join/join-view.tsx')).JoinView);
 const REPORTING = lazyCode(async () => (await import('../../features/actions/report-view.tsx')).ReportView);
 const SEARCHING = lazyCode(async () => (await import('./search-place.tsx')).SearchPlace);
@@ -125,10 +127,21 @@ export function Places(props: PlacesProps) {
       </Single>
     );
   }
+  if (path === DEVICES || path.startsWith(`${DEVICES}/`)) {
+    return (
+      <Single title={t('share.devices.title')}>
+        <LazyView code={LINKING} props={{}} waiting={<Busy />} />
+      </Single>
+    );
+  }
   if (path === SETTINGS) {
     return (
       <Single title={t('common.settings')}>
-        <LazyView code={SETTING} props={{ preferences, homeHref: `#${HOME}` }} waiting={<Busy />} />
+        <LazyView
+          code={SETTING}
+          props={{ preferences, homeHref: `#${HOME}`, devicesHref: `#${DEVICES}` }}
+          waiting={<Busy />}
+        />
       </Single>
     );
   }

@@ -15,6 +15,7 @@ import {
 import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { Segmented } from '../../ui/controls/segmented.tsx';
 import { Switch } from '../../ui/controls/switch.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
@@ -36,7 +37,11 @@ const DENSITIES: readonly Density[] = ['compact', 'normal', 'roomy'];
 /** Set by the build from package.json. */
 const version = String(import.meta.env.QUORUM_VERSION);
 
-export function SettingsView(props: { readonly preferences: PreferencesStore; readonly homeHref: string }) {
+export function SettingsView(props: {
+  readonly preferences: PreferencesStore;
+  readonly homeHref: string;
+  readonly devicesHref: string;
+}) {
   const { preferences } = props;
   const chosen = useStore(preferences);
   const { backups, host, now } = useServices();
@@ -88,6 +93,9 @@ export function SettingsView(props: { readonly preferences: PreferencesStore; re
                 at={now()}
                 onZone={(zone) => preferences.setState({ zone })}
               />
+            </Row>
+            <Row label={t('share.devices.title')} hint={t('share.devices.hint')}>
+              <Button onPress={() => location.assign(props.devicesHref)}>{t('share.devices.open')}</Button>
             </Row>
           </Group>
           <Group id="look" name={t('settings.appearance')}>

@@ -1,33 +1,19 @@
-// Keeps a watcher running for every shared meeting that is not open in this window, one for every shared series, and one for every unfinished change of access.
+// Keeps a watcher running for every shared meeting that is not open in this window, one for every shared series, and the jobs of access-jobs.ts.
 
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import { unsentIn } from '../library/rooms/room-memory.ts';
 import type { SharedMeeting } from '../library/rooms/shared-meetings.ts';
+import { accessJobs, type Secrets } from './access-jobs.ts';
 import type { BackgroundContext } from './background-pass.ts';
-import { finishChange } from './change-access.ts';
 import { createSemaphore, priorityOf } from './download-order.ts';
-import { type MeetingWatcher, watchClosedMeeting } from './meeting-watcher.ts';
+import { type Job, type MeetingWatcher, watchClosedMeeting } from './meeting-watcher.ts';
 import { watchSeries } from './series-sync.ts';
 import { watchOffer } from './share-series.ts';
-import type { StoredChange } from './stored-changes.ts';
 
 export interface BackgroundSync {
-  update(
-    meetings: readonly SharedMeeting[],
-    open: ReadonlySet<MeetingId>,
-    changes: readonly StoredChange[],
-  ): void;
-}
-
-interface Job {
-  readonly relays: readonly string[];
-  /** When this changes, the job's watchers look again. */
-  readonly revision: string;
-  watch(relay: OnlineRelay): MeetingWatcher;
+  update(meetings: readonly SharedMeeting[], open: ReadonlySet<MeetingId>, secrets: Secrets): void;
 }
 
 interface RunningJob {
@@ -38,28 +24,29 @@ interface RunningJob {
 
 /** Meetings that load and catch up at the same time. */
 const CONCURRENCY = 2;
-const RETRY_MS = 15_000;
 
 export function createBackgroundSync(context: BackgroundContext): BackgroundSync {
   const running = new Map<string, RunningJob>();
   const acquire = createSemaphore(CONCURRENCY);
   let current: readonly SharedMeeting[] = [];
 
-  function plan(open: ReadonlySet<MeetingId>, changes: readonly StoredChange[]): ReadonlyMap<string, Job> {
-    const jobs = new Map<string, Job>();
-    for (const change of changes)
-      jobs.set(bytesToHex(change.seed), {
-        relays: change.invite.relays,
-        revision: '',
-        watch: () => keepTrying(context.hub, change),
-      });
+  function plan(open: ReadonlySet<MeetingId>, secrets: Secrets): ReadonlyMap<string, Job> {
     // Sorted: the order of the list changes with every meeting that arrives.
     const keyChanges = current
       .map(({ id, room, follows }) =>
-        [id, room?.invite.secret, room?.invite.series?.secret, room?.ended, room?.toGrant, follows].join(),
+        [
+          id,
+          room?.invite.secret,
+          room?.invite.series?.secret,
+          room?.ended,
+          room?.toGrant,
+          room?.invite.relays,
+          follows,
+        ].join(),
       )
       .sort()
       .join();
+    const jobs = accessJobs(context, current, secrets, keyChanges);
     // A meeting whose sharing has ended does not learn of a move to other relays.
     const followed = new Set(
       current.map(({ room }) => room && !room.ended && room.invite.series?.secret.join()),
@@ -111,9 +98,9 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
   }
 
   return {
-    update: (meetings, open, changes) => {
+    update: (meetings, open, secrets) => {
       current = meetings;
-      const jobs = plan(open, changes);
+      const jobs = plan(open, secrets);
       for (const [name, { stop }] of running) if (!jobs.has(name) && running.delete(name)) stop();
       for (const [name, job] of jobs) {
         const known = running.get(name) ?? start(job);
@@ -121,25 +108,6 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
         if (known.revision !== job.revision) for (const watcher of known.watchers) watcher.recheck();
         known.revision = job.revision;
       }
-    },
-  };
-}
-
-function keepTrying(hub: BackgroundContext['hub'], change: StoredChange): MeetingWatcher {
-  let stopped = false;
-  const attempt = debounce(() => {
-    finishChange(hub, change).catch((error: unknown) => {
-      if (stopped) return;
-      console.warn('A change of access could not be finished', error);
-      attempt.after(RETRY_MS);
-    });
-  });
-  attempt();
-  return {
-    recheck: () => {},
-    stop: () => {
-      stopped = true;
-      attempt.cancel();
     },
   };
 }

@@ -5,7 +5,7 @@ import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { type RoomAccess, roleOf } from '../../../shared/invite/invite.ts';
-import { relayKeysOf } from '../../sync/relay/keys.ts';
+import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
 import { hasSeriesOwner, type SeriesEntry } from '../../sync/relay/series-entry.ts';
 import { type SeriesLog, validEntries } from '../../sync/relay/series-log.ts';
 import { untilRestored } from '../library/restoring.ts';
@@ -62,7 +62,11 @@ export async function joinListed(
     if (follows) return isInSeries(all.get(follows)?.room, series) && purgeStored(library, meeting);
     if (leftSeriesOf === owner) return purgeStored(library, meeting);
     if (taken.has(nameOf(entry))) return false;
-    if (room?.ended && room.lostSeries) return hasSeriesOwner(series, room.invite);
+    if (room?.ended && room.lostSeries)
+      return (
+        hasSeriesOwner(series, room.invite) ||
+        [series, room.invite].every((each) => each.owner && ownerSigner(each, device))
+      );
     if (room?.lostSeries && !room.invite.series) return roomOf(room.invite) === roomOf(access);
     if (room)
       return isInSeries(room, series) && (roomOf(room.invite) === roomOf(access) || room.ended !== undefined);

@@ -13,9 +13,9 @@ import { deliverPolicy, post, RelayError } from '../../sync/relay/room-admin.ts'
 import { writeDeletion } from '../../sync/relay/rotation-policy.ts';
 import { readMemories, readMemory, updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { LinkChoice, Room } from '../sync-types.ts';
-import { rotationsOf } from './membership.ts';
 import { isInSeries, replaceSeries } from './series-keys.ts';
 import { offerSeries, shareSeries } from './share-series.ts';
+import { rotationsOf } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 const ANNOUNCE_MS = 30_000;

@@ -12,13 +12,20 @@ import { readMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
 import { type BackgroundContext, runPass } from './background-pass.ts';
 import { type Checkpoint, loadCheckpoint } from './checkpoints.ts';
-import { pendingRotation } from './membership.ts';
 import { confirmClosed, keepCopies, savedElsewhere, writeReceipt } from './receipts.ts';
+import { pendingRotation } from './stored-rotations.ts';
 
 export interface MeetingWatcher {
   /** The meeting may have been changed locally. */
   recheck(): void;
   readonly stop: Dispose;
+}
+
+export interface Job {
+  readonly relays: readonly string[];
+  /** When this changes, the job's watchers look again. */
+  readonly revision: string;
+  watch(relay: OnlineRelay): MeetingWatcher;
 }
 
 /** Resolves when it is the caller's turn, with the function that ends the turn. */

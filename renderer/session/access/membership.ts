@@ -1,15 +1,11 @@
 // Follows what a meeting's log says about access: who has joined, new keys, its series, removal, and a move to other relays.
 
 import { equalBytes } from '@noble/ciphers/utils.js';
-import { fromBase64Url, toBase64Url } from '../../../shared/invite/base64url.ts';
 import { roleOf, withAccess } from '../../../shared/invite/invite.ts';
 import { isRelayAddress } from '../../../shared/invite/relay-address.ts';
-import { decode, encode } from '../../../shared/relay/codec.ts';
-import { POLICY } from '../../../shared/relay/messages.ts';
 import type { Policy } from '../../../shared/relay/protocol.ts';
-import { roomIdOf } from '../../../shared/relay/signing.ts';
 import { openEnvelope } from '../../sync/relay/envelopes.ts';
-import { ownerSigner, relayKeysOf } from '../../sync/relay/keys.ts';
+import { ownerSigner } from '../../sync/relay/keys.ts';
 import type { Grant, Payload } from '../../sync/relay/payloads.ts';
 import { type Member, mergeMembers, writeMemberRecord } from '../../sync/relay/records.ts';
 import type { RoomEnd, RoomLog } from '../../sync/relay/room-log.ts';
@@ -22,6 +18,9 @@ import { updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
 import type { Checkpoint } from './checkpoints.ts';
+import { addSuccessor } from './lost-keys.ts';
+import { withLatestKeys } from './personal/follow-loss.ts';
+import { withRotation } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 type Registration = Pick<Checkpoint, 'registeredAs' | 'registeredBy'>;
@@ -31,8 +30,6 @@ export interface Membership {
   /** Adds this device to the member list, or renames it, if that is due. */
   register(me: Me): void;
 }
-
-const MAX_ROTATIONS = 20;
 
 export function followMembership(
   { library, device }: SyncHub,
@@ -78,6 +75,8 @@ export function followMembership(
       for (const entry of entries) {
         if (entry.type === 'member') joined.push({ ...entry.member, name: cleanName(entry.member.name) });
         if (entry.type === 'grant') takeSeries(entry.grant);
+        if (entry.type === 'succession')
+          addSuccessor(library.settings, entry.key, entry.next).catch(console.warn);
         if (entry.type !== 'relays' || entry.revision <= (move?.revision ?? 0)) continue;
         if (entry.relays.length > 0 && entry.relays.every(isRelayAddress)) move = entry;
       }
@@ -92,8 +91,9 @@ export function followMembership(
     onLive: () => {
       attempted = null;
       // After a hand-over or a restore the log lacks those who are away.
-      for (const member of invite.owner && ownerSigner(invite, device) ? unlisted : [])
-        if (member.key !== device.id) void log.append(writeMemberRecord(log.keys, device, member));
+      const owner = invite.owner && ownerSigner(invite, device);
+      for (const member of unlisted)
+        if (owner && member.key !== device.id) void log.append(writeMemberRecord(log.keys, owner, member));
       applyMove();
     },
   });
@@ -115,7 +115,9 @@ export function followMembership(
   };
 }
 
-export function applyRoomEnd({ library, device }: SyncHub, { invite }: Room, end: RoomEnd): Promise<void> {
+export async function applyRoomEnd(hub: SyncHub, { invite }: Room, found: RoomEnd): Promise<void> {
+  const { library, device } = hub;
+  const end = await withLatestKeys(hub, found);
   const changeOf = (room: Room, unsent: number): Partial<Room> => {
     if (end.kind === 'deleted') return { ended: 'deleted' };
     if (end.kind === 'excluded')
@@ -143,17 +145,4 @@ export async function adoptRotation(shared: SyncHub, room: Room, rotation: Polic
   const end = endOf(rotation, hub.device);
   if (end.kind !== 'rotated') return applyRoomEnd(hub, room, end);
   return updateRoom(hub.library, room.invite, ({ seals }) => ({ seals: withRotation(seals, rotation) }));
-}
-
-/** The rotation of the room that this device has yet to move on from. */
-export function pendingRotation({ invite, seals }: Room): Policy | undefined {
-  return rotationsOf(seals?.slice(-1)).find((rotation) => roomIdOf(rotation) === relayKeysOf(invite).room);
-}
-
-export function withRotation(seals: Room['seals'], rotation: Policy): readonly string[] {
-  return [...new Set([...(seals ?? []), toBase64Url(encode(POLICY, rotation))])].slice(-MAX_ROTATIONS);
-}
-
-export function rotationsOf(seals: Room['seals'] = []): readonly Policy[] {
-  return seals.flatMap((rotation) => decode(POLICY, fromBase64Url(rotation) ?? new Uint8Array()) ?? []);
 }

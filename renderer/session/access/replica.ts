@@ -22,8 +22,9 @@ import { updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
 import { loadCheckpoint, saveCheckpoint } from './checkpoints.ts';
-import { applyRoomEnd, followMembership, pendingRotation, rotationsOf } from './membership.ts';
+import { applyRoomEnd, followMembership } from './membership.ts';
 import { keepCopies, savedElsewhere } from './receipts.ts';
+import { pendingRotation, rotationsOf } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export interface OpenReplica extends Replica {

@@ -6,7 +6,7 @@ import { hexToBytes } from '@noble/hashes/utils.js';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { RoomAccess } from '../../../shared/invite/invite.ts';
 import type { RelayClient } from '../../../shared/relay/client-types.ts';
-import { relayKeysOf } from '../../sync/relay/keys.ts';
+import { keysOf, relayKeysOf } from '../../sync/relay/keys.ts';
 import type { LogEntry } from '../../sync/relay/records.ts';
 import { deliverPolicy, RelayError, readEntries, withLog } from '../../sync/relay/room-admin.ts';
 import { appendAll, copyContent, type OldRoom, rotateRoom } from '../../sync/relay/rotate-room.ts';
@@ -21,11 +21,12 @@ import {
 import { listMeetings } from '../library/read-library.ts';
 import { readMemories, readMemory, updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { OnProgress, Room } from '../sync-types.ts';
+import { SUCCESSORS, type Successors, successorsIn } from './lost-keys.ts';
 import { deleteFromRelays } from './manage-access.ts';
-import { rotationsOf } from './membership.ts';
 import { replaceSeries, roomOf } from './series-keys.ts';
 import { readSeriesMembers } from './series-members.ts';
 import { coversInvite, nextSecret, type StoredChange } from './stored-changes.ts';
+import { rotationsOf } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 /**
@@ -36,12 +37,8 @@ export async function rotateKeys(hub: SyncHub, change: StoredChange, onProgress:
   const { library, device } = hub;
   const { invite, self, owner, roles = {} } = change;
   const client = clientOf(hub, invite.relays);
-  const plan = {
-    client,
-    device,
-    roles,
-    always: owner ? [self, { ...owner, role: 'edit' as const }] : [self],
-  };
+  const always = owner ? [self, { ...owner, role: 'edit' as const }] : [self];
+  const plan = { client, device, roles, always, successors: await successorsFor(hub) };
   const nextOf = (meeting?: MeetingId): RoomAccess => ({
     secret: nextSecret(change, meeting),
     owner: hexToBytes((owner ?? self).key),
@@ -57,11 +54,13 @@ export async function rotateKeys(hub: SyncHub, change: StoredChange, onProgress:
     [...rooms].map(([id, room]) => [id, { ...room.invite, access: room.invite }]),
   );
 
-  /** An owner who hands over can then no longer redirect those who have yet to read the earlier rotations. */
+  /** The key that gives up the rooms can then no longer redirect those who have yet to read its earlier rotations. */
   async function finalise(seals: Room['seals']): Promise<void> {
-    for (const policy of owner ? rotationsOf(seals) : [])
-      if (equalBytes(policy.owner, device.publicKey))
-        await deliverPolicy(client, device, makeFinal(device, policy));
+    for (const policy of rotationsOf(seals)) {
+      const signer = keysOf(device).find(({ publicKey }) => equalBytes(publicKey, policy.owner));
+      if (signer && signer.id !== (owner ?? self).key)
+        await deliverPolicy(client, signer, makeFinal(signer, policy));
+    }
   }
 
   async function rotateMeeting(entry: SeriesEntry): Promise<SeriesEntry | null> {
@@ -105,8 +104,8 @@ export async function rotateKeys(hub: SyncHub, change: StoredChange, onProgress:
       known: await readSeriesMembers(library.settings, series),
       carry: (old, to) => appendAll(to, rewriteSeriesLog(carriedLog(old, change, rotated), next)),
     });
-    await replaceSeries(hub, series, moved && { next, rotation: moved.policy });
     if (!moved) return rotateMeetings([]);
+    await replaceSeries(hub, series, { next, rotation: moved.policy });
     // Read after the rotation, so that a meeting added a moment before it is not missed.
     const listed = readSeriesEntries(moved.from, await read(moved.from));
     await withLog({ client, device, keys: relayKeysOf(next) }, (log, entries, end) => {
@@ -140,6 +139,12 @@ async function coveredRooms({ library }: SyncHub, change: StoredChange): Promise
       }));
   }
   return rooms;
+}
+
+/** Every rotation drops the lost keys that this device knows of. What others say of this person's keys does not count. */
+async function successorsFor({ library, device }: SyncHub): Promise<Successors> {
+  const { [device.id]: _, ...others } = successorsIn(await library.settings.get(SUCCESSORS));
+  return { ...others, ...Object.fromEntries((device.lost ?? []).map(({ id }) => [id, device.id])) };
 }
 
 function carriedLog(

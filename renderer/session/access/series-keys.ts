@@ -8,9 +8,9 @@ import { membersAfter } from '../../sync/relay/rotation-policy.ts';
 import type { RoomMemory } from '../library/rooms/room-memory.ts';
 import { readMemories, updateMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
-import { withRotation } from './membership.ts';
 import { TAKEN } from './series-link.ts';
 import { membersIn, readSeriesMembers, seriesMembersKey } from './series-members.ts';
+import { withRotation } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export const roomOf = (access: RoomAccess): string => relayKeysOf(access).room;

@@ -19,6 +19,7 @@ import type { BackgroundContext } from './background-pass.ts';
 import { priorityOf } from './download-order.ts';
 import { joinListed } from './join-listed.ts';
 import type { MeetingWatcher } from './meeting-watcher.ts';
+import { withLatestKeys } from './personal/follow-loss.ts';
 import { isInSeries, replaceSeries, roomOf } from './series-keys.ts';
 import { membersIn, seriesMembersKey } from './series-members.ts';
 
@@ -41,7 +42,7 @@ export function watchSeries(
   const { library, device } = hub;
   const keys = relayKeysOf(series);
   const role = roleOf(series);
-  const isOwner = ownerSigner(series, device) !== null;
+  const isOwner = ownerSigner(series, { ...device, lost: [] }) !== null;
   const log = openRoomLog({ client, keys, device }, null);
   let known = emptySeriesLog();
   let membersKept = -1;
@@ -148,7 +149,8 @@ export function watchSeries(
     onEnd: (end) => {
       working = working
         .then(keepMembers)
-        .then(() => replaceSeries(hub, series, end.kind === 'rotated' ? end : null))
+        .then(() => withLatestKeys(hub, end))
+        .then((latest) => replaceSeries(hub, series, latest.kind === 'rotated' ? latest : null))
         .catch(console.warn);
     },
   });

@@ -2,13 +2,14 @@
 
 import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
 import { isLoopback } from '../../platform/relay-places.ts';
+import { SECRETS } from '../../storage/keys/vault.ts';
 import { unsentIn } from '../library/rooms/room-memory.ts';
 import { type SharedMeeting, watchSharedMeetings } from '../library/rooms/shared-meetings.ts';
 import type { Me, Services } from '../services.tsx';
+import type { Secrets } from './access-jobs.ts';
 import type { BackgroundSync } from './background-sync.ts';
 import type { RelayService } from './relay-service.ts';
 import { canExtendSeries } from './series-link.ts';
-import { type StoredChange, watchChanges } from './stored-changes.ts';
 
 export function startBackgroundSync(
   { library, host, now }: Pick<Services, 'library' | 'host' | 'now'>,
@@ -17,7 +18,7 @@ export function startBackgroundSync(
 ): Dispose {
   const off = createDisposer();
   let meetings: readonly SharedMeeting[] = [];
-  let changes: readonly StoredChange[] = [];
+  let secrets: Secrets = new Map();
   let background: BackgroundSync | null = null;
   let loading: Promise<void> | null = null;
   let retryNow = (): void => {};
@@ -35,8 +36,8 @@ export function startBackgroundSync(
       warns = !warns;
       host.setUnsent(warns);
     }
-    background?.update(meetings, new Set(relays.claimed.getState().map(({ id }) => id)), changes);
-    if (loading || (changes.length === 0 && !meetings.some(({ room }) => room))) return;
+    background?.update(meetings, new Set(relays.claimed.getState().map(({ id }) => id)), secrets);
+    if (loading || (secrets.size === 0 && !meetings.some(({ room }) => room))) return;
     loading = load().then(update, (error: unknown) => {
       console.warn('Background sync could not start', error);
       loading = null;
@@ -49,12 +50,12 @@ export function startBackgroundSync(
   }
 
   off.add(() => {
-    changes = [];
+    secrets = new Map();
     show([]);
   });
   off.add(
-    watchChanges(library.settings, (all) => {
-      changes = all;
+    library.settings.watchAll(SECRETS, (all) => {
+      secrets = all;
       update();
     }),
   );

@@ -1,7 +1,6 @@
 // A change of access is stored before its key rotation begins, so that a quit or a lost connection only delays it.
 
 import { equalBytes } from '@noble/ciphers/utils.js';
-import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Invite, MemberRole } from '../../../shared/invite/invite.ts';
 import { deriveKey } from '../../../shared/invite/room-keys.ts';
@@ -19,7 +18,7 @@ export interface StoredChange extends AccessChange {
   readonly seed: Uint8Array;
 }
 
-const KEY = `${SECRETS}access-changes`;
+export const CHANGES = `${SECRETS}access-changes`;
 
 /** Without `meeting`, of the series. */
 export function nextSecret({ seed }: StoredChange, meeting?: MeetingId): Uint8Array {
@@ -35,16 +34,12 @@ export function coversInvite(change: StoredChange, { meeting, series }: Invite):
 }
 
 export async function readChanges(settings: Settings): Promise<readonly StoredChange[]> {
-  return changesIn(await settings.get(KEY));
-}
-
-export function watchChanges(settings: Settings, onChange: (all: readonly StoredChange[]) => void): Dispose {
-  return settings.watch(KEY, (kept) => onChange(changesIn(kept)));
+  return changesIn(await settings.get(CHANGES));
 }
 
 /** False if an earlier change of the same link is unfinished. */
 export async function storeChange(settings: Settings, change: StoredChange): Promise<boolean> {
-  const all = await settings.update(KEY, (kept) => {
+  const all = await settings.update(CHANGES, (kept) => {
     const earlier = changesIn(kept);
     return earlier.some((other) => coversInvite(other, change.invite)) ? earlier : [...earlier, change];
   });
@@ -52,10 +47,10 @@ export async function storeChange(settings: Settings, change: StoredChange): Pro
 }
 
 export async function forgetChange(settings: Settings, { seed }: StoredChange): Promise<void> {
-  await settings.update(KEY, (kept) => changesIn(kept).filter((other) => !equalBytes(other.seed, seed)));
+  await settings.update(CHANGES, (kept) => changesIn(kept).filter((other) => !equalBytes(other.seed, seed)));
 }
 
-function changesIn(kept: unknown): StoredChange[] {
+export function changesIn(kept: unknown): StoredChange[] {
   return (Array.isArray(kept) ? kept : []).flatMap((each): StoredChange | [] => {
     const fields = fieldsOf(each);
     const { meeting } = fieldsOf(fields.invite);

@@ -10,13 +10,15 @@ import { tryWebSocket } from '../../sync/open-socket.ts';
 import { createDeviceKey, type DeviceKey } from '../../sync/relay/keys.ts';
 import { createRelayPool, type OnlineRelay, type RelayPool } from '../../sync/relay/relay-pool.ts';
 import type { Room } from '../sync-types.ts';
+import { readLostKeys } from './lost-keys.ts';
 
 export interface SyncHub {
   readonly library: Library;
   readonly pool: RelayPool;
+  /** As it was at the start. Linking and a lost device change it, so sign with that of `inRoom`. */
   readonly device: DeviceKey;
-  /** The same with the key that this device has in that room: a restored meeting keeps its own. */
-  inRoom(room: Pick<Room, 'invite' | 'self'>): Promise<SyncHub>;
+  /** The same with the key that this device has in that room: a restored meeting keeps its own. `null`: for a new room. */
+  inRoom(room: Pick<Room, 'invite' | 'self'> | null): Promise<SyncHub>;
   /** Whether this relay's acknowledgement means that another computer's disk has the change. */
   isOtherDisk(relay: OnlineRelay): Promise<boolean>;
 }
@@ -29,13 +31,26 @@ export async function createSyncHub(
   const seed = await library.settings.update('identity.key', (kept) =>
     isSeed(kept) ? kept : bytesToHex(randomBytes(32)),
   );
+  const signers = new Map<string, DeviceKey>();
+  const signerOf = (each: string): DeviceKey => {
+    signers.set(each, signers.get(each) ?? createDeviceKey(hexToBytes(each)));
+    return signers.get(each) as DeviceKey;
+  };
   const hub: SyncHub = {
     library,
     pool: createRelayPool(openSocket, (address) => host.allowRelays([address])),
-    device: createDeviceKey(hexToBytes(seed)),
+    device: signerOf(seed),
     inRoom: async (room) => {
-      const chosen = chooseSigningKey(await library.signingKeys(), room) ?? seed;
-      return chosen === seed ? hub : { ...hub, device: createDeviceKey(hexToBytes(chosen)) };
+      const [keys, lostIds] = await Promise.all([library.signingKeys(), readLostKeys(library.settings)]);
+      const lost = keys
+        .filter(isSeed)
+        .map(signerOf)
+        .filter(({ id }) => lostIds.includes(id));
+      const usable = keys.filter(isSeed).filter((each) => !lost.includes(signerOf(each)));
+      return {
+        ...hub,
+        device: { ...signerOf((room && chooseSigningKey(usable, room)) ?? usable[0] ?? seed), lost },
+      };
     },
     // By its id: this computer's own relay may answer at an address before the shell has noticed that address.
     isOtherDisk: async ({ address, info }) =>

@@ -19,7 +19,7 @@ export function chooseSigningKey(keys: readonly unknown[], room: KeyedRoom): str
 /** Deriving one takes a curve multiplication. */
 const publicKeys = new Map<string, string>();
 
-function publicKeyOf(seed: string): string {
+export function publicKeyOf(seed: string): string {
   const key = publicKeys.get(seed) ?? bytesToHex(createSigner(hexToBytes(seed)).publicKey);
   publicKeys.set(seed, key);
   return key;

@@ -19,6 +19,21 @@ export async function readSigningKeys(db: LibraryDb): Promise<unknown[]> {
   return keys;
 }
 
+/** Makes `current` the key for what is shared or joined from now on, and keeps all others. */
+export async function adoptSigningKeys(
+  db: LibraryDb,
+  current: string,
+  others: readonly string[],
+): Promise<void> {
+  const [present, ...earlier] = await readSigningKeys(db);
+  await db.transaction('rw', db.settings, async () => {
+    for (const key of new Set([present, ...others]))
+      if (key && key !== current && !earlier.includes(key)) await keepEarlierKey(db, key);
+    if (present !== current)
+      await db.settings.put({ key: SIGNING_KEY, value: db.vault.encrypt(SIGNING_KEY, current) });
+  });
+}
+
 /** `stored` is encrypted or in the clear, and must be unlocked. */
 export async function keepEarlierKey(db: LibraryDb, stored: unknown): Promise<void> {
   const value = db.vault.encrypt(SIGNING_KEY, db.vault.open(SIGNING_KEY, stored));

@@ -23,6 +23,8 @@ export interface DeviceKey extends Signer {
   readonly seed: Uint8Array;
   /** The public key in hexadecimal, as member lists have it. */
   readonly id: string;
+  /** Earlier keys of the same person that a lost device has. They only open rotations, and give up what they own. */
+  readonly lost?: readonly DeviceKey[];
 }
 
 export function createDeviceKey(seed: Uint8Array): DeviceKey {
@@ -57,10 +59,15 @@ function derive(access: RoomAccess): RelayKeys {
   };
 }
 
+export function keysOf(device: DeviceKey): readonly DeviceKey[] {
+  return [device, ...(device.lost ?? [])];
+}
+
 /** `null` when this device does not own the room. */
 export function ownerSigner(access: RoomAccess, device: DeviceKey): Signer | null {
   if (!access.owner) return sharedOwner(access);
-  return equalBytes(access.owner, device.publicKey) ? device : null;
+  const { owner } = access;
+  return keysOf(device).find(({ publicKey }) => equalBytes(owner, publicKey)) ?? null;
 }
 
 /** Version 1 invites name no owner, so all editors share one. */

@@ -49,6 +49,12 @@ export const PAYLOAD = union({
   ranks: { ranks: list(struct({ meeting: id, rank: uint }), MAX_RANKS) },
   /** In the log of a series: the owner has stopped sharing this meeting, which was in that room. */
   withdrawn: { meeting: id, room: id },
+  /** In a personal log: who this is, and the seed of the key that they sign with. */
+  person: { user: id, name, seed: bytes(32) },
+  /** In a personal log: the seed of another key of theirs. */
+  key: { seed: bytes(32), state: oneOf(['earlier', 'lost']) },
+  /** In a personal log: the invite of a meeting, or '' once it was left, and the key that they have there. */
+  invite: { meeting: id, code: text(4_096), self: text(64) },
 });
 export type Payload = Decoded<typeof PAYLOAD>;
 
@@ -59,6 +65,9 @@ export const SIGNED_MEMBER = struct({ member: MEMBER, signature: bytes(64) });
 /** The body of a `member` record by which the owner gives one member of a meeting the keys of its series. */
 export const GRANT = struct({ recipient: bytes(32), ephemeralKey: bytes(32), envelope: encryptedAccess });
 export type Grant = Decoded<typeof GRANT>;
+
+/** The body of a `member` record by which a key, which signs it, names the one that takes its place. */
+export const SUCCESSION = struct({ key: bytes(32), next: bytes(32), signature: bytes(64) });
 
 /** The data of a policy that closes a room: the next room's keys, encrypted for each remaining device. */
 export const ROTATION = struct({

@@ -17,7 +17,7 @@ import {
 import { decrypt, encrypt } from './cipher.ts';
 import { writeEnvelopes } from './envelopes.ts';
 import type { RelayKeys } from './keys.ts';
-import { GRANT, type Grant, MEMBER, PAYLOAD, type Payload, SIGNED_MEMBER } from './payloads.ts';
+import { GRANT, type Grant, MEMBER, PAYLOAD, type Payload, SIGNED_MEMBER, SUCCESSION } from './payloads.ts';
 
 /** One device that has joined. */
 export interface Member {
@@ -32,6 +32,7 @@ export type LogEntry = { readonly kind: RecordKind } & (
   | Payload
   | { readonly type: 'member'; readonly member: Member }
   | { readonly type: 'grant'; readonly grant: Grant }
+  | { readonly type: 'succession'; readonly key: string; readonly next: string }
   | { readonly type: 'invalid' }
 );
 
@@ -74,12 +75,31 @@ function readGrant({ policy, contentKey }: RelayKeys, { kind, author, body }: Si
   return grant ? { kind, type: 'grant', grant } : null;
 }
 
+/** Asks the room's owner to put `next` in the place of a key that a lost device has. */
+export function writeSuccession(keys: RelayKeys, lost: Signer, next: Uint8Array): SignedRecord {
+  const succession = { key: lost.publicKey, next, signature: lost.sign(successionStatement(next)) };
+  const body = encrypt(keys.contentKey, 'succession', encode(SUCCESSION, succession));
+  return signRecord(keys.signer, keys.room, { kind: 'member', body });
+}
+
+function readSuccession({ contentKey }: RelayKeys, { kind, body }: SignedRecord): LogEntry | null {
+  const plain = kind === 'member' && decrypt(contentKey, 'succession', body);
+  const read = plain && decode(SUCCESSION, plain);
+  if (!read || !ed25519.verify(read.signature, successionStatement(read.next), read.key, { zip215: false }))
+    return null;
+  return { kind, type: 'succession', key: bytesToHex(read.key), next: bytesToHex(read.next) };
+}
+
+function successionStatement(next: Uint8Array): Uint8Array {
+  return concatBytes(utf8ToBytes('quorum/succession/v1'), next);
+}
+
 export async function readRecord(keys: RelayKeys, record: SignedRecord): Promise<LogEntry> {
   const { kind } = record;
   const invalid = { kind, type: 'invalid' } as const;
   if (!mayAppend(keys.policy, record) || !(await verify(keys, record))) return invalid;
   const plain = decrypt(keys.contentKey, kind === 'member' ? 'member' : 'record', record.body);
-  if (!plain) return readGrant(keys, record) ?? invalid;
+  if (!plain) return readGrant(keys, record) ?? readSuccession(keys, record) ?? invalid;
   if (kind !== 'member') return { kind, ...(decode(PAYLOAD, plain) ?? invalid) };
   const member = readMember(keys, record.author, plain);
   return member ? { kind, type: 'member', member } : invalid;

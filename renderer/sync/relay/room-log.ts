@@ -5,7 +5,7 @@ import type { RelayClient, Reply, Subscription } from '../../../shared/relay/cli
 import { decode, encode } from '../../../shared/relay/codec.ts';
 import type { Cursor, Policy, Refusal, SignedRecord } from '../../../shared/relay/protocol.ts';
 import { decrypt, encrypt } from './cipher.ts';
-import type { DeviceKey, RelayKeys } from './keys.ts';
+import { type DeviceKey, keysOf, type RelayKeys } from './keys.ts';
 import { EPHEMERAL, type Ephemeral } from './payloads.ts';
 import { type LogEntry, readRecord } from './records.ts';
 import { openRotation } from './rotation-policy.ts';
@@ -19,9 +19,14 @@ export interface RoomTarget {
 }
 
 export type RoomEnd =
-  | { readonly kind: 'rotated'; readonly next: RoomAccess; readonly rotation: Policy }
+  | {
+      readonly kind: 'rotated';
+      readonly next: RoomAccess;
+      readonly rotation: Policy;
+      readonly reader: DeviceKey;
+    }
   /** Closed, with no keys for this device. */
-  | { readonly kind: 'excluded' }
+  | { readonly kind: 'excluded'; readonly rotation: Policy }
   | { readonly kind: 'deleted' };
 
 export interface RoomListener {
@@ -58,8 +63,11 @@ const SLICE_MS = 30;
 
 export function endOf(rotation: Policy, device: DeviceKey): RoomEnd {
   if (rotation.deleted) return { kind: 'deleted' };
-  const next = openRotation(rotation, device);
-  return next ? { kind: 'rotated', next, rotation } : { kind: 'excluded' };
+  for (const reader of keysOf(device)) {
+    const next = openRotation(rotation, reader);
+    if (next) return { kind: 'rotated', next, rotation, reader };
+  }
+  return { kind: 'excluded', rotation };
 }
 
 export function openRoomLog({ client, keys, device, rotation }: RoomTarget, from: Cursor | null): RoomLog {
@@ -126,7 +134,7 @@ export function openRoomLog({ client, keys, device, rotation }: RoomTarget, from
   function subscribe(): Subscription {
     return client.subscribe({
       room: keys.room,
-      signer: rotated ? device : keys.signer,
+      signer: rotated?.reader ?? keys.signer,
       policy: rotated?.rotation ?? keys.policy,
       cursor,
       history,

@@ -24,6 +24,8 @@ export interface RotationPlan {
   readonly always: readonly Member[];
   /** New roles by key; `null` removes. */
   readonly roles: Readonly<Record<string, MemberRole | null>>;
+  /** The keys that take the places of lost ones; `null` for none. */
+  readonly successors?: Readonly<Record<string, string | null>>;
   /** Puts more into the next room, before the old one closes. */
   readonly carry?: ((from: OldRoom, to: RoomLog) => Promise<void>) | undefined;
 }
@@ -40,7 +42,7 @@ export interface Rotated {
   readonly policy: Policy;
 }
 
-/** `null`: the room is gone, or has another owner. */
+/** `null`: the room is gone, has another owner, or is past this rotation. */
 export function rotateRoom(access: RoomAccess, plan: RotationPlan): Promise<Rotated | null> {
   const { client, device, next, known } = plan;
   return withLog({ client, device, keys: relayKeysOf(access) }, async (log, entries, end) => {
@@ -50,17 +52,26 @@ export function rotateRoom(access: RoomAccess, plan: RotationPlan): Promise<Rota
     if (end && equalBytes(end.next.secret, next.secret)) return { from: access, policy: end.rotation };
     if (end) return rotateRoom(end.next, { ...plan, known: membersAfter(end.rotation, present) });
     const owner = ownerSigner(access, device);
-    if (!owner) return null;
+    if (!owner || equalBytes(access.secret, next.secret)) return null;
     const members = nextMembers(present, plan);
-    const isHandOver = ownerSigner(next, device) === null;
-    await withLog({ client, device, keys: relayKeysOf(next) }, async (to) => {
+    const nextOwner = ownerSigner(next, device);
+    const isUnused = await withLog({ client, device, keys: relayKeysOf(next) }, async (to, _, isClosed) => {
+      if (isClosed) return false;
       // Only a room's owner can list others in it.
-      for (const member of isHandOver ? [] : members)
-        await orThrow(to.append(writeMemberRecord(to.keys, device, member)));
+      if (nextOwner)
+        await appendAll(
+          to,
+          members.map((member) => writeMemberRecord(to.keys, nextOwner, member)),
+        );
       await plan.carry?.({ access, log, entries }, to);
+      return true;
     });
+    // This rotation has happened, and later ones have followed. Going back would make a circle.
+    if (!isUnused) return null;
     const rotation = writeRotation(owner, log.keys.policy, next, members);
-    const policy = isHandOver ? makeFinal(owner, rotation) : rotation;
+    const policy = equalBytes(owner.publicKey, relayKeysOf(next).policy.owner)
+      ? rotation
+      : makeFinal(owner, rotation);
     const reply = await log.requests.setPolicy(policy);
     if (reply.ok) return { from: access, policy };
     // Another window or device was quicker.
@@ -69,11 +80,22 @@ export function rotateRoom(access: RoomAccess, plan: RotationPlan): Promise<Rota
   });
 }
 
-function nextMembers(present: readonly Member[], { always, roles }: RotationPlan): readonly Member[] {
-  const others = present
-    .filter(({ key }) => roles[key] !== null && !always.some((member) => member.key === key))
+function nextMembers(
+  present: readonly Member[],
+  { always, roles, successors = {} }: RotationPlan,
+): readonly Member[] {
+  const staying = present
+    .filter(({ key }) => roles[key] !== null)
     .map((member) => ({ ...member, role: roles[member.key] ?? member.role }));
-  return [...always, ...others].slice(0, MAX_POLICY_KEYS);
+  const replaced = staying.flatMap((member) => {
+    const key = successors[member.key];
+    return key && !(key in successors) && roles[key] !== null ? { ...member, key } : [];
+  });
+  const others = mergeMembers([...replaced, ...staying.filter(({ key }) => !(key in successors))]);
+  return [...always, ...others.filter(({ key }) => !always.some((member) => member.key === key))].slice(
+    0,
+    MAX_POLICY_KEYS,
+  );
 }
 
 export async function appendAll(log: RoomLog, records: readonly SignedRecord[]): Promise<void> {

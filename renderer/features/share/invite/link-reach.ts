@@ -4,8 +4,8 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import type { Invite } from '../../../../shared/invite/invite.ts';
 import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
 import type { LanState } from '../../../../shared/ipc/contract.ts';
+import { isOnlyLocal, type OwnPage, pageOfInvite } from '../../../platform/invite-address.ts';
 import { isLoopback, relayName } from '../../../platform/relay-places.ts';
-import { isOnlyLocal, type OwnPage, pageOfInvite } from './invite-address.ts';
 
 type Reach = 'networkHere' | 'network' | 'internetHere' | 'internet' | 'server';
 

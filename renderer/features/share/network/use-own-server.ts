@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import { checkRelay } from '../../../platform/check-relay.ts';
-import { relayOfPage } from '../../../platform/relay-places.ts';
-import type { OwnPage } from '../invite/invite-address.ts';
+import { type OwnPage, ownPage } from '../../../platform/invite-address.ts';
 
 export interface MeetingPoint {
   /** The server of this page, if it is one; `null` in the desktop app. */
@@ -12,7 +11,7 @@ export interface MeetingPoint {
 
 /** Finds out whether the server that this page came from is a place to meet. */
 export function useOwnServer(): MeetingPoint {
-  const [own] = useState(readOwn);
+  const [own] = useState(ownPage);
   const [ownState, setState] = useState<MeetingPoint['ownState']>(own ? 'asking' : 'none');
   useEffect(() => {
     if (!own) return;
@@ -23,9 +22,4 @@ export function useOwnServer(): MeetingPoint {
     return () => stop.abort();
   }, [own]);
   return { own, ownState };
-}
-
-function readOwn(): OwnPage | null {
-  const relay = relayOfPage(location);
-  return relay === null ? null : { relay, page: location.origin + location.pathname };
 }

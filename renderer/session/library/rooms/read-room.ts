@@ -74,7 +74,7 @@ export function readMember(kept: unknown): Member[] {
   return [{ key, user, name: textOf(name), role: role === 'edit' ? role : 'view' }];
 }
 
-function textsOf(values: readonly unknown[]): string[] {
+export function textsOf(values: readonly unknown[]): string[] {
   return values.filter((value) => typeof value === 'string');
 }
 

@@ -130,7 +130,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   }
 
   async function makeRoom(relays: readonly string[]): Promise<Invite> {
-    const device = (await services.relays?.hub())?.device;
+    const device = (await (await services.relays?.hub())?.inRoom(null))?.device;
     const secret = crypto.getRandomValues(new Uint8Array(SECRET_LENGTH));
     const invite: Invite = {
       secret,

@@ -1,6 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { adoptRotation, rotationsOf } from '../../../../renderer/session/access/membership.ts';
+import { adoptRotation } from '../../../../renderer/session/access/membership.ts';
 import { inheritSeries } from '../../../../renderer/session/access/series-link.ts';
+import { rotationsOf } from '../../../../renderer/session/access/stored-rotations.ts';
 import { NO_ROOM } from '../../../../renderer/session/library/rooms/room-memory.ts';
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
 import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';

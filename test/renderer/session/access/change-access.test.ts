@@ -1,19 +1,18 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { rotationsOf } from '../../../../renderer/session/access/membership.ts';
 import { readSeriesMembers } from '../../../../renderer/session/access/series-members.ts';
 import { readChanges } from '../../../../renderer/session/access/stored-changes.ts';
+import { rotationsOf } from '../../../../renderer/session/access/stored-rotations.ts';
 import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
 import { deliverPolicy } from '../../../../renderer/sync/relay/room-admin.ts';
 import { writeDeletion } from '../../../../renderer/sync/relay/rotation-policy.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { roleOf } from '../../../../shared/invite/invite.ts';
-import { date } from '../series/desk.ts';
 import { testPage } from '../test-session.ts';
 import { type Device, eventually, startDevice, without } from './team.ts';
 import {
   arrived,
   memberOf,
+  plan,
   repeat,
   SERIES,
   startSharedWeekly,
@@ -23,13 +22,6 @@ import {
 
 vi.setConfig({ testTimeout: 120_000 });
 beforeEach(() => void testPage());
-
-async function plan(device: Device, series: MeetingId, on: string): Promise<MeetingId> {
-  const open = await device.open(occurrenceId(series, date(on)));
-  await open.dispose();
-  await device.write(open.id, 'Planned');
-  return open.id;
-}
 
 const membersOfSeries = async (device: Device, id: MeetingId) => {
   const series = (await device.room(id))?.invite.series;

@@ -82,7 +82,12 @@ export async function startDevice(
     network.sockets.push(socket);
     return socket;
   });
-  const me = { user: name, device: `${name}-laptop`, name };
+  const me = {
+    user: name,
+    device: `${name}-laptop`,
+    name,
+    ...Object(await library.settings.get('identity')),
+  };
   const services = {
     library,
     host,

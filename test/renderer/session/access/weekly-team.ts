@@ -10,10 +10,11 @@ import type { RoomTarget } from '../../../../renderer/sync/relay/room-log.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
+import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
 import type { Invite, RoomAccess } from '../../../../shared/invite/invite.ts';
 import type { RichBlock } from '../../../../shared/text/rich-text.ts';
-import { NEWS, weekly } from '../series/desk.ts';
+import { date, NEWS, weekly } from '../series/desk.ts';
 import { type Device, eventually, startDevice, startServer } from './team.ts';
 
 export const SERIES = { role: 'edit', scope: 'series' } as const;
@@ -32,23 +33,32 @@ export function repeat({ services }: Device, open: OpenMeeting): Promise<Meeting
   return setRepeat(services, open, parseRecurrence('2030-01-01/weekly/1'), new Set([NEWS]));
 }
 
+type Server = Pick<Awaited<ReturnType<typeof startServer>>, 'address' | 'backUp' | 'restore'>;
+
 /** Ana has today's meeting open. Nothing is shared. */
-export async function startWeekly() {
-  const server = await startServer();
+export async function startWeekly(given?: Server) {
+  const server = given ?? (await startServer());
   const [ana, ben] = [await startDevice('Ana'), await startDevice('Ben')];
   const id = await addWeek(ana, '2030-01-01');
   return { server, ana, ben, id, open: await ana.open(id) };
 }
 
 /** It repeats, and Ben has the series. */
-export async function startSharedWeekly() {
-  const team = await startWeekly();
+export async function startSharedWeekly(server?: Server) {
+  const team = await startWeekly(server);
   const seriesId = await repeat(team.ana, team.open);
   await team.open.sync.share([team.server.address]);
   const link = await team.open.sync.inviteFor(SERIES);
   await team.ben.join(link);
   await arrived(team.ben, team.id, seriesId);
   return { ...team, seriesId, link };
+}
+
+export async function plan(device: Device, series: MeetingId, on: string): Promise<MeetingId> {
+  const open = await device.open(occurrenceId(series, date(on)));
+  await open.dispose();
+  await device.write(open.id, 'Planned');
+  return open.id;
 }
 
 export async function arrived({ library }: Device, ...ids: readonly MeetingId[]): Promise<void> {

@@ -9,7 +9,11 @@ import {
   writeMemberRecord,
   writeRecord,
 } from '../../../../renderer/sync/relay/records.ts';
-import { openRotation, readRotation, writeRotation } from '../../../../renderer/sync/relay/rotation-policy.ts';
+import {
+  openRotation,
+  readRotation,
+  writeRotation,
+} from '../../../../renderer/sync/relay/rotation-policy.ts';
 import { SERVER } from '../../../../renderer/sync/transport.ts';
 import { type Codec, decode, encode } from '../../../../shared/relay/codec.ts';
 import { POLICY } from '../../../../shared/relay/messages.ts';

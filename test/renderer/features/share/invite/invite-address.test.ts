@@ -1,8 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  addressOfInvite,
-  isOnlyLocal,
-} from '../../../../../renderer/features/share/invite/invite-address.ts';
+import { addressOfInvite, isOnlyLocal } from '../../../../../renderer/platform/invite-address.ts';
 import { relayOfPage } from '../../../../../renderer/platform/relay-places.ts';
 import type { MeetingId } from '../../../../../shared/domain/ids.ts';
 import { decodeInvite } from '../../../../../shared/invite/find-invite.ts';

@@ -1,6 +1,6 @@
-import { inviteLink } from '../../../../shared/invite/find-invite.ts';
-import type { Invite } from '../../../../shared/invite/invite.ts';
-import { isLoopback, relayPage } from '../../../platform/relay-places.ts';
+import { inviteLink } from '../../shared/invite/find-invite.ts';
+import type { Invite } from '../../shared/invite/invite.ts';
+import { isLoopback, relayOfPage, relayPage } from './relay-places.ts';
 
 /** Where this page came from, when that server is one of the room's relays. */
 export interface OwnPage {
@@ -17,7 +17,7 @@ export function addressOfInvite(invite: Invite, own: OwnPage | null): string {
 }
 
 /** The page that the link opens, and the relay that serves it. */
-export function pageOfInvite({ relays }: Invite, own: OwnPage | null): OwnPage | null {
+export function pageOfInvite({ relays }: Pick<Invite, 'relays'>, own: OwnPage | null): OwnPage | null {
   if (own && relays.includes(own.relay) && !isLoopback(own.relay)) return own;
   const relay =
     relays.find((each) => !isLoopback(each) && relayPage(each) !== null) ?? relays.find(relayPage);
@@ -26,6 +26,11 @@ export function pageOfInvite({ relays }: Invite, own: OwnPage | null): OwnPage |
 }
 
 /** Nobody on another computer gets anywhere with it. */
-export function isOnlyLocal(invite: Invite): boolean {
+export function isOnlyLocal(invite: Pick<Invite, 'relays'>): boolean {
   return invite.relays.every(isLoopback);
+}
+
+export function ownPage(): OwnPage | null {
+  const relay = relayOfPage(location);
+  return relay === null ? null : { relay, page: location.origin + location.pathname };
 }

@@ -1,0 +1,121 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { REPLACEMENTS, replacementsIn } from '../../../../renderer/session/access/lost-keys.ts';
+import { enterPersonal, newDevice } from '../../../../renderer/session/access/personal/manage-devices.ts';
+import { type DeviceRequest, offerPairing } from '../../../../renderer/session/access/personal/pairing.ts';
+import { readPersonal } from '../../../../renderer/session/access/personal/personal-state.ts';
+import { readChanges } from '../../../../renderer/session/access/stored-changes.ts';
+import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
+import { addTask } from '../../../../renderer/session/series/task-list.ts';
+import { testPage } from '../test-session.ts';
+import { addDevice, ask, lose, personalOf, restart } from './own-devices.ts';
+import { type Device, eventually, startDevice, without } from './team.ts';
+import { arrived, memberOf, plan, startSharedWeekly } from './weekly-team.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+beforeEach(() => void testPage());
+
+const tasksOf = async ({ library }: Device) =>
+  (await readRegisters(library)).registers.flatMap(({ actions }) => actions.map(({ text }) => text)).sort();
+
+test('a link adds one device, after both show the same number; a used or closed one says so', async () => {
+  const { ana, id, seriesId } = await startSharedWeekly();
+  const [phone, stranger] = [await startDevice('Phone'), await startDevice('Stranger')];
+  const personal = await personalOf(ana);
+  const [requests, numbers]: [DeviceRequest[], string[]] = [[], []];
+  const { code, close } = offerPairing(ana.hub, personal, (request) => requests.push(request));
+  const asking = ask(phone, code, (number) => numbers.push(number));
+  const request = await vi.waitUntil(() => numbers[0] && requests[0], 30_000);
+  expect(request).toMatchObject({ name: 'Phone', number: numbers[0] });
+  await expect(ask(stranger, code)).rejects.toThrow(/used/);
+  expect(await phone.room(id)).toBeNull();
+  await request.confirm();
+  await asking;
+  close();
+  await expect(ask(stranger, code)).rejects.toThrow(/used/);
+  const again = await restart(phone);
+  expect(again.services.me.user).toBe('Ana');
+  await arrived(again, id, seriesId);
+
+  const unused = offerPairing(ana.hub, personal, () => unused.close());
+  await expect(ask(stranger, unused.code)).rejects.toThrow(/expired/);
+  expect(await readPersonal(stranger.library.settings)).toBeNull();
+});
+
+test('two devices are one member, share meetings and private tasks, and are removed together', async () => {
+  const { server, ana, ben, id, open, seriesId } = await startSharedWeekly();
+  await addTask(ben.services, null, { text: 'Laptop task', assignees: [], due: null });
+  const phone = await addDevice(ben);
+  await arrived(phone, id, seriesId);
+  await eventually(() => tasksOf(phone)).toEqual(['Laptop task']);
+  await addTask(phone.services, null, { text: 'Phone task', assignees: [], due: null });
+  const own = await phone.open(await phone.create());
+  await own.sync.share([server.address]);
+  await arrived(ben, own.id);
+  await eventually(() => tasksOf(ben)).toEqual(['Laptop task', 'Phone task']);
+  await (await ben.open(own.id)).sync.changeAccess({});
+  await phone.write(id, 'FromPhone');
+  await eventually(() => ana.words(id)).toContain('FromPhone');
+  expect((await ana.room(id))?.members?.map(({ name }) => name).sort()).toEqual(['Ana', 'Ben']);
+  expect(await tasksOf(ana)).toEqual([]);
+  await open.sync.changeAccess(without(await memberOf(ana, id, 'Ben')));
+  for (const device of [ben, phone])
+    await eventually(() => device.room(seriesId)).toMatchObject({ ended: 'removed' });
+});
+
+test('a recovery code brings back an owner, who shuts the lost device out, and then the old code is refused', async () => {
+  const { ana, ben, id, seriesId } = await startSharedWeekly();
+  const all = [id, seriesId, await plan(ana, seriesId, '2030-01-08')];
+  for (const each of all) await memberOf(ana, each, 'Ben');
+  const { secret, relays } = await personalOf(ana);
+  ana.setNetwork(false);
+  ben.setNetwork(false);
+  await ben.write(id, 'Away');
+  const empty = await startDevice('Nobody');
+  await empty.library.settings.put('identity', { user: 'nobody', device: 'new-laptop' });
+  const recover = (device: Device, by: Uint8Array) =>
+    enterPersonal(device.hub, by, relays, newDevice('new', 'New laptop'));
+  await expect(recover(empty, new Uint8Array(32))).rejects.toThrow(/has nothing/);
+  await recover(empty, secret);
+  const fresh = await restart(empty);
+  await arrived(fresh, ...all);
+  await lose(fresh, ana);
+  for (const each of all) await eventually(async () => (await fresh.room(each))?.seals).toHaveLength(1);
+  await eventually(() => readChanges(fresh.library.settings)).toEqual([]);
+  await expect(recover(await startDevice('Thief'), secret)).rejects.toThrow(/replaced/);
+
+  ana.setNetwork(true);
+  ben.setNetwork(true);
+  const next = await plan(fresh, seriesId, '2030-01-15');
+  await arrived(ben, next);
+  await eventually(() => fresh.words(id)).toContain('Away');
+  for (const each of all) await eventually(() => ana.room(each)).toMatchObject({ ended: 'removed' });
+  await eventually(() => readPersonal(ana.library.settings)).toMatchObject({ isShutOut: true });
+  expect(await ana.words(next)).toBeNull();
+  await (await fresh.open(id)).sync.changeAccess(without(await memberOf(fresh, id, 'Ben')));
+  await eventually(() => ben.room(next)).toMatchObject({ ended: 'removed' });
+});
+
+test('a member’s lost device is shut out when the owner is next online, and his other devices carry on', async () => {
+  const { ana, ben, id, seriesId } = await startSharedWeekly();
+  const [phone, tablet] = [await addDevice(ben), await addDevice(ben)];
+  for (const device of [phone, tablet]) await arrived(device, id, seriesId);
+  for (const each of [id, seriesId]) await memberOf(ana, each, 'Ben');
+  for (const device of [ana, tablet]) device.setNetwork(false);
+  await lose(ben, phone);
+  await eventually(() => readPersonal(ben.library.settings)).toMatchObject({
+    hasNewCode: true,
+    isStored: true,
+  });
+  ana.setNetwork(true);
+  for (const each of [id, seriesId])
+    await eventually(() => phone.room(each)).toMatchObject({ ended: 'removed' });
+  expect(replacementsIn(await ana.library.settings.get(REPLACEMENTS))).toMatchObject([{ names: ['Ben'] }]);
+  await tablet.write(id, 'Tablet');
+  tablet.setNetwork(true);
+  const next = await plan(ana, seriesId, '2030-01-08');
+  for (const device of [ben, tablet]) await arrived(device, next);
+  await eventually(() => ana.words(id)).toContain('Tablet');
+  for (const device of [ana, ben, tablet])
+    expect(await device.room(id)).toMatchObject({ seals: [expect.any(String)], members: [{}, {}] });
+  expect(await phone.words(next)).toBeNull();
+});
