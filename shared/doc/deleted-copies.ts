@@ -51,9 +51,11 @@ function isDeletedInSlot(notes: SharedText, id: string): boolean {
 /** A line of the list that has moved to its slot: its characters in the state of `source`, and which of them somebody deleted apart. */
 function movedLine(round: Entity, list: SharedText, source: Source): { span: Span; isDeleted: boolean }[] {
   const spans = segmentOf(list, source.line)?.spans ?? [];
-  if (spans.some(isVisible)) return [];
   const seen = new Map(source.clocks);
   const isNew = ({ client, clock }: CharId): boolean => clock > (seen.get(client) ?? -1);
+  // A line with new words shows in the list again, and moves as a whole.
+  const isAdded = (span: Span): boolean => isNew(span) && span.hiddenBy.every((edit) => isMove(round, edit));
+  if (spans.some((span) => isVisible(span) || isAdded(span))) return [];
   return spans
     .filter((span) => !isNew(span) && span.hiddenBy.every(isNew))
     .map((span) => ({

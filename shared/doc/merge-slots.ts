@@ -103,6 +103,8 @@ function mergeSlot({ slot, name, list, notes, sources, left, deleted, shortened 
   const order = baseOrder(indexOf(list).strands()).map(({ id }) => id);
   const known = [...sources.values()];
   let entries: Entry[] = [];
+  // Noted before writing, which may give a new action item the line of its old version.
+  let added = new Set<Draft>();
   editLines(notes, (lines) => {
     entries = once(
       lines.filter((line) => idOf(line) && !deleted.has(idOf(line))),
@@ -122,11 +124,12 @@ function mergeSlot({ slot, name, list, notes, sources, left, deleted, shortened 
       const runs = line.runs.map(({ text, formats }) => ({ text, formats }));
       add(entries, { draft: newDraft(fieldsInSlot(line, copy?.draft), runs), source }, before ?? -1);
     }
+    added = new Set(entries.map(({ draft }) => draft).filter(({ origin }) => !origin));
     return entries.map(({ draft }) => draft);
   });
   const written = shownDrafts(notes);
   for (const [i, { draft, source }] of entries.entries())
-    if (source && !draft.origin && written[i] && hashOf(written[i]) === source.hash)
+    if (source && added.has(draft) && written[i] && hashOf(written[i]) === source.hash)
       noteSource(slot, name, idOf(written[i]), source);
   // No undo brings the moved lines back to the list, so none may remove the slot.
   slot.set('merged', true);

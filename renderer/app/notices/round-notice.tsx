@@ -2,7 +2,6 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { throttle } from '../../../shared/base/debounce.ts';
 import { markChecked, needsCheck } from '../../../shared/doc/edited-apart.ts';
 import { twinSlots } from '../../../shared/doc/slot-sources.ts';
-import type { ItemId } from '../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
@@ -22,9 +21,10 @@ export function RoundNotice({ children }: { readonly children: ReactNode }): Rea
         .map(({ id, title, slots }) => ({ id, title, twins: twinSlots(doc, slots) })),
     [doc, days],
   );
-  const [unchecked, setUnchecked] = useState<ItemId>();
+  const [unchecked, setUnchecked] = useState('');
   useEffect(() => {
-    const look = (): void => setUnchecked(rounds.find(({ id }) => needsCheck(doc, id))?.id);
+    const look = (): void =>
+      setUnchecked(rounds.flatMap(({ id }) => (needsCheck(doc, id) ? id : [])).join(' '));
     const lookSoon = throttle(look, LOOK_MS);
     look();
     if (rounds.length === 0) return;
@@ -34,30 +34,37 @@ export function RoundNotice({ children }: { readonly children: ReactNode }): Rea
       lookSoon.cancel();
     };
   }, [doc, rounds]);
-  const round = rounds.find(({ twins }) => twins.length > 0) ?? rounds.find(({ id }) => id === unchecked);
-  if (!round) return children;
-  const slots = formatList([...new Set(round.twins.map(({ title }) => title))]);
+  const doubled = rounds.find(({ twins }) => twins.length > 0);
+  const edited = rounds.filter(({ id }) => unchecked.split(' ').includes(id));
+  if (!doubled && edited.length === 0) return children;
   const check = (): void => {
-    markChecked(doc, round.id);
-    setUnchecked(undefined);
+    for (const { id } of edited) markChecked(doc, id);
+    setUnchecked('');
   };
   return (
     <section aria-label={t('app.notice')}>
-      <Strip
-        tone="warn"
-        role="status"
-        actions={
-          !slots && (
+      {doubled ? (
+        <Strip tone="warn" role="status">
+          {t('app.twinSlots', {
+            round: doubled.title,
+            slots: formatList([...new Set(doubled.twins.map(({ title }) => title))]),
+          })}
+        </Strip>
+      ) : (
+        <Strip
+          tone="warn"
+          role="status"
+          actions={
             <Button size="sm" onPress={check}>
               {t('app.editedApart.checked')}
             </Button>
-          )
-        }
-      >
-        {slots
-          ? t('app.twinSlots', { round: round.title, slots })
-          : t('app.editedApart', { round: round.title })}
-      </Strip>
+          }
+        >
+          {t('app.editedApart', {
+            rounds: formatList(edited.map(({ title }) => title || t('common.untitledItem'))),
+          })}
+        </Strip>
+      )}
     </section>
   );
 }

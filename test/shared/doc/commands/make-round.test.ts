@@ -371,6 +371,30 @@ describe('D46 a line of a list that became a round stands once, in its slot', ()
     expect(needsCheck(doc, id)).toBe(false);
   });
 
+  test.each(['Buy shelves', 'Order desks', 'Order', 'Order new shelves'])(
+    'when somebody rewords an action item apart: %s',
+    (text) => {
+      for (const status of ['open', 'done'] as const) {
+        const { doc, id } = scene();
+        const peer = fork(doc);
+        write(
+          peer,
+          id,
+          edited(FINES, DESKS, {
+            ...action,
+            attrs: { ...action.attrs, status },
+            content: [line(text)],
+          } as RichBlock),
+        );
+        convert(doc, id);
+        expect(settle(id, doc, peer)).toEqual(NOTES.with(2, text));
+        expect(collectRegisters(readRecord(doc)).actions.map(({ action }) => action.attrs)).toMatchObject([
+          { status },
+        ]);
+      }
+    },
+  );
+
   test('when somebody ticks an action item apart', () => {
     const { doc, id } = scene();
     const peer = fork(doc);
