@@ -61,7 +61,7 @@ test('a member adds a phone, becomes the owner, and shuts the phone out', async 
   await press(ben, /^I lost this device/);
   await press(ben, 'Shut it out');
   await ben.getByText('Your recovery code has changed').waitFor();
-  await phone.getByText('The owner removed you from this meeting').first().waitFor();
+  await phone.getByText('This device was reported lost').first().waitFor();
   await ben.getByText('A lost device or an old code can still open').waitFor({ state: 'detached' });
   await press(ben, 'Show the code');
   expect(await ben.getByRole('textbox', { name: 'Recovery code' }).inputValue()).toMatch(/^q1\./);

@@ -5,6 +5,8 @@ import { Check, Lock, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
+import { PERSONAL, personalIn } from '../../session/access/personal/personal-state.ts';
+import { useSetting } from '../../session/access/use-setting.ts';
 import { useAccess, useOpenMeeting, useSaveState } from '../../session/meeting/meeting-context.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
@@ -20,6 +22,7 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
   const { state, problem, retry } = useSaveState();
   const { doc, sync } = useOpenMeeting();
   const hasUnsendable = useStore(sync.room, ({ room }) => room?.hasUnsendable);
+  const [personal] = useSetting(PERSONAL, personalIn);
   const { drop } = useToasts();
   // An undo that is offered after the meeting was left would reach nothing.
   useEffect(() => () => drop('meeting'), [drop]);
@@ -38,7 +41,11 @@ export function MeetingStrips(props: { readonly onShowHistory: () => void; reado
     return (
       <Notice>
         <Strip tone={access.reason === 'view-only' ? 'neutral' : 'warn'} icon={<Lock />}>
-          {t(`app.readOnly.${access.reason}`)}
+          {t(
+            access.reason === 'removed' && personal?.isShutOut
+              ? 'share.devices.shutOut'
+              : `app.readOnly.${access.reason}`,
+          )}
           {access.reason === 'view-only' && hasUnsendable && ` ${t('app.readOnly.unsendable')}`}
         </Strip>
       </Notice>

@@ -2,6 +2,7 @@
 
 import { useEffect, useEffectEvent, useState } from 'react';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
+import { formatClock } from '../../../shared/domain/plan/plan-times.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { newDevice, storedPersonal, type ThisDevice } from '../../session/access/personal/manage-devices.ts';
@@ -28,12 +29,13 @@ const SYSTEMS = {
   Linux: /Linux/,
 };
 
-/** Named by its program, its system and today's date, which tells two of a kind apart. */
+/** Named by its program, its system and the time, which tells two of a kind apart. */
 export function thisDevice({ me, now, ownZone }: Services): ThisDevice {
   const words = [PROGRAMS, SYSTEMS].flatMap(
     (names) => Object.entries(names).find(([, pattern]) => pattern.test(navigator.userAgent))?.[0] ?? [],
   );
-  return newDevice(me.device, [...words, wallTime(now(), ownZone).date].join(' · '));
+  const { date, minutes } = wallTime(now(), ownZone);
+  return newDevice(me.device, [...words, `${date} ${formatClock(minutes)}`].join(' · '));
 }
 
 export async function hubOf({ relays }: Services): Promise<SyncHub> {

@@ -60,7 +60,12 @@ export async function replaceLostKeys(
     // Derived, so that the owner's devices all make the same rotation.
     const seed = deriveKey(device.seed, `replacement/${id}`);
     if (!(await storeChange(library.settings, { invite, self, seed }))) throw new RelayError('stale-policy');
-    await library.settings.update(REPLACEMENTS, (kept) => [...replacementsIn(kept), { id, title, names }]);
+    await library.settings.update(REPLACEMENTS, (kept) => [
+      ...replacementsIn(kept).map((each) =>
+        each.title === title && each.names.join() === names.join() ? { ...each, names: [] } : each,
+      ),
+      { id, title, names },
+    ]);
   } else if (own.length > 0)
     await withLog({ client, device, keys: relayKeysOf(invite) }, async (log, entries, end) => {
       const isAsked = (key: string): boolean =>

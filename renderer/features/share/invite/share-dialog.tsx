@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { roleOf } from '../../../../shared/invite/invite.ts';
 import { isOnlyLocal } from '../../../platform/invite-address.ts';
+import { PERSONAL, personalIn } from '../../../session/access/personal/personal-state.ts';
 import { CHANGES, changesIn, coversInvite } from '../../../session/access/stored-changes.ts';
 import { useSetting } from '../../../session/access/use-setting.ts';
 import { useMeeting, useSync } from '../../../session/meeting/meeting-context.tsx';
@@ -37,6 +38,7 @@ export function ShareDialog(props: ShareDialogProps) {
   const people = usePeopleWithAccess(room);
   const [changes] = useSetting(CHANGES, changesIn);
   const isUnfinished = changes.some((change) => room && coversInvite(change, room.invite));
+  const [personal] = useSetting(PERSONAL, personalIn);
   const isSeries = room?.invite.series !== undefined;
   const question = { scope: isSeries ? 'series' : 'meeting', isUnfinished, onClose: close } as const;
   const { relay, onRelay, onClose } = props;
@@ -58,7 +60,12 @@ export function ShareDialog(props: ShareDialogProps) {
         {room?.ended ? (
           <div className={styles.sections}>
             <p>
-              {t(`share.ended.${room.ended}`)} {t('share.ended.keepHint')}
+              {t(
+                room.ended === 'removed' && personal?.isShutOut
+                  ? 'share.devices.shutOut'
+                  : `share.ended.${room.ended}`,
+              )}{' '}
+              {t('share.ended.keepHint')}
             </p>
             <div>
               <Button onPress={() => setAsks('keep')}>{t('share.ended.keep')}</Button>
