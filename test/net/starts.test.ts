@@ -9,26 +9,25 @@ import { FULL } from './lab/available.ts';
 const NAMES = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I', 'J'];
 const ROUNDS = FULL
   ? [
-      { size: 2, rounds: 50, seconds: 8 },
-      { size: 5, rounds: 20, seconds: 8 },
-      // Ten browsers on two cores take about eight seconds just to compute. The `sync` benchmark has that figure.
-      { size: 10, rounds: 5, seconds: 16 },
+      { size: 2, rounds: 50 },
+      { size: 5, rounds: 20 },
+      { size: 10, rounds: 5 },
     ]
   : // test/e2e/mesh.test.ts starts five and ten at once, without the app around them.
-    [{ size: 2, rounds: 8, seconds: 8 }];
+    [{ size: 2, rounds: 8 }];
 
 const open = closedAfterEach(openMeeting);
 
 test.each(ROUNDS)(
-  '$size who start at once are together within $seconds s, $rounds times in a row',
+  '$size who start at once are together within 8 s, $rounds times in a row',
   {
     timeout: 600_000,
   },
-  async ({ size, rounds, seconds }) => {
+  async ({ size, rounds }) => {
     const meeting = await open('loopback', NAMES.slice(0, size));
-    const times = await startTogether(meeting, rounds, seconds * 1_000);
+    const times = await startTogether(meeting, rounds, 8_000);
     console.log(`${size} at once: together after ${times.map((time) => Math.round(time)).join(', ')} ms`);
-    expect(times.filter((time) => time > seconds * 1_000)).toEqual([]);
+    expect(times.filter((time) => time > 8_000)).toEqual([]);
     expect(await findFaults(meeting.peers)).toEqual([]);
   },
 );
