@@ -8,6 +8,16 @@ import { FULL } from './lab/available.ts';
 
 const open = closedAfterEach(openMeeting);
 
+async function writeLines(peers: readonly Peer[], count: number): Promise<void> {
+  const [a] = peers as [Peer];
+  await a.type(1);
+  for (let line = 1; line < count; line += 1) {
+    await a.page.keyboard.press('Enter');
+    await a.append(1);
+  }
+  await untilEqual(peers, 10_000);
+}
+
 test.each(FULL ? [2_000, 20_000] : [500])(
   '%i edits of each of two are one text within seconds',
   {
@@ -15,14 +25,8 @@ test.each(FULL ? [2_000, 20_000] : [500])(
   },
   async (count) => {
     const { peers } = await open('loopback', ['A', 'B']);
-    // About a hundred words of each to a line. An edit costs in proportion to its line, so one line would take too long to type.
-    const [a] = peers as [Peer];
-    await a.type(1);
-    for (let line = 1; line < count / 100; line += 1) {
-      await a.page.keyboard.press('Enter');
-      await a.append(1);
-    }
-    await untilEqual(peers, 10_000);
+    // An edit costs in proportion to its line, so typing the largest number into one line would not end.
+    if (count > 2_000) await writeLines(peers, count / 100);
     for (const peer of peers) await peer.setOffline(true);
     await Promise.all(peers.map((peer) => peer.scatter(count)));
     for (const peer of peers) await peer.setOffline(false);
