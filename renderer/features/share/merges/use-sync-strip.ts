@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
+import { needsCheck } from '../../../../shared/doc/edited-apart.ts';
 import { itemsOf } from '../../../../shared/doc/locate.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -39,7 +40,8 @@ export function useSyncStrip(): ShownStrip {
     };
     const disputedTitles = (): string[] =>
       itemsOf(meeting.getState())
-        .filter(({ id }) => countConflicts(doc, id) > 0)
+        // The lines of a converted list are about to move to their slots, and have a notice of their own.
+        .filter(({ id }) => countConflicts(doc, id) > 0 && !needsCheck(doc, id))
         .map(({ title }) => title || t('common.untitledItem'));
     const off = watchSync(sync, disputedTitles, begin, end);
     return () => {
