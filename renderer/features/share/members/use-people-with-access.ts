@@ -13,18 +13,18 @@ export function usePeopleWithAccess(room: Room | null): readonly PersonWithAcces
   const members = useSeriesMembers(series);
   const memoryOf = useSharingStates();
   const all = useRegisters();
-  const covered = [...(all?.registers ?? []), ...(all?.series ?? [])].flatMap((register) => {
-    const other = series && memoryOf(register.meeting).room;
+  const registers = useMemo(() => [...(all?.registers ?? []), ...(all?.series ?? [])], [all]);
+  const people = useMemo(() => knowPeople(registers), [registers]);
+  const otherMeetings = registers.flatMap(({ meeting }) => {
+    const other = series && memoryOf(meeting).room;
     const isCovered = series && other?.invite.series && sameInvite(other.invite.series, series);
-    return isCovered || register.meeting === room?.invite.meeting ? { register, other } : [];
+    return isCovered && !other.ended ? (other.members ?? []) : [];
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `covered` is a new list in each render
-  const people = useMemo(() => knowPeople(covered.map(({ register }) => register)), [all, covered.length]);
   if (!room) return [];
   return peopleWithAccess({
     meeting: room.members ?? [],
     series: series ? members : null,
-    otherMeetings: covered.flatMap(({ other }) => (other?.ended ? [] : (other?.members ?? []))),
+    otherMeetings,
     self: room.self,
     owner: ownerKey(room),
     personOf: (user) => people.keyOfUser({ user, name: '' }),
