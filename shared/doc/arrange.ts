@@ -90,7 +90,7 @@ function circleHeads(covers: ReadonlyMap<ProposalId, ProposalId>): readonly Prop
 
 function arrangeComments(rows: Rows): readonly Comment[] {
   return shown(rows.comments)
-    .filter(({ proposal }) => rows.proposals.get(proposal)?.removed === false)
+    .filter(({ proposal }) => rows.proposals.get(proposal ?? '')?.removed === false)
     .sort((a, b) => a.at - b.at || compare(a.id, b.id));
 }
 

@@ -61,7 +61,10 @@ export const VALUE_FIELDS: Readonly<Record<EntityRoot, readonly string[]>> = {
     ...['order', 'title', 'requestNote', 'estimate', 'state', 'reason', 'item'],
     ...['mergedInto', 'splitFrom', 'confidential'],
   ],
-  comments: ['proposal', 'by', 'at', 'text'],
+  comments: [
+    ...['proposal', 'by', 'at', 'text', 'author', 'mentions'],
+    ...['parent', 'action', 'replacement', 'anchor', 'quote'],
+  ],
   attendance: ['person', 'from', 'to', 'note'],
   attachments: [
     'order',

@@ -6,6 +6,8 @@ import { labelDisputes } from '../domain/disputes.ts';
 import type { AgendaItem, MeetingRecord, Proposal, RecordItem, RecordProposal } from '../domain/meeting.ts';
 import { readRichText } from '../text/crdt/read/read-rich-text.ts';
 import { EMPTY_RICH_DOC, type RichDoc } from '../text/rich-text.ts';
+import { recordComments } from './comments/read-threads.ts';
+import { writeComment } from './comments/write-comment.ts';
 import { markLeftovers } from './confidential.ts';
 import { resolveAliases } from './duplicates/resolve-aliases.ts';
 import { addEntity, setMembers } from './entity.ts';
@@ -35,10 +37,8 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
     ...day,
     blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(withTexts) })),
   }));
-  return markLeftovers(
-    doc,
-    resolveAliases({ ...meeting, days, proposals: meeting.proposals.map(withNotes), ...readNumbers(doc) }),
-  );
+  const [proposals, comments] = [meeting.proposals.map(withNotes), recordComments(doc, meeting)];
+  return markLeftovers(doc, resolveAliases({ ...meeting, days, proposals, comments, ...readNumbers(doc) }));
 }
 
 /**
@@ -58,7 +58,7 @@ export function writeRecord(doc: Y.Doc, source: MeetingRecord): void {
     for (const [i, entity] of addAll(doc, 'proposals', record.proposals).entries()) {
       writeText(entity, 'notes', record.proposals[i]?.notes);
     }
-    addAll(doc, 'comments', record.comments);
+    for (const comment of record.comments) writeComment(doc, comment);
     addAll(doc, 'attendance', record.attendance);
     addAll(doc, 'attachments', record.attachments);
     addAll(doc, 'next', record.next);
@@ -97,7 +97,7 @@ function writeItems(doc: Y.Doc, items: readonly RecordItem[], place: object): vo
 }
 
 /** Sorted by a date or a moment of their own. */
-const UNORDERED: readonly EntityRoot[] = ['days', 'comments', 'attendance', 'publications'];
+const UNORDERED: readonly EntityRoot[] = ['days', 'attendance', 'publications'];
 
 const INNER: readonly string[] = ['id', 'blocks', 'items', 'slots', 'prep', 'minutes', 'notes'];
 

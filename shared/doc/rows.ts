@@ -23,6 +23,7 @@ import type { RunEvent } from '../domain/run/run-event.ts';
 import { parseRecurrence } from '../domain/series/recurrence.ts';
 import { trackerLine } from '../domain/tickets/tracker.ts';
 import type { CalendarDate, Instant } from '../domain/time.ts';
+import { readComment } from './comments/read-comment.ts';
 import { membersOf } from './entity.ts';
 import * as read from './read-fields.ts';
 import { readRun } from './read-run.ts';
@@ -133,12 +134,7 @@ const READERS: { readonly [R in EntityRoot]: Reader<R> } = {
     splitFrom: read.textOrNull(get('splitFrom')) as Proposal['splitFrom'],
     ...markOf(get),
   }),
-  comments: (get) => ({
-    proposal: read.text(get('proposal')) as Comment['proposal'],
-    by: read.text(get('by')),
-    at: read.instant(get('at')) ?? (0 as Instant),
-    text: read.text(get('text')),
-  }),
+  comments: readComment,
   attendance: (get) => ({
     person: read.text(get('person')) as AttendanceSpan['person'],
     from: read.instant(get('from')) ?? (0 as Instant),

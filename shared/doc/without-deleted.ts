@@ -8,6 +8,7 @@ import { layoutOf } from '../text/crdt/read/text-index.ts';
 import { withholdText } from '../text/crdt/withhold.ts';
 import { textOf } from '../text/runs.ts';
 import { VALUE_FIELDS } from './check-document.ts';
+import { eraseCommentCopies } from './comments/erase-comments.ts';
 import { claimsOf } from './people/read-claims.ts';
 import { purgeDeletedText } from './purge.ts';
 import { readRecord } from './record.ts';
@@ -28,7 +29,7 @@ import { checkVersion } from './upgrade.ts';
 /** What a deleted entity keeps: where it stood and what it belonged to. None of it is typed by a user. */
 const STRUCTURE = [
   ...[REMOVED, 'order', 'day', 'block', 'parent', 'kind', 'state', 'confidential'],
-  ...['item', 'mergedInto', 'splitFrom', 'proposal', 'person', 'distinctFrom'],
+  ...['item', 'mergedInto', 'splitFrom', 'proposal', 'person', 'distinctFrom', 'anchor'],
 ];
 /** These are also hidden with what they belong to (D43). */
 const DEPENDENT: readonly EntityRoot[] = ['comments', 'attendance'];
@@ -47,6 +48,7 @@ export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null
   const folded = foldName(json);
   const copy = decode(Y.encodeStateAsUpdate(doc));
   purgeDeletedText(copy, () => true, true);
+  copy.transact(() => eraseCommentCopies(copy));
   claimsOf(copy).clear();
   clearTicketCache(copy);
   const isClean = copy.transact((transaction) =>
@@ -105,8 +107,10 @@ export function restoreWithheld(doc: Y.Doc, states: readonly [Uint8Array, Uint8A
       const [entity, source] = [entityOf(doc, root, id), entityOf(other, root, id)];
       if (!entity || !source || isRemoved(entity) || !(isRemoved(removed) || DEPENDENT.includes(root)))
         continue;
+      // A quotation may have been erased on purpose.
       for (const field of VALUE_FIELDS[root])
-        if (!entity.has(field) && source.has(field)) entity.set(field, source.get(field));
+        if (field !== 'quote' && !entity.has(field) && source.has(field))
+          entity.set(field, source.get(field));
       for (const field of TEXT_FIELDS[root]) {
         whole ??= decode(Y.encodeStateAsUpdate(other), withDeletions(side, NO_DELETIONS));
         const [text, all] = [fragment(entity.get(field)), fragment(entityOf(whole, root, id)?.get(field))];

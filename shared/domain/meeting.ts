@@ -3,11 +3,11 @@
 // Lists are in display order. References to people are ids into `people`; a reference whose entity is gone is left out.
 
 import type { RichDoc } from '../text/rich-text.ts';
+import type { Comment } from './comments/comment.ts';
 import type {
   AttachmentId,
   AttendanceId,
   BlockId,
-  CommentId,
   DayId,
   ItemId,
   JoinWayId,
@@ -28,7 +28,7 @@ export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal =
   readonly people: readonly Person[];
   readonly days: readonly Day<I>[];
   readonly proposals: readonly P[];
-  /** On proposals, oldest first. */
+  /** On proposals, oldest first. A record also has those on passages. */
   readonly comments: readonly Comment[];
   readonly run: readonly RunEvent[];
   readonly attendance: readonly AttendanceSpan[];
@@ -182,14 +182,7 @@ export interface RecordProposal extends Proposal {
   readonly notes: RichDoc;
 }
 
-export interface Comment {
-  readonly id: CommentId;
-  readonly proposal: ProposalId;
-  /** Name of who wrote it, as known at that moment. */
-  readonly by: string;
-  readonly at: Instant;
-  readonly text: string;
-}
+export type { Comment };
 
 /** Somebody was there from one moment to another. Whoever comes and goes has several; they may overlap. */
 export interface AttendanceSpan {

@@ -29,6 +29,10 @@ export function cutRecord(
   const attachments = record.attachments.filter(
     (file) => !isRawMaterial(file) && (file.item === null || options.days === null || printed.has(file.item)),
   );
+  // Those on passages are in no copy, and no copy says who is behind a name.
+  const comments = record.comments
+    .filter(({ proposal, text }) => proposal !== null && text !== '')
+    .map(({ id, proposal, by, at, text }) => ({ id, proposal, by, at, text }));
   const hidesReasons = options.absenceReasons === false && hasAbsenceReasons(record);
   const leftOut = [
     days.length < record.days.length && t('someDays', record.days.length - days.length, record.days.length),
@@ -38,14 +42,14 @@ export function cutRecord(
     hidesReasons && t('omitAbsenceReasons'),
     !options.attachments && attachments.length > 0 && t('omitAttachments'),
     !options.proposals && minutes && record.proposals.length > 0 && t('omitProposals'),
-    options.proposals && !options.comments && record.comments.length > 0 && t('omitComments'),
+    options.proposals && !options.comments && comments.length > 0 && t('omitComments'),
   ];
   return {
     record: {
       ...record,
       people: hidesReasons ? record.people.map(withoutReason) : record.people,
       days: days.map((day) => cutDay(day, options)),
-      comments: options.proposals && options.comments ? record.comments : [],
+      comments: options.proposals && options.comments ? comments : [],
       attendance: minutes
         ? record.attendance.map((span) =>
             hidesReasons && isOwnNote(span.note) ? { ...span, note: '' } : span,

@@ -30,7 +30,7 @@ export function textFormatVersion({ days, proposals }: MeetingRecord): 1 | 2 {
 
 /**
  * JSON also holds the run log. Readers of version 1 take a reset for an undo, ignore a correction to a later time, and know
- * the confidential mark on items and proposals only. They know no review, stored numbers, moved agenda or tracker.
+ * the confidential mark on items and proposals only. They know no review, stored numbers, moved agenda, tracker or threads.
  */
 export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
   const pressedAt = new Map(record.run.map(({ id, at }) => [id, at]));
@@ -40,8 +40,13 @@ export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
       : event.type === 'shift' || (event.type === 'undo' && event.reset),
   );
   const parts = markableSince2(record);
+  const hasThreads = record.comments.some(({ parent, passage }) => parent ?? passage);
   const isNew =
-    hasNewEvent || record.review !== undefined || Boolean(record.meta.tracker) || hasOwnNumbers(record);
+    hasThreads ||
+    hasNewEvent ||
+    record.review !== undefined ||
+    Boolean(record.meta.tracker) ||
+    hasOwnNumbers(record);
   return isNew || parts.some(({ confidential }) => confidential) ? 2 : textFormatVersion(record);
 }
 

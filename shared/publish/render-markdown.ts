@@ -1,5 +1,6 @@
 // A meeting as Markdown to read, to keep in a wiki, and to import again; the flavour is described in docs/formats.md.
 
+import { commentsOn } from '../domain/comments/threads.ts';
 import type { ItemId, ProposalId } from '../domain/ids.ts';
 import type {
   Attachment,
@@ -172,7 +173,7 @@ function dotted(name: string, fields: readonly (readonly [key: string, value: st
 }
 
 function renderProposal(proposal: RecordProposal, record: MeetingRecord, scene: Scene): string {
-  const comments = record.comments.filter((comment) => comment.proposal === proposal.id);
+  const comments = commentsOn(record, proposal.id);
   return joinParts([
     `### ${linkedText(proposal.title, scene.tracker) || 'Untitled proposal'}`,
     fieldList([

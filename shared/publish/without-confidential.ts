@@ -43,7 +43,7 @@ export function withoutConfidential(meeting: MeetingRecord): MeetingRecord {
     days,
     people,
     proposals,
-    comments: record.comments.filter(({ proposal }) => open.has(proposal)),
+    comments: record.comments.filter(({ proposal }) => proposal !== null && open.has(proposal)),
     attendance: record.attendance.filter(({ person }) => listed.has(person)),
     attachments: record.attachments
       .filter(({ id, item, confidential }) => !confidential || (shown.has(id) && !(item && hidden.has(item))))

@@ -132,7 +132,19 @@ const PROPOSAL: FieldOrder<Omit<RecordProposal, 'notes'>> = {
   splitFrom: 1,
   confidential: 1,
 };
-const COMMENT: FieldOrder<Comment> = { id: 1, proposal: 1, by: 1, at: 1, text: 1 };
+const COMMENT: FieldOrder<Comment> = {
+  id: 1,
+  proposal: 1,
+  by: 1,
+  at: 1,
+  text: 1,
+  author: 1,
+  mentions: 1,
+  parent: 1,
+  action: 1,
+  replacement: 1,
+  passage: 1,
+};
 const ATTENDANCE: FieldOrder<AttendanceSpan> = { id: 1, person: 1, from: 1, to: 1, note: 1 };
 const RUN_EVENT: FieldOrder<RunEvent> = {
   id: 1,

@@ -3,6 +3,7 @@
 import type { Node } from '@tiptap/pm/model';
 import type { Transaction } from '@tiptap/pm/state';
 import { ReplaceStep } from '@tiptap/pm/transform';
+import { followWords } from '../../../shared/doc/comments/follow-words.ts';
 import { type CharId, keyOf } from '../../../shared/text/crdt/char-ids.ts';
 import { type Char, charsOf, type Line, type SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
@@ -24,6 +25,8 @@ const PAUSE = 10_000;
 
 /** Lives as long as the text: the user may look at another item between cut and paste. */
 const lastCut = new WeakMap<SharedText, readonly Removed[]>();
+/** Takes the comments on what was cut along, if it is pasted into another text. */
+const cutComments = new WeakMap<object, () => void>();
 
 /** Whether a transaction only replaces text within the caret's line. */
 export function isInline({ steps, docs }: Transaction): boolean {
@@ -85,9 +88,16 @@ export class EditWriter {
     const drafts = withoutGhosts(index, () =>
       toDrafts({ ...shown, layout: index.layout() }, doc, edits, cut),
     );
-    if (isCut) lastCut.set(this.#text, findRemoved(index.layout().lines, drafts));
+    if (isCut) {
+      lastCut.set(this.#text, findRemoved(index.layout().lines, drafts));
+      cutComments.set(index.doc, followWords(index.doc));
+    }
     this.#last = null;
     reconcile(index, drafts, this.#isTypo, isCut ? 'cut' : 'edit');
+    if (edits.some(isPaste)) {
+      cutComments.get(index.doc)?.();
+      cutComments.delete(index.doc);
+    }
     return { isAsTyped: false, caret: null };
   }
 

@@ -1,27 +1,112 @@
 import type * as Y from 'yjs';
-import type { CommentId, NewId, ProposalId } from '../../domain/ids.ts';
+import type { CommentAction } from '../../domain/comments/comment.ts';
+import { isOpenSuggestion } from '../../domain/comments/threads.ts';
+import type { CommentId, NewId, PersonId, ProposalId } from '../../domain/ids.ts';
 import type { Comment } from '../../domain/meeting.ts';
+import type { Instant } from '../../domain/time.ts';
+import { replaceRange } from '../../text/crdt/passages.ts';
 import { editEntity, removeEntity } from '../change.ts';
-import { addEntity, command } from '../entity.ts';
+import type { Selected } from '../comments/anchors.ts';
+import { listThreads, readThreads } from '../comments/read-threads.ts';
+import { writeComment } from '../comments/write-comment.ts';
+import { command } from '../entity.ts';
 import { findEntity } from '../locate.ts';
+import { readMeeting } from '../read-meeting.ts';
+import { entityOf } from '../schema.ts';
+import { itemText } from '../texts.ts';
+
+/** Who does it, and when. */
+export type Signature = Pick<Comment, 'by' | 'at' | 'author'>;
+export type Written = Signature & Pick<Comment, 'text' | 'mentions'>;
 
 /** `null` when the proposal is gone. */
 export function addComment(
   doc: Y.Doc,
   newId: NewId,
   proposal: ProposalId,
-  fields: Pick<Comment, 'by' | 'at' | 'text'>,
+  fields: Written,
 ): CommentId | null {
-  if (!findEntity(doc, 'proposals', proposal)) return null;
+  return findEntity(doc, 'proposals', proposal) ? add(doc, newId, { proposal, ...fields }) : null;
+}
+
+/** With a `replacement` it is a suggestion; '' suggests deleting the words. It is kept even if the item is gone. */
+export function commentOnPassage(
+  doc: Y.Doc,
+  newId: NewId,
+  { anchor, quote }: Selected,
+  fields: Written & Pick<Comment, 'replacement'>,
+): CommentId {
+  return command(doc, () => {
+    const id = add(doc, newId, { proposal: null, ...fields });
+    const comment = entityOf(doc, 'comments', id);
+    comment?.set('anchor', JSON.stringify([anchor]));
+    comment?.set('quote', quote);
+    return id;
+  });
+}
+
+/** `null` when the thread is gone. */
+export function addReply(doc: Y.Doc, newId: NewId, thread: CommentId, fields: Written): CommentId | null {
+  return append(doc, newId, thread, fields);
+}
+
+/** Resolves, reopens or rejects; false when the thread is gone. */
+export function markThread(
+  doc: Y.Doc,
+  newId: NewId,
+  thread: CommentId,
+  action: Exclude<CommentAction, 'accept'>,
+  signature: Signature,
+): boolean {
+  return append(doc, newId, thread, { ...signature, text: '', action }) !== null;
+}
+
+/** `changed`: the words are not those that the suggestion was made for. `gone`: they, or the open suggestion, are not there. */
+export type Acceptance = 'accepted' | 'changed' | 'gone';
+
+/** One step to undo. Words that have changed since are never replaced. */
+export function acceptSuggestion(doc: Y.Doc, newId: NewId, id: CommentId, signature: Signature): Acceptance {
+  const thread = readThreads(doc).find((each) => each.id === id);
+  const passage = thread && isOpenSuggestion(thread) ? thread.passage : null;
+  const [text, range] = [passage && itemText(doc, passage.item, passage.field), passage?.ranges[0]];
+  if (!passage || !text || !range) return 'gone';
+  if (passage.isChanged || passage.ranges.length > 1) return 'changed';
+  command(doc, () => {
+    replaceRange(text, range, thread?.first.replacement ?? '');
+    append(doc, newId, id, { ...signature, text: '', action: 'accept' });
+  });
+  return 'accepted';
+}
+
+export function editComment(
+  doc: Y.Doc,
+  id: CommentId,
+  text: string,
+  mentions?: readonly PersonId[],
+): boolean {
+  return editEntity(doc, 'comments', id, { text, mentions: mentions?.join(' ') });
+}
+
+/** Its replies stay. */
+export function removeComment(doc: Y.Doc, id: CommentId): boolean {
+  return removeEntity(doc, 'comments', id);
+}
+
+function add(doc: Y.Doc, newId: NewId, fields: Omit<Comment, 'id'>): CommentId {
   const id = newId() as CommentId;
-  command(doc, () => addEntity(doc, 'comments', id, { proposal, ...fields }));
+  command(doc, () => writeComment(doc, { id, ...fields }));
   return id;
 }
 
-export function editComment(doc: Y.Doc, id: CommentId, text: string): boolean {
-  return editEntity(doc, 'comments', id, { text });
-}
-
-export function removeComment(doc: Y.Doc, id: CommentId): boolean {
-  return removeEntity(doc, 'comments', id);
+function append(
+  doc: Y.Doc,
+  newId: NewId,
+  parent: CommentId,
+  fields: Written & Pick<Comment, 'action'>,
+): CommentId | null {
+  const thread = listThreads(doc, readMeeting(doc)).find(({ id }) => id === parent);
+  if (!thread) return null;
+  // After all that its writer has seen, whatever the clocks say.
+  const at = Math.max(fields.at, (thread.rest.at(-1) ?? thread.first).at + 1) as Instant;
+  return add(doc, newId, { ...fields, at, parent, proposal: thread.first.proposal });
 }

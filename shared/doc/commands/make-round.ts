@@ -11,6 +11,7 @@ import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
 import { idOf, removeLines, shownDrafts } from '../../text/crdt/write/edit-lines.ts';
 import { sameValue } from '../../text/flatten.ts';
 import { EMPTY_RICH_DOC, type RichBlock, type RichDoc } from '../../text/rich-text.ts';
+import { followWords } from '../comments/follow-words.ts';
 import { hashedUpdate } from '../derived-writes.ts';
 import { command, patchEntity, replaceFields, setMembers } from '../entity.ts';
 import { keyBetween } from '../order-key.ts';
@@ -57,6 +58,7 @@ export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[]): bo
   const last = block.items.find((item) => item.id === id)?.slots.at(-1);
   const lastOrder = last && entityOf(doc, 'items', last.id)?.get('order');
   let order = typeof lastOrder === 'string' ? lastOrder : null;
+  const follow = followWords(doc);
   const seeded = slots.map((slot) => {
     const slotId = freeId(doc, id, slot);
     order = keyBetween(order, null, slotId) ?? '';
@@ -81,6 +83,7 @@ export function makeRound(doc: Y.Doc, id: ItemId, slots: readonly NewSlot[]): bo
       const moved = slots.flatMap(({ lines = [] }) => lines.filter((line) => line.name === name));
       if (text && moved.length > 0) removeLines(text, new Set(moved.map((line) => line.id)));
     }
+    follow();
   };
   noteConversion(doc, entityIn(doc, 'items', id), () => command(doc, show));
   return true;

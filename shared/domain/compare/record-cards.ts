@@ -4,6 +4,7 @@ import type { MessageKey } from '../../i18n/message.ts';
 import type { NameOf } from '../../text/text-lines.ts';
 import type { Wording } from '../../text/wording.ts';
 import { attendanceOfRecord } from '../attendance/record-attendance.ts';
+import { commentsOn } from '../comments/threads.ts';
 import { isImportSource } from '../files/import-source.ts';
 import type { ItemId } from '../ids.ts';
 import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
@@ -145,9 +146,9 @@ export function itemCards({ days }: MeetingRecord, names: Names): ItemCard[] {
 export function proposalCards({ proposals, comments }: MeetingRecord, names: Names): ProposalCard[] {
   const { t } = names;
   return proposals.map((proposal) => {
-    const said = comments
-      .filter((comment) => comment.proposal === proposal.id)
-      .map(({ by, text }) => (by === '' ? text : `${by}: ${text}`));
+    const said = commentsOn({ comments }, proposal.id).map(({ by, text }) =>
+      by === '' ? text : `${by}: ${text}`,
+    );
     const facts = [
       fact('history.field.requestedBy', proposal.requestedBy.map(names.person).join(', ')),
       fact('history.field.request', proposal.requestNote),

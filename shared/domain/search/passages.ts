@@ -5,6 +5,7 @@ import { chosenIn, isLine } from '../../text/line-nodes.ts';
 import { mapBlocks } from '../../text/map-blocks.ts';
 import type { ActionItemNode, RichBlock, RichDoc } from '../../text/rich-text.ts';
 import { textLines } from '../../text/text-lines.ts';
+import { commentsOn } from '../comments/threads.ts';
 import { isTranscript, type TranscriptSpan, transcriptSpans } from '../files/transcript.ts';
 import type { ItemId, PersonId, ProposalId } from '../ids.ts';
 import { inLanguage, type Language } from '../language.ts';
@@ -108,7 +109,7 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
   };
   const ofProposal = (proposal: RecordProposal): Part => {
     const { id, item, title, state, reason, requestedBy } = proposal;
-    const comments = record.comments.filter((comment) => comment.proposal === id);
+    const comments = commentsOn(record, id);
     const text = [words(proposal.notes), reason, ...comments.map(({ by, text }) => `${by}: ${text}`)];
     const outcome = state === 'open' ? '' : state;
     const people = namesOf(requestedBy);

@@ -51,7 +51,7 @@ export function planAgain(source: MeetingRecord, how: PlanAgain, newId: NewId): 
     people: record.people,
     days,
     proposals: proposals.map((proposal) => ({ ...proposal, notes: textAgain(proposal.notes, newId) })),
-    comments: record.comments.filter(({ proposal }) => kept.has(proposal)),
+    comments: record.comments.filter(({ proposal }) => proposal !== null && kept.has(proposal)),
     run: [],
     attendance: [],
     attachments: [],

@@ -2,6 +2,7 @@
 // Unknown fields are passed over, texts go through checkRichDoc.
 
 import * as v from 'valibot';
+import { COMMENT_ACTIONS, MAX_COMMENT } from '../../../domain/comments/comment.ts';
 import { LANGUAGES } from '../../../domain/language.ts';
 import { isLineName, NUMBER_TEXT } from '../../../domain/registers/line-numbers.ts';
 import { trackerLine } from '../../../domain/tickets/tracker.ts';
@@ -130,7 +131,21 @@ const proposal = v.object({
 
 const instant = v.pipe(whole, v.minValue(0));
 
-const comment = v.object({ id, proposal: id, by: text, at: instant, text });
+const offset = v.pipe(whole, v.minValue(0));
+const passage = v.object({
+  item: id,
+  field: v.picklist(['prep', 'minutes']),
+  ranges: v.pipe(v.array(v.tuple([offset, offset, offset])), v.maxLength(MAX_COMMENT)),
+  words: text,
+  isChanged: v.boolean(),
+});
+const comment = v.object({
+  ...{ id, proposal: v.nullable(id), by: text, at: instant, text },
+  ...{ author: v.exactOptional(id), mentions: v.exactOptional(ids), parent: v.exactOptional(id) },
+  action: v.exactOptional(v.picklist(COMMENT_ACTIONS)),
+  replacement: v.exactOptional(text),
+  passage: v.exactOptional(passage),
+});
 
 const attendance = v.object({ id, person: id, from: instant, to: v.nullable(instant), note: text });
 

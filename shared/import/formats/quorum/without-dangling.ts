@@ -19,6 +19,11 @@ export function withoutDangling(record: MeetingRecord): MeetingRecord {
   const itemOrNull = (id: ItemId | null): ItemId | null => (id !== null && items.has(id) ? id : null);
   const proposals = new Set(record.proposals.map(({ id }) => id));
   const proposalOrNull = (id: ProposalId | null) => (id !== null && proposals.has(id) ? id : null);
+  const threads = new Set(
+    record.comments.flatMap(({ id, proposal, passage }) =>
+      (proposalOrNull(proposal) ?? itemOrNull(passage?.item ?? null)) === null ? [] : id,
+    ),
+  );
   return {
     ...record,
     people: record.people.map((person) => ({
@@ -41,7 +46,7 @@ export function withoutDangling(record: MeetingRecord): MeetingRecord {
       mergedInto: proposalOrNull(proposal.mergedInto),
       splitFrom: proposalOrNull(proposal.splitFrom),
     })),
-    comments: record.comments.filter(({ proposal }) => proposals.has(proposal)),
+    comments: record.comments.filter(({ id, parent = id }) => threads.has(parent)),
     attendance: record.attendance.filter(({ person }) => people.has(person)),
     attachments: record.attachments.map((attachment) => ({
       ...attachment,

@@ -1,0 +1,32 @@
+// Commenting as a person at the real editor does it.
+import { toPlace } from '../../../../renderer/editor/binding/shown.ts';
+import { acceptSuggestion, commentOnPassage } from '../../../../shared/doc/commands/comments.ts';
+import { selectWords } from '../../../../shared/doc/comments/anchors.ts';
+import { readThreads } from '../../../../shared/doc/comments/read-threads.ts';
+import type { CommentId } from '../../../../shared/domain/ids.ts';
+import type { Instant } from '../../../../shared/domain/time.ts';
+import { rangesBetween } from '../../../../shared/text/crdt/passages.ts';
+import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
+import { newId, present } from '../../../shared/doc/peers.ts';
+import type { Peer } from '../merge/peer.ts';
+
+export const signed = ({ doc }: Peer) => ({ by: `Peer ${doc.clientID}`, at: 1 as Instant });
+
+/** On the selection. */
+export function comment(peer: Peer, fields: { text?: string; replacement?: string } = {}): CommentId {
+  const { doc, selection } = peer.editor.state;
+  const layout = layoutOf(peer.text);
+  const placeOf = (pos: number) => present(toPlace({ layout, doc }, pos));
+  const ranges = rangesBetween(layout, placeOf(selection.from), placeOf(selection.to));
+  const selected = present(selectWords(peer.text, ranges));
+  return commentOnPassage(peer.doc, newId, selected, { ...signed(peer), text: 'Is that so?', ...fields });
+}
+
+export const suggest = (peer: Peer, replacement: string) => comment(peer, { text: '', replacement });
+
+export const accept = (peer: Peer, id: CommentId) => acceptSuggestion(peer.doc, newId, id, signed(peer));
+
+export const threadOf = ({ doc }: Pick<Peer, 'doc'>, id: CommentId) =>
+  present(readThreads(doc).find((thread) => thread.id === id));
+
+export const wordsOf = (peer: Pick<Peer, 'doc'>, id: CommentId) => threadOf(peer, id).passage?.words;
