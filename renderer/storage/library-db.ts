@@ -18,6 +18,8 @@ export interface MeetingRow {
   readonly deletedAt: Instant | null;
   /** The title in the invite, of a meeting that came from others: what lists show until it has one of its own. */
   readonly invitedAs?: string;
+  /** How many erasures its log and versions have followed (log/erase-stored.ts). */
+  readonly erasures?: number;
 }
 
 /** Something derived from a meeting (derived.ts), as of log row `through`. */

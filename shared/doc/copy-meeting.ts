@@ -2,7 +2,7 @@ import * as Y from 'yjs';
 import type { Instant } from '../domain/time.ts';
 import { IMPORTED } from './origins.ts';
 import { purgeDeletedText } from './purge.ts';
-import { metaOf, rootOf, runOf } from './schema.ts';
+import { erasuresOf, metaOf, rootOf, runOf } from './schema.ts';
 import { sentNumbersOf } from './sent-numbers.ts';
 import { detachFromSeries } from './series/detach.ts';
 import { reviewEntriesOf } from './series/review-entries.ts';
@@ -24,7 +24,7 @@ export function copyMeeting(from: Y.Doc, to: Y.Doc, createdAt: Instant): void {
     reviewEntriesOf(to).clear();
     sentNumbersOf(to).clear();
     // The log of a run only grows; the copy begins its own. Who was there is asked anew, and nothing of it is published.
-    runOf(to).delete(0, runOf(to).length);
+    for (const log of [runOf(to), erasuresOf(to)]) log.delete(0, log.length);
     for (const root of ['attendance', 'publications'] as const) {
       for (const id of rootOf(to, root).keys()) rootOf(to, root).delete(id);
     }

@@ -6,6 +6,7 @@ import { DELETION } from '../text/crdt/model.ts';
 import { purgeText } from '../text/crdt/purge.ts';
 import { PURGE } from './origins.ts';
 import { isRemoved } from './removal.ts';
+import { erasuresOf } from './schema.ts';
 import { allTexts } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
 
@@ -24,7 +25,12 @@ export function purgeDeletedText(
 
 /** A step whose deletion was purged would take back its new words without bringing back the old: undo ends there. */
 export function endUndoAtPurge(manager: Y.UndoManager): void {
-  manager.doc.on('afterTransaction', (transaction: Y.Transaction) => {
+  const { doc } = manager;
+  erasuresOf(doc).observe(() => {
+    manager.clear();
+    doc.once('afterAllTransactions', () => collectDeleted(doc));
+  });
+  doc.on('afterTransaction', (transaction: Y.Transaction) => {
     if (transaction.local && transaction.origin !== PURGE) return;
     Y.iterateDeletedStructs(transaction, transaction.deleteSet, (struct) => {
       const { id } = struct;
@@ -34,4 +40,11 @@ export function endUndoAtPurge(manager: Y.UndoManager): void {
         stack.splice(0, stack.findLastIndex(({ insertions }) => Y.isDeleted(insertions, id)) + 1);
     });
   });
+}
+
+/** Yjs keeps deleted content that an undo may need, and sends it to whoever lacks it. */
+function collectDeleted({ store, gcFilter }: Y.Doc): void {
+  for (const structs of store.clients.values())
+    for (const struct of structs) if (struct instanceof Y.Item && struct.deleted) struct.keep = false;
+  Y.tryGc(Y.createDeleteSetFromStructStore(store), store, gcFilter);
 }

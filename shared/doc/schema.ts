@@ -68,6 +68,11 @@ export function writersOf(doc: Y.Doc): Y.Map<unknown> {
   return doc.getMap('writers');
 }
 
+/** The times at which somebody erased deleted text (erase.ts). */
+export function erasuresOf(doc: Y.Doc): Y.Array<unknown> {
+  return doc.getArray('erasures');
+}
+
 export function rootOf(doc: Y.Doc, root: EntityRoot): Y.Map<unknown> {
   return doc.getMap(root);
 }

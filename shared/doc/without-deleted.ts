@@ -27,7 +27,7 @@ import { clearTicketCache } from './ticket-cache.ts';
 import { checkVersion } from './upgrade.ts';
 
 /** What a deleted entity keeps: where it stood and what it belonged to. None of it is typed by a user. */
-const STRUCTURE = [
+export const STRUCTURE = [
   ...[REMOVED, 'order', 'day', 'block', 'parent', 'kind', 'state', 'confidential'],
   ...['item', 'mergedInto', 'splitFrom', 'proposal', 'person', 'distinctFrom', 'anchor'],
 ];
@@ -39,23 +39,29 @@ const NO_DELETIONS = Uint8Array.of(0);
 /** The document as one update. `null` where it would not read the same without deleted text, or some cannot be taken out. */
 export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null {
   if (checkVersion(doc) !== 'current') return null;
-  const [ids, values] = [new Set<unknown>(), new Set<unknown>()];
-  const json = JSON.stringify(readRecord(doc), (key, value: unknown) => {
-    (key === 'id' ? ids : values).add(value);
-    return value;
-  });
-  const isShown = (value: string): boolean => values.has(value);
-  const folded = foldName(json);
   const copy = decode(Y.encodeStateAsUpdate(doc));
   purgeDeletedText(copy, () => true, true);
   copy.transact(() => eraseCommentCopies(copy));
   claimsOf(copy).clear();
   clearTicketCache(copy);
-  const isClean = copy.transact((transaction) =>
-    entitiesOf(copy).every(({ root, id, entity }) => {
+  const isClean = withholdDeleted(copy, doc);
+  // What was withheld is not listed as deleted, so whoever has it already keeps it.
+  const state = withDeletions(copy, deletionsOf(doc));
+  return isClean && readsTheSame(decode(state), doc) ? state : null;
+}
+
+/** Deletes from a purged `copy` all that `doc` does not show. False where something cannot be taken out. */
+export function withholdDeleted(copy: Y.Doc, doc: Y.Doc, { inShownTexts = true } = {}): boolean {
+  const { json, ids, values } = shownBy(doc);
+  const isShown = (value: string): boolean => values.has(value);
+  const folded = foldName(json);
+  const outcomes = copy.transact((transaction) =>
+    entitiesOf(copy).flatMap(({ root, id, entity }) => {
       const isGone = (isRemoved(entity) || DEPENDENT.includes(root)) && !ids.has(id);
       const texts = TEXT_FIELDS[root].flatMap((field) => fragment(entity.get(field)) ?? []);
-      if (!texts.every((text) => withholdText(transaction, text, isGone ? null : isShown))) return false;
+      const withheld = (isGone || inShownTexts ? texts : []).map((text) =>
+        withholdText(transaction, text, isGone ? null : isShown),
+      );
       // The name under which somebody was added.
       const addedAs = entity.get('addedAs');
       if (NAMED.includes(root) && typeof addedAs === 'string' && !folded.includes(addedAs))
@@ -64,15 +70,25 @@ export function encodeWithoutDeleted(doc: Y.Doc): Uint8Array<ArrayBuffer> | null
         if (isGone && !STRUCTURE.includes(field) && !(value instanceof Y.AbstractType)) entity.delete(field);
       // Yjs keeps the key of a deleted entry, and a ticket is a key.
       const tickets = entity.get('tickets');
-      return !(tickets instanceof Y.Map) || [...tickets._map.keys()].every(isShown);
+      return [...withheld, !(tickets instanceof Y.Map) || [...tickets._map.keys()].every(isShown)];
     }),
   );
-  // What was withheld is not listed as deleted, so whoever has it already keeps it.
-  const state = withDeletions(copy, deletionsOf(doc));
-  const read = decode(state);
-  return isClean && JSON.stringify(readRecord(read)) === json && rivalsIn(read, ids) === rivalsIn(doc, ids)
-    ? state
-    : null;
+  return outcomes.every(Boolean);
+}
+
+/** Open conflicts included. */
+export function readsTheSame(copy: Y.Doc, doc: Y.Doc): boolean {
+  const { json, ids } = shownBy(doc);
+  return JSON.stringify(readRecord(copy)) === json && rivalsIn(copy, ids) === rivalsIn(doc, ids);
+}
+
+function shownBy(doc: Y.Doc): { json: string; ids: ReadonlySet<unknown>; values: ReadonlySet<unknown> } {
+  const [ids, values] = [new Set<unknown>(), new Set<unknown>()];
+  const json = JSON.stringify(readRecord(doc), (key, value: unknown) => {
+    (key === 'id' ? ids : values).add(value);
+    return value;
+  });
+  return { json, ids, values };
 }
 
 /**
@@ -129,7 +145,7 @@ function entitiesOf(doc: Y.Doc): { root: EntityRoot; id: string; entity: Entity 
   );
 }
 
-function decode(...updates: readonly Uint8Array[]): Y.Doc {
+export function decode(...updates: readonly Uint8Array[]): Y.Doc {
   const doc = new Y.Doc();
   for (const update of updates) Y.applyUpdate(doc, update);
   return doc;

@@ -5,6 +5,7 @@ import type { BesideMeeting } from './beside.ts';
 const SHARE = lazyCode(
   async () => (await import('../../features/share/invite/share-dialog.tsx')).ShareDialog,
 );
+const ERASE = lazyCode(async () => (await import('../../features/erase/erase-dialog.tsx')).EraseDialog);
 const CONNECTION = lazyCode(
   async () => (await import('../../features/share/status/connection-panel.tsx')).ConnectionPanel,
 );
@@ -17,6 +18,7 @@ export function preloadBeside(): void {
   SHARE.preload();
   CONNECTION.preload();
   MERGED.preload();
+  ERASE.preload();
 }
 
 export function BesideView(
@@ -38,7 +40,21 @@ export function BesideView(
       return (
         <LazyView
           code={SHARE}
-          props={{ relay: props.relay, onRelay: props.onRelay, onName: props.onName, onClose }}
+          props={{
+            relay: props.relay,
+            onRelay: props.onRelay,
+            onName: props.onName,
+            onErase: () => show({ kind: 'erase', from: 'share' }),
+            onClose,
+          }}
+          waiting={null}
+        />
+      );
+    case 'erase':
+      return (
+        <LazyView
+          code={ERASE}
+          props={{ onClose: beside.from ? () => show({ kind: 'share' }) : onClose }}
           waiting={null}
         />
       );

@@ -1,4 +1,14 @@
-import { CircleQuestionMark, Copy, History, LayoutTemplate, Link2, Redo2, Trash, Undo2 } from 'lucide-react';
+import {
+  CircleQuestionMark,
+  Copy,
+  Eraser,
+  History,
+  LayoutTemplate,
+  Link2,
+  Redo2,
+  Trash,
+  Undo2,
+} from 'lucide-react';
 import { useLocation } from 'wouter';
 import { t } from '../../../shared/i18n/translate.ts';
 import { openHelp } from '../../features/help/help-store.ts';
@@ -17,7 +27,12 @@ import { useToasts } from '../../ui/overlays/toast.tsx';
 import { HOME, historyPath, type MeetingPlace } from '../routes/paths.ts';
 
 /** The menu of the meeting one is in, at the end of the top bar. */
-export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; readonly acts: LibraryActs }) {
+export function MeetingMenu(props: {
+  readonly place: MeetingPlace;
+  readonly acts: LibraryActs;
+  readonly onErase: () => void;
+}) {
+  const { place, acts } = props;
   const { undo, meeting } = useOpenMeeting();
   const isTemplate = useMeeting((open) => open.meta.template);
   const isSeries = useMeeting(({ meta }) => meta.kind !== undefined && meta.seriesId === place.id);
@@ -52,6 +67,13 @@ export function MeetingMenu({ place, acts }: { readonly place: MeetingPlace; rea
           icon: <History />,
           shortcut: KEYS.history,
           onAction: () => go(historyPath(place.id)),
+        },
+        {
+          id: 'erase',
+          label: t('app.menu.erase'),
+          icon: <Eraser />,
+          disabled: readOnly,
+          onAction: props.onErase,
         },
         {
           id: 'link',

@@ -81,7 +81,7 @@ export function TopBar(props: {
         </Button>
       )}
       <BarPlace className={styles.slot} />
-      <MeetingMenu place={place} acts={acts} />
+      <MeetingMenu place={place} acts={acts} onErase={() => show({ kind: 'erase' })} />
     </header>
   );
 }

@@ -4,12 +4,16 @@
 import { Plus } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { readErasures } from '../../../shared/doc/erasures.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import { clocksOf } from '../../../shared/doc/written-since.ts';
+import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import styles from './history-view.module.css';
@@ -43,6 +47,8 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
   // biome-ignore lint/correctness/useExhaustiveDependencies: the record is new when the document changed
   const written = useMemo(() => ({ clocks: clocksOf(doc), writers: readWriters(doc) }), [doc, record]);
   const selection = readSelection(shown);
+  const { ownZone } = useServices();
+  const erasure = readErasures(doc).at(-1);
   return (
     <div className={styles.view}>
       <nav aria-label={t('common.view.history')} className={styles.side}>
@@ -71,7 +77,14 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
             />
           )}
         </div>
-        <p className={styles.foot}>{t('history.footnote')}</p>
+        <p className={styles.foot}>
+          {erasure &&
+            `${t('history.erased', {
+              name: written.writers.get(erasure.id.client)?.name || t('history.erasedBySomebody'),
+              date: formatDate(wallTime(erasure.at, ownZone).date, 'weekday'),
+            })} `}
+          {t('history.footnote')}
+        </p>
       </nav>
       <main aria-label={t('history.version')} className={styles.main}>
         {versions && (

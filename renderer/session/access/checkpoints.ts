@@ -16,6 +16,7 @@ const CHECKPOINT = v.object({
   coverage: v.object({ runs: RUNS, deletes: RUNS }),
   /** The relay has all of the local log up to this row. */
   through: v.number(),
+  erasures: v.optional(v.number()),
   /** The attachments that the meeting listed then. */
   files: v.optional(v.array(v.string())),
   /** The name under which this device is in the log's member list. */

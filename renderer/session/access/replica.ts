@@ -68,7 +68,11 @@ export async function openReplica(
   const cursor = checkpoint?.cursor ?? null;
 
   const log = openRoomLog({ client: relay.client, keys, device, rotation: pendingRotation(room) }, cursor);
-  const reader = readLog(doc, log, { cursor, coverage: coverage ?? createCoverage() });
+  const reader = readLog(doc, log, {
+    cursor,
+    coverage: coverage ?? createCoverage(),
+    erasures: checkpoint?.erasures ?? 0,
+  });
   const membership = followMembership(hub, room, log, checkpoint);
   const isUrgent = session?.isUrgent ?? (() => true);
   const writer =
@@ -104,6 +108,7 @@ export async function openReplica(
       through,
       files: [...filesOf(meeting.getState())],
       coverage: reader.coverage.toChanges(),
+      erasures: reader.erasures,
       ...membership.registration(),
     };
     if ((await stored.settled()).state !== 'failed') await saveCheckpoint(library, room, relay, next);

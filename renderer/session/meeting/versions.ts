@@ -41,6 +41,8 @@ export interface Versions {
    * nothing is changed.
    */
   restore(version: string, item?: ItemId): Promise<UndoStep | null>;
+  /** Waits until the versions and the log are rid of erased text. Rejects, with a reason for the user, if they are not. */
+  erased(): Promise<void>;
 }
 
 export interface OwnVersions extends Versions {
@@ -128,6 +130,10 @@ export function openVersions(options: VersionsOptions): OwnVersions {
     keep,
     read: (version) => library.readVersion(version),
     restore,
+    erased: async () => {
+      if (!(await stored.erased())) throw new UserError(message('history.erase.notStored'));
+      await read();
+    },
     keepBeforeMerge: () => void stored.keepBeforeMerge().then(read).catch(console.warn),
     keepForRepair: async (reason) => {
       const good = await stored.keepVersions(reason);

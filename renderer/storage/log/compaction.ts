@@ -15,6 +15,7 @@ import { filesOf } from '../lists/derived.ts';
 import { isGood } from '../versions/last-good.ts';
 import { EDITED_EVERY, isShown, keptSnapshots, type VersionFacts } from '../versions/version-policy.ts';
 import { crc32 } from './checksum.ts';
+import { eraseStored } from './erase-stored.ts';
 import { isVerified, loadMeeting } from './load-meeting.ts';
 
 export type CompactionOutcome =
@@ -32,6 +33,8 @@ export interface CompactionOptions {
   readonly minRows: number;
   /** Keeps the document as it is now as a version, however short the log; waits for whoever is at it. */
   readonly keep?: VersionFacts;
+  /** Afterwards takes erased text out of the log and all versions; waits too. */
+  readonly erase?: boolean;
 }
 
 /** Each costs a loading of the document. More than a day has. */
@@ -54,10 +57,15 @@ export async function compact(
   options: CompactionOptions,
 ): Promise<CompactionOutcome> {
   const locks: LockManager | undefined = navigator.locks;
-  if (!locks) return compactLocked(db, meeting, options);
-  const ifAvailable = options.keep === undefined;
+  const run = async (): Promise<CompactionOutcome> => {
+    const outcome = await compactLocked(db, meeting, options);
+    if (!options.erase) return outcome;
+    return (await eraseStored(db, meeting)) ? 'compacted' : 'damaged';
+  };
+  if (!locks) return run();
+  const ifAvailable = options.keep === undefined && !options.erase;
   return locks.request(`quorum:compact:${db.name}:${meeting}`, { ifAvailable }, (lock) =>
-    lock ? compactLocked(db, meeting, options) : 'superseded',
+    lock ? run() : 'superseded',
   );
 }
 

@@ -93,6 +93,22 @@ function readStored(db: LibraryDb, meeting: MeetingId, undecodable: ReadonlySet<
   });
 }
 
+/** What was stored after row `seen`, except the rows in `own`: with a snapshot, if compaction has taken some of them. */
+export function readNews(
+  db: LibraryDb,
+  meeting: MeetingId,
+  seen: number,
+  own: ReadonlySet<number>,
+): Promise<{ snapshot: Uint8Array | undefined; rows: readonly (UpdateRow | undefined)[]; last: number }> {
+  return db.transaction('r', db.snapshots, db.snapshotBytes, db.updates, async () => {
+    const newest = (await snapshotsFrom(db, meeting, seen).toArray()).filter(isVerified).at(-1);
+    const bytes = newest && newest.floor > seen ? await db.snapshotBytes.get(newest.id ?? 0) : undefined;
+    const keys = await rowsAfter(db, meeting, seen).primaryKeys();
+    const rows = await db.updates.bulkGet(keys.filter((seq) => !own.has(seq)));
+    return { snapshot: bytes?.bytes, rows, last: keys.at(-1) ?? seen };
+  });
+}
+
 function assemble(doc: Y.Doc, stored: Stored, wholeOnly: boolean): LoadedMeeting {
   const { base, snapshots } = stored;
   const unreadable: Unreadable[] = stored.badSnapshots.map(({ id = 0, at }) => ({

@@ -7,7 +7,7 @@ import { LOADED } from '../../../shared/doc/origins.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
-import { type LibraryDb, rowsAfter, snapshotsFrom } from '../library-db.ts';
+import type { LibraryDb } from '../library-db.ts';
 import { type Derived, putDerived } from '../lists/derived.ts';
 import { backUpBeforeUpgrade, keepBeforeMerge, keepVersions } from '../versions/kept-versions.ts';
 import { loadLastGood } from '../versions/last-good.ts';
@@ -15,7 +15,8 @@ import type { VersionFacts } from '../versions/version-policy.ts';
 import { crc32 } from './checksum.ts';
 import { dayOf } from './compaction.ts';
 import type { Compactor } from './compactor.ts';
-import { type Damage, isVerified, type LoadedMeeting } from './load-meeting.ts';
+import { followErasures } from './follow-erasures.ts';
+import { type Damage, type LoadedMeeting, readNews } from './load-meeting.ts';
 import { withJournal } from './unload-journal.ts';
 import { createUpdateLog, type SaveStatus, type UpdateLog } from './update-log.ts';
 
@@ -40,6 +41,8 @@ export interface StoredMeeting extends Omit<UpdateLog, 'append' | 'pending'> {
   keepBeforeMerge(): Promise<void>;
   /** Makes the versions that come by themselves, as far as they are due. */
   makeVersions(): Promise<void>;
+  /** Waits until the disk is rid of erased text. False where that failed. */
+  erased(): Promise<boolean>;
   /** Whether a repair would find a good state of it on this computer. */
   hasGood(): Promise<boolean>;
   /** Keeps what lists, registers and search show of the meeting. */
@@ -90,6 +93,11 @@ export function openStoredMeeting(
   let closed = false;
   const compactInPause = debounce(startCompaction, PAUSE_MS);
 
+  const erasing = followErasures(db, id, doc, async () => {
+    if (part !== 'write' || (await log.settled()).state === 'failed') return false;
+    return (await compactor(id, { minRows: COMPACT_AT, erase: true })) === 'compacted';
+  });
+
   async function write(bytes: Uint8Array): Promise<void> {
     if (!db.isOpen()) await db.open();
     await storeBackup();
@@ -134,20 +142,13 @@ export function openStoredMeeting(
   async function readOthers(): Promise<void> {
     do {
       missed = false;
-      const news = await db.transaction('r', db.snapshots, db.snapshotBytes, db.updates, async () => {
-        const newest = (await snapshotsFrom(db, id, seen).toArray()).filter(isVerified).at(-1);
-        const bytes = newest && newest.floor > seen ? await db.snapshotBytes.get(newest.id ?? 0) : undefined;
-        const keys = await rowsAfter(db, id, seen).primaryKeys();
-        const rows = await db.updates.bulkGet(keys.filter((seq) => !own.has(seq)));
-        return { snapshot: bytes?.bytes, rows, last: keys.at(-1) ?? seen };
-      });
-      const { snapshot, rows } = news;
+      const { snapshot, rows, last } = await readNews(db, id, seen, own);
       doc.transact(() => {
         if (snapshot) Y.applyUpdateV2(doc, snapshot, LOADED);
         for (const row of rows)
           if (row && crc32(row.bytes) === row.crc) Y.applyUpdate(doc, row.bytes, LOADED);
       }, LOADED);
-      seen = news.last;
+      seen = last;
       for (const seq of own) if (seq <= seen) own.delete(seq);
     } while (missed && !closed);
   }
@@ -196,6 +197,7 @@ export function openStoredMeeting(
     whenDurable: log.whenDurable,
     through: () => seen,
     catchUp,
+    erased: erasing.done,
     keepVersions: async (reason) => {
       await log.settled();
       return keepVersions(db, id, doc, { reason, now: now() });
@@ -232,10 +234,11 @@ export function openStoredMeeting(
         return status;
       }
       doc.off('update', onUpdate);
+      erasing.stop();
       closed = true;
       compactInPause.cancel();
       channel.close();
-      await Promise.allSettled([compacting, catching]);
+      await Promise.allSettled([compacting, catching, erasing.done()]);
       return status;
     },
   };

@@ -1,6 +1,7 @@
 // Applies a relay's log to the document, through the same validation as updates from a peer, and tracks what the log holds.
 
 import type * as Y from 'yjs';
+import { readErasures } from '../../../shared/doc/erasures.ts';
 import type { Cursor } from '../../../shared/relay/protocol.ts';
 import { createCatchUps } from '../catch-up.ts';
 import { SERVER, type Transport } from '../transport.ts';
@@ -16,12 +17,18 @@ export interface LogReader {
   /** Everything valid up to here is in the document. */
   readonly cursor: Cursor | null;
   readonly sinceSnapshot: number;
+  /** How many of the document's erasures a snapshot in the log has followed. */
+  readonly erasures: number;
   /** A valid update did not fit into the document. The cursor stays before it. */
   readonly overflowed: boolean;
   readonly onCatchUp: Transport['onCatchUp'];
 }
 
-export function readLog(doc: Y.Doc, log: RoomLog, start: Pick<LogReader, 'coverage' | 'cursor'>): LogReader {
+export function readLog(
+  doc: Y.Doc,
+  log: RoomLog,
+  start: Pick<LogReader, 'coverage' | 'cursor' | 'erasures'>,
+): LogReader {
   const now = (): number => performance.now();
   const catchUps = createCatchUps(doc, now);
   const reader = { ...start, sinceSnapshot: 0, overflowed: false, onCatchUp: catchUps.listen };
@@ -47,7 +54,13 @@ export function readLog(doc: Y.Doc, log: RoomLog, start: Pick<LogReader, 'covera
     const done = (): void => {
       applied = true;
       const facts = readUpdate(update);
-      if (facts) reader.coverage.add(facts);
+      if (!facts) return;
+      reader.coverage.add(facts);
+      if (entry.kind !== 'snapshot') return;
+      const followed = readErasures(doc).filter(({ id }) =>
+        facts.runs.some(({ client, to }) => client === id.client && id.clock < to),
+      );
+      reader.erasures = Math.max(reader.erasures, followed.length);
     };
     if (isReturn) catchUps.opened(change);
     validator.take({ change, update, asked: entry.type === 'state', done });
@@ -68,6 +81,7 @@ export function readLog(doc: Y.Doc, log: RoomLog, start: Pick<LogReader, 'covera
     onReset: () => {
       reader.coverage = createCoverage();
       reader.cursor = null;
+      reader.erasures = 0;
     },
     onEntries: (entries, cursor) => {
       entries.forEach(take);

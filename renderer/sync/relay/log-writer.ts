@@ -6,6 +6,7 @@
 import * as Y from 'yjs';
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { readErasures } from '../../../shared/doc/erasures.ts';
 import type { Cursor, Refusal } from '../../../shared/relay/protocol.ts';
 import { PeerChange } from '../validation/peer-change.ts';
 import { readUpdate } from '../validation/read-update.ts';
@@ -105,9 +106,13 @@ export function writeLog(
     const update = batch ? batch.length > 0 && Y.mergeUpdates(batch) : reader.coverage.missing(doc);
     outbox = [];
     sending = true;
-    const outcome = update ? await append(update, !batch) : null;
+    // The records before an erasure hold the erased text, and so may the batch. A snapshot replaces them all.
+    const covers = readErasures(doc).length > reader.erasures && !reader.overflowed && reader.cursor;
+    const outcome = covers
+      ? await append(Y.encodeStateAsUpdate(doc), true, covers)
+      : update && (await append(update, !batch));
     // A snapshot frees the space of the records that it replaces.
-    refusal = outcome === 'room-quota' && refusal === null && (await snapshot()) ? null : outcome;
+    refusal = outcome === 'room-quota' && refusal === null && (await snapshot()) ? null : outcome || null;
     sending = false;
     if (refusal) outbox = null;
     else if (ownSent < through) [ownSent, sentSeq] = [through, reader.cursor?.seq ?? 0];

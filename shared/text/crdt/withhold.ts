@@ -8,7 +8,7 @@ import { readContext } from './read/records.ts';
 import { indexOf } from './read/text-index.ts';
 
 /** The key of a field that a user types, after any split marker and before any writer. */
-const TYPED_FIELD = /(^|\/)(alt|deferredTo|language)(@|$)/;
+export const TYPED_FIELD = /(^|\/)(alt|deferredTo|language)(@|$)/;
 
 /**
  * Deletes the characters, links and typed fields that are not shown; without `isShown`, all of them. The strands stay, so that

@@ -10,18 +10,15 @@ import { LOCAL } from '../../../shared/doc/origins.ts';
 import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
-import { allTexts, itemText } from '../../../shared/doc/texts.ts';
+import { itemText } from '../../../shared/doc/texts.ts';
 import { createUndoManager } from '../../../shared/doc/undo.ts';
 import { encodeWithoutDeleted } from '../../../shared/doc/without-deleted.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
-import { conflictsIn } from '../../../shared/text/crdt/conflicts.ts';
-import { layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
-import { textOf } from '../../../shared/text/runs.ts';
 import { createScene, fork, meet, newId, outline, present, type } from '../../shared/doc/peers.ts';
 import { day, emptyRecord, item } from '../../shared/publish/sample-record.ts';
 import { append, splice, wordsOf } from '../../shared/text/edit.ts';
 import { EDITS } from './edits.ts';
-import { wordsIn } from './secrets.ts';
+import { rivalVersions, wordsIn } from './secrets.ts';
 
 const FIRST = Number(process.env.QUORUM_SEED ?? 1);
 const MEETINGS = Number(process.env.QUORUM_LEAKS ?? 12);
@@ -33,12 +30,6 @@ function opened(state: Uint8Array): Y.Doc {
   expect(applyHistory(doc, state)).toBe('changed');
   return doc;
 }
-
-/** They stand below the text of an open conflict. */
-const rivalVersions = (doc: Y.Doc) =>
-  allTexts(doc)
-    .flatMap(({ text }) => layoutOf(text).lines.flatMap((line) => conflictsIn(doc, line)))
-    .flatMap(({ readings }) => readings.map(({ chars }) => textOf(chars)));
 
 /** An item whose minutes had a door code. */
 function start() {

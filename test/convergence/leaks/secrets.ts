@@ -1,7 +1,12 @@
 // Which words a user takes for confidential, judged by the screen alone: those that have stood nowhere but in items with a
 // lock, and in what belongs to such items. A word stays secret whatever becomes of its item.
 
+import type * as Y from 'yjs';
+import { allTexts } from '../../../shared/doc/texts.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
+import { conflictsIn } from '../../../shared/text/crdt/conflicts.ts';
+import { layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
+import { textOf } from '../../../shared/text/runs.ts';
 
 export interface Secrets {
   /** For each word, the items, proposals and files in which it has stood. */
@@ -54,3 +59,9 @@ export function watch({ places, copies, closed, words, titles }: Secrets, record
   for (const [word, ids] of places)
     if ([...ids].every((id) => closed.has(id) || closed.has(copies.get(id) ?? ''))) words.add(word);
 }
+
+/** They stand below the text of an open conflict. */
+export const rivalVersions = (doc: Y.Doc) =>
+  allTexts(doc)
+    .flatMap(({ text }) => layoutOf(text).lines.flatMap((line) => conflictsIn(doc, line)))
+    .flatMap(({ readings }) => readings.map(({ chars }) => textOf(chars)));

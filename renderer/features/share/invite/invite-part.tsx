@@ -1,4 +1,4 @@
-import { Check, Copy, Globe, Monitor, Shield } from 'lucide-react';
+import { Check, Copy, Eraser, Globe, Monitor, Shield } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type Invite, roleOf, withSeries } from '../../../../shared/invite/invite.ts';
@@ -27,6 +27,7 @@ export function InvitePart(props: {
   readonly room: Room;
   readonly own: OwnPage | null;
   readonly series: SeriesChoice;
+  readonly onErase: () => void;
 }) {
   const { room, own, series } = props;
   const sync = useSync();
@@ -125,6 +126,17 @@ export function InvitePart(props: {
             {scope === 'series' && series.addsMeeting && ` ${t('share.link.addsMeeting')}`}
           </span>
         </li>
+        {roleOf(room.invite) === 'edit' && (
+          <li>
+            <Eraser />
+            <span>
+              {t('share.link.deletedText')}{' '}
+              <button type="button" className={styles.erase} onClick={props.onErase}>
+                {t('app.menu.erase')}
+              </button>
+            </span>
+          </li>
+        )}
       </ul>
       {scope === 'series' && series.seriesId && (
         <ArchiveOffer

@@ -25,6 +25,7 @@ import { useSeriesChoice } from './use-series-choice.ts';
 
 export interface ShareDialogProps extends RelayPreference {
   readonly onName: (name: string) => void;
+  readonly onErase: () => void;
   readonly onClose: () => void;
 }
 
@@ -76,7 +77,7 @@ export function ShareDialog(props: ShareDialogProps) {
             {isUnfinished ? (
               <p role="status">{t('share.change.unfinished')}</p>
             ) : (
-              <InvitePart room={room} own={point.own} series={series} />
+              <InvitePart room={room} own={point.own} series={series} onErase={props.onErase} />
             )}
             {needsWay && <OtherDevices room={room} relay={relay} onRelay={onRelay} />}
             <MemberList room={room} people={people} onAsk={isOwner(room) && !isUnfinished ? setAsks : null} />

@@ -1,0 +1,70 @@
+import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
+import { eraseDeletedText } from '../../../shared/doc/erase.ts';
+import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { formatList, t } from '../../../shared/i18n/translate.ts';
+import { documentsOf } from '../../session/access/series-sharing.ts';
+import { editStored } from '../../session/library/edit-stored.ts';
+import { useKeptMeetings } from '../../session/library/use-meetings.ts';
+import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import { useServices } from '../../session/services.tsx';
+import { Checkbox } from '../../ui/controls/checkbox.tsx';
+import { ConfirmDialog, type ConfirmDialogProps } from '../../ui/overlays/confirm-dialog.tsx';
+import { useToasts } from '../../ui/overlays/toast.tsx';
+
+export function EraseDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
+  const services = useServices();
+  const { id, doc, versions, sync, access } = useOpenMeeting();
+  const { show } = useToasts();
+  const isShared = useStore(sync.room, ({ room }) => room !== null);
+  const mayEdit = useStore(access, ({ kind }) => kind === 'edit');
+  const all = useKeptMeetings()?.all ?? [];
+  const series = documentsOf(all, all.find((each) => each.id === id)?.seriesId);
+  const others = series.filter((each) => each.id !== id && !(each.isUntouched && !each.kind));
+  const [inSeries, setInSeries] = useState(false);
+
+  async function eraseIn(other: MeetingId): Promise<boolean> {
+    let isWhole = false;
+    const edited = await editStored(services)(other, (stored) => {
+      isWhole = eraseDeletedText(stored, services.now());
+      return true;
+    });
+    return edited.ok && isWhole;
+  }
+
+  const run: ConfirmDialogProps['run'] = async (onProgress) => {
+    const isWhole = eraseDeletedText(doc, services.now());
+    await versions.erased();
+    const left: string[] = [];
+    for (const [done, other] of (inSeries ? others : []).entries()) {
+      onProgress({ done, total: others.length });
+      if (!(await eraseIn(other.id))) left.push([other.title, other.firstDay].filter(Boolean).join(', '));
+    }
+    if (!isWhole) throw new Error(t('history.erase.partly'));
+    if (left.length > 0) throw new Error(t('history.erase.left', { titles: formatList(left) }));
+    show({ text: t('history.erase.done'), tone: 'ok' });
+    onClose();
+  };
+
+  return (
+    <ConfirmDialog
+      title={t('history.erase.title')}
+      act={t('history.erase.confirm')}
+      run={run}
+      describeProgress={({ done, total }) => t('history.erase.progress', { done, total })}
+      isDisabled={!mayEdit}
+      onClose={onClose}
+    >
+      <p>{t('history.erase.effect')}</p>
+      <ul>
+        {isShared && <li>{t('history.erase.devices')}</li>}
+        {isShared && <li>{t('history.erase.server')}</li>}
+        <li>{t('history.erase.copies')}</li>
+      </ul>
+      <p>{t('history.erase.advice')}</p>
+      {others.length > 0 && (
+        <Checkbox label={t('history.erase.series')} checked={inSeries} onChange={setInSeries} />
+      )}
+    </ConfirmDialog>
+  );
+}

@@ -1,0 +1,53 @@
+// Takes out of a saved version the words that its meeting has erased since. It touches only what the meeting has deleted, and
+// adds no operation, so the version still merges into the meeting without changing it.
+
+import * as Y from 'yjs';
+import { CONTEXT } from '../text/crdt/model.ts';
+import { findItem } from '../text/crdt/read/spans.ts';
+import { TYPED_FIELD } from '../text/crdt/withhold.ts';
+import { ENTITY_ROOTS, metaOf, rootOf } from './schema.ts';
+import { STRUCTURE } from './without-deleted.ts';
+
+/** Fields that hold text, but none that a user could paste anything into. */
+const CHOSEN = [...STRUCTURE, 'date', 'timeZone', 'language', 'mode', 'seriesId', 'duration', 'estimate'];
+
+export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
+  const deleted = Y.createDeleteSetFromStructStore(meeting.store);
+  for (const [client, ranges] of deleted.clients) {
+    const end = Y.getState(version.store, client);
+    const known = ranges.filter(({ clock }) => clock < end);
+    for (const range of known) range.len = Math.min(range.len, end - range.clock);
+    if (known.length > 0) deleted.clients.set(client, known);
+    else deleted.clients.delete(client);
+  }
+  const roots = new Set<unknown>(ENTITY_ROOTS.map((root) => rootOf(version, root)));
+  const isEntity = (type: Y.Item['parent']): boolean =>
+    type === metaOf(version) || (type instanceof Y.Map && roots.has(type._item?.parent));
+  version.transact((transaction) =>
+    Y.iterateDeletedStructs(transaction, deleted, (item) => {
+      if (!(item instanceof Y.Item) || item.deleted) return;
+      const { content, parentSub: key } = item;
+      if (content instanceof Y.ContentString) return item.delete(transaction);
+      if (content instanceof Y.ContentFormat)
+        return holdsText(content.value) ? item.delete(transaction) : undefined;
+      if (key === null || content instanceof Y.ContentType || !holdsText(content.getContent().at(-1))) return;
+      if (!(isEntity(item.parent) ? !CHOSEN.includes(key) : key[0] === CONTEXT || TYPED_FIELD.test(key)))
+        return;
+      const current = successorOf(item, key, meeting);
+      if (current) item.content = current;
+      else item.delete(transaction);
+    }),
+  );
+}
+
+function holdsText(value: unknown): boolean {
+  return typeof value === 'string' || (typeof value === 'object' && value !== null);
+}
+
+/** A copy of what the meeting has under that key now. */
+function successorOf(item: Y.Item, key: string, meeting: Y.Doc): Y.Item['content'] | null {
+  const parent = findItem(meeting, item.id)?.parent;
+  const current = parent instanceof Y.AbstractType ? parent._map.get(key) : undefined;
+  if (!current || current.deleted || current.content instanceof Y.ContentType) return null;
+  return current.length === item.length ? current.content.copy() : null;
+}

@@ -1,0 +1,31 @@
+// Erases all that was deleted from a meeting, at a user's request (RULES.md, D134 and D135). The note that it leaves in the
+// document makes every device rewrite what it has stored, and an editor replace the relay's log.
+
+import * as Y from 'yjs';
+import type { Instant } from '../domain/time.ts';
+import { eraseCommentCopies } from './comments/erase-comments.ts';
+import { PURGE } from './origins.ts';
+import { purgeDeletedText } from './purge.ts';
+import { erasuresOf } from './schema.ts';
+import { decode, readsTheSame, withholdDeleted } from './without-deleted.ts';
+
+/** The meeting reads the same afterwards. False where something had to stay, such as the text around an open conflict. */
+export function eraseDeletedText(doc: Y.Doc, at: Instant): boolean {
+  const rehearsal = decode(Y.encodeStateAsUpdate(doc));
+  erase(rehearsal, true);
+  doc.transact(() => eraseCommentCopies(doc), PURGE);
+  const isThorough = readsTheSame(rehearsal, doc);
+  const isClean = erase(doc, isThorough);
+  doc.transact(() => erasuresOf(doc).push([at]), PURGE);
+  return isThorough && isClean;
+}
+
+function erase(doc: Y.Doc, isThorough: boolean): boolean {
+  doc.transact(() => eraseCommentCopies(doc), PURGE);
+  purgeDeletedText(doc, () => true, isThorough);
+  // On a copy, because withholding leaves a text unfit to use.
+  const copy = decode(Y.encodeStateAsUpdate(doc));
+  const isClean = withholdDeleted(copy, doc, { inShownTexts: isThorough });
+  Y.applyUpdate(doc, Y.encodeStateAsUpdate(copy, Y.encodeStateVector(doc)), PURGE);
+  return isClean;
+}

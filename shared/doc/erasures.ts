@@ -1,0 +1,18 @@
+import * as Y from 'yjs';
+import type { Instant } from '../domain/time.ts';
+import { erasuresOf } from './schema.ts';
+
+export interface Erasure {
+  /** Of its note in the document. The client says who erased. */
+  readonly id: Y.ID;
+  readonly at: Instant;
+}
+
+export function readErasures(doc: Y.Doc): readonly Erasure[] {
+  const erasures: Erasure[] = [];
+  for (let item = erasuresOf(doc)._start; item; item = item.right)
+    for (const [index, at] of (item.deleted ? [] : item.content.getContent()).entries())
+      if (typeof at === 'number' && at >= 0 && at < Date.UTC(9000, 0))
+        erasures.push({ id: Y.createID(item.id.client, item.id.clock + index), at: at as Instant });
+  return erasures;
+}

@@ -1,0 +1,100 @@
+import { Dexie } from 'dexie';
+import { beforeEach, expect, test, vi } from 'vitest';
+import * as Y from 'yjs';
+import { relayKeysOf } from '../../../../renderer/sync/relay/keys.ts';
+import { readEntries } from '../../../../renderer/sync/relay/room-admin.ts';
+import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
+import { addDay } from '../../../../shared/doc/commands/days.ts';
+import { addItem, editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
+import { eraseDeletedText } from '../../../../shared/doc/erase.ts';
+import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { itemText } from '../../../../shared/doc/texts.ts';
+import { date, newId, outline, present, type } from '../../../shared/doc/peers.ts';
+import { splice, wordsOf } from '../../../shared/text/edit.ts';
+import { testPage } from '../test-session.ts';
+import { type Device, eventually, startDevice, startTeam } from './team.ts';
+import { targetOf } from './weekly-team.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+beforeEach(() => void testPage());
+
+const SECRETS = ['hunter2', 'sesame', 'swordfish', 'xyzzy'];
+const secretsIn = (value: unknown): string[] => {
+  if (value instanceof Uint8Array) return secretsIn(Buffer.from(value).toString('latin1'));
+  if (typeof value === 'string') return SECRETS.filter((secret) => value.includes(secret));
+  const parts =
+    value instanceof Map ? [...value] : typeof value === 'object' ? Object.values(value ?? {}) : [];
+  return [...new Set(parts.flatMap(secretsIn))].sort();
+};
+
+async function onDisk({ place: { name, ...place } }: Device) {
+  const db = await new Dexie(name, place).open();
+  const rows = await Promise.all(db.tables.map((table) => table.toArray()));
+  db.close();
+  return secretsIn(rows);
+}
+
+/** Ben has a saved version with four secrets, which Ana has then deleted: words, a title, and an item with its notes. */
+async function start() {
+  const team = await startTeam();
+  const { ben, id, open, invite } = team;
+  const { doc } = open;
+  const block = present(addBlock(doc, newId, addDay(doc, newId, { date: date('2030-01-08') }), {}));
+  const [kept, gone] = ['hunter2', 'sesame'].map((title) => present(addItem(doc, newId, block, { title })));
+  const minutes = (of: Y.Doc) => present(itemText(of, present(kept), 'minutes'));
+  type(minutes(doc), 'Use swordfish for the door');
+  type(itemText(doc, present(gone), 'prep'), 'xyzzy');
+  await ben.join(invite);
+  await eventually(() => onDisk(ben)).toEqual(SECRETS);
+  const his = await ben.open(id);
+  await eventually(() => itemText(his.doc, present(gone), 'prep')?.length).toBe(1);
+  for (const { versions } of [open, his]) await versions.keep('named', 'Before');
+  await his.dispose();
+  doc.transact(() => splice(minutes(doc), 0, 4, 9, 'a card'), LOCAL);
+  editItem(doc, present(kept), { title: 'Keys' });
+  removeItem(doc, present(gone));
+  const onRelay = async () => {
+    const target = await targetOf(team.ana, invite, invite);
+    return secretsIn(await readEntries({ ...target, keys: relayKeysOf(invite) }));
+  };
+  return { ...team, minutes, onRelay };
+}
+
+test('D135: erased text leaves both disks, the versions and the relay, and a newcomer never gets it', async () => {
+  const { ana, ben, id, open, invite, minutes, onRelay } = await start();
+  ben.setNetwork(false);
+  expect([await onDisk(ana), await onRelay()]).toEqual([SECRETS, SECRETS]);
+  await ben.edit(id, (doc) => Boolean(type(minutes(doc), 'Ben adds this') ?? true));
+  expect(eraseDeletedText(open.doc, ana.services.now())).toBe(true);
+  await open.versions.erased();
+  expect(secretsIn(Y.encodeStateAsUpdate(open.doc))).toEqual([]);
+  expect(open.undo.undo()).toBe(false);
+  await eventually(() => onDisk(ana)).toEqual([]);
+  await eventually(onRelay).toEqual([]);
+  ben.setNetwork(true);
+  await eventually(() => wordsOf(minutes(open.doc))).toEqual(['Use a card for the door', 'Ben adds this']);
+  await eventually(() => onDisk(ben)).toEqual([]);
+  for (const { library } of [ana, ben]) {
+    const named = present((await library.versions(id)).find(({ name }) => name === 'Before'));
+    const version = await library.readVersion(named.id);
+    expect([outline(version), wordsOf(minutes(version))]).toEqual([['-: Keys, '], ['Use  for the door']]);
+    expect(JSON.stringify(await library.read(id))).toContain('Use a card for the door');
+  }
+  const cy = await startDevice('Cy');
+  await cy.join(invite);
+  await eventually(() => cy.library.read(id).then(JSON.stringify, () => '')).toContain('Ben adds this');
+  expect([await onDisk(cy), await onRelay()]).toEqual([[], []]);
+});
+
+test('an erasure made offline reaches the relay, also one that is restored to before it', async () => {
+  const { server, ana, ben, open, onRelay } = await start();
+  await ben.quit();
+  await server.backUp();
+  ana.setNetwork(false);
+  eraseDeletedText(open.doc, ana.services.now());
+  await open.dispose();
+  ana.setNetwork(true);
+  await eventually(onRelay).toEqual([]);
+  await server.restore();
+  await eventually(() => onRelay().catch(() => null)).toEqual([]);
+});
