@@ -31,6 +31,10 @@ export interface Room {
   readonly lostSeries?: true | undefined;
   /** Its rooms from before that can no longer be erased. */
   readonly wasHandedOver?: true;
+  /** Some members are in another room, after rival key rotations. Until the user has read that. */
+  readonly isSplit?: true | undefined;
+  /** Names the rival rotation that was last reported, until a link leads to another room. */
+  readonly rival?: string;
   /** This device became a viewer while it had changes that nobody else has. */
   readonly hasUnsendable?: true | undefined;
   /** The keys of a series link that was shown. The series is shared once the link is copied or used. */

@@ -27,16 +27,25 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
   const [replacements] = useSetting(REPLACEMENTS, replacementsIn);
   const [personal, isKnown] = useSetting(PERSONAL, personalIn);
   const [isOfferClosed, isOfferKnown] = useSetting(OFFER_CLOSED, Boolean);
-  const lost = new Map<string, MeetingId[]>();
+  const affected = { lostSeries: new Map<string, MeetingId[]>(), isSplit: new Map<string, MeetingId[]>() };
   let ownsSeries = false;
   for (const { id, series, title } of all.filter(({ deletedAt }) => deletedAt === null)) {
     const { room } = memoryOf(id);
     ownsSeries ||= Boolean(room?.invite.series) && isOwned(room);
-    if (room?.lostSeries && !room.invite.series && !room.ended)
-      lost.set(series || title, [...(lost.get(series || title) ?? []), id]);
+    if (!room || room.ended) continue;
+    const name = series || title;
+    const add = (to: Map<string, MeetingId[]>): unknown => to.set(name, [...(to.get(name) ?? []), id]);
+    if (room.lostSeries && !room.invite.series) add(affected.lostSeries);
+    if (room.isSplit) add(affected.isSplit);
   }
-  const forgetLoss = (id: MeetingId): Promise<void> =>
-    updateMemory(library, id, ({ room }) => ({ room: room && { ...room, lostSeries: undefined } }));
+  const forget = (fact: keyof typeof affected, ids: readonly MeetingId[]): Promise<unknown> =>
+    library.together(() =>
+      Promise.all(
+        ids.map((id) =>
+          updateMemory(library, id, ({ room }) => ({ room: room && { ...room, [fact]: undefined } })),
+        ),
+      ),
+    );
   const markTold = (id: string): Promise<unknown> =>
     settings.update(REPLACEMENTS, (kept) =>
       replacementsIn(kept).map((each) => (each.id === id ? { ...each, names: [] } : each)),
@@ -60,9 +69,14 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
             </Notice>
           ),
       )}
-      {[...lost].map(([name, ids]) => (
-        <Notice key={name} onClose={() => library.together(() => Promise.all(ids.map(forgetLoss)))}>
+      {[...affected.lostSeries].map(([name, ids]) => (
+        <Notice key={name} onClose={() => forget('lostSeries', ids)}>
           {t('share.lostSeries', { name: named(name) })}
+        </Notice>
+      ))}
+      {[...affected.isSplit].map(([name, ids]) => (
+        <Notice key={name} onClose={() => forget('isSplit', ids)}>
+          {t('share.split', { name: named(name) })}
         </Notice>
       ))}
       {(personal?.isShutOut || personal?.hasNewCode) && (

@@ -18,7 +18,7 @@ export type Secrets = ReadonlyMap<string, unknown>;
 
 const RETRY_MS = 15_000;
 
-/** `revision` changes whenever the keys of a meeting do. */
+/** `meetings` includes deleted ones. `revision` changes whenever the keys of a meeting do. */
 export function accessJobs(
   context: BackgroundContext,
   meetings: readonly SharedMeeting[],
@@ -50,7 +50,7 @@ export function accessJobs(
   if (personal && !personal.isShutOut) {
     const relays = personalRelays(
       personal,
-      meetings.map(({ room }) => room),
+      meetings.flatMap(({ room, summary }) => (summary.deletedAt === null ? [room] : [])),
     );
     jobs.set(`${bytesToHex(personal.secret)} ${relays}`, {
       relays,

@@ -13,7 +13,12 @@ import { watchSeries } from './series-sync.ts';
 import { watchOffer } from './share-series.ts';
 
 export interface BackgroundSync {
-  update(meetings: readonly SharedMeeting[], open: ReadonlySet<MeetingId>, secrets: Secrets): void;
+  update(
+    meetings: readonly SharedMeeting[],
+    open: ReadonlySet<MeetingId>,
+    secrets: Secrets,
+    deleted: readonly SharedMeeting[],
+  ): void;
 }
 
 interface RunningJob {
@@ -30,7 +35,11 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
   const acquire = createSemaphore(CONCURRENCY);
   let current: readonly SharedMeeting[] = [];
 
-  function plan(open: ReadonlySet<MeetingId>, secrets: Secrets): ReadonlyMap<string, Job> {
+  function plan(
+    open: ReadonlySet<MeetingId>,
+    secrets: Secrets,
+    deleted: readonly SharedMeeting[],
+  ): ReadonlyMap<string, Job> {
     // Sorted: the order of the list changes with every meeting that arrives.
     const keyChanges = current
       .map(({ id, room, follows }) =>
@@ -46,7 +55,7 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
       )
       .sort()
       .join();
-    const jobs = accessJobs(context, current, secrets, keyChanges);
+    const jobs = accessJobs(context, [...current, ...deleted], secrets, keyChanges);
     // A meeting whose sharing has ended does not learn of a move to other relays.
     const followed = new Set(
       current.map(({ room }) => room && !room.ended && room.invite.series?.secret.join()),
@@ -98,9 +107,9 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
   }
 
   return {
-    update: (meetings, open, secrets) => {
+    update: (meetings, open, secrets, deleted) => {
       current = meetings;
-      const jobs = plan(open, secrets);
+      const jobs = plan(open, secrets, deleted);
       for (const [name, { stop }] of running) if (!jobs.has(name) && running.delete(name)) stop();
       for (const [name, job] of jobs) {
         const known = running.get(name) ?? start(job);

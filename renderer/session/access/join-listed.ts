@@ -67,6 +67,9 @@ export async function joinListed(
         hasSeriesOwner(series, room.invite) ||
         [series, room.invite].every((each) => each.owner && ownerSigner(each, device))
       );
+    // After a split, the user has opened the other group's link.
+    if (room?.rival && room.invite.series && !isInSeries(room, series))
+      return hasSeriesOwner(series, room.invite);
     if (room?.lostSeries && !room.invite.series) return roomOf(room.invite) === roomOf(access);
     if (room)
       return isInSeries(room, series) && (roomOf(room.invite) === roomOf(access) || room.ended !== undefined);

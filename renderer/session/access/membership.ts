@@ -75,6 +75,7 @@ export function followMembership(
       for (const entry of entries) {
         if (entry.type === 'member') joined.push({ ...entry.member, name: cleanName(entry.member.name) });
         if (entry.type === 'grant') takeSeries(entry.grant);
+        if (entry.type === 'split') update(({ rival = 'unknown' }) => ({ rival, isSplit: true }));
         if (entry.type === 'succession')
           addSuccessor(library.settings, entry.key, entry.next).catch(console.warn);
         if (entry.type !== 'relays' || entry.revision <= (move?.revision ?? 0)) continue;

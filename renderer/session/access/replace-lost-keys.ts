@@ -23,18 +23,26 @@ export interface ExposedLink {
   readonly lostKeys: readonly string[];
 }
 
-/** A series counts once, by its own document where that lists a lost key. */
+/**
+ * A series counts once, by its own document where that lists a lost key. A deleted meeting counts too, since others may still
+ * use it, unless a meeting that is not deleted has the same link.
+ */
 export function exposedLinks(
   meetings: readonly SharedMeeting[],
   isLost: (key: string) => boolean,
 ): readonly ExposedLink[] {
   const links = new Map<string, ExposedLink>();
-  for (const { id, room, summary } of meetings) {
+  const linkOf = ({ id, room, summary }: SharedMeeting): string =>
+    (room?.invite.series && summary.seriesId) || id;
+  const inUse = new Set(meetings.filter(({ summary }) => summary.deletedAt === null).map(linkOf));
+  for (const meeting of meetings) {
+    const { id, room, summary } = meeting;
+    const link = linkOf(meeting);
+    if (summary.deletedAt !== null && inUse.has(link)) continue;
     if (!room || room.ended || room.offline || id === taskListId(null)) continue;
     const { series, owner } = room.invite;
     const keys = [...(room.members ?? []).map(({ key }) => key), ...(owner ? [bytesToHex(owner)] : [])];
     const lostKeys = [...new Set(keys.filter(isLost))].sort();
-    const link = (series && summary.seriesId) || id;
     if (lostKeys.length === 0 || (links.has(link) && id !== link)) continue;
     const name = bytesToHex(sha256(utf8ToBytes(`${link} ${lostKeys}`)));
     links.set(link, { id: name, title: (series && summary.series) || summary.title, room, lostKeys });

@@ -13,7 +13,6 @@ import { readLog } from '../../sync/relay/log-reader.ts';
 import { writeLog } from '../../sync/relay/log-writer.ts';
 import type { OnlineRelay } from '../../sync/relay/relay-pool.ts';
 import type { Replica } from '../../sync/relay/relay-transport.ts';
-import { deliverPolicy } from '../../sync/relay/room-admin.ts';
 import { openRoomLog } from '../../sync/relay/room-log.ts';
 import { SERVER, type StoreProblem } from '../../sync/transport.ts';
 import { NO_COPY } from '../library/files/files.ts';
@@ -22,9 +21,10 @@ import { updateMemory, updateRoom } from '../library/rooms/shared-meetings.ts';
 import type { Me } from '../services.tsx';
 import type { Room } from '../sync-types.ts';
 import { loadCheckpoint, saveCheckpoint } from './checkpoints.ts';
+import { deliverRotations } from './deliver-rotations.ts';
 import { applyRoomEnd, followMembership } from './membership.ts';
 import { keepCopies, savedElsewhere } from './receipts.ts';
-import { pendingRotation, rotationsOf } from './stored-rotations.ts';
+import { pendingRotation } from './stored-rotations.ts';
 import type { SyncHub } from './sync-hub.ts';
 
 export interface OpenReplica extends Replica {
@@ -133,18 +133,12 @@ export async function openReplica(
       await save();
   }
 
-  /** A relay that is new to this room, or was restored, may still have the previous rooms open. */
-  function deliverRotations(): void {
-    for (const rotation of [room.seriesSeals, room.seals].flatMap((seals) => rotationsOf(seals)))
-      deliverPolicy(relay.client, device, rotation).catch(console.warn);
-  }
-
-  if (!cursor) deliverRotations();
+  if (!cursor) deliverRotations(hub, relay.client, room);
   log.listen({
     onReset: () => {
       through = -1;
       copiedSeq = -1;
-      deliverRotations();
+      deliverRotations(hub, relay.client, room);
     },
     onLive: () => {
       refusal = null;

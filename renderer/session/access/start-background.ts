@@ -18,6 +18,7 @@ export function startBackgroundSync(
 ): Dispose {
   const off = createDisposer();
   let meetings: readonly SharedMeeting[] = [];
+  let deleted: readonly SharedMeeting[] = [];
   let secrets: Secrets = new Map();
   let background: BackgroundSync | null = null;
   let loading: Promise<void> | null = null;
@@ -36,7 +37,7 @@ export function startBackgroundSync(
       warns = !warns;
       host.setUnsent(warns);
     }
-    background?.update(meetings, new Set(relays.claimed.getState().map(({ id }) => id)), secrets);
+    background?.update(meetings, new Set(relays.claimed.getState().map(({ id }) => id)), secrets, deleted);
     if (loading || (secrets.size === 0 && !meetings.some(({ room }) => room))) return;
     loading = load().then(update, (error: unknown) => {
       console.warn('Background sync could not start', error);
@@ -44,14 +45,14 @@ export function startBackgroundSync(
     });
   }
 
-  function show(all: readonly SharedMeeting[]): void {
-    meetings = all;
+  function show(all: readonly SharedMeeting[], gone: readonly SharedMeeting[]): void {
+    [meetings, deleted] = [all, gone];
     update();
   }
 
   off.add(() => {
     secrets = new Map();
-    show([]);
+    show([], []);
   });
   off.add(
     library.settings.watchAll(SECRETS, (all) => {

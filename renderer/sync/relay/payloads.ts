@@ -55,6 +55,8 @@ export const PAYLOAD = union({
   key: { seed: bytes(32), state: oneOf(['earlier', 'lost']) },
   /** In a personal log: the invite of a meeting, or '' once it was left, and the key that they have there. */
   invite: { meeting: id, code: text(4_096), self: text(64) },
+  /** An earlier room was closed twice, and some members went on in another room than this. */
+  split: {},
 });
 export type Payload = Decoded<typeof PAYLOAD>;
 

@@ -1,7 +1,7 @@
 // One-off operations on a room: read it, post to it, deliver a policy. All reject with a RelayError.
 
 import type { RelayClient, Reply } from '../../../shared/relay/client-types.ts';
-import type { Policy, Refusal, SignedRecord } from '../../../shared/relay/protocol.ts';
+import type { Policy, Refusal, RoomId, SignedRecord } from '../../../shared/relay/protocol.ts';
 import { roomIdOf, type Signer } from '../../../shared/relay/signing.ts';
 import type { LogEntry } from './records.ts';
 import { openRoomLog, type RoomEnd, type RoomLog, type RoomTarget } from './room-log.ts';
@@ -55,18 +55,38 @@ export function post(target: RoomTarget, records: readonly SignedRecord[]): Prom
 }
 
 /** Makes sure that the relay has this policy or a newer one. */
-export function deliverPolicy(client: RelayClient, signer: Signer, policy: Policy): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const finish = (reason?: Refusal | 'offline'): void => {
+export async function deliverPolicy(client: RelayClient, signer: Signer, policy: Policy): Promise<void> {
+  const { refusal } = await visit(client, signer, roomIdOf(policy), policy);
+  if (refusal && refusal !== 'deleted') throw new RelayError(refusal);
+}
+
+/** `null` for a room that the relay does not know. Any key is told the policy. */
+export async function readPolicy(client: RelayClient, signer: Signer, room: RoomId): Promise<Policy | null> {
+  const { newer, refusal } = await visit(client, signer, room, null);
+  if (!newer && refusal && refusal !== 'unknown-room') throw new RelayError(refusal);
+  return newer;
+}
+
+function visit(
+  client: RelayClient,
+  signer: Signer,
+  room: RoomId,
+  policy: Policy | null,
+): Promise<{ newer: Policy | null; refusal: Refusal | 'offline' | undefined }> {
+  return new Promise((resolve) => {
+    let newer: Policy | null = null;
+    const finish = (refusal?: Refusal | 'offline'): void => {
       subscription.close();
-      if (reason === undefined || reason === 'deleted') resolve();
-      else reject(new RelayError(reason));
+      resolve({ newer, refusal });
     };
     const subscription = client.subscribe({
-      room: roomIdOf(policy),
+      room,
       signer,
       policy,
       cursor: null,
+      onPolicy: (held) => {
+        newer = held;
+      },
       onRecords: () => finish(),
       onLive: () => finish(),
       onOffline: () => finish('offline'),

@@ -72,7 +72,7 @@ export async function measureIdle(
 
   seen = { sockets: 0, loads: 0, subscriptions: 0 };
   const background = createBackgroundSync(context);
-  const stop = watchSharedMeetings(library, (all) => background.update(all, new Set(), new Map()));
+  const stop = watchSharedMeetings(library, (all) => background.update(all, new Set(), new Map(), []));
   try {
     await until('every meeting is subscribed', 60_000, async () => seen.subscriptions >= count);
     return { ...seen };

@@ -14,24 +14,28 @@ export interface SharedMeeting extends RoomMemory {
   readonly summary: MeetingSummary;
 }
 
-/** Meetings that are not deleted and have any sharing state, now and after each change. */
+/** Meetings that have any sharing state, now and after each change. */
 export function watchSharedMeetings(
   library: Library,
-  onChange: (all: readonly SharedMeeting[]) => void,
+  onChange: (all: readonly SharedMeeting[], deleted: readonly SharedMeeting[]) => void,
 ): Dispose {
   let memories: ReadonlyMap<string, unknown> = new Map();
   let summaries: readonly MeetingSummary[] = [];
   let offList: Dispose | null = null;
-  const publish = (): void =>
+  const publish = (): void => {
+    const all = summaries
+      .filter(({ id }) => memories.has(id))
+      .map((summary) => ({
+        ...readRoomMemory(memories.get(summary.id), summary.id),
+        id: summary.id,
+        summary,
+      }));
+    const isDeleted = ({ summary }: SharedMeeting): boolean => summary.deletedAt !== null;
     onChange(
-      summaries
-        .filter(({ id, deletedAt }) => deletedAt === null && memories.has(id))
-        .map((summary) => ({
-          ...readRoomMemory(memories.get(summary.id), summary.id),
-          id: summary.id,
-          summary,
-        })),
+      all.filter((each) => !isDeleted(each)),
+      all.filter(isDeleted),
     );
+  };
   const offRooms = library.settings.watchAll(ROOMS, (all) => {
     memories = all;
     publish();

@@ -8,8 +8,8 @@ import { readRegisters } from '../../../../renderer/session/library/read-library
 import { addTask } from '../../../../renderer/session/series/task-list.ts';
 import { testPage } from '../test-session.ts';
 import { addDevice, ask, lose, personalOf, restart } from './own-devices.ts';
-import { type Device, eventually, startDevice, without } from './team.ts';
-import { arrived, memberOf, plan, startSharedWeekly } from './weekly-team.ts';
+import { type Device, eventually, startDevice, startTeam, without } from './team.ts';
+import { arrived, memberOf, plan, SERIES, startSharedWeekly, targetOf } from './weekly-team.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 beforeEach(() => void testPage());
@@ -118,4 +118,50 @@ test('a member’s lost device is shut out when the owner is next online, and hi
   for (const device of [ana, ben, tablet])
     expect(await device.room(id)).toMatchObject({ seals: [expect.any(String)], members: [{}, {}] });
   expect(await phone.words(next)).toBeNull();
+});
+
+test('a lost device is shut out of a meeting that its owner has deleted, and others still use', async () => {
+  const { ana, ben, id, open, invite, member } = await startTeam();
+  await ben.join(invite);
+  await member('Ben');
+  const phone = await addDevice(ana);
+  await eventually(() => phone.room(id)).not.toBeNull();
+  await open.dispose();
+  await ana.library.remove(id);
+  await lose(ana, phone);
+  await eventually(async () => (await ben.room(id))?.wasHandedOver).toBe(true);
+  await eventually(async () => (await phone.room(id))?.ended).toBeDefined();
+  await ben.write(id, 'Later');
+  await ana.library.restore(id);
+  await eventually(() => ana.words(id)).toContain('Later');
+});
+
+test('two resets around a restore of the relay: both groups are told, and a new link brings them together', async () => {
+  const { server, ana, ben, id, open, seriesId, link } = await startSharedWeekly();
+  const phone = await addDevice(ana);
+  await arrived(phone, id, seriesId);
+  await server.backUp();
+  phone.setNetwork(false);
+  await targetOf(ana, link, link);
+  await open.sync.changeAccess({});
+  for (const device of [ana, ben]) {
+    for (const each of [id, seriesId])
+      await eventually(async () => (await device.room(each))?.seals).toHaveLength(1);
+    await eventually(async () => (await device.room(id))?.seriesSeals).toHaveLength(1);
+    device.setNetwork(false);
+  }
+  await server.restore();
+  phone.setNetwork(true);
+  await targetOf(phone, link, link);
+  const hers = await phone.open(id);
+  await hers.sync.changeAccess({});
+  await hers.dispose();
+  await phone.write(seriesId, 'Apart');
+  for (const device of [ana, ben]) device.setNetwork(true);
+  for (const device of [ben, phone])
+    for (const each of [id, seriesId])
+      await eventually(async () => (await device.room(each))?.isSplit).toBe(true);
+  await phone.join(await open.sync.inviteFor(SERIES));
+  await eventually(() => ben.words(seriesId)).toContain('Apart');
+  expect((await phone.room(seriesId))?.isSplit).toBeUndefined();
 });
