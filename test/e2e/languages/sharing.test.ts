@@ -6,6 +6,8 @@ import { byRole, checkScreen, LOCALE, own, startTour, t, tourSample, tourView } 
 
 const PHONE = { width: 390, height: 844 };
 const DESKTOP = { width: 1280, height: 800 };
+/** A device is named after its browser and system. */
+const DEVICE_NAME = ['Chrome', 'Linux', 'macOS', 'Windows'];
 const press = (page: Page, key: MessageKey): Promise<void> =>
   page
     .getByRole('button', { name: t(key), exact: true })
@@ -14,9 +16,9 @@ const press = (page: Page, key: MessageKey): Promise<void> =>
 const unfold = (page: Page, key: MessageKey): Promise<void> =>
   page.locator('summary', { hasText: t(key) }).click();
 
-async function check(page: Page, screen: string, key: MessageKey): Promise<void> {
+async function check(page: Page, screen: string, key: MessageKey, names?: string[]): Promise<void> {
   await page.getByText(t(key)).first().waitFor();
-  await checkScreen(page, `share-${screen}`);
+  await checkScreen(page, `share-${screen}`, names);
 }
 
 async function checkBothSizes(page: Page, screen: string, key: MessageKey): Promise<void> {
@@ -63,6 +65,10 @@ test('sharing, joining and removing', { timeout: 120_000 }, async () => {
     await check(page, question, `share.${question}.title`);
     await press(page, 'common.cancel');
   }
+  await press(page, 'app.menu.erase');
+  await checkBothSizes(page, 'erase', 'history.erase.server');
+  await press(page, 'history.erase.confirm');
+  await page.getByText(t('history.erase.done')).first().waitFor();
   await byRole(page.getByRole('dialog'), 'button', 'common.removeNamed', { name }).click();
   await check(page, 'remove', 'share.change.others');
   await press(page, 'common.remove');
@@ -70,6 +76,19 @@ test('sharing, joining and removing', { timeout: 120_000 }, async () => {
   await guest.locator('[data-connection-chip]').click();
   await press(guest, 'share.panel.share');
   await check(guest, 'removed', 'share.ended.keep');
+
+  await page.goto(`${app.url}#/devices`);
+  await checkBothSizes(page, 'devices', 'share.devices.lead');
+  for (const [open, shown] of [
+    ['add', 'add.how'],
+    ['recovery.show', 'recovery.keep'],
+    ['replace', 'lost.code'],
+    ['enter', 'enter.title'],
+  ] as const) {
+    await press(page, `share.devices.${open}`);
+    await check(page, `devices-${open}`, `share.devices.${shown}`, DEVICE_NAME);
+    await page.keyboard.press('Escape');
+  }
 });
 
 test('hosting and connection states, with the others played by the test', { timeout: 120_000 }, async () => {
