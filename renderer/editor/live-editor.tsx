@@ -7,6 +7,7 @@ import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
 import { useTextImages } from '../ui/text/text-images.tsx';
 import { ActionDetails, type OpenDetails } from './action-details.tsx';
+import { CommentsSlot } from './comments-slot.tsx';
 import styles from './editor.module.css';
 import { buildExtensions } from './extensions.ts';
 import { LinkCard } from './links/link-card.tsx';
@@ -114,6 +115,7 @@ export function LiveEditor(props: TextEditorProps) {
       {editor && props.toolbar && <LineHandle editor={editor} frame={frame} newId={props.newId} />}
       <div ref={place} className={styles.place} />
       {editor && <Review editor={editor} text={text} />}
+      {editor && <CommentsSlot text={text} label={label} frame={frame} />}
       {editor && (
         <LinkCard editor={editor} frame={frame} openLink={props.openLink} readTitle={props.readTitle} />
       )}

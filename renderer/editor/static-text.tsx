@@ -3,6 +3,7 @@ import type * as Y from 'yjs';
 import type { Person } from '../../shared/domain/meeting.ts';
 import { readRichText } from '../../shared/text/crdt/read/read-rich-text.ts';
 import { RichTextView } from '../ui/text/rich-text-view.tsx';
+import { CommentsSlot } from './comments-slot.tsx';
 import styles from './editor.module.css';
 import { createSpeakerMarks } from './speakers/speaker-marks.ts';
 
@@ -15,6 +16,7 @@ export function StaticText(props: {
   readonly reason?: string | undefined;
 }) {
   const { text, people } = props;
+  const frame = useRef<HTMLElement>(null);
   const shown = useRef<HTMLDivElement>(null);
   const [content, setContent] = useState(() => readRichText(text).doc);
   useEffect(() => {
@@ -30,7 +32,7 @@ export function StaticText(props: {
     return () => mark(null, people);
   }, [content, people]);
   return (
-    <section aria-label={props.label}>
+    <section ref={frame} aria-label={props.label}>
       {props.heading && <div className={styles.head}>{props.heading}</div>}
       {props.reason && (
         <p role="note" className={styles.reason}>
@@ -40,6 +42,7 @@ export function StaticText(props: {
       <div ref={shown} data-findable>
         <RichTextView doc={content} people={people} />
       </div>
+      <CommentsSlot text={text} label={props.label} frame={frame} />
     </section>
   );
 }

@@ -62,6 +62,7 @@ const viewShortcuts = (): readonly ShortcutGroup[] => [
       { label: t('app.keys.marks'), keys: ['Ctrl U', 'Ctrl Shift Y'] },
       { label: t('app.keys.scripts'), keys: ['Ctrl .', 'Ctrl Shift ,'] },
       { label: t('app.keys.link'), keys: ['Ctrl Shift K'] },
+      { label: t('comments.shortcut'), keys: [KEYS.comment] },
       { label: t('app.keys.find'), keys: [KEYS.find, KEYS.replace] },
       { label: t('app.keys.leave'), keys: ['Esc', 'Tab'] },
     ],

@@ -12,6 +12,9 @@ const CONNECTION = lazyCode(
 const MERGED = lazyCode(
   async () => (await import('../../features/share/merges/merged-panel.tsx')).MergedPanel,
 );
+const COMMENTS = lazyCode(
+  async () => (await import('../../features/comments/comments-dialog.tsx')).CommentsDialog,
+);
 
 /** Fetches what a press in the top bar shows, so that it is there at once, and without a network too. */
 export function preloadBeside(): void {
@@ -58,6 +61,8 @@ export function BesideView(
           waiting={null}
         />
       );
+    case 'comments':
+      return <LazyView code={COMMENTS} props={{ onClose }} waiting={null} />;
     case 'connection':
       return (
         <LazyView

@@ -6,6 +6,7 @@ import type { MeetingId } from '../../../shared/domain/ids.ts';
 export type Beside =
   | { readonly kind: 'share' }
   | { readonly kind: 'erase'; readonly from?: 'share' }
+  | { readonly kind: 'comments' }
   | { readonly kind: 'connection' }
   | { readonly kind: 'merge'; readonly id: string };
 

@@ -8,6 +8,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { deriveRun } from '../../../shared/domain/run/run-state.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { FilesProvider, preloadFiles } from '../../features/attachments/files-provider.tsx';
+import { CommentsProvider, preloadComments } from '../../features/comments/comments-provider.tsx';
 import { WhoAreYou } from '../../features/join/who-are-you.tsx';
 import type { LibraryActs } from '../../features/library/use-library-acts.ts';
 import { FollowProvider } from '../../features/presence/follow-provider.tsx';
@@ -65,6 +66,7 @@ export function preloadAll(): void {
   preloadView('run');
   preloadBeside();
   preloadFiles();
+  preloadComments();
   WAITING.preload();
   preloadView('actions');
   preloadView('publish');
@@ -191,7 +193,7 @@ function OpenFrame(props: MeetingFrameProps) {
       </div>
       <div className={styles.view}>
         <ErrorBoundary resetKey={`${place.id}/${place.view}`}>
-          {!isOutOfPlace && <MeetingViewOf {...props} />}
+          <CommentsProvider>{!isOutOfPlace && <MeetingViewOf {...props} />}</CommentsProvider>
         </ErrorBoundary>
       </div>
       <BesideView

@@ -5,6 +5,7 @@ import {
   History,
   LayoutTemplate,
   Link2,
+  MessageSquare,
   Redo2,
   Trash,
   Undo2,
@@ -13,6 +14,7 @@ import { useLocation } from 'wouter';
 import { t } from '../../../shared/i18n/translate.ts';
 import { openHelp } from '../../features/help/help-store.ts';
 import type { LibraryActs } from '../../features/library/use-library-acts.ts';
+import { useHasComments } from '../../session/meeting/comments/use-has-comments.ts';
 import {
   useMeeting,
   useOpenMeeting,
@@ -30,12 +32,14 @@ import { HOME, historyPath, type MeetingPlace } from '../routes/paths.ts';
 export function MeetingMenu(props: {
   readonly place: MeetingPlace;
   readonly acts: LibraryActs;
+  readonly onComments: () => void;
   readonly onErase: () => void;
 }) {
   const { place, acts } = props;
   const { undo, meeting } = useOpenMeeting();
   const isTemplate = useMeeting((open) => open.meta.template);
   const isSeries = useMeeting(({ meta }) => meta.kind !== undefined && meta.seriesId === place.id);
+  const hasComments = useHasComments();
   const readOnly = useReadOnly();
   const { canUndo, canRedo } = useUndoState();
   const copyLink = useCopyLink(useToasts().show);
@@ -75,6 +79,16 @@ export function MeetingMenu(props: {
           disabled: readOnly,
           onAction: props.onErase,
         },
+        ...(hasComments
+          ? [
+              {
+                id: 'comments',
+                label: t('comments.title'),
+                icon: <MessageSquare />,
+                onAction: props.onComments,
+              },
+            ]
+          : []),
         {
           id: 'link',
           label: t('app.menu.copyLink'),

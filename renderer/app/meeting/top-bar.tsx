@@ -81,7 +81,12 @@ export function TopBar(props: {
         </Button>
       )}
       <BarPlace className={styles.slot} />
-      <MeetingMenu place={place} acts={acts} onErase={() => show({ kind: 'erase' })} />
+      <MeetingMenu
+        place={place}
+        acts={acts}
+        onErase={() => show({ kind: 'erase' })}
+        onComments={() => show({ kind: 'comments' })}
+      />
     </header>
   );
 }

@@ -8,7 +8,7 @@ const ASIDE = 'button, svg, [aria-hidden="true"], [hidden], [data-disputed-label
 // i18n-ignore: a selector
 const BLOCK = 'p, h1, h2, h3, h4, h5, h6, li, pre, td, th, div';
 
-interface Line {
+export interface Line {
   readonly block: Element | null;
   words: string;
   readonly parts: { readonly node: Text; readonly start: number }[];
@@ -16,15 +16,19 @@ interface Line {
 
 /** In the order of reading. */
 export function findHits(root: Element, find: Finder): readonly Range[] {
-  return [...root.querySelectorAll('[data-findable]')].flatMap(linesOf).flatMap((line) => {
-    return find(line.words).map(({ from, to }) => rangeOf(line, from, to));
-  });
+  return [...root.querySelectorAll('[data-findable]')]
+    .flatMap((text) => linesOf(text))
+    .flatMap((line) => {
+      return find(line.words).map(({ from, to }) => rangeOf(line, from, to));
+    });
 }
 
-function linesOf(text: Element): readonly Line[] {
+/** `skipped` selects what else is left out. */
+export function linesOf(text: Element, skipped = ASIDE): readonly Line[] {
+  const aside = `${ASIDE}, ${skipped}`;
   const lines: Line[] = [];
   const walker = document.createTreeWalker(text, NodeFilter.SHOW_ELEMENT | NodeFilter.SHOW_TEXT, (node) =>
-    node instanceof Element && node.matches(ASIDE) ? NodeFilter.FILTER_REJECT : NodeFilter.FILTER_ACCEPT,
+    node instanceof Element && node.matches(aside) ? NodeFilter.FILTER_REJECT : NodeFilter.FILTER_ACCEPT,
   );
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
     let line = lines.at(-1);
@@ -41,7 +45,7 @@ function linesOf(text: Element): readonly Line[] {
   return lines;
 }
 
-function rangeOf({ parts }: Line, from: number, to: number): Range {
+export function rangeOf({ parts }: Line, from: number, to: number): Range {
   const range = document.createRange();
   const first = parts.findLast(({ start }) => start <= from);
   const last = parts.findLast(({ start }) => start < to);

@@ -31,6 +31,7 @@ export function shortcutsFor({ isMac, isDesktop }: KeyPlatform) {
     timer: either('Ctrl Shift T', 'K'),
     attendance: either('Ctrl Shift P', 'U'),
     liveItem: either('Ctrl L', 'L'),
+    comment: own('J'),
     find: 'Ctrl F',
     replace: isMac ? own('R') : either('Ctrl H', 'R'),
     next: 'Ctrl Enter',

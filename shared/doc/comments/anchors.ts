@@ -58,6 +58,16 @@ export interface Selected {
   readonly quote: string;
 }
 
+/** From its JSON; `null` for anything else. */
+export function parseSelected(json: string): Selected | null {
+  try {
+    const { anchor, quote } = JSON.parse(json);
+    return isAnchor(anchor) && typeof quote === 'string' ? { anchor, quote } : null;
+  } catch {
+    return null;
+  }
+}
+
 /** As much of `ranges` as a comment can be about. `null` where they have no words, or the text is not an item's. */
 export function selectWords(text: Y.XmlFragment, ranges: Passage['ranges']): Selected | null {
   const [place, layout] = [placeOfText(text), layoutOf(text)];

@@ -144,7 +144,7 @@ test('proposals', async () => {
   await page.locator('[data-propose]:focus').waitFor();
   await expireToast();
   await column().locator('[data-cell=comments]').first().click();
-  await enter('proposals.comments.field', own('Good idea'));
+  await enter('comments.field', own('Good idea'));
   await check('comments');
   await openMenu(column());
   await checkAndClose('proposal-menu', 'menu');

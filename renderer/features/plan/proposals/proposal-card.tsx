@@ -4,6 +4,7 @@
 import { MessageSquare } from 'lucide-react';
 import { memo, useEffect, useRef, useState } from 'react';
 import { editProposal } from '../../../../shared/doc/commands/proposals.ts';
+import { commentsOn } from '../../../../shared/domain/comments/threads.ts';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Proposal } from '../../../../shared/domain/meeting.ts';
 import { namesOf } from '../../../../shared/domain/people/person-search.ts';
@@ -45,7 +46,7 @@ export const ProposalCard = memo(function ProposalCard(props: ProposalCardProps)
   const { doc, readOnly } = usePlan();
   const { id, state } = proposal;
   const isOpen = state === 'open';
-  const comments = useMeeting((meeting) => meeting.comments.filter((each) => each.proposal === id));
+  const comments = useMeeting((meeting) => commentsOn(meeting, id));
   const [isThreadOpen, setThreadOpen] = useState(false);
   const card = useRef<HTMLLIElement>(null);
   const toggle = useRef<HTMLButtonElement>(null);
@@ -120,7 +121,6 @@ export const ProposalCard = memo(function ProposalCard(props: ProposalCardProps)
         <ProposalComments
           proposal={id}
           title={name}
-          comments={comments}
           onClose={() => {
             setThreadOpen(false);
             toggle.current?.focus();

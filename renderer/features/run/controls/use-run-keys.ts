@@ -1,5 +1,5 @@
 // The keys of the Run view. They work while the minutes have the focus, so they are taken before the editor sees them;
-// a dialog that is open keeps its keys.
+// an open dialog and a comment's field keep their keys.
 
 import { useEffect } from 'react';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
@@ -47,7 +47,8 @@ export function useRunKeys(columns: Columns): void {
     };
     const key = (act: () => void) => (event: KeyboardEvent) => {
       const inDialog =
-        event.target instanceof Element && event.target.closest('[role="dialog"], [role="alertdialog"]');
+        event.target instanceof Element &&
+        event.target.closest('[role="dialog"], [role="alertdialog"], [data-own-keys]');
       if (event.defaultPrevented || event.repeat || inDialog) return;
       event.preventDefault();
       event.stopPropagation();

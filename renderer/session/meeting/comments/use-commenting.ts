@@ -1,0 +1,42 @@
+import { useMemo } from 'react';
+import {
+  acceptSuggestion,
+  addReply,
+  editComment,
+  markThread,
+  removeComment,
+  type Signature,
+  type Written,
+} from '../../../../shared/doc/commands/comments.ts';
+import { listedName } from '../../../../shared/doc/people/read-claims.ts';
+import type { Comment, CommentAction } from '../../../../shared/domain/comments/comment.ts';
+import { mentionsIn } from '../../../../shared/domain/comments/mentions.ts';
+import type { CommentId } from '../../../../shared/domain/ids.ts';
+import { ownPersonId } from '../../../../shared/domain/people/claims.ts';
+import { useServices } from '../../services.tsx';
+import { useAccess, useMeeting, useOpenMeeting } from '../meeting-context.tsx';
+import { useKeptEntry } from '../saving/use-kept-entry.ts';
+
+/** What the person here can do with the open meeting's comments: `Commenting` of ui/comments, and `written`. */
+export function useCommenting() {
+  const { doc, undo } = useOpenMeeting();
+  const { me, now, newId, ownZone } = useServices();
+  const people = useMeeting((meeting) => meeting.people);
+  const readOnly = useAccess().kind !== 'edit';
+  return useMemo(() => {
+    const author = ownPersonId(me.user);
+    const signed = (): Signature => ({ by: listedName(doc, people, me), at: now(), author });
+    const written = (text: string): Written => ({ ...signed(), text, mentions: mentionsIn(text, people) });
+    return {
+      ...{ people, readOnly, undo, written, zone: ownZone, useDraft: useKeptEntry },
+      isOwn: (comment: Comment) => (comment.author ? comment.author === author : comment.by === me.name),
+      reply: (thread: CommentId, text: string) => addReply(doc, newId, thread, written(text)) !== null,
+      edit: (id: CommentId, text: string) => editComment(doc, id, text, mentionsIn(text, people)),
+      remove: (id: CommentId) => removeComment(doc, id),
+      act: (thread: CommentId, action: CommentAction) =>
+        action === 'accept'
+          ? acceptSuggestion(doc, newId, thread, signed()) === 'accepted'
+          : markThread(doc, newId, thread, action, signed()),
+    };
+  }, [doc, undo, me, now, newId, ownZone, people, readOnly]);
+}

@@ -1,0 +1,19 @@
+import type { Comment, CommentAction } from '../../../shared/domain/comments/comment.ts';
+import type { CommentId } from '../../../shared/domain/ids.ts';
+import type { Person } from '../../../shared/domain/meeting.ts';
+import type { TimeZone } from '../../../shared/domain/time.ts';
+
+/** What threads need of the meeting. A command gives false when it could not be done. */
+export interface Commenting {
+  readonly people: readonly Person[];
+  readonly readOnly: boolean;
+  readonly zone: TimeZone;
+  readonly undo: { last(): unknown; undo(step: unknown): boolean };
+  /** Keeps what is typed into a field until it is sent. */
+  readonly useDraft: (field: string) => [readonly string[], (lines: readonly string[]) => void];
+  readonly isOwn: (comment: Comment) => boolean;
+  readonly reply: (thread: CommentId, text: string) => boolean;
+  readonly edit: (id: CommentId, text: string) => boolean;
+  readonly remove: (id: CommentId) => boolean;
+  readonly act: (thread: CommentId, action: CommentAction) => boolean;
+}
