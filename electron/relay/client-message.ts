@@ -1,5 +1,5 @@
 // What clients may say, read from their text: four messages, each with exactly its fields. The data of a publish is one
-// sealed word; anything readable is refused, so that no client can by mistake tell the relay what it must not know.
+// encrypted word; anything readable is refused, so that no client can by mistake tell the relay what it must not know.
 
 export type ClientMessage =
   | { readonly type: 'ping' }
@@ -7,7 +7,7 @@ export type ClientMessage =
   | { readonly type: 'publish'; readonly topic: string; readonly data: string };
 
 const TOPIC = /^[A-Za-z0-9_-]{22}$/;
-const SEALED = /^[A-Za-z0-9_-]+$/;
+const CIPHERTEXT = /^[A-Za-z0-9_-]+$/;
 
 export function readClientMessage(text: string, maxTopics: number): ClientMessage | null {
   const value = parse(text);
@@ -22,7 +22,9 @@ export function readClientMessage(text: string, maxTopics: number): ClientMessag
         ? { type, topics }
         : null;
     case 'publish':
-      return isTopic(topic) && typeof data === 'string' && SEALED.test(data) ? { type, topic, data } : null;
+      return isTopic(topic) && typeof data === 'string' && CIPHERTEXT.test(data)
+        ? { type, topic, data }
+        : null;
     default:
       return null;
   }

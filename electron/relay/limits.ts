@@ -1,6 +1,6 @@
 /** What one client, one address and all together may take. Numbers of an office of some hundred people behind one NAT. */
 export interface Limits {
-  /** Bytes of one message, sealed session descriptions are up to 10 KB. */
+  /** Bytes of one message, encrypted session descriptions are up to 10 KB. */
   readonly messageBytes: number;
   readonly topicsPerConnection: number;
   readonly membersPerTopic: number;

@@ -24,7 +24,7 @@ export interface Room {
   readonly self?: string;
   /** Access is over: this device was removed, its link was reset before it joined, or the owner stopped sharing. */
   readonly ended?: 'removed' | 'expired' | 'deleted';
-  /** The key rotations that closed the earlier rooms of the meeting and of its series, in base64url. */
+  /** The key rotations that closed the earlier rooms of the meeting and of its series, in base64url. Releases store these names. */
   readonly seals?: readonly string[];
   readonly seriesSeals?: readonly string[];
   /** It was in a series whose link stopped working for this device. It comes back with a new link. */

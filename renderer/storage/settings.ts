@@ -1,6 +1,7 @@
 import { liveQuery } from 'dexie';
 import type { Dispose } from '../../shared/base/disposer.ts';
 import type { LibraryDb } from './library-db.ts';
+import { watchRows } from './watch-rows.ts';
 
 /** Kept on this device, not synced. Values are whatever structured clone can carry; readers check what they get. */
 export interface Settings {
@@ -10,7 +11,7 @@ export interface Settings {
   update<T>(key: string, change: (value: unknown) => T): Promise<T>;
   /** Calls with the value now and after each change, in every window. */
   watch(key: string, onChange: (value: unknown) => void): Dispose;
-  /** The same for all keys with a prefix, by the rest of the key. */
+  /** The same for all keys with a prefix, by the rest of the key. Unchanged values keep their identity. */
   watchAll(prefix: string, onChange: (values: ReadonlyMap<string, unknown>) => void): Dispose;
   getAll(prefix: string): Promise<ReadonlyMap<string, unknown>>;
 }
@@ -26,11 +27,17 @@ export function createSettings(db: LibraryDb): Settings {
     get,
     getAll,
     watchAll: (prefix, onChange) => {
-      const subscription = liveQuery(() => getAll(prefix)).subscribe({
-        next: onChange,
-        error: console.error,
-      });
-      return () => subscription.unsubscribe();
+      let held: ReadonlyMap<string, unknown> = new Map();
+      const read = async (changed: string[] | null): Promise<ReadonlyMap<string, unknown>> => {
+        const next = new Map(changed ? held : await getAll(prefix));
+        const rows = changed ? await db.settings.bulkGet(changed) : [];
+        for (const key of changed ?? []) next.delete(key.slice(prefix.length));
+        for (const row of rows)
+          if (row) next.set(row.key.slice(prefix.length), db.vault.open(row.key, row.value));
+        held = next;
+        return next;
+      };
+      return watchRows(db, { tables: [db.settings], prefix, read }, onChange, console.error);
     },
     put: async (key, value) => {
       await db.settings.put({ key, value: db.vault.encrypt(key, value) });

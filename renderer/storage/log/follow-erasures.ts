@@ -1,5 +1,5 @@
 import type * as Y from 'yjs';
-import type { Dispose } from '../../../shared/base/disposer.ts';
+import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
 import { erasuresOf } from '../../../shared/doc/schema.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { LibraryDb } from '../library-db.ts';
@@ -34,8 +34,10 @@ export function followErasures(
       return erase();
     });
   };
+  const off = createDisposer();
   erasures.observe(onErasure);
+  off.add(() => erasures.unobserve(onErasure));
   if (erasures.length > 0)
     queue(async () => (await db.meetings.get(id))?.erasures === erasures.length || erase());
-  return { done: () => last, stop: () => erasures.unobserve(onErasure) };
+  return { done: () => last, stop: off.dispose };
 }

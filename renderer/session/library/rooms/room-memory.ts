@@ -56,6 +56,17 @@ export function roomKey(meeting: MeetingId): string {
   return `room:${meeting}`;
 }
 
+/** Live lists ask for every meeting's after each change of one. */
+const cache = new WeakMap<object, RoomMemory>();
+
+/** For the values of `Settings.watchAll`. */
+export function watchedRoomMemory(kept: unknown, meeting: MeetingId): RoomMemory {
+  if (typeof kept !== 'object' || kept === null) return NO_ROOM;
+  const memory = cache.get(kept) ?? readRoomMemory(kept, meeting);
+  cache.set(kept, memory);
+  return memory;
+}
+
 export function readRoomMemory(kept: unknown, meeting: MeetingId): RoomMemory {
   const { room, unsent, confirmedAt, people, wantedFiles, fileCopies, unseen, follows } = fieldsOf(kept);
   const { leftSeriesOf, rank } = fieldsOf(kept);

@@ -7,7 +7,7 @@ import type { Library } from '../../../storage/library.ts';
 import type { MeetingSummary } from '../../../storage/lists/meeting-summary.ts';
 import { ROOMS } from '../../../storage/meeting-rows.ts';
 import type { Room } from '../../sync-types.ts';
-import { type RoomMemory, readRoomMemory, roomKey, sameInvite } from './room-memory.ts';
+import { type RoomMemory, readRoomMemory, roomKey, sameInvite, watchedRoomMemory } from './room-memory.ts';
 
 export interface SharedMeeting extends RoomMemory {
   readonly id: MeetingId;
@@ -26,7 +26,7 @@ export function watchSharedMeetings(
     const all = summaries
       .filter(({ id }) => memories.has(id))
       .map((summary) => ({
-        ...readRoomMemory(memories.get(summary.id), summary.id),
+        ...watchedRoomMemory(memories.get(summary.id), summary.id),
         id: summary.id,
         summary,
       }));

@@ -4,7 +4,7 @@ import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { ROOMS } from '../../../storage/meeting-rows.ts';
 import type { Settings } from '../../../storage/settings.ts';
 import { useServices } from '../../services.tsx';
-import { NO_ROOM, type RoomMemory, readRoomMemory } from './room-memory.ts';
+import { type RoomMemory, watchedRoomMemory } from './room-memory.ts';
 
 interface Rooms {
   /** `null` until the first answer. */
@@ -45,7 +45,7 @@ function roomsOf(settings: Settings): Rooms {
 export function useSharingStates(): (id: MeetingId) => RoomMemory {
   const rooms = roomsOf(useServices().library.settings);
   const all = useSyncExternalStore(rooms.subscribe, () => (rooms.all?.size ? rooms.all : null));
-  return (id) => (all?.has(id) ? readRoomMemory(all.get(id), id) : NO_ROOM);
+  return (id) => watchedRoomMemory(all?.get(id), id);
 }
 
 export function useIsSharingKnown(): boolean {

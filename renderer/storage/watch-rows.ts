@@ -1,0 +1,69 @@
+// A live query that reads only the rows that have changed. Dexie's own would read all of them again after every change, which
+// makes the download or key rotation of a long series quadratic.
+
+import { Dexie, type IntervalTree, type ObservabilitySet } from 'dexie';
+import type { Dispose } from '../../shared/base/disposer.ts';
+
+export interface RowQuery<T> {
+  readonly tables: readonly { readonly name: string }[];
+  /** Only of rows whose key begins so. */
+  readonly prefix?: string;
+  /** Gets the keys that have changed since its last call; `null` stands for all. */
+  readonly read: (changed: string[] | null) => Promise<T>;
+}
+
+/** Calls with the result now and after each change, in every window. */
+export function watchRows<T>(
+  db: Dexie,
+  query: RowQuery<T>,
+  onChange: (result: T) => void,
+  onError: (error: unknown) => void,
+): Dispose {
+  /** Not yet read. */
+  let changed: (string | null)[] = [null];
+  let [isBusy, isOpen] = [false, true];
+
+  async function read(): Promise<void> {
+    const keys = changed.includes(null) ? null : [...new Set(changed as string[])];
+    changed = [];
+    let result: T;
+    try {
+      result = await query.read(keys);
+    } catch (error) {
+      [isBusy, changed] = [false, [null]];
+      if (isOpen && db.isOpen()) onError(error);
+      return;
+    }
+    isBusy = false;
+    // A result that is already out of date is not told: it may hold half of the later change.
+    if (changed.length > 0) schedule();
+    else if (isOpen) onChange(result);
+  }
+
+  function schedule(): void {
+    if (isBusy || !isOpen) return;
+    isBusy = true;
+    Dexie.ignoreTransaction(() => void read());
+  }
+
+  function onMutated(parts: ObservabilitySet): void {
+    const trees = query.tables.map(({ name }) => parts[`idb://${db.name}/${name}/`]);
+    const all = 'all' in parts ? [null] : trees.flatMap(keysOf);
+    const keys = all.filter((key) => key === null || key.startsWith(query.prefix ?? ''));
+    changed = changed.concat(keys);
+    if (keys.length > 0) schedule();
+  }
+
+  Dexie.on('storagemutated', onMutated);
+  schedule();
+  return () => {
+    isOpen = false;
+    Dexie.on.storagemutated.unsubscribe(onMutated);
+  };
+}
+
+/** `null` for a range of keys. */
+function keysOf(tree: IntervalTree | null | undefined): readonly (string | null)[] {
+  if (!tree || !('from' in tree)) return [];
+  return [tree.from === tree.to ? (tree.from as string) : null, ...keysOf(tree.l), ...keysOf(tree.r)];
+}
