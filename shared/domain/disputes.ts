@@ -59,7 +59,10 @@ export function labelText(doc: RichDoc, language: Language): RichDoc {
 
 /** `words` were edited from what `content` reads as: without the labels that it was shown with. */
 export function withoutLabels(words: string, content: readonly RichInline[]): string {
-  if (!content.some(isDisputed)) return words;
+  return content.some(isDisputed) ? withoutAnyLabels(words) : words;
+}
+
+export function withoutAnyLabels(words: string): string {
   return Object.values(LABELS).reduce((text, label) => text.replaceAll(` [${label}]`, ''), words);
 }
 

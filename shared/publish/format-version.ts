@@ -6,12 +6,13 @@ import { agendaItems } from '../domain/plan/find-item.ts';
 import { numberText } from '../domain/registers/line-numbers.ts';
 import { numbersOfLines } from '../domain/registers/registers.ts';
 
-const MARKS_SINCE_2: ReadonlySet<unknown> = new Set([
+const TYPES_SINCE_2: ReadonlySet<unknown> = new Set([
   'underline',
   'highlight',
   'superscript',
   'subscript',
   'disputed',
+  'motion',
 ]);
 
 /** Readers of version 1 would make confidential parts public. */
@@ -57,5 +58,5 @@ function hasOwnNumbers(record: MeetingRecord): boolean {
 
 function hasNewMark(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  return ('type' in value && MARKS_SINCE_2.has(value.type)) || Object.values(value).some(hasNewMark);
+  return ('type' in value && TYPES_SINCE_2.has(value.type)) || Object.values(value).some(hasNewMark);
 }

@@ -17,6 +17,7 @@ import type { Schedule } from '../domain/series/from-series.ts';
 import { scheduleOf } from '../domain/series/series-schedule.ts';
 import { parseTracker, type Tracker } from '../domain/tickets/tracker.ts';
 import type { TimeZone } from '../domain/time.ts';
+import { LINE_KINDS } from '../text/line-kinds.ts';
 import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
 import { LOCALES, type Translate, translator } from './labels/labels.ts';
@@ -65,6 +66,7 @@ export interface Copy {
   /** Numbers are those on screen, so a copy may have gaps. */
   readonly itemNumbers: ReadonlyMap<ItemId, string>;
   lineNumber(line: RichBlock): string;
+  /** With its letter: "D3", or "M1" for a carried motion. */
   decisionNumber(id: DecisionId): string | null;
   /** Dates and hours only. */
   readonly schedule: Schedule;
@@ -92,13 +94,19 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const record = redactSeries(cut, whole, options);
   const withheld = record.review ? (whole.review?.tasks.length ?? 0) - record.review.tasks.length : 0;
   const shown = filesInTexts(record);
-  const { actions, decisions, remarks } = collectRegisters(whole);
+  const { actions, decisions, motions, remarks } = collectRegisters(whole);
   const lineNumbers = new Map<RichBlock, string>([
     ...actions.map((line) => [line.action, numberText(line)] as const),
     ...decisions.map((line) => [line.decision, numberText(line)] as const),
+    ...motions.map((line) => [line.motion, numberText(line)] as const),
     ...remarks.map((line) => [line.remark, numberText(line)] as const),
   ]);
-  const decisionNumbers = new Map(decisions.map((line) => [line.decision.attrs.id, numberText(line)]));
+  const decisionNumbers = new Map(
+    decisions.map((line) => [
+      line.decision.attrs.id,
+      LINE_KINDS[line.decision.type].letter + numberText(line),
+    ]),
+  );
   const zone = meeting.meta.timeZone ?? options.ownZone ?? null;
   const run = deriveRun(hasMinutes(options.what) ? meeting.run : []);
   const isAddressed = ({ id, kind }: MeetingRecord['people'][number]): boolean =>

@@ -4,8 +4,10 @@
 import { type Cell, writeCsv } from '../domain/files/csv.ts';
 import type { ItemId } from '../domain/ids.ts';
 import { confidentialItems } from '../domain/plan/confidential.ts';
-import { collectRegisters } from '../domain/registers/registers.ts';
+import { collectRegisters, type RegisteredDecision } from '../domain/registers/registers.ts';
 import { MINUTE } from '../domain/time.ts';
+import { motionFacts, motionWords } from '../domain/voting/motion-words.ts';
+import { LINE_KINDS } from '../text/line-kinds.ts';
 import { words } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
 import { missingWords, namesIn, peopleOf, referenceIn } from './layout/review.ts';
@@ -101,12 +103,18 @@ function reviewRows(context: Context): Rows {
 function decisionRows(context: Context): Rows {
   const itemName = itemNamer(context);
   const { decisions } = collectRegisters(context.record);
+  const hasVotes = decisions.some(({ decision }) => decision.type === 'motion');
+  const voteOf = (decision: RegisteredDecision['decision']): string =>
+    decision.type === 'motion'
+      ? motionFacts(motionWords(decision.attrs, context.language, context.nameOf))
+      : '';
   return [
-    ['No.', 'Decision', 'Item'],
+    ['No.', 'Decision', 'Item', ...(hasVotes ? ['Vote'] : [])],
     ...decisions.map(({ decision, text, item }) => [
-      `D${context.lineNumber(decision)}`,
+      LINE_KINDS[decision.type].letter + context.lineNumber(decision),
       text,
       itemName(item),
+      ...(hasVotes ? [voteOf(decision)] : []),
     ]),
   ];
 }

@@ -3,7 +3,8 @@
 
 import type { ActionId, DecisionId, RemarkId } from '../domain/ids.ts';
 import type { Translations } from '../domain/language.ts';
-import { DATE, NOTE, PEOPLE, REFERENCE, type RichAttr, STATUS } from './rich-text-attrs.ts';
+import { RESULT } from './result-attr.ts';
+import { DATE, FLAG, NOTE, PEOPLE, PERSON, REFERENCE, type RichAttr, STATUS } from './rich-text-attrs.ts';
 
 export interface KindSpec {
   /** Starts its number (Q3) and, typed with a colon, creates the line. Unique; publications store it. */
@@ -62,6 +63,17 @@ export const LINE_KINDS = {
     isRemark: true,
     choices: { settled: { discussed: ['taken up', 'aufgegriffen', 'repris', 'retomado'] } },
   },
+  motion: {
+    letter: 'M',
+    names: ['Motion', 'Antrag', 'Motion', 'Moción'],
+    attrs: {
+      /** It amends the motion above it (domain/voting/motions.ts). */
+      amendment: FLAG,
+      mover: PERSON,
+      seconder: PERSON,
+      result: RESULT,
+    },
+  },
 } as const satisfies Readonly<Record<string, KindSpec>>;
 
 export type LineKind = keyof typeof LINE_KINDS;
@@ -86,7 +98,7 @@ export type ChoiceId = { [K in LineKind]: IdsIn<Part<K, 'choices'>> }[LineKind];
 
 /** Of a kind with a node of its own. */
 export type LineAttrs<K extends LineKind> = {
-  readonly id: K extends 'actionItem' ? ActionId : K extends 'decision' ? DecisionId : RemarkId;
+  readonly id: K extends 'actionItem' ? ActionId : K extends 'decision' | 'motion' ? DecisionId : RemarkId;
 } & Values<Part<K, 'attrs'>> &
   Chosen<Part<K, 'choices'>>;
 

@@ -11,6 +11,8 @@ export interface RichAttr<T = unknown> {
   /** Its JSON Schema. */
   readonly schema: Readonly<Record<string, unknown>>;
   readonly holdsPeople?: true;
+  /** It travels through the clipboard as JSON. */
+  readonly isObject?: true;
 }
 
 export const STATUSES = ['open', 'in-progress', 'done', 'deferred', 'cancelled'] as const;

@@ -110,6 +110,8 @@ export interface ProgressNote {
 
 export type DecisionNode = NodeOfKind<'decision'>;
 
+export type MotionNode = NodeOfKind<'motion'>;
+
 export interface RemarkNode {
   readonly type: 'remark';
   readonly attrs: {

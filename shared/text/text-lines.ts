@@ -2,8 +2,17 @@
 // (headings, bold) is left out; what an action item, decision or remark is, whom it concerns and where a link goes are words.
 
 import type { PersonId } from '../domain/ids.ts';
+import { motionFacts, motionWords } from '../domain/voting/motion-words.ts';
 import { isSimpleLine, lineLabel, type SimpleLine } from './line-nodes.ts';
-import type { ActionItemNode, DecisionNode, RichBlock, RichDoc, RichInline, TableRow } from './rich-text.ts';
+import type {
+  ActionItemNode,
+  DecisionNode,
+  MotionNode,
+  RichBlock,
+  RichDoc,
+  RichInline,
+  TableRow,
+} from './rich-text.ts';
 import { unmarkedText } from './scripts.ts';
 import { FIXED_WORDING, type Wording } from './wording.ts';
 
@@ -26,7 +35,7 @@ export function textLines(
   wording: Wording = FIXED_WORDING,
 ): readonly TextLine[] {
   const { t } = wording;
-  const labelled = (line: SimpleLine | DecisionNode): TextLine => ({
+  const labelled = (line: SimpleLine | DecisionNode | MotionNode): TextLine => ({
     words: t('history.labelled', { label: lineLabel(line, t), value: inlineWords(line.content) }),
     id: `${line.type} ${line.attrs.id}`,
     source: line.content,
@@ -50,6 +59,11 @@ export function textLines(
           .map((words) => ({ words, id: null, source: block.content }));
       case 'actionItem':
         return actionLines(block, nameOf, wording);
+      case 'motion': {
+        const words = motionWords(block.attrs, wording.language ?? 'en', nameOf);
+        const value = [inlineWords(block.content), motionFacts(words)].filter(Boolean).join(' · ');
+        return [{ ...labelled(block), words: t('history.labelled', { label: words.kind, value }) }];
+      }
       case 'image': {
         const { alt, file } = block.attrs;
         const words = alt ? t('editor.image.name', { text: alt }) : t('common.image');

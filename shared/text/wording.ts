@@ -1,4 +1,5 @@
 import type { SummaryPhrases } from '../domain/attendance/attendance-phrases.ts';
+import type { Language } from '../domain/language.ts';
 import { formatClock } from '../domain/plan/plan-times.ts';
 import type { CalendarDate } from '../domain/time.ts';
 import { ENGLISH, type Translator } from '../i18n/message.ts';
@@ -6,6 +7,8 @@ import { ENGLISH, type Translator } from '../i18n/message.ts';
 /** Comparing two states of a meeting diffs finished lines of text, so the interface passes its language and formats in. */
 export interface Wording {
   readonly t: Translator['format'];
+  /** That of `t`; English where it is missing. */
+  readonly language?: Language;
   readonly date: (date: CalendarDate) => string;
   readonly clock: (minutes: number) => string;
   readonly attendance?: () => SummaryPhrases;

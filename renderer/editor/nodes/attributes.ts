@@ -18,7 +18,11 @@ export function attributesOf(type: RichNodeName): Attributes {
   return Object.fromEntries(rules.map(([name, rule]) => [name, attribute(type, name, rule)]));
 }
 
-function attribute(type: string, name: string, { fallback, check, holdsPeople }: RichAttr): Attribute {
+function attribute(
+  type: string,
+  name: string,
+  { fallback, check, holdsPeople, isObject }: RichAttr,
+): Attribute {
   // A remark's kind is the value of the attribute that marks it: data-remark="question".
   const data = dataName(name === 'kind' ? type : name);
   return {
@@ -26,6 +30,7 @@ function attribute(type: string, name: string, { fallback, check, holdsPeople }:
     parseHTML: (element) => {
       const text = element.getAttribute(data);
       if (typeof fallback === 'boolean') return text !== null;
+      if (isObject) return [parsed(text)].find(check) ?? fallback;
       // People travel with their names (copy/people.ts), and are checked once those are taken off.
       if (holdsPeople)
         return text ? (Array.isArray(fallback) ? text.split(' ').filter(Boolean) : text) : fallback;
@@ -33,8 +38,17 @@ function attribute(type: string, name: string, { fallback, check, holdsPeople }:
     },
     renderHTML: ({ [name]: value }) => {
       if (typeof value === 'boolean') return value ? { [data]: '' } : {};
+      if (isObject) return value ? { [data]: JSON.stringify(value) } : {};
       const text = [value].flat().join(' ');
       return text === '' ? {} : { [data]: text };
     },
   };
+}
+
+function parsed(json: string | null): unknown {
+  try {
+    return JSON.parse(json ?? 'null');
+  } catch {
+    return null;
+  }
 }

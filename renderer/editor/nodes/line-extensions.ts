@@ -41,6 +41,7 @@ export function lineExtensions(host: ActionHost | null): readonly Node[] {
       role: 'group',
       'aria-label': t('editor.kind.decision'),
     })),
+    motion: lineNode('motion'),
   };
   const simple = [...LINE_NODES.keys()].filter((name) => !(name in custom));
   return [

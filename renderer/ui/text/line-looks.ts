@@ -1,4 +1,12 @@
-import { Circle, CircleQuestionMark, Diamond, Info, type LucideIcon, SquareParking } from 'lucide-react';
+import {
+  Circle,
+  CircleQuestionMark,
+  Diamond,
+  Info,
+  type LucideIcon,
+  SquareParking,
+  Vote,
+} from 'lucide-react';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { LineKind } from '../../../shared/text/line-kinds.ts';
 import { choicesOf } from '../../../shared/text/line-nodes.ts';
@@ -10,6 +18,7 @@ export const LINE_ICONS: Readonly<Record<LineKind, { readonly Icon: LucideIcon; 
   information: { Icon: Info, glyph: 'i' },
   question: { Icon: CircleQuestionMark, glyph: '?' },
   topic: { Icon: SquareParking, glyph: 'P' },
+  motion: { Icon: Vote, glyph: '' },
 };
 
 /** The label of a remark's checkbox, such as "Answered"; '' for a kind without one. */

@@ -19,6 +19,7 @@ import { STYLE_TAGS } from '../../../shared/text/marks.ts';
 import type {
   ActionItemNode,
   DecisionNode,
+  MotionNode,
   RichBlock,
   RichDoc,
   RichInline,
@@ -63,7 +64,8 @@ function BlockView({
   readonly block: RichBlock;
   readonly people: readonly Person[];
 }): ReactElement {
-  if (isSimpleLine(block) || block.type === 'decision') return <LabelledLine line={block} />;
+  if (isSimpleLine(block) || block.type === 'decision' || block.type === 'motion')
+    return <LabelledLine line={block} />;
   switch (block.type) {
     case 'paragraph':
       return <p>{inline(block.content)}</p>;
@@ -120,7 +122,7 @@ function TableView({ table, people }: { readonly table: Table; readonly people: 
   );
 }
 
-function LabelledLine({ line }: { readonly line: SimpleLine | DecisionNode }) {
+function LabelledLine({ line }: { readonly line: SimpleLine | DecisionNode | MotionNode }) {
   const isDecision = line.type === 'decision';
   const Icon = isSettled(line) ? CircleCheck : LINE_ICONS[kindOf(line)].Icon;
   return (

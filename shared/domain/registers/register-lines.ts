@@ -1,9 +1,9 @@
 // The action items and decisions of one meeting as plain lines that need the meeting no more: with its title, its people and
 // the titles of its items. What registers are made of, of one meeting and across all; kept as a cache, derived from the texts.
 
-import type { SimpleKind } from '../../text/line-kinds.ts';
+import { LINE_KINDS, type SimpleKind } from '../../text/line-kinds.ts';
 import { isSettled, kindOf } from '../../text/line-nodes.ts';
-import type { ActionItemNode, ActionStatus, RichInline } from '../../text/rich-text.ts';
+import type { ActionItemNode, ActionStatus, MotionNode, RichInline } from '../../text/rich-text.ts';
 import { readAttendance } from '../attendance/attendance.ts';
 import { type ItemAttendance, itemAttendance } from '../attendance/room-words.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
@@ -16,7 +16,7 @@ import type { DayHours } from '../series/from-series.ts';
 import type { SeriesFacts } from '../series/series-plan.ts';
 import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, Duration, TimeZone } from '../time.ts';
-import type { LineNumber } from './line-numbers.ts';
+import { type LineNumber, numberText } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
 
 export interface PersonLine extends Pick<Person, 'id' | 'name' | 'email'> {
@@ -61,6 +61,8 @@ export interface DecisionLine extends ItemOfLine, LineNumber {
   readonly id: DecisionId;
   readonly replaces: DecisionId | null;
   readonly text: string;
+  /** Where it is a carried motion. */
+  readonly motion?: Omit<MotionNode['attrs'], 'id'>;
   /** Who was in the room, with the meeting's time zone; `null` if attendance was not taken. */
   readonly room: (ItemAttendance & { readonly zone: TimeZone | null }) | null;
 }
@@ -84,6 +86,8 @@ export interface RegisterLines {
   readonly actions: readonly ActionLine[];
   readonly decisions: readonly DecisionLine[];
   readonly remarks: readonly RemarkLine[];
+  /** The numbers of all motions, where there are any. */
+  readonly motions?: readonly (LineNumber & { readonly id: DecisionId })[];
 }
 
 /** What a series needs to know of an item, a proposal, or a parked topic or question. */
@@ -136,7 +140,7 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts {
 /** In agenda order. */
 export function registerLines(record: MeetingRecord): RegisterLines {
   const { meta, days, people } = record;
-  const { actions, decisions, remarks } = collectRegisters(record);
+  const { actions, decisions, motions, remarks } = collectRegisters(record);
   const places = placesOf(record);
   const rooms = decisions.length === 0 ? null : roomsOf(record);
   return {
@@ -158,7 +162,16 @@ export function registerLines(record: MeetingRecord): RegisterLines {
     }),
     decisions: decisions.flatMap(({ decision, item, text, ...number }) => {
       const place = places.get(item);
-      return place ? [{ ...decision.attrs, ...place, ...number, text, room: rooms?.get(item) ?? null }] : [];
+      const own = decision.type === 'motion' ? { replaces: null, motion: decision.attrs } : decision.attrs;
+      return place
+        ? [{ id: decision.attrs.id, ...own, ...place, ...number, text, room: rooms?.get(item) ?? null }]
+        : [];
+    }),
+    ...(motions.length > 0 && {
+      motions: motions.map(({ motion, amends, worded, isDecision, item, text, ...number }) => ({
+        id: motion.attrs.id,
+        ...number,
+      })),
     }),
     remarks: remarks.flatMap(({ remark, item, text, ...number }) => {
       const place = places.get(item);
@@ -166,6 +179,11 @@ export function registerLines(record: MeetingRecord): RegisterLines {
       return place ? [{ ...line, ...place, ...number, text }] : [];
     }),
   };
+}
+
+/** "D3", or "M1" for a carried motion. */
+export function decisionLabel(line: DecisionLine): string {
+  return LINE_KINDS[line.motion ? 'motion' : 'decision'].letter + numberText(line);
 }
 
 function placesOf(record: MeetingRecord): ReadonlyMap<ItemId, ItemOfLine> {

@@ -8,6 +8,7 @@ import type {
   DecisionNode,
   LineNode,
   ListItem,
+  MotionNode,
   ProgressNote,
   RichBlock,
   RichDoc,
@@ -19,6 +20,7 @@ import { unmarkedText } from '../../text/scripts.ts';
 import type { ItemId } from '../ids.ts';
 import type { MeetingRecord, RecordItem } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
+import { type Standing, standingsOf } from '../voting/motions.ts';
 import { createNumbering, isLineName, type LineNumber, lineName } from './line-numbers.ts';
 
 export interface RegisteredAction extends LineNumber {
@@ -29,8 +31,15 @@ export interface RegisteredAction extends LineNumber {
 }
 
 export interface RegisteredDecision extends LineNumber {
-  readonly decision: DecisionNode;
+  readonly decision: DecisionNode | MotionNode;
   readonly item: ItemId;
+  /** Of a motion, as amended. */
+  readonly text: string;
+}
+
+export interface RegisteredMotion extends LineNumber, Standing<MotionNode> {
+  readonly item: ItemId;
+  /** As amended. */
   readonly text: string;
 }
 
@@ -42,7 +51,10 @@ export interface RegisteredRemark extends LineNumber {
 
 export interface Registers {
   readonly actions: readonly RegisteredAction[];
+  /** With the carried motions, which keep their own numbers. */
   readonly decisions: readonly RegisteredDecision[];
+  /** With their amendments, whatever became of them. */
+  readonly motions: readonly RegisteredMotion[];
   /** The lines of all other kinds, settled ones too. */
   readonly remarks: readonly RegisteredRemark[];
 }
@@ -53,26 +65,41 @@ type RichNode = RichDoc | RichBlock | ListItem | TableRow | TableCell | Progress
 export function collectRegisters(record: MeetingRecord): Registers {
   const actions: RegisteredAction[] = [];
   const decisions: RegisteredDecision[] = [];
+  const motions: RegisteredMotion[] = [];
   const remarks: RegisteredRemark[] = [];
   const numberOf = createNumbering(record.publications, record.numbers);
 
-  const visit = (node: RichNode, item: ItemId): void => {
-    if (!isLine(node)) {
-      for (const child of childrenOf(node)) visit(child, item);
-      return;
+  const visit = (doc: RichDoc, item: ItemId): void => {
+    const standings = motionsIn(doc);
+    for (const node of linesIn(doc)) {
+      const standing = node.type === 'motion' ? standings.find(({ motion }) => motion === node) : undefined;
+      const text =
+        node.type === 'actionItem' ? actionText(node) : oneLine(plainText(standing?.worded ?? node));
+      const entry = { item, text, ...numberOf(nameOf(node)) };
+      if (node.type === 'actionItem') actions.push({ action: node, ...entry });
+      else if (node.type !== 'decision' && node.type !== 'motion') remarks.push({ remark: node, ...entry });
+      else if (!standing || standing.isDecision) decisions.push({ decision: node, ...entry });
+      if (standing) motions.push({ ...standing, ...entry });
     }
-    const text = node.type === 'actionItem' ? actionText(node) : oneLine(plainText(node));
-    const entry = { item, text, ...numberOf(nameOf(node)) };
-    if (node.type === 'actionItem') actions.push({ action: node, ...entry });
-    else if (node.type === 'decision') decisions.push({ decision: node, ...entry });
-    else remarks.push({ remark: node, ...entry });
   };
 
   for (const item of agendaItems(record.days)) {
     visit(item.prep, item.id);
     visit(item.minutes, item.id);
   }
-  return { actions, decisions, remarks };
+  return { actions, decisions, motions, remarks };
+}
+
+function linesIn(node: RichNode, found: LineNode[] = []): readonly LineNode[] {
+  if (isLine(node)) found.push(node);
+  else for (const child of childrenOf(node)) linesIn(child, found);
+  return found;
+}
+
+/** The motions and amendments of one text. */
+export function motionsIn(doc: RichDoc): readonly Standing<MotionNode>[] {
+  const motions = linesIn(doc).filter((line) => line.type === 'motion');
+  return standingsOf(motions, ({ attrs }) => attrs);
 }
 
 function nameOf(node: LineNode): string {
@@ -81,10 +108,11 @@ function nameOf(node: LineNode): string {
 
 /** The numbers of all lines that there are, by their names, in agenda order. */
 export function numbersOfLines(record: MeetingRecord): ReadonlyMap<string, LineNumber> {
-  const { actions, decisions, remarks } = collectRegisters(record);
+  const { actions, decisions, motions, remarks } = collectRegisters(record);
   const lines: readonly (readonly [string, LineNumber])[] = [
     ...actions.map((line) => [nameOf(line.action), line] as const),
     ...decisions.map((line) => [nameOf(line.decision), line] as const),
+    ...motions.map((line) => [nameOf(line.motion), line] as const),
     ...remarks.map((line) => [nameOf(line.remark), line] as const),
   ];
   return new Map(lines.filter(([name]) => isLineName(name)));

@@ -2,50 +2,24 @@
 // mail summary all take this from here.
 
 import { formatDate, formatDateRange } from '../../domain/calendar/zones.ts';
-import type { PersonId } from '../../domain/ids.ts';
 import { progressNotes } from '../../domain/registers/registers.ts';
+import { type Standing, standingIn } from '../../domain/voting/motions.ts';
 import { LINE_KINDS, type LineKind } from '../../text/line-kinds.ts';
 import { chosenIn, isSimpleLine, kindOf, type SimpleLine } from '../../text/line-nodes.ts';
-import type { ActionItemNode, DecisionNode, LineNode, RichInline } from '../../text/rich-text.ts';
-import type { Label } from '../labels/labels.ts';
-import { bold, dim, type Inline, joined, paragraph, words } from './blocks.ts';
+import type { ActionItemNode, DecisionNode, LineNode, MotionNode, RichInline } from '../../text/rich-text.ts';
+import { bold, dim, joined, paragraph, words } from './blocks.ts';
 import type { Context } from './context.ts';
-import type { Block, BoxStyle, Span } from './model.ts';
+import type { Line, RegisterId } from './line.ts';
+import type { Span } from './model.ts';
+import { describeMotion } from './motions.ts';
 import { restateDates } from './stored-dates.ts';
-
-/** The tables at the front, in order, with their columns between "No." and "Item" (label, percent). */
-export const REGISTERS = {
-  decisions: [['decision', 65]],
-  actions: [
-    ['action', 45],
-    ['assignees', 20],
-    ['dueState', 17],
-  ],
-  questions: [['question', 65]],
-  topics: [['topic', 65]],
-} as const satisfies Partial<Record<Label, readonly (readonly [Label, number])[]>>;
-export type RegisterId = keyof typeof REGISTERS;
-
-export interface Line {
-  /** "A3". */
-  readonly number: string;
-  /** Prefix of its anchors. */
-  readonly slug: string;
-  readonly style: BoxStyle;
-  /** Before the number: a checkbox, or the name of the kind. */
-  readonly lead: Span;
-  readonly content: readonly Span[];
-  readonly details: readonly Block[];
-  readonly people: readonly PersonId[];
-  readonly register: RegisterId | null;
-  /** One for each column of its register. */
-  readonly cells: readonly Inline[];
-}
 
 export interface LineSource {
   readonly context: Context;
   /** Who was in the room. */
   room(): string;
+  /** Of the line's text. */
+  readonly motions?: readonly Standing<MotionNode>[];
   inline(nodes: readonly RichInline[] | undefined): readonly Span[];
 }
 
@@ -56,6 +30,8 @@ export function describeLine(node: LineNode, source: LineSource): Line {
       return describeAction(node, source);
     case 'decision':
       return describeDecision(node, source);
+    case 'motion':
+      return describeMotion(standingIn(source.motions ?? [], node), source.context, source.inline);
   }
 }
 
@@ -110,7 +86,7 @@ function describeDecision(node: DecisionNode, { context, inline, room }: LineSou
   const { t, options } = context;
   const { replaces } = node.attrs;
   const earlier = replaces && context.decisionNumber(replaces);
-  const replacing = replaces === null ? '' : t('replaces', earlier ? `D${earlier}` : t('earlierDecision'));
+  const replacing = replaces === null ? '' : t('replaces', earlier || t('earlierDecision'));
   const text = joined(' ', [inline(node.content), dim(replacing && `· ${replacing}`)]);
   const withRoom = joined('\n', [text, dim(room())]);
   return {

@@ -5,7 +5,7 @@ import { isExtract } from '../publish-options.ts';
 import { type Column, cells, dim, joined, paragraph, register, section, spans } from './blocks.ts';
 import type { Context } from './context.ts';
 import { titleOf } from './days.ts';
-import { REGISTERS, type RegisterId } from './lines.ts';
+import { REGISTERS, type RegisterId } from './line.ts';
 import type { Block } from './model.ts';
 import { missingWords } from './review.ts';
 import type { PlacedLine, PlacedLines } from './rich-text.ts';

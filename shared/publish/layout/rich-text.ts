@@ -1,13 +1,15 @@
 // The texts of one item or proposal as blocks.
 
 import type { RecordItem } from '../../domain/meeting.ts';
+import { motionsIn } from '../../domain/registers/registers.ts';
 import { isLine } from '../../text/line-nodes.ts';
 import type { ImageNode, LineNode, RichBlock, RichDoc, RichInline } from '../../text/rich-text.ts';
 import { safeHref } from '../../text/safe-href.ts';
 import { isEmptyText } from '../cut-record.ts';
 import { bold, dim, joined, paragraph, words } from './blocks.ts';
 import type { Context, ItemReference } from './context.ts';
-import { describeLine, type Line } from './lines.ts';
+import type { Line } from './line.ts';
+import { describeLine } from './lines.ts';
 import type { Block, Span } from './model.ts';
 
 export interface PlacedLine extends Line {
@@ -37,12 +39,14 @@ export function createTextLayout(
     withLinkNotes(nodes.map(toSpan), links);
   let lastLevel = level;
   let isMinutes = false;
+  let motions: ReturnType<typeof motionsIn> = [];
 
   const line = (node: LineNode): Block => {
     const described = describeLine(node, {
       context,
       inline,
       room: () => (item && isMinutes ? context.roomOf(item) : ''),
+      motions,
     });
     const { number, slug, style, lead, content, details, register } = described;
     const [anchor, rowAnchor] = [`${slug}-${number.slice(1)}`, `${slug}-row-${number.slice(1)}`];
@@ -92,6 +96,7 @@ export function createTextLayout(
   return {
     blocks: (text) => {
       isMinutes = text === item?.minutes;
+      motions = motionsIn(text);
       return isEmptyText(text) ? [] : text.content.flatMap((node) => block(node, item === null));
     },
     linkNotes: () => paragraph(links.map((href, index) => `${index + 1}\u00a0${href}`).join('\n'), 'links'),

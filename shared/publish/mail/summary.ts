@@ -73,7 +73,9 @@ function listsOf(context: Context): readonly List[] {
   else if (record.review) reviewBlocks(record.review.item, context, placed);
   const registers = registersOf(placed, context).map(({ title, lines }) => ({
     title,
-    lines: lines.map(({ number, content }) => spans(`${number} `, content).filter(({ note }) => !note)),
+    lines: lines.map(({ number, content, summary }) =>
+      spans(`${number} `, summary ?? content).filter(({ note }) => !note),
+    ),
   }));
   if (isExtract(options.what)) return registers;
   const agenda = record.days.map((day) => ({

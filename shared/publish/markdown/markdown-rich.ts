@@ -9,18 +9,20 @@ import type {
   DecisionNode,
   ImageNode,
   ListItem,
+  MotionNode,
   ProgressNote,
   RichBlock,
 } from '../../text/rich-text.ts';
 import { renderInlineMarkdown } from './markdown-inline.ts';
+import { motionFactList } from './markdown-motion.ts';
 import { renderTableMarkdown } from './markdown-table.ts';
-import { codeFence, fieldText } from './markdown-text.ts';
+import { codeFence, factText, fieldText } from './markdown-text.ts';
 
 export interface MarkdownNames {
   readonly tracker?: Tracker | null;
   readonly nameOf: (id: PersonId) => string;
   readonly lineNumber: (node: RichBlock) => number | string;
-  readonly decisionNumberOf: (id: DecisionId) => number | string | null;
+  readonly decisionNumberOf: (id: DecisionId) => string | null;
   /** '' for a file that is gone. */
   readonly fileNameOf: (id: AttachmentId) => string;
 }
@@ -77,6 +79,8 @@ function renderBlock(block: RichBlock, names: MarkdownNames): string {
       return renderAction(block, names);
     case 'decision':
       return renderDecision(block, names);
+    case 'motion':
+      return renderLine(block, names, motionFactList(block, names.nameOf));
   }
 }
 
@@ -123,10 +127,6 @@ function renderAction(node: ActionItemNode, names: MarkdownNames): string {
   return [head + tail, ...notes.map((note) => renderNote(note, names))].join('\n');
 }
 
-function factText(text: string): string {
-  return fieldText(text).replaceAll(';', '&#59;').replaceAll('(', '\\(').replaceAll(')', '\\)');
-}
-
 function renderNote({ attrs, content }: ProgressNote, names: MarkdownNames): string {
   const by = attrs.by === null ? '' : fieldText(names.nameOf(attrs.by), ',').replaceAll(':', '&#58;');
   const head = [attrs.date ?? '', by].filter((part) => part !== '').join(', ');
@@ -136,13 +136,13 @@ function renderNote({ attrs, content }: ProgressNote, names: MarkdownNames): str
 function renderDecision(node: DecisionNode, names: MarkdownNames): string {
   const { replaces } = node.attrs;
   const number = replaces === null ? null : names.decisionNumberOf(replaces);
-  const earlier = number === null ? 'an earlier decision' : `D${number}`;
+  const earlier = number ?? 'an earlier decision';
   return renderLine(node, names, replaces === null ? [] : [`replaces ${earlier}`]);
 }
 
 /** "**Question Q2:** Who pays? (answered)" */
 function renderLine(
-  node: SimpleLine | DecisionNode,
+  node: SimpleLine | DecisionNode | MotionNode,
   names: MarkdownNames,
   own: readonly string[] = [],
 ): string {

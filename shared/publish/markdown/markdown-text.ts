@@ -68,3 +68,8 @@ export function linkTarget(href: string): string {
 function longestRun(text: string, character: string): number {
   return Math.max(0, ...[...text.matchAll(new RegExp(`${character}+`, 'gu'))].map((run) => run[0].length));
 }
+
+/** A value in the brackets that end a line. */
+export function factText(text: string): string {
+  return fieldText(text).replaceAll(';', '&#59;').replaceAll('(', '\\(').replaceAll(')', '\\)');
+}

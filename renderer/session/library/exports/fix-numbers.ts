@@ -9,10 +9,18 @@ import { LINE_KINDS } from '../../../../shared/text/line-kinds.ts';
 import { type EditServices, editStored } from '../edit-stored.ts';
 
 /** All of them, because those that stayed behind would be numbered anew. */
-function linesOf({ actions, decisions, remarks }: MeetingRegister): ReadonlyMap<string, LineNumber> {
+function linesOf({
+  actions,
+  decisions,
+  motions = [],
+  remarks,
+}: MeetingRegister): ReadonlyMap<string, LineNumber> {
   return new Map<string, LineNumber>([
     ...actions.map((line) => [lineName(LINE_KINDS.actionItem.letter, line.id), line] as const),
-    ...decisions.map((line) => [lineName(LINE_KINDS.decision.letter, line.id), line] as const),
+    ...decisions
+      .filter(({ motion }) => !motion)
+      .map((line) => [lineName(LINE_KINDS.decision.letter, line.id), line] as const),
+    ...motions.map((line) => [lineName(LINE_KINDS.motion.letter, line.id), line] as const),
     ...remarks.map((line) => [lineName(LINE_KINDS[line.kind].letter, line.id), line] as const),
   ]);
 }

@@ -20,6 +20,7 @@ import { checkRichDoc } from '../../../text/rich-text-check.ts';
 import { inlineText, sliceInline } from '../../rich-text/rich-inline.ts';
 import { oneLine } from '../../tree/html-text.ts';
 import { type FilesShown, markdownImage } from './meeting-markdown-image.ts';
+import { readMotionFacts } from './meeting-markdown-motion.ts';
 import { type HtmlTable, tableBlock, withHtmlTables } from './meeting-markdown-table.ts';
 import { type Line, type MarkdownBlock, unmask, unmaskInline } from './meeting-markdown-tree.ts';
 
@@ -104,10 +105,10 @@ function listsOf(block: Extract<MarkdownBlock, { kind: 'list' }>, context: Markd
   return lists;
 }
 
-/** Number of the decision in a line, `null` when it is none. */
+/** Number of the decision in a line ("3") or of the motion ("M1"); `null` when it is neither. */
 export function decisionNumber(line: Line): string | null {
   const head = headOf(line);
-  return head?.kind === 'decision' ? head.number : null;
+  return head?.kind === 'decision' ? head.number : head?.kind === 'motion' ? `M${head.number}` : null;
 }
 
 /** The bold "Question Q2:" that a line begins with. */
@@ -127,12 +128,18 @@ function numberedLine(line: Line, context: MarkdownTextContext): RichBlock | nul
   const words = (end?: number) =>
     unmaskInline(sliceInline(line.nodes, /^.*?\d[b-z]*:\s*/.exec(text)?.[0].length ?? 0, end));
   if (head.kind === 'decision') {
-    const tail = /\s*\(replaces (?:D(\d{1,6}[b-z]*)|an earlier decision)\)$/.exec(text);
+    const tail = /\s*\(replaces (?:(?:D|(?=M))(M?\d{1,6}[b-z]*)|an earlier decision)\)$/.exec(text);
     const replaces = tail?.[1] === undefined ? null : context.decision(tail[1]);
     const id = context.decision(head.number) ?? (context.newId() as DecisionId);
     return { type: 'decision', attrs: { id, replaces }, content: words(tail?.index) };
   }
   const tail = / \(([^()]*)\)$/.exec(text);
+  if (head.kind === 'motion') {
+    const id = context.decision(`M${head.number}`) ?? (context.newId() as DecisionId);
+    const facts = tail && readMotionFacts(tail[1] ?? '', inlineText(words(tail.index)), context.person);
+    const attrs = { id, amendment: false, mover: null, seconder: null, result: null, ...facts };
+    return { type: 'motion', attrs, content: words(facts ? tail.index : undefined) };
+  }
   const facts = tail?.[1]?.split('; ') ?? [];
   const chosen = choicesOf(head.kind).filter(({ words: [english] }) => facts.includes(english));
   // Brackets that hold anything but one choice for each field are part of the words.

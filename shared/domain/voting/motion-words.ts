@@ -1,0 +1,100 @@
+// How minutes word a motion, in each language. The screen and every export take it from here, so that they agree.
+
+import type { MotionNode } from '../../text/rich-text.ts';
+import type { PersonId } from '../ids.ts';
+import { inLanguage, type Language, type Translations } from '../language.ts';
+import { ANSWERS, ballotsFor, countOf, type MotionResult } from './result.ts';
+import { isRuling, outcomeOf, tallyOf } from './tally.ts';
+import { VOTING_WORDS } from './voting-words.ts';
+
+export type Say = (words: keyof typeof VOTING_WORDS, ...values: readonly (string | number)[]) => string;
+
+export function sayIn(language: Language): Say {
+  return (key, ...values) =>
+    inLanguage(VOTING_WORDS[key] as Translations, language).replace(/\{(\d)\}/g, (_, at) =>
+      String(values[Number(at)]),
+    );
+}
+
+export interface MotionWords {
+  /** "Motion" or "Amendment". */
+  readonly kind: string;
+  /** "Moved by Ada, seconded by Ben". */
+  readonly movers: string;
+  /** "Carried"; '' until something is recorded. */
+  readonly outcome: string;
+  /** "Carried: 5 for, 2 against, 1 abstention". */
+  readonly result: string;
+  /** A ruling, the roll call, who was recused. */
+  readonly details: readonly string[];
+  /** Why the count cannot be right; otherwise ''. */
+  readonly warning: string;
+}
+
+/** `nameOf` gives '' for somebody who is not on the list. */
+export function motionWords(
+  { amendment, mover, seconder, result }: Omit<MotionNode['attrs'], 'id'>,
+  language: Language,
+  nameOf: (id: PersonId) => string,
+): MotionWords {
+  const say = sayIn(language);
+  const [moved = '', seconded = ''] = [mover, seconder].map((id) => (id ? nameOf(id) : ''));
+  const movers = [moved && say('movedBy', moved), seconded && say('secondedBy', seconded)];
+  const outcome = outcomeOf(result);
+  const word = outcome ? say(outcome) : '';
+  // In French a motion is feminine, and an amendment masculine.
+  const named = amendment && language === 'fr' ? word.replace(/ée$/, 'é') : word;
+  const excess = result && tallyOf(result)?.excess;
+  return {
+    kind: say(amendment ? 'amendment' : 'motion'),
+    movers: movers
+      .filter(Boolean)
+      .join(', ')
+      .replace(/^./u, (first) => first.toUpperCase()),
+    outcome: named,
+    result: result && outcome ? resultWords(result, named, say) : '',
+    details: result ? detailsOf(result, say, nameOf) : [],
+    warning: excess ? say('excess', excess.votes, excess.voters) : '',
+  };
+}
+
+function resultWords(result: MotionResult, outcome: string, say: Say): string {
+  const count = countOf(result);
+  if (result.count === 'unanimous' && outcomeOf(result) === 'carried' && !isRuling(result))
+    return say('unanimously', outcome);
+  if (!count) return result.count === 'unanimous' ? say('labelled', outcome, say('unanimous')) : outcome;
+  const figures = [
+    say(count.yes === 1 ? 'oneFor' : 'for', count.yes),
+    say(count.no === 1 ? 'oneAgainst' : 'against', count.no),
+    say(count.abstain === 1 ? 'oneAbstention' : 'abstentions', count.abstain),
+  ].join(', ');
+  const remark = remarkOn(result, say);
+  return say('labelled', outcome, remark ? `${figures} (${remark})` : figures);
+}
+
+/** What the figures alone would not tell a reader. */
+function remarkOn(result: MotionResult, say: Say): string {
+  const tally = tallyOf(result);
+  if (!tally) return '';
+  const { threshold, base } = result.rules;
+  if (tally.outcome === 'no-quorum') return say('quorumNeeded', tally.needed);
+  if (tally.casting) return say(tally.casting === 'yes' ? 'castingFor' : 'castingAgainst');
+  if (tally.outcome === 'tied') return say('castingOpen');
+  if (threshold === 'majority' && base === 'cast') return tally.isTie ? say('tie') : '';
+  return say('needed', tally.needed, `${say(threshold)} ${say(base)}`);
+}
+
+function detailsOf(result: MotionResult, say: Say, nameOf: (id: PersonId) => string): readonly string[] {
+  const ruled = isRuling(result) ? 'ruling' : 'reason';
+  const reason = result.declared && result.reason ? say('labelled', say(ruled), result.reason) : '';
+  const roll = ANSWERS.map((answer) => {
+    const names = ballotsFor(result, answer).map(({ id, name }) => nameOf(id) || name);
+    return names.length > 0 ? say('labelled', say(answer), names.join(', ')) : '';
+  });
+  return [reason || (ruled === 'ruling' ? say('ruling') : ''), ...roll].filter(Boolean);
+}
+
+/** All of it in a line, for a cell or a list. */
+export function motionFacts({ movers, result, details, warning }: MotionWords): string {
+  return [movers, result, ...details, warning].filter(Boolean).join(' · ');
+}

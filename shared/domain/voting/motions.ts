@@ -1,0 +1,47 @@
+// A motion with its amendments. An amendment belongs to the nearest motion above it in its text, and its words are that
+// motion as it would read. So the last carried amendment gives the motion's wording.
+
+import type { MotionNode } from '../../text/rich-text.ts';
+import { withoutAnyLabels } from '../disputes.ts';
+import { outcomeOf } from './tally.ts';
+
+type Attrs = Pick<MotionNode['attrs'], 'amendment' | 'result'>;
+
+export interface Standing<M> {
+  readonly motion: M;
+  /** Of an amendment; `null` if there is no motion above it. */
+  readonly amends: M | null;
+  /** The line that has its wording: itself, or an amendment. */
+  readonly worded: M;
+  readonly isDecision: boolean;
+}
+
+/** `lines` are the motions and amendments of one text, in order. */
+export function standingsOf<M>(lines: readonly M[], attrsOf: (line: M) => Attrs): readonly Standing<M>[] {
+  const standings: { -readonly [K in keyof Standing<M>]: Standing<M>[K] }[] = [];
+  let main: (typeof standings)[number] | undefined;
+  for (const motion of lines) {
+    const { amendment, result } = attrsOf(motion);
+    const isCarried = outcomeOf(result) === 'carried';
+    const amends = amendment ? (main?.motion ?? null) : null;
+    standings.push({ motion, amends, worded: motion, isDecision: isCarried && !amendment });
+    if (!amendment) main = standings.at(-1);
+    else if (main && isCarried) main.worded = motion;
+  }
+  return standings;
+}
+
+export function standingIn<M>(standings: readonly Standing<M>[], motion: M): Standing<M> {
+  const found = standings.find((standing) => standing.motion === motion);
+  return found ?? { motion, amends: null, worded: motion, isDecision: false };
+}
+
+/** As a vote keeps it: in one line, and no longer than a field can be. */
+export function asVoted(text: string): string {
+  return text.replace(/\s+/gu, ' ').trim().slice(0, 10_000);
+}
+
+/** The wording that was voted on, if the motion now reads otherwise; else ''. */
+export function changedFrom(result: Attrs['result'], text: string): string {
+  return result && result.wording !== asVoted(withoutAnyLabels(text)) ? result.wording : '';
+}

@@ -1,0 +1,73 @@
+// What is recorded of a motion's fate. It is one value, so that two accounts of it never mix.
+
+import type { PersonId } from '../ids.ts';
+import { type CountingRules, PLAIN_COUNTING } from './rules.ts';
+
+export const OUTCOMES = ['carried', 'lost', 'withdrawn', 'postponed'] as const;
+export const ANSWERS = ['yes', 'no', 'abstain', 'recused'] as const;
+
+export type Outcome = (typeof OUTCOMES)[number];
+export type Answer = (typeof ANSWERS)[number];
+
+export interface Count {
+  readonly yes: number;
+  readonly no: number;
+  readonly abstain: number;
+}
+
+export interface Ballot {
+  readonly id: PersonId;
+  /** As it was then. It is shown once the person is no longer on the list. */
+  readonly name: string;
+  readonly answer: Answer;
+}
+
+/** What a vote was taken under. */
+export interface Conditions {
+  readonly rules: CountingRules;
+  /** Of voting members; `null` where it is not known. */
+  readonly members: number | null;
+  /** Voting members, the recused included; `null` where attendance was not taken. */
+  readonly present: number | null;
+}
+
+export interface MotionResult extends Conditions {
+  /** `null` where nobody counted. */
+  readonly count: Count | 'unanimous' | 'roll-call' | null;
+  /** Who was recused, and for a roll call how the others voted. */
+  readonly ballots: readonly Ballot[];
+  readonly casting: 'yes' | 'no' | null;
+  /** The outcome as somebody stated it. It overrules the count. */
+  readonly declared: Outcome | null;
+  /** For `declared`. */
+  readonly reason: string;
+  /** What was voted on; '' where that is not known. */
+  readonly wording: string;
+}
+
+/** Spread it to make a result: `{ ...NO_RESULT, declared: 'carried' }`. */
+export const NO_RESULT: MotionResult = {
+  count: null,
+  ballots: [],
+  casting: null,
+  declared: null,
+  reason: '',
+  wording: '',
+  rules: PLAIN_COUNTING,
+  members: null,
+  present: null,
+};
+
+export function ballotsFor({ ballots }: MotionResult, answer: Answer): readonly Ballot[] {
+  return ballots.filter((ballot) => ballot.answer === answer);
+}
+
+/** `null` where there are no figures. */
+export function countOf(result: MotionResult): Count | null {
+  const { count, present } = result;
+  const answered = (answer: Answer): number => ballotsFor(result, answer).length;
+  if (count === 'roll-call')
+    return { yes: answered('yes'), no: answered('no'), abstain: answered('abstain') };
+  if (count !== 'unanimous') return count;
+  return present === null ? null : { yes: Math.max(0, present - answered('recused')), no: 0, abstain: 0 };
+}

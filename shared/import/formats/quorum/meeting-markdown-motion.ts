@@ -1,0 +1,88 @@
+// Reads what markdown-motion.ts writes after a motion's words.
+
+import type { PersonId } from '../../../domain/ids.ts';
+import { asVoted } from '../../../domain/voting/motions.ts';
+import { ANSWERS, type MotionResult } from '../../../domain/voting/result.ts';
+import { PLAIN_COUNTING } from '../../../domain/voting/rules.ts';
+import { RESULT } from '../../../text/result-attr.ts';
+import type { MotionNode } from '../../../text/rich-text.ts';
+import { unmask } from './meeting-markdown-tree.ts';
+
+const COUNTS = ['carried', 'lost', 'tied', 'no-quorum'];
+const OF_RESULT = [
+  ...COUNTS,
+  ...ANSWERS,
+  'casting vote',
+  'declared',
+  'reason',
+  'present',
+  'members',
+  'rules',
+  'voted on',
+];
+const KEYS = ['amendment', 'moved by', 'seconded by', ...OF_RESULT];
+
+/** `null` where the brackets hold anything else: they are part of the words then. */
+export function readMotionFacts(
+  text: string,
+  words: string,
+  person: (name: string) => PersonId,
+): Omit<MotionNode['attrs'], 'id'> | null {
+  const facts = new Map(
+    text.split('; ').map((fact): [string, string] => {
+      const [key = '', ...value] = fact.split(': ');
+      return [key, value.join(': ')];
+    }),
+  );
+  if (![...facts.keys()].every((key) => KEYS.includes(key))) return null;
+  const fact = (key: string): string => unmask(facts.get(key) ?? '');
+  const names = (key: string): readonly string[] => facts.get(key)?.split(', ').map(unmask) ?? [];
+  const number = (key: string): number | null => (facts.has(key) ? Number(fact(key)) : null);
+  const counted = COUNTS.map(fact).join('');
+  const [yes, no, abstain] = counted.split('-').map(Number);
+  const isRollCall = ['yes', 'no', 'abstain'].some((answer) => facts.has(answer));
+  const result = {
+    count: isRollCall
+      ? 'roll-call'
+      : counted === 'unanimous'
+        ? counted
+        : counted
+          ? { yes, no, abstain }
+          : null,
+    ballots: [],
+    casting: fact('casting vote') || null,
+    declared: fact('declared') || null,
+    reason: fact('reason'),
+    wording: fact('voted on'),
+    rules: readRulesLine(fact('rules')),
+    members: number('members'),
+    present: number('present'),
+  };
+  if (!RESULT.check(result)) return null;
+  const [mover = null, seconder = null] = ['moved by', 'seconded by'].map((key) =>
+    fact(key) ? person(fact(key)) : null,
+  );
+  const ballots = ANSWERS.flatMap((answer) =>
+    names(answer).map((name) => ({ id: person(name), name, answer })),
+  );
+  const wording = result.wording || (result.count ? asVoted(words) : '');
+  const hasResult = OF_RESULT.some((key) => facts.has(key));
+  return {
+    amendment: facts.has('amendment'),
+    mover,
+    seconder,
+    result: hasResult ? ({ ...result, ballots, wording } as MotionResult) : null,
+  };
+}
+
+/** Unchecked. */
+export function readRulesLine(line: string): object {
+  const given = line
+    .split(', ')
+    .filter(Boolean)
+    .map((rule) => {
+      const [name, value = ''] = rule.split(' ');
+      return [name, /^(?:true|false|0|[1-9]\d*)$/.test(value) ? JSON.parse(value) : value];
+    });
+  return { ...PLAIN_COUNTING, ...Object.fromEntries(given) };
+}

@@ -1,0 +1,42 @@
+// A motion or amendment in print.
+
+import { plainText } from '../../domain/registers/registers.ts';
+import { motionFacts, motionWords, sayIn } from '../../domain/voting/motion-words.ts';
+import { changedFrom, type Standing } from '../../domain/voting/motions.ts';
+import { LINE_KINDS } from '../../text/line-kinds.ts';
+import type { MotionNode } from '../../text/rich-text.ts';
+import { bold, dim, joined, paragraph } from './blocks.ts';
+import type { Context } from './context.ts';
+import type { Line } from './line.ts';
+import type { Span } from './model.ts';
+
+export function describeMotion(
+  { motion, amends, worded, isDecision }: Standing<MotionNode>,
+  context: Context,
+  inline: (nodes: MotionNode['content']) => readonly Span[],
+): Line {
+  const say = sayIn(context.language);
+  const numberOf = (line: MotionNode): string => LINE_KINDS.motion.letter + context.lineNumber(line);
+  const words = motionWords(motion.attrs, context.language, context.nameOf);
+  const voted = changedFrom(motion.attrs.result, plainText(worded));
+  const before = voted && say('labelled', say('votedOn'), voted);
+  const wording = inline(worded.content);
+  const amended = worded === motion ? [] : joined('', [dim(say('labelled', say('asAmended'), '')), wording]);
+  const decided = joined(' ', [
+    wording,
+    dim(`· ${[motionFacts(words), before].filter(Boolean).join(' · ')}`),
+  ]);
+  const notes = [...words.details, words.warning, before].map(dim);
+  return {
+    number: numberOf(motion),
+    slug: 'motion',
+    style: isDecision ? 'strong' : 'dotted',
+    lead: bold(words.kind),
+    content: joined(' ', [dim(amends ? say('toRead', numberOf(amends)) : ''), inline(motion.content)]),
+    details: paragraph(joined('\n', [dim(words.movers), amended, bold(words.result), ...notes])),
+    people: [],
+    register: isDecision ? 'decisions' : null,
+    cells: [joined('\n', [wording, dim(words.result)])],
+    summary: decided,
+  };
+}

@@ -1,0 +1,46 @@
+// What follows a motion's words in Markdown, and the rules as a line. meeting-markdown-motion.ts reads both.
+
+import type { PersonId } from '../../domain/ids.ts';
+import { plainText } from '../../domain/registers/registers.ts';
+import { asVoted } from '../../domain/voting/motions.ts';
+import { ANSWERS, ballotsFor, countOf, NO_RESULT } from '../../domain/voting/result.ts';
+import { type CountingRules, PLAIN_COUNTING } from '../../domain/voting/rules.ts';
+import { countedOutcome } from '../../domain/voting/tally.ts';
+import type { MotionNode } from '../../text/rich-text.ts';
+import { factText } from './markdown-text.ts';
+
+export function motionFactList(node: MotionNode, nameOf: (id: PersonId) => string): readonly string[] {
+  const { amendment, mover, seconder } = node.attrs;
+  const result = node.attrs.result ?? NO_RESULT;
+  const name = (text: string): string => factText(text).replaceAll(',', '&#44;');
+  const count = result.count === 'unanimous' ? null : countOf(result);
+  const facts = {
+    'moved by': mover && name(nameOf(mover)),
+    'seconded by': seconder && name(nameOf(seconder)),
+    [countedOutcome(result) ?? 'count']: count ? `${count.yes}-${count.no}-${count.abstain}` : result.count,
+    ...Object.fromEntries(
+      ANSWERS.map((answer) => [
+        answer,
+        ballotsFor(result, answer)
+          .map((one) => name(nameOf(one.id) || one.name))
+          .join(', '),
+      ]),
+    ),
+    'casting vote': result.casting,
+    declared: result.declared,
+    reason: factText(result.reason),
+    present: result.present,
+    members: result.members,
+    rules: rulesLine(result.rules),
+    'voted on': factText(result.wording === asVoted(plainText(node)) ? '' : result.wording),
+  };
+  const given = Object.entries(facts).filter(([, value]) => value !== null && value !== '');
+  return [...(amendment ? ['amendment'] : []), ...given.map(([key, value]) => `${key}: ${value}`)];
+}
+
+/** What differs from the plain rules: "quorum 3, threshold two-thirds, proxies true". */
+export function rulesLine(rules: CountingRules): string {
+  return (Object.keys(PLAIN_COUNTING) as (keyof CountingRules)[])
+    .flatMap((name) => (rules[name] === PLAIN_COUNTING[name] ? [] : `${name} ${rules[name]}`))
+    .join(', ');
+}
