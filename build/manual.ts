@@ -9,6 +9,7 @@ export const MANUAL_PAGES: readonly string[] = [
   'planning',
   'meetings',
   'minutes',
+  'voting',
   'recurring',
   'tickets',
   'sharing',

@@ -3,6 +3,7 @@
 import type { AnyExtension } from '@tiptap/core';
 import { Dropcursor, Gapcursor, Placeholder } from '@tiptap/extensions';
 import type { NewId } from '../../shared/domain/ids.ts';
+import { UNKNOWN_FLOOR } from '../../shared/domain/voting/quorum.ts';
 import type { TextImages } from '../ui/text/text-images.tsx';
 import { Composing } from './binding/composing.ts';
 import type { CaretSource } from './carets/caret-source.ts';
@@ -36,6 +37,8 @@ export interface EditorHost {
   readonly now: TypedHost['now'];
   readonly addPerson: TypedHost['addPerson'];
   readonly here: TypedHost['here'];
+  /** Without it votes are counted by the plain rules. */
+  readonly floor?: TypedHost['floor'];
   /** Whether lines are offered to be made decisions and action items. */
   readonly suggests: () => boolean;
   readonly carets: CaretSource | null;
@@ -63,7 +66,14 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
     Placeholder.configure({ placeholder: host.placeholder }),
     Correction,
     TypedChoices.configure({
-      host: { people: host.people.get, addPerson: host.addPerson, here: host.here, now: host.now },
+      host: {
+        people: host.people.get,
+        addPerson: host.addPerson,
+        here: host.here,
+        now: host.now,
+        newId: host.newId,
+        floor: host.floor ?? (() => UNKNOWN_FLOOR),
+      },
     }),
     Suggestions.configure({
       host: {

@@ -2,10 +2,12 @@
 // plain view when the text holds what the editor would not keep.
 
 import type { Editor } from '@tiptap/core';
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { use, useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
+import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
 import { useTextImages } from '../ui/text/text-images.tsx';
+import { VotingContext } from '../ui/text/voting.ts';
 import { ActionDetails, type OpenDetails } from './action-details.tsx';
 import { CommentsSlot } from './comments-slot.tsx';
 import styles from './editor.module.css';
@@ -20,6 +22,8 @@ import { Review } from './review/review.tsx';
 import { StaticText } from './static-text.tsx';
 import type { TextEditorProps } from './text-editor-props.ts';
 import { Toolbar } from './toolbar.tsx';
+
+const MOTION_DETAILS = lazyCode(async () => (await import('./motions/motion-details.tsx')).MotionDetails);
 
 const REASONS: Readonly<Record<Obstacle, MessageKey>> = {
   unknown: 'editor.readOnly.newer',
@@ -42,6 +46,8 @@ export function LiveEditor(props: TextEditorProps) {
   const now = useEffectEvent(() => props.now());
   const findLater = useEffectEvent(async (action: string) => (await props.findLater?.(action)) ?? null);
   const suggests = useEffectEvent(() => props.suggests === true);
+  const { floorOf } = use(VotingContext);
+  const floor = useEffectEvent(() => floorOf(text));
   const onReady = useEffectEvent(() => props.onReady?.());
 
   useEffect(() => source.set(people), [source, people]);
@@ -62,6 +68,7 @@ export function LiveEditor(props: TextEditorProps) {
         addPerson,
         here,
         now,
+        floor,
         suggests,
         placeholder,
         carets,
@@ -104,6 +111,7 @@ export function LiveEditor(props: TextEditorProps) {
       <StaticText text={text} people={people} label={label} heading={heading} reason={t(REASONS[obstacle])} />
     );
   }
+  const isMotion = details?.anchor.parentElement?.dataset.kind === 'motion';
   return (
     <div ref={frame} className={styles.editor}>
       {(props.heading || props.toolbar) && (
@@ -119,7 +127,21 @@ export function LiveEditor(props: TextEditorProps) {
       {editor && (
         <LinkCard editor={editor} frame={frame} openLink={props.openLink} readTitle={props.readTitle} />
       )}
-      {editor && details && (
+      {editor && details && isMotion && (
+        <LazyView
+          code={MOTION_DETAILS}
+          props={{
+            editor,
+            open: details,
+            people,
+            newId: props.newId,
+            floor: () => floorOf(text),
+            onClose: () => setDetails(null),
+          }}
+          waiting={null}
+        />
+      )}
+      {editor && details && !isMotion && (
         <ActionDetails
           editor={editor}
           open={details}

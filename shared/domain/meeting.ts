@@ -21,6 +21,7 @@ import type { Language } from './language.ts';
 import type { RunEvent } from './run/run-event.ts';
 import type { FromSeries } from './series/from-series.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from './time.ts';
+import type { VotingRules } from './voting/rules.ts';
 
 export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal = Proposal> {
   readonly meta: MeetingMeta;
@@ -70,6 +71,8 @@ export interface MeetingMeta {
   readonly repeat?: string;
   /** Where its tickets are (tickets/tracker.ts); '' once that was removed. The series' one comes first. */
   readonly tracker?: string;
+  /** `null` once they were removed. A meeting takes those of its series until it begins. */
+  readonly voting?: VotingRules | null;
   /** The document of its series. */
   readonly seriesId?: MeetingId;
   /** Its regular date in that series, also after a move. */

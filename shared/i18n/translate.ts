@@ -1,4 +1,5 @@
 // The interface language of this window or process. It can change, so never call these while a module loads.
+import { isLanguage, type Language } from '../domain/language.ts';
 import {
   ENGLISH,
   type Message,
@@ -12,6 +13,11 @@ let current = ENGLISH;
 
 export function currentTranslator(): Translator {
   return current;
+}
+
+export function shownLanguage(): Language {
+  const language = currentTranslator().locale.slice(0, 2);
+  return isLanguage(language) ? language : 'en';
 }
 
 export function setTranslator(translator: Translator): void {

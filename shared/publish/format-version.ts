@@ -47,6 +47,7 @@ export function jsonFormatVersion(record: MeetingRecord): 1 | 2 {
     hasNewEvent ||
     record.review !== undefined ||
     Boolean(record.meta.tracker) ||
+    Boolean(record.meta.voting) ||
     hasOwnNumbers(record);
   return isNew || parts.some(({ confidential }) => confidential) ? 2 : textFormatVersion(record);
 }

@@ -20,6 +20,7 @@ import { markdownFormatVersion } from './format-version.ts';
 import { timesTable } from './layout/annex.ts';
 import { textOf, textOfSpans } from './layout/blocks.ts';
 import { type Context, createContext } from './layout/context.ts';
+import { quorumLines } from './layout/quorum.ts';
 import { roleLine } from './layout/roles.ts';
 import { dateOf, dayTimes, itemTimes, stampWords } from './layout/times.ts';
 import {
@@ -108,6 +109,7 @@ function renderFacts(context: Context, { isOneDay, dateOf }: Scene): string {
     ]),
     ['Chair', roleText('chair')],
     ['Minutes by', hasMinutes(context.options.what) ? roleText('note-taker') : ''],
+    ['Quorum', fieldText(quorumLines(context).join('; '))],
     ['Time zone', meta.timeZone ?? ''],
     ['Language', meta.language ?? ''],
     ['Tracker', fieldText(meta.tracker ?? '')],

@@ -20,6 +20,7 @@ import { MeetingTickets } from '../../features/tickets/meeting-tickets.tsx';
 import { useNotices } from '../../features/timer/use-notices.ts';
 import { useTaskbar } from '../../features/timer/use-taskbar.ts';
 import { useTimersAnswered } from '../../features/timer/use-timers-answered.ts';
+import { MeetingVoting } from '../../features/voting/meeting-voting.tsx';
 import {
   MeetingProvider,
   useAccess,
@@ -120,7 +121,9 @@ function Entrance(props: MeetingFrameProps) {
           <FilesProvider>
             <PresentColoursProvider>
               <MeetingTickets>
-                <OpenFrame {...props} />
+                <MeetingVoting>
+                  <OpenFrame {...props} />
+                </MeetingVoting>
               </MeetingTickets>
             </PresentColoursProvider>
           </FilesProvider>

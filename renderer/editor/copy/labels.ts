@@ -2,9 +2,11 @@
 
 import type { Node, Slice } from '@tiptap/pm/model';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
-import { t } from '../../../shared/i18n/translate.ts';
+import { motionFacts, motionWords } from '../../../shared/domain/voting/motion-words.ts';
+import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
 import { lineLabel } from '../../../shared/text/line-nodes.ts';
 import type { ProgressNote } from '../../../shared/text/rich-text.ts';
+import type { MotionAttrs } from '../../ui/text/motion-facts.ts';
 import { kindOf } from '../line-nodes.ts';
 import { readAction, statusFact } from '../nodes/action-words.ts';
 import { readLine } from '../nodes/line-view.ts';
@@ -19,6 +21,10 @@ export function labelOf(node: Node): string {
       const { date, by } = node.attrs as ProgressNote['attrs'];
       const head = [date && formatDate(date, 'long'), by && copiedName(by)].filter(Boolean).join(', ');
       return head && `${head}: `;
+    }
+    case 'motion': {
+      const words = motionWords(node.attrs as MotionAttrs, shownLanguage(), copiedName);
+      return `${[words.kind, motionFacts(words)].filter(Boolean).join(': ')}: `;
     }
     case 'image':
       return [t('common.image'), node.attrs.alt].filter(Boolean).join(': ');

@@ -69,7 +69,7 @@ function usesTab(state: EditorState): boolean {
   const { $from } = state.selection;
   if ($from.parent.type.spec.code || cellAt($from)) return true;
   const line = lineAt($from);
-  if (line) return needsFollowUp(line.kind);
+  if (line) return line.kind === 'motion' || needsFollowUp(line.kind);
   return Array.from({ length: $from.depth }, (_, depth) => $from.node(depth).type.name).includes('listItem');
 }
 

@@ -9,6 +9,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import list from '../../ui/controls/list-box.module.css';
 import { GripDots } from '../../ui/display/dots-icons.tsx';
 import { type MenuEntry, MenuList } from '../../ui/overlays/menu.tsx';
+import { motionsOf } from '../motions/motions.ts';
 import { LINE_FORMS } from '../typed/line-forms.ts';
 import { linesAt } from './chosen-lines.ts';
 import { dragByHandle } from './drag-lines.ts';
@@ -59,12 +60,15 @@ export function LineHandle(props: {
       shortcut: 'Alt Shift Down',
       onAction: act(() => moveLines(editor, 1)),
     },
-    ...LINE_FORMS.map(({ id, label, make }, index) => ({
-      id,
-      label: t(label),
-      separated: index === 0,
-      onAction: act(() => make(editor.chain()).run()),
-    })),
+    // A team that never votes does not see motions.
+    ...LINE_FORMS.filter(({ id }) => id !== 'motion' || motionsOf(editor.state.doc).length > 0).map(
+      ({ id, label, make }, index) => ({
+        id,
+        label: t(label),
+        separated: index === 0,
+        onAction: act(() => make(editor.chain()).run()),
+      }),
+    ),
     {
       id: 'duplicate',
       label: t('common.duplicate'),

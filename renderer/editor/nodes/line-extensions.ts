@@ -6,6 +6,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import type { CustomKind } from '../../../shared/text/line-kinds.ts';
 import { LINE_NODES } from '../../../shared/text/line-nodes.ts';
 import { RICH_NODES, type RichNodeName } from '../../../shared/text/rich-text-check.ts';
+import { motionView } from '../motions/motion-view.ts';
 import { type ActionHost, actionView } from './action-view.ts';
 import { dateWords } from './action-words.ts';
 import { attributesOf, dataName } from './attributes.ts';
@@ -41,7 +42,7 @@ export function lineExtensions(host: ActionHost | null): readonly Node[] {
       role: 'group',
       'aria-label': t('editor.kind.decision'),
     })),
-    motion: lineNode('motion'),
+    motion: lineNode('motion').extend({ addNodeView: () => host && ((props) => motionView(host, props)) }),
   };
   const simple = [...LINE_NODES.keys()].filter((name) => !(name in custom));
   return [

@@ -2,8 +2,9 @@
 
 import { namesOf } from '../../../shared/doc/changes-between.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
+import { motionFacts, motionWords } from '../../../shared/domain/voting/motion-words.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
-import { t } from '../../../shared/i18n/translate.ts';
+import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
 import { attrsOf } from '../../../shared/text/build-tree.ts';
 import {
   type Conflict,
@@ -28,6 +29,7 @@ import {
 } from '../../../shared/text/crdt/model.ts';
 import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
 import { textOf } from '../../../shared/text/runs.ts';
+import type { MotionAttrs } from '../../ui/text/motion-facts.ts';
 import { type ActionAttrs, dateWords, statusFact } from '../nodes/action-words.ts';
 
 export interface Choice {
@@ -119,7 +121,7 @@ function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: Na
       : [lastWords(before), say(own).replaceAll(new RegExp(`${LOST}+`, 'g'), '…'), firstWords(after)];
   return {
     key: conflict.key,
-    title: t(TITLES[conflict.kind]),
+    title: t(conflict.field === 'result' ? 'voting.conflict' : TITLES[conflict.kind]),
     isConflict: true,
     versions: conflict.readings.map((reading) => ({
       name: nameOf(reading.client),
@@ -152,6 +154,7 @@ function lastWords(text: string): string {
 }
 
 function fieldWords({ fields }: Line, name: string, value: unknown): string {
+  if (name === 'result') return resultWords(attrsOf('motion', { result: value }) as MotionAttrs);
   const action = attrsOf('actionItem', { ...fields, [name]: value }) as ActionAttrs;
   const due = action.due && t('editor.fact.due', { date: dateWords(action.due) });
   if (name === 'due') return due || t('editor.action.noDate');
@@ -160,6 +163,10 @@ function fieldWords({ fields }: Line, name: string, value: unknown): string {
     return t('editor.action.name', { details: [due, statusFact(action)].filter(Boolean).join(', ') });
   if (name === 'state') return '';
   return t(value === 'decision' ? 'editor.kind.decision' : 'editor.review.noAction');
+}
+
+function resultWords(attrs: MotionAttrs): string {
+  return motionFacts(motionWords(attrs, shownLanguage(), () => '')) || t('voting.noAnswer');
 }
 
 function ofDuplicate(duplicate: Duplicate, nameOf: NameOf): Omit<Finding, 'line'> {

@@ -4,6 +4,7 @@
 import { type Editor, Extension } from '@tiptap/core';
 import { Plugin } from '@tiptap/pm/state';
 import { isForeign } from '../carets/caret-positions.ts';
+import { typedVote } from '../motions/typed-votes.ts';
 import { asOneStep } from '../undo.ts';
 import type { LineHost } from './line-choices.ts';
 import { convertPrefix, findPrefix } from './line-prefix.ts';
@@ -55,6 +56,22 @@ function autoConvert(editor: Editor, host: LineHost & PeopleHost): Plugin {
     );
     return true;
   };
+  /** The line whose count was taken back, and so is only words. */
+  let noVote: string | null = null;
+  const endVote = (): boolean => {
+    const { empty, $from } = editor.state.selection;
+    const words = $from.parent.textContent;
+    const tr = empty && $from.pos === $from.end() && words !== noVote && typedVote(editor.state, host);
+    if (!tr) return false;
+    const record = (): void => {
+      editor.view.dispatch(tr);
+      editor.commands.leaveLine();
+    };
+    undoableByBackspace(editor, record, () => {
+      noVote = words;
+    });
+    return true;
+  };
   return new Plugin({
     appendTransaction: (transactions, before, state) => {
       if (state.doc === before.doc && !state.selection.eq(before.selection)) forget();
@@ -75,7 +92,7 @@ function autoConvert(editor: Editor, host: LineHost & PeopleHost): Plugin {
           undo();
           return true;
         }
-        return key === 'Enter' && !(shiftKey || ctrlKey || altKey || metaKey) && endAction();
+        return key === 'Enter' && !(shiftKey || ctrlKey || altKey || metaKey) && (endVote() || endAction());
       },
       handleTextInput: (view, from, to, text) => {
         const prefix = view.composing ? null : findPrefix(view.state.doc.resolve(from), text);

@@ -1,4 +1,5 @@
 import type { Editor, Range } from '@tiptap/core';
+import type { MessageKey, MessageValues } from '../../../shared/i18n/message.ts';
 
 /** One entry of the list that opens at the caret after `@` or `/`. */
 export interface Choice {
@@ -14,4 +15,10 @@ export interface Choice {
   readonly aside?: boolean;
   /** `range` is what was typed, the sign included; it is replaced. */
   readonly take: (editor: Editor, range: Range) => void;
+}
+
+/** A choice before it is translated. */
+export interface Command extends Omit<Choice, 'label'> {
+  readonly label: MessageKey;
+  readonly values?: MessageValues;
 }

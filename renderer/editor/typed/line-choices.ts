@@ -4,41 +4,51 @@ import type { Editor } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
 import { formatNearDate } from '../../../shared/domain/calendar/display.ts';
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
+import type { NewId } from '../../../shared/domain/ids.ts';
 import { foldName } from '../../../shared/domain/people/person-search.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { ENGLISH, type MessageKey, type MessageValues } from '../../../shared/i18n/message.ts';
+import { ENGLISH } from '../../../shared/i18n/message.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { choicesOf } from '../../../shared/text/line-nodes.ts';
 import type { ActionStatus } from '../../../shared/text/rich-text.ts';
 import { type Line, lineAt } from '../line-nodes.ts';
+import type { VotingHost } from '../motions/motions.ts';
+import { motionCommands } from '../motions/typed-votes.ts';
 import { cellAt } from '../table/place.ts';
 import { TABLE_ACTS } from '../table/tables.ts';
 import { actionAt } from './action-at.ts';
-import type { Choice } from './choice.ts';
+import type { Choice, Command } from './choice.ts';
 import { readDateWords } from './date-words.ts';
 import { LINE_FORMS } from './line-forms.ts';
 
-export interface LineHost {
+export interface LineHost extends VotingHost {
+  readonly newId: NewId;
   /** Today where this computer is, and the time where the meeting is. */
   readonly now: () => { readonly date: CalendarDate; readonly time: string };
 }
 
-/** A choice before it is translated. */
-interface Command extends Omit<Choice, 'label'> {
-  readonly label: MessageKey;
-  readonly values?: MessageValues;
-}
-
-export function lineChoices({ now }: LineHost, editor: Editor, typed: string): readonly Choice[] {
+export function lineChoices(host: LineHost, editor: Editor, typed: string): readonly Choice[] {
   if (/^\s/.test(typed)) return [];
   const { $from } = editor.state.selection;
-  const { date, time } = now();
+  const { date, time } = host.now();
   if (!actionAt($from)) {
     const line = lineAt($from);
     // A note of progress is a part of its action item, and stays one.
-    const isOffered = ({ id }: Command) => id !== line?.kind && !(id === 'table' && cellAt($from));
+    const isOffered = ({ id }: Command) =>
+      id !== line?.kind &&
+      !(id === 'table' && cellAt($from)) &&
+      // A team that never votes does not see motions.
+      (id !== 'motion' || typed !== '' || host.floor().conditions.members !== null);
     const lines = line?.kind === 'actionItem' ? [] : LINES.filter(isOffered);
-    const commands = [...(line ? fieldChoices(line) : []), ...inTable($from), ...lines, IMAGE, timeNow(time)];
+    const votes = line?.kind === 'motion' ? motionCommands(host, line.pos, typed) : [];
+    const commands = [
+      ...votes,
+      ...(line ? fieldChoices(line) : []),
+      ...inTable($from),
+      ...lines,
+      IMAGE,
+      timeNow(time),
+    ];
     // Typing goes on in the line after these, however much of the name was typed.
     return matching(commands, typed).map((choice) => ({ ...choice, isWhole: false }));
   }

@@ -19,7 +19,6 @@ import { STYLE_TAGS } from '../../../shared/text/marks.ts';
 import type {
   ActionItemNode,
   DecisionNode,
-  MotionNode,
   RichBlock,
   RichDoc,
   RichInline,
@@ -30,6 +29,7 @@ import { safeHref } from '../../../shared/text/safe-href.ts';
 import { cx } from '../cx.ts';
 import { Chip, type Tone } from '../display/chip.tsx';
 import { LINE_ICONS } from './line-looks.ts';
+import { MotionLine, ShownText } from './motion-line.tsx';
 import styles from './rich-text-view.module.css';
 import { TextImageView } from './text-images.tsx';
 import { TicketLink, useTickets } from './tickets.tsx';
@@ -41,7 +41,9 @@ export function RichTextView(props: {
 }) {
   return (
     <div className={cx(styles.doc, props.className)}>
-      <Blocks blocks={props.doc.content} people={props.people} />
+      <ShownText value={props.doc}>
+        <Blocks blocks={props.doc.content} people={props.people} />
+      </ShownText>
     </div>
   );
 }
@@ -64,8 +66,7 @@ function BlockView({
   readonly block: RichBlock;
   readonly people: readonly Person[];
 }): ReactElement {
-  if (isSimpleLine(block) || block.type === 'decision' || block.type === 'motion')
-    return <LabelledLine line={block} />;
+  if (isSimpleLine(block) || block.type === 'decision') return <LabelledLine line={block} />;
   switch (block.type) {
     case 'paragraph':
       return <p>{inline(block.content)}</p>;
@@ -95,6 +96,12 @@ function BlockView({
       return <hr />;
     case 'image':
       return <TextImageView {...block.attrs} />;
+    case 'motion':
+      return (
+        <MotionLine motion={block} people={people}>
+          {inline(block.content)}
+        </MotionLine>
+      );
     case 'actionItem':
       return <ActionLine action={block} people={people} />;
   }
@@ -122,7 +129,7 @@ function TableView({ table, people }: { readonly table: Table; readonly people: 
   );
 }
 
-function LabelledLine({ line }: { readonly line: SimpleLine | DecisionNode | MotionNode }) {
+function LabelledLine({ line }: { readonly line: SimpleLine | DecisionNode }) {
   const isDecision = line.type === 'decision';
   const Icon = isSettled(line) ? CircleCheck : LINE_ICONS[kindOf(line)].Icon;
   return (

@@ -10,6 +10,7 @@ export function resolveAliases(record: MeetingRecord): MeetingRecord {
   const people: readonly MergedPerson[] = record.people;
   const merged = people.filter(({ aliases }) => aliases !== undefined);
   if (merged.length === 0) return record;
+  const { voting } = record.meta;
   const canonical = (value: unknown): unknown =>
     Array.isArray(value)
       ? canonicalIds(merged, value)
@@ -19,6 +20,11 @@ export function resolveAliases(record: MeetingRecord): MeetingRecord {
     attrs: withPeopleMapped(node.type, node.attrs, canonical),
   });
   const inBlock = (block: RichBlock): RichBlock => {
+    if (block.type === 'motion' && block.attrs.result) {
+      const { result } = block.attrs;
+      const ballots = result.ballots.map((one) => ({ ...one, id: findPerson(merged, one.id)?.id ?? one.id }));
+      return inNode({ ...block, attrs: { ...block.attrs, result: { ...result, ballots } } });
+    }
     if (block.type !== 'actionItem') return isLine(block) ? inNode(block) : block;
     const content = block.content.map((part) => (part.type === 'progressNote' ? inNode(part) : part));
     return { ...inNode(block), content };
@@ -31,6 +37,9 @@ export function resolveAliases(record: MeetingRecord): MeetingRecord {
   });
   return {
     ...record,
+    meta: voting
+      ? { ...record.meta, voting: { ...voting, nonVoting: canonicalIds(merged, voting.nonVoting) } }
+      : record.meta,
     people: people.map(({ aliases: _, ...person }) => person),
     days: record.days.map((day) => ({
       ...day,

@@ -51,4 +51,8 @@ export const TEMPLATE_HINTS: ReadonlySet<string> = new Set([
   'Novedades breves, uno o dos minutos por persona.',
   'Lea en voz alta los acuerdos y las tareas de hoy.',
   'Confirme responsables y vencimientos, y la fecha y el lugar de la próxima reunión.',
+  'In the minutes, type “Motion:” and its wording, then the count, such as 5-2-1.',
+  'Im Protokoll „Antrag:“ und den Wortlaut eingeben, dann die Stimmen, etwa 5-2-1.',
+  'Dans le compte rendu, saisissez «\u00a0Motion\u00a0:\u00a0» et son texte, puis les voix, par exemple 5-2-1.',
+  'En el acta, escriba «Moción:» y su texto, y luego los votos, como 5-2-1.',
 ]);

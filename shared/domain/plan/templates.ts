@@ -6,12 +6,14 @@ import { EMPTY_RICH_DOC, type RichDoc } from '../../text/rich-text.ts';
 import type { BlockId, DayId, ItemId, NewId } from '../ids.ts';
 import type { Day, ItemKind, MeetingRecord, RecordItem } from '../meeting.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from '../time.ts';
+import { USUAL_RULES, type VotingRules } from '../voting/rules.ts';
 
 export interface BuiltInTemplate {
   readonly id: string;
   readonly title: MessageKey;
   /** What it is for, in a line. */
   readonly about: MessageKey;
+  readonly voting?: VotingRules;
   readonly days: readonly (readonly PatternBlock[])[];
 }
 
@@ -102,6 +104,7 @@ export const BUILT_IN_TEMPLATES: readonly BuiltInTemplate[] = [
     id: 'board',
     title: 'library.builtIn.board',
     about: 'library.builtIn.board.about',
+    voting: USUAL_RULES,
     days: [
       [
         {
@@ -201,8 +204,9 @@ export function buildFromTemplate(
     return [{ id: newId() as DayId, date, title: '', blocks: built }];
   });
   const { title, timeZone, createdAt } = use;
+  const meta = { title, series: '', timeZone, template: use.template, createdAt };
   return {
-    meta: { title, series: '', timeZone, template: use.template, createdAt },
+    meta: template.voting ? { ...meta, voting: template.voting } : meta,
     logistics: [],
     people: [],
     days,

@@ -16,6 +16,7 @@ import type { DayHours } from '../series/from-series.ts';
 import type { SeriesFacts } from '../series/series-plan.ts';
 import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, Duration, TimeZone } from '../time.ts';
+import type { VotingRules } from '../voting/rules.ts';
 import { type LineNumber, numberText } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
 
@@ -81,6 +82,7 @@ export interface RegisterLines {
   readonly template: boolean;
   /** As in `meta`. */
   readonly tracker?: string;
+  readonly voting?: VotingRules | null;
   readonly firstDay: CalendarDate | null;
   readonly people: readonly PersonLine[];
   readonly actions: readonly ActionLine[];
@@ -148,6 +150,7 @@ export function registerLines(record: MeetingRecord): RegisterLines {
     series: meta.series,
     template: meta.template,
     ...(meta.tracker !== undefined && { tracker: meta.tracker }),
+    ...(meta.voting !== undefined && { voting: meta.voting }),
     firstDay: days[0]?.date ?? null,
     people: people.map(({ id, name, email }) => ({ id, name, email })),
     actions: actions.flatMap(({ action, item, text, ...number }) => {

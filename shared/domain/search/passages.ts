@@ -10,8 +10,9 @@ import { isTranscript, type TranscriptSpan, transcriptSpans } from '../files/tra
 import type { ItemId, PersonId, ProposalId } from '../ids.ts';
 import { inLanguage, type Language } from '../language.ts';
 import type { MeetingRecord, RecordItem, RecordProposal } from '../meeting.ts';
-import { actionText, collectRegisters, plainText, progressNotes } from '../registers/registers.ts';
+import { actionText, collectRegisters, motionsIn, plainText, progressNotes } from '../registers/registers.ts';
 import type { CalendarDate } from '../time.ts';
+import { motionFacts, motionWords } from '../voting/motion-words.ts';
 
 export const PASSAGE_KINDS = [
   'item',
@@ -73,12 +74,22 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
   const namesOf = (people: readonly PersonId[]) => people.flatMap((id) => names.get(id) || []);
   const language = record.meta.language ?? 'en';
   const key = JSON.stringify([language, ...names]);
+  const nameOf = (id: PersonId): string => names.get(id) ?? '';
+  const voteOf = (line: RichBlock): string => {
+    const facts = line.type === 'motion' && motionFacts(motionWords(line.attrs, language, nameOf));
+    return facts ? ` · ${facts}` : '';
+  };
   const words = (doc: RichDoc) => {
     const last = wordsIn.get(doc);
     if (last?.key === key) return last.words;
+    const decided = motionsIn(doc).flatMap(({ motion, isDecision }) => (isDecision ? motion.attrs.id : []));
     const text = textLines(
-      mapBlocks(doc, (block) => said(block, language)),
-      (id) => names.get(id) ?? '',
+      mapBlocks(doc, (block) =>
+        block.type === 'motion' && !decided.includes(block.attrs.id)
+          ? { type: 'paragraph', content: [...(block.content ?? []), { type: 'text', text: voteOf(block) }] }
+          : said(block, language),
+      ),
+      nameOf,
     );
     const words = text.map((line) => line.words).join('\n');
     wordsIn.set(doc, { key, words });
@@ -97,7 +108,7 @@ export function passagesOf(record: MeetingRecord): readonly Passage[] {
       { kind: 'minutes', ...at, text: words(item.minutes) },
       ...decisions
         .filter((entry) => entry.item === id)
-        .map((entry): Part => ({ kind: 'decision', ...at, text: entry.text })),
+        .map((entry): Part => ({ kind: 'decision', ...at, text: entry.text + voteOf(entry.decision) })),
       ...actions
         .filter((entry) => entry.item === id)
         .map(({ action }): Part => {
@@ -153,7 +164,8 @@ function saysSomething({ kind, title, text }: Passage): boolean {
 
 /** The block without action items and decisions, and without the labels that `textLines` would add. */
 function said(block: RichBlock, language: Language): RichBlock {
-  if (block.type === 'actionItem' || block.type === 'decision') return { type: 'paragraph' };
+  if (block.type === 'actionItem' || block.type === 'decision' || block.type === 'motion')
+    return { type: 'paragraph' };
   if (block.type === 'image')
     return { type: 'paragraph', content: [{ type: 'text', text: block.attrs.alt }] };
   if (!isLine(block)) return block;

@@ -46,6 +46,7 @@ export function planAgain(source: MeetingRecord, how: PlanAgain, newId: NewId): 
       createdAt: how.createdAt,
       ...(record.meta.language && { language: record.meta.language }),
       ...(record.meta.tracker && { tracker: record.meta.tracker }),
+      ...(record.meta.voting && { voting: record.meta.voting }),
     },
     logistics: record.logistics,
     people: record.people,
@@ -120,7 +121,12 @@ function textAgain(text: RichDoc, newId: NewId): RichDoc {
   if (plainText(text.content) === '') return EMPTY_RICH_DOC;
   return mapBlocks(text, (block): RichBlock => {
     if (!isLine(block)) return block;
-    const attrs = { ...block.attrs, id: newId(), ...(block.type === 'decision' && { replaces: null }) };
+    const attrs = {
+      ...block.attrs,
+      id: newId(),
+      ...(block.type === 'decision' && { replaces: null }),
+      ...(block.type === 'motion' && { result: null }),
+    };
     return { ...block, attrs } as RichBlock;
   });
 }

@@ -85,5 +85,4 @@ export const VOTING_WORDS = {
     '{0} sur {1} membres votants, minimum {2}',
     '{0} de {1} miembros con voto, mínimo {2}',
   ],
-  fromTime: ['From {0}', 'Ab {0}', 'À partir de {0}', 'Desde las {0}'],
 } as const satisfies Readonly<Record<string, Translations>>;

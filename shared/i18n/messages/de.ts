@@ -20,6 +20,7 @@ import settings from './de/settings.json' with { type: 'json' };
 import share from './de/share.json' with { type: 'json' };
 import tickets from './de/tickets.json' with { type: 'json' };
 import timer from './de/timer.json' with { type: 'json' };
+import voting from './de/voting.json' with { type: 'json' };
 
 export const MESSAGES: Catalog = {
   ...actions,
@@ -42,5 +43,6 @@ export const MESSAGES: Catalog = {
   ...settings,
   ...share,
   ...tickets,
+  ...voting,
   ...timer,
 };

@@ -19,6 +19,7 @@ import settings from './en/settings.json' with { type: 'json' };
 import share from './en/share.json' with { type: 'json' };
 import tickets from './en/tickets.json' with { type: 'json' };
 import timer from './en/timer.json' with { type: 'json' };
+import voting from './en/voting.json' with { type: 'json' };
 
 export const MESSAGES = {
   ...actions,
@@ -41,5 +42,6 @@ export const MESSAGES = {
   ...settings,
   ...share,
   ...tickets,
+  ...voting,
   ...timer,
 };

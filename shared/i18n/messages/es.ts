@@ -20,6 +20,7 @@ import settings from './es/settings.json' with { type: 'json' };
 import share from './es/share.json' with { type: 'json' };
 import tickets from './es/tickets.json' with { type: 'json' };
 import timer from './es/timer.json' with { type: 'json' };
+import voting from './es/voting.json' with { type: 'json' };
 
 export const MESSAGES: Catalog = {
   ...actions,
@@ -42,5 +43,6 @@ export const MESSAGES: Catalog = {
   ...settings,
   ...share,
   ...tickets,
+  ...voting,
   ...timer,
 };

@@ -20,6 +20,7 @@ import settings from './fr/settings.json' with { type: 'json' };
 import share from './fr/share.json' with { type: 'json' };
 import tickets from './fr/tickets.json' with { type: 'json' };
 import timer from './fr/timer.json' with { type: 'json' };
+import voting from './fr/voting.json' with { type: 'json' };
 
 export const MESSAGES: Catalog = {
   ...actions,
@@ -42,5 +43,6 @@ export const MESSAGES: Catalog = {
   ...settings,
   ...share,
   ...tickets,
+  ...voting,
   ...timer,
 };

@@ -8,6 +8,7 @@ import { hasMinutes } from '../publish-options.ts';
 import { cells, dim, inBrackets, joined, section, spans, words } from './blocks.ts';
 import type { Context } from './context.ts';
 import type { Block, Row, Span } from './model.ts';
+import { quorumLines } from './quorum.ts';
 import { holdersOf, moderatorsOf, ROLE_WORDS, roleLine } from './roles.ts';
 import { meetingDates, meetingTimes } from './times.ts';
 
@@ -75,6 +76,7 @@ export function peopleFacts(context: Context): readonly Fact[] {
     ['guests', list(({ came, kind }) => came && kind === 'guest')],
     ['apologies', joined('\n', apologies)],
     ['absent', list(({ came, kind, apology }) => !came && kind !== 'named' && apology === null)],
+    ['quorum', joined('\n', quorumLines(context))],
   ];
 }
 

@@ -70,7 +70,7 @@ export function resolveConflict(text: SharedText, conflict: Conflict, chosen: Re
   const type = isDeletion && conversionWithDeletion(segment)?.versions[readings.indexOf(reading)];
   if (type) writeField(index, segment, 'type', type.value);
   if (field) {
-    if (DETAILS.includes(field)) keepAction(index, segment);
+    if (field === 'result' || DETAILS.includes(field)) keepAction(index, segment);
     writeField(index, segment, field, reading.value);
     return;
   }

@@ -8,7 +8,7 @@ import { readContext } from './read/records.ts';
 import { indexOf } from './read/text-index.ts';
 
 /** The key of a field that a user types, after any split marker and before any writer. */
-export const TYPED_FIELD = /(^|\/)(alt|deferredTo|language)(@|$)/;
+export const TYPED_FIELD = /(^|\/)(alt|deferredTo|language|result)(@|$)/;
 
 /**
  * Deletes the characters, links and typed fields that are not shown; without `isShown`, all of them. The strands stay, so that
@@ -31,7 +31,9 @@ export function withholdText(
   const isHidden = (value: unknown): boolean =>
     typeof value === 'string'
       ? !isShown?.(value)
-      : typeof value === 'object' && value !== null && Object.values(value).some(isHidden);
+      : typeof value === 'object' &&
+        value !== null &&
+        Object.entries(value).some(([key, inner]) => key !== 'id' && isHidden(inner));
   const hasHiddenCopy = (key: string, value: unknown): boolean =>
     readContext(key, value).some(({ copies }) =>
       copies.some(([client, clock, { length }]) =>

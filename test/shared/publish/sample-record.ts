@@ -23,6 +23,7 @@ import type {
   ActionItemNode,
   DecisionNode,
   ListItem,
+  MotionNode,
   RemarkNode,
   RichBlock,
   RichDoc,
@@ -79,6 +80,14 @@ export function decision(id: string, words: string, replaces: string | null = nu
   return {
     type: 'decision',
     attrs: { id: id as DecisionId, replaces: replaces as DecisionId | null },
+    content: [text(words)],
+  };
+}
+
+export function motion(id: string, words: string, attrs: Partial<MotionNode['attrs']> = {}): MotionNode {
+  return {
+    type: 'motion',
+    attrs: { id: id as DecisionId, amendment: false, mover: null, seconder: null, result: null, ...attrs },
     content: [text(words)],
   };
 }

@@ -1,6 +1,7 @@
-// Texts as short outlines: "- " and "1 " are list items, two spaces deeper is nested, "! " is a decision, "@ " an action.
+// Texts as short outlines: "- " and "1 " are list items, two spaces deeper is nested, "! " is a decision, "@ " an action,
+// "M " a motion.
 import type { ListItem, RichBlock, RichDoc, RichInline } from '../../../shared/text/rich-text.ts';
-import { action, decision } from '../publish/sample-record.ts';
+import { action, decision, motion } from '../publish/sample-record.ts';
 
 export const fromOutline = (lines: readonly string[]): RichDoc => ({ type: 'doc', content: blocks(lines) });
 
@@ -8,7 +9,7 @@ function blocks(lines: readonly string[]): RichBlock[] {
   const made: RichBlock[] = [];
   let [open, items]: [string, ListItem[]] = ['', []];
   for (let at = 0; at < lines.length; at += 1) {
-    const [, sign = '', said = ''] = /^(?:([-1!@]) )?(.*)$/.exec(lines[at] ?? '') ?? [];
+    const [, sign = '', said = ''] = /^(?:([-1!@M]) )?(.*)$/.exec(lines[at] ?? '') ?? [];
     const paragraph: RichBlock = {
       type: 'paragraph',
       ...(said && { content: [{ type: 'text', text: said }] }),
@@ -26,7 +27,8 @@ function blocks(lines: readonly string[]): RichBlock[] {
       const nested: string[] = [];
       while (lines[at + 1]?.startsWith('  ')) nested.push(lines[++at]?.slice(2) ?? '');
       items.push({ type: 'listItem', content: [paragraph, ...blocks(nested)] });
-    } else made.push(sign === '!' ? decision(id, said) : sign === '@' ? action(id, said) : paragraph);
+    } else if (sign === 'M') made.push(motion(id, said));
+    else made.push(sign === '!' ? decision(id, said) : sign === '@' ? action(id, said) : paragraph);
     open = sign;
   }
   return made;
@@ -58,7 +60,7 @@ export function toOutline({ content }: { readonly content: readonly RichBlock[] 
         return ['---'];
       default:
         return [
-          `${{ decision: '! ', heading: '# ', remark: '? ', codeBlock: '` ', paragraph: '' }[block.type]}${words(block.content)}`,
+          `${{ decision: '! ', heading: '# ', remark: '? ', motion: 'M ', codeBlock: '` ', paragraph: '' }[block.type]}${words(block.content)}`,
         ];
     }
   });

@@ -1,6 +1,6 @@
 import { formatDate, formatDateRange } from '../../../../shared/domain/calendar/display.ts';
 import type { DecisionId } from '../../../../shared/domain/ids.ts';
-import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
+import { decisionLabel } from '../../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { ComboBox } from '../../../ui/controls/combo-box.tsx';
@@ -15,6 +15,7 @@ import {
   type Decisions,
   decisionAttendance,
   decisionName,
+  decisionVote,
   earlierThan,
 } from '../model/decision-entry.ts';
 import { useRegister } from '../register-context.ts';
@@ -33,7 +34,7 @@ export function DecisionRow(props: {
   return (
     <>
       <td>
-        <div className={cx(styles.text, styles.decision)}>D{numberText(entry)}</div>
+        <div className={cx(styles.text, styles.decision)}>{decisionLabel(entry)}</div>
       </td>
       <td>
         <div className={styles.text}>
@@ -55,9 +56,12 @@ export function DecisionRow(props: {
               : t('actions.decision.replacesUnknown')}
           </span>
         )}
+        {entry.motion && <span className={styles.aside}>{decisionVote(entry)}</span>}
         {entry.room && <span className={styles.aside}>{decisionAttendance(entry)}</span>}
       </td>
-      <td>{readOnly ? old && `D${numberText(old)}` : <ReplacesCell {...props} old={old ?? null} />}</td>
+      <td>
+        {readOnly || entry.motion ? old && decisionLabel(old) : <ReplacesCell {...props} old={old ?? null} />}
+      </td>
       <td>
         <div className={styles.text}>{formatDateRange(entry.day, entry.day)}</div>
       </td>
@@ -90,12 +94,12 @@ function ReplacesCell(props: {
     entry.replaces === null
       ? t('actions.decision.none')
       : old
-        ? `D${numberText(old)}`
+        ? decisionLabel(old)
         : t('actions.decision.unknown');
   return (
     <InPlace
-      label={t('actions.decision.choose', { name: `D${numberText(entry)}` })}
-      name={t('actions.decision.replacesValue', { name: `D${numberText(entry)}`, value: words })}
+      label={t('actions.decision.choose', { name: decisionLabel(entry) })}
+      name={t('actions.decision.replacesValue', { name: decisionLabel(entry), value: words })}
       value={<span className={cx(entry.replaces === null && styles.nobody)}>{words}</span>}
     >
       {(close) => <EarlierChoice entry={entry} decisions={decisions} onReplace={onReplace} onClose={close} />}
@@ -126,7 +130,7 @@ function EarlierChoice(props: {
         placeholder={t('actions.decision.findEarlier')}
         items={earlier.map((old) => ({
           id: old.id,
-          label: `D${numberText(old)} ${old.text}`,
+          label: `${decisionLabel(old)} ${old.text}`,
           description: `${meetingTitle(old.of)}, ${formatDate(old.day, 'long')}`,
         }))}
         value={null}

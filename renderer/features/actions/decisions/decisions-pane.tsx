@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { replaceDecision } from '../../../../shared/doc/commands/actions.ts';
 import { formatDate } from '../../../../shared/domain/calendar/display.ts';
 import type { DecisionId, MeetingId } from '../../../../shared/domain/ids.ts';
-import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
+import { decisionLabel } from '../../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { EditMeeting } from '../../../session/library/edit-stored.ts';
 import { type Choice, Select } from '../../../ui/controls/select.tsx';
@@ -17,6 +17,7 @@ import {
   type DecisionEntry,
   type Decisions,
   decisionAttendance,
+  decisionVote,
   findDecisions,
 } from '../model/decision-entry.ts';
 import { useRegister } from '../register-context.ts';
@@ -49,7 +50,7 @@ export function DecisionsPane(props: {
   const shown = useMemo(() => findDecisions(own, { text, place }), [own, text, place]);
   const replace = (entry: DecisionEntry, replaces: DecisionId | null): void => {
     if (replaces === entry.replaces) return;
-    const name = `D${numberText(entry)}`;
+    const name = decisionLabel(entry);
     const words =
       replaces === null ? t('actions.decision.unlinked', { name }) : t('actions.decision.linked', { name });
     void edit(
@@ -126,7 +127,7 @@ function NoDecisions({ isFiltered }: { readonly isFiltered: boolean }) {
 
 function decisionCells(shown: readonly DecisionEntry[], { byId, replacedBy }: Decisions) {
   const nameOf = (entry: DecisionEntry | undefined) =>
-    entry ? `D${numberText(entry)}, ${formatDate(entry.day, 'long')}` : '';
+    entry ? `${decisionLabel(entry)}, ${formatDate(entry.day, 'long')}` : '';
   return [
     [
       t('actions.number'),
@@ -140,8 +141,8 @@ function decisionCells(shown: readonly DecisionEntry[], { byId, replacedBy }: De
     ],
     ...shown.map((entry) => [
       ...[
-        `D${numberText(entry)}`,
-        entry.text,
+        decisionLabel(entry),
+        [entry.text, decisionVote(entry)].filter(Boolean).join(' · '),
         entry.day,
         itemWords(entry),
         meetingTitle(entry.of),

@@ -2,10 +2,11 @@
 
 import { describeAttendance } from '../../../../shared/domain/attendance/room-words.ts';
 import type { DecisionId } from '../../../../shared/domain/ids.ts';
-import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
 import type { DecisionLine, MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import { decisionLabel } from '../../../../shared/domain/registers/register-lines.ts';
 import type { TimeZone } from '../../../../shared/domain/time.ts';
-import { t } from '../../../../shared/i18n/translate.ts';
+import { motionFacts, motionWords } from '../../../../shared/domain/voting/motion-words.ts';
+import { shownLanguage, t } from '../../../../shared/i18n/translate.ts';
 import { shownPhrases } from '../../../session/meeting/people/attendance-phrases.ts';
 import { clockAt } from '../../../session/meeting/people/people-words.ts';
 import { itemWords, meetingTitle } from './action-entry.ts';
@@ -43,7 +44,7 @@ export function findDecisions(
 ): readonly DecisionEntry[] {
   const words = wordsOf(text);
   const saidOf = (entry: DecisionEntry) =>
-    `d${numberText(entry)} ${entry.text} ${itemWords(entry)} ${entry.of.title}`;
+    `${decisionLabel(entry)} ${entry.text} ${decisionVote(entry)} ${itemWords(entry)} ${entry.of.title}`;
   return entries.filter((entry) => (place === '' || isIn(entry, place)) && holdsAll(entry, words, saidOf));
 }
 
@@ -66,9 +67,15 @@ export function decisionAttendance({ room }: DecisionEntry): string {
   return describeAttendance(room, (at) => clockAt(at, zone) + (room.zone ? '' : ` ${zone}`), shownPhrases());
 }
 
+/** "Moved by Ada · Carried: 5 for, 2 against, 1 abstention"; '' for a decision that is no motion. */
+export function decisionVote({ motion, of }: DecisionEntry): string {
+  const nameOf = (id: string): string => of.people.find((person) => person.id === id)?.name ?? '';
+  return motion ? motionFacts(motionWords(motion, shownLanguage(), nameOf)) : '';
+}
+
 /** "D3", and of another meeting "D3 of Platform leads, winter review". */
 export function decisionName(entry: DecisionEntry, seenFrom: MeetingRegister | null): string {
-  const name = `D${numberText(entry)}`;
+  const name = decisionLabel(entry);
   return seenFrom?.meeting === entry.of.meeting
     ? name
     : t('actions.decision.ofMeeting', { name, meeting: meetingTitle(entry.of) });

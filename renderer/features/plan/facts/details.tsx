@@ -7,6 +7,7 @@ import { NextPanel } from './next-panel.tsx';
 import { SeriesFact } from './series-fact.tsx';
 import { SlidesFacts } from './slides-fact.tsx';
 import { TicketsFact } from './tickets-fact.tsx';
+import { VotingFact } from './voting-fact.tsx';
 import { ZoneFacts } from './zone-fact.tsx';
 
 /** What is set once and seldom read. A row that is not set offers to set it, and is left out for a viewer. */
@@ -18,6 +19,7 @@ export function Details({ id }: { readonly id: string }): ReactNode {
         <SeriesFact />
         <LanguageFact />
         <TicketsFact />
+        <VotingFact />
         <SlidesFacts />
       </ul>
       <JoinPanel />

@@ -1,7 +1,7 @@
 // The people in the column beside the minutes: who is connected and what they do, who is in the room, who is expected.
 // While attendance is taken, its list stands here instead.
 
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { listedName } from '../../../../shared/doc/people/read-claims.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useIsOffline, useOpenMeeting, usePeopleHere } from '../../../session/meeting/meeting-context.tsx';
@@ -14,11 +14,21 @@ import { expectedFor, notHere } from './expected-people.ts';
 import { HereNow } from './here-now.tsx';
 import { InTheRoom, TakeButton } from './in-the-room.tsx';
 import { LastSeen, useLastPlaces } from './last-seen.tsx';
+import { QuorumStatus } from './quorum-status.tsx';
 import { useRoom } from './room-context.tsx';
 import { presencesIn } from './sitting.ts';
 import { TakeAttendance } from './take-attendance.tsx';
 
-export function PeopleHere() {
+export function PeopleHere(): ReactNode {
+  return (
+    <>
+      <QuorumStatus />
+      <People />
+    </>
+  );
+}
+
+function People() {
   const { live, shown } = useRun();
   const { attendance, sitting, taking } = useRoom();
   const people = usePeople();

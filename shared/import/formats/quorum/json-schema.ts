@@ -4,6 +4,7 @@
 import { type JsonSchema, toJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
 import { STYLE_MARKS } from '../../../text/marks.ts';
+import { isVotingRules, VOTING_RULES } from '../../../text/result-attr.ts';
 import type { RichAttr } from '../../../text/rich-text-attrs.ts';
 import { RICH_MARKS, RICH_NODES, type RichNodeName } from '../../../text/rich-text-check.ts';
 import { meetingSchema } from './meeting-schema.ts';
@@ -52,7 +53,12 @@ export function meetingJsonSchema(): string {
   const { $defs, ...schema } = toJsonSchema(file, {
     target: 'draft-2020-12',
     errorMode: 'ignore',
-    overrideSchema: ({ valibotSchema }) => (valibotSchema.type === 'unknown' ? ref('richText') : undefined),
+    overrideSchema: ({ valibotSchema }) =>
+      'check' in valibotSchema && valibotSchema.check === isVotingRules
+        ? VOTING_RULES.schema
+        : valibotSchema.type === 'unknown'
+          ? ref('richText')
+          : undefined,
   });
   const marks = [
     ...STYLE_MARKS.map((type) => node(type)),

@@ -6,6 +6,8 @@ import { COMMENT_ACTIONS, MAX_COMMENT } from '../../../domain/comments/comment.t
 import { LANGUAGES } from '../../../domain/language.ts';
 import { isLineName, NUMBER_TEXT } from '../../../domain/registers/line-numbers.ts';
 import { trackerLine } from '../../../domain/tickets/tracker.ts';
+import type { VotingRules } from '../../../domain/voting/rules.ts';
+import { isVotingRules } from '../../../text/result-attr.ts';
 import { checkRichDoc } from '../../../text/rich-text-check.ts';
 import { date, id, MOST_ENTRIES, repeat, text, zone } from './field-schemas.ts';
 import { seriesFields } from './series-schema.ts';
@@ -45,6 +47,7 @@ const meta = v.object({
   createdAt: whole,
   repeat: v.exactOptional(repeat),
   language: v.exactOptional(v.picklist(LANGUAGES)),
+  voting: v.exactOptional(v.nullable(v.custom<VotingRules>(isVotingRules))),
   tracker: v.exactOptional(
     v.pipe(
       v.string(),

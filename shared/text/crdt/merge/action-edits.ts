@@ -57,7 +57,7 @@ export function mergeLineFields(
   return { ...action, conflicts: [{ name: 'type', versions }, ...action.conflicts] };
 }
 
-/** Brings back an action whose words were all deleted. `chars` are those of its strand, and `writes` its own. */
+/** Brings back an action or a motion whose words were all deleted. `chars` are those of its strand, and `writes` its own. */
 export function contestedAction(
   history: History,
   chars: readonly Char[],
@@ -65,12 +65,17 @@ export function contestedAction(
   writes: readonly FieldWrite[],
 ): Placed[] {
   const [first] = spans;
-  if (!first || fields.type !== 'actionItem' || (marker && fields.join)) return [];
+  if (!first || !(fields.type === 'actionItem' || fields.result) || (marker && fields.join)) return [];
   const from = chars.findIndex(({ client, clock }) => client === first.client && clock === first.clock);
   const next = chars.findIndex((char, at) => at > from && char.marker);
   const range = [from, next < 0 ? chars.length : next] as const;
   const own = chars.slice(...range);
-  const details = unseenDetails(history, writes);
+  const details =
+    fields.type === 'motion'
+      ? unseenVotes(history, writes)
+      : fields.type === 'actionItem'
+        ? unseenDetails(history, writes)
+        : [];
   if (details.length === 0) return [];
   const wordsIn = (view: View): Char[] => versionIn({ history, chars, scope: NOW, depth: 0 }, range, view);
   const heads = history.heads(own, NOW);
@@ -138,6 +143,14 @@ function unseenDetails(history: History | null, writes: readonly FieldWrite[]): 
     .filter((write) => (isTold ? DETAILS.includes(write.name) : isDetail(write)))
     .filter((write) => !ends.some((end) => knows(history, end, write)))
     .sort(byWriter);
+}
+
+/** The results that nobody had in sight who deleted the motion. */
+function unseenVotes(history: History, writes: readonly FieldWrite[]): FieldWrite[] {
+  const ends = deletionsOf(history, writes);
+  return headsOf(history, writes, 'result').filter(
+    (write) => !write.isPlain && write.value !== null && !ends.some((end) => knows(history, end, write)),
+  );
 }
 
 function conversionsOf(history: History | null, writes: readonly FieldWrite[]): FieldWrite[] {

@@ -3,7 +3,10 @@
 // an older release wrote.
 
 import type * as Y from 'yjs';
+import type { MotionResult } from '../../../domain/voting/result.ts';
+import { isSameResult } from '../../../domain/voting/tally.ts';
 import { type Fields, sameValue } from '../../flatten.ts';
+import { RESULT } from '../../result-attr.ts';
 import { type CharId, isCount } from '../char-ids.ts';
 import type { Segment } from '../model.ts';
 import type { History } from './history.ts';
@@ -15,9 +18,9 @@ export const SETS: readonly string[] = ['assignees', 'helpers'];
 export const DETAILS: readonly string[] = [...MULTI_VALUE, ...SETS];
 /**
  * Also stored for each writer, so that they outlast another's undo: a line's `state`, and `converted`, which is the type that
- * an action was given, or `null` once it is an action again.
+ * an action was given, or `null` once it is an action again. A motion's `result` is stored so too, and is disputed like a due date.
  */
-export const PER_WRITER: readonly string[] = [...MULTI_VALUE, 'state', 'converted'];
+export const PER_WRITER: readonly string[] = [...MULTI_VALUE, 'result', 'state', 'converted'];
 
 export interface FieldWrite extends CharId {
   readonly name: string;
@@ -50,16 +53,28 @@ export function mergeFields(
   for (const name of new Set(writes.flatMap((write) => (write.isPlain ? [] : write.name)))) {
     const heads = headsOf(history, writes, name);
     if (name === 'state') heads.sort((a, b) => strengthOf(b) - strengthOf(a));
+    // A vote that one person recorded is shown before another's clearing of the field.
+    if (name === 'result') heads.sort((a, b) => Number(a.value === null) - Number(b.value === null));
     const shown = heads[0] as FieldWrite;
     writers[name] = shown;
     fields[name] = SETS.includes(name) ? mergeSet(fields[name], heads) : shown.value;
+    const isSame = name === 'result' ? isSameVote : sameValue;
     const versions = heads.filter(
-      (write, i) => heads.findIndex(({ value }) => sameValue(value, write.value)) === i,
+      (write, i) => heads.findIndex(({ value }) => isSame(value, write.value)) === i,
     );
-    if (versions.length > 1 && MULTI_VALUE.includes(name) && fields.type === 'actionItem')
-      conflicts.push({ name, versions });
+    const isDisputable =
+      fields.type === 'actionItem'
+        ? MULTI_VALUE.includes(name)
+        : fields.type === 'motion' && name === 'result';
+    if (versions.length > 1 && isDisputable) conflicts.push({ name, versions });
   }
   return { fields, writers, conflicts };
+}
+
+function isSameVote(a: unknown, b: unknown): boolean {
+  const checked = (value: unknown): MotionResult | null =>
+    RESULT.check(value) ? (value as MotionResult) : null;
+  return isSameResult(checked(a), checked(b));
 }
 
 /** The writes to a field that no other writer of it had seen, in the same order at every peer. */

@@ -99,7 +99,7 @@ export function readStrand(source: StrandSource): Strand {
   const fieldsOf = (marker: string): ReturnType<typeof mergeLineFields> =>
     mergeLineFields({ ...(marker === '' && base), ...replaced }, fields.get(marker) ?? [], history);
   let segments = toSegments(id, spans, overlaps, fieldsOf);
-  if (history && isShared && writes.some(({ name }) => DETAILS.includes(name))) {
+  if (history && isShared && writes.some(({ name }) => name === 'result' || DETAILS.includes(name))) {
     const writesOf = ({ marker }: Segment): FieldWrite[] => fields.get(marker?.marker ?? '') ?? [];
     const emptied = segments.filter((segment) => segment.isEmpty && segment.overlaps.length === 0);
     const chars = emptied.length > 0 ? unitsOf(spans) : [];

@@ -1,8 +1,11 @@
 // The editing commands of the merge tests. Each starts with the caret before a word, or at the end of a line.
+
+import { recordResult } from '../../../../renderer/editor/motions/motions.ts';
 import { deleteLines } from '../../../../renderer/editor/move/line-acts.ts';
 import { TABLE_ACTS } from '../../../../renderer/editor/table/tables.ts';
 import { LINE_FORMS } from '../../../../renderer/editor/typed/line-forms.ts';
 import { asOneStep } from '../../../../renderer/editor/undo.ts';
+import { UNKNOWN_FLOOR } from '../../../../shared/domain/voting/quorum.ts';
 import type { Pick } from '../at-random/hands.ts';
 import type { Peer } from './peer.ts';
 
@@ -79,6 +82,15 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   bold: { weight: 2, inline: true, run: (peer) => selectWord(peer)?.editor.commands.toggleBold() },
   tick: { weight: 3, inline: true, run: (peer) => setOnAction(peer, 'status', 'done') },
   due: { weight: 3, inline: true, run: (peer, _, pick) => setOnAction(peer, 'due', `2027-01-1${pick(9)}`) },
+  vote: {
+    weight: 4,
+    inline: true,
+    run: (peer, _, pick) => {
+      const { state, view } = peer.editor;
+      const count = { yes: pick(3), no: 1, abstain: 0 };
+      view.dispatch(recordResult(state.tr, caret(peer).before(), { count }, UNKNOWN_FLOOR));
+    },
+  },
   clearLine: {
     weight: 1,
     deletes: true,

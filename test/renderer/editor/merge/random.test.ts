@@ -26,7 +26,8 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
   const word = () => `w${++words} `;
   const newClient = () => 1000 * (1 + pick(1000)) + ++clients;
   const lines = ['', '- ', '- ', '  - ', '- ', '@ ', '! ', ''].map((sign) => sign + word() + word() + word());
-  const start = startWith(lines, seed % 3 === 0 ? 1 : 2);
+  // Schema 1 has no motions.
+  const start = seed % 3 === 0 ? startWith(lines, 1) : startWith([...lines, `M ${word()}${word()}`, word()]);
   const peers = Array.from({ length: 3 + pick(3) }, () => new Peer(start, newClient()));
   const deliver = (to: Peer, from: Peer) => to !== from && to.receive(from) && ++merges > 0;
 

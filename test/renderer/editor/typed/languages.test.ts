@@ -4,6 +4,7 @@ import { lineAt } from '../../../../renderer/editor/line-nodes.ts';
 import { lineChoices } from '../../../../renderer/editor/typed/line-choices.ts';
 import { LINE_FORMS } from '../../../../renderer/editor/typed/line-forms.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { UNKNOWN_FLOOR } from '../../../../shared/domain/voting/quorum.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { ALL_LINE_KINDS } from '../../../../shared/text/line-kinds.ts';
 import { Peer, startWith } from '../merge/peer.ts';
@@ -15,7 +16,11 @@ const TODAY = '2026-12-17' as CalendarDate;
 const typed = (text: string): Peer => new Peer(startWith([]), 1).type(text);
 const kindAt = ({ editor }: Peer): string | undefined => lineAt(editor.state.selection.$from)?.kind;
 const offered = ({ editor }: Peer, query: string): string[] =>
-  lineChoices({ now: () => ({ date: TODAY, time: '11:31' }) }, editor, query).map(({ id }) => id);
+  lineChoices(
+    { now: () => ({ date: TODAY, time: '11:31' }), newId: () => 'id', floor: () => UNKNOWN_FLOOR },
+    editor,
+    query,
+  ).map(({ id }) => id);
 
 describe.each(['en', 'de', 'fr', 'es'] as const)('in %s', (language) => {
   test.each(ALL_LINE_KINDS)('the shown name of %s converts a line, and Backspace undoes it', async (kind) => {
@@ -124,3 +129,9 @@ test.each([
     expect(offered(action, later)).toEqual(['due-2026-12-31']);
   },
 );
+
+test('without voting rules, `/` offers a motion only to somebody who asks for it', async () => {
+  await speak('en');
+  expect(offered(typed(''), '')).not.toContain('motion');
+  expect(offered(typed(''), 'mo')).toEqual(['motion']);
+});

@@ -1,0 +1,134 @@
+// Movers, count and outcome of one motion, beside it. Each choice is written at once; there is no Save.
+
+import type { Editor } from '@tiptap/core';
+import { type ReactNode, use, useRef } from 'react';
+import { Dialog } from 'react-aria-components/Dialog';
+import { Popover } from 'react-aria-components/Popover';
+import type { NewId } from '../../../shared/domain/ids.ts';
+import type { Person } from '../../../shared/domain/meeting.ts';
+import { findPerson } from '../../../shared/domain/people/aliases.ts';
+import { pickerHint } from '../../../shared/domain/people/namesakes.ts';
+import { asVoted } from '../../../shared/domain/voting/motions.ts';
+import { isVote, type ResultChange } from '../../../shared/domain/voting/record-vote.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import { sameValue } from '../../../shared/text/flatten.ts';
+import { Button } from '../../ui/controls/button.tsx';
+import { Checkbox } from '../../ui/controls/checkbox.tsx';
+import { Select } from '../../ui/controls/select.tsx';
+import { VotingContext } from '../../ui/text/voting.ts';
+import type { OpenDetails } from '../action-details.tsx';
+import styles from '../editor.module.css';
+import { useEditorState } from '../use-editor-state.ts';
+import own from './motions.module.css';
+import { amend, motionsOf, recordResult, type VotingHost, wordingOf } from './motions.ts';
+import { CountField, OutcomeFields, RollCall } from './result-fields.tsx';
+
+export interface MotionDetailsProps extends VotingHost {
+  readonly editor: Editor;
+  readonly open: OpenDetails;
+  readonly people: readonly Person[];
+  readonly newId: NewId;
+  readonly onClose: () => void;
+}
+
+export function MotionDetails({
+  editor,
+  open,
+  people,
+  floor,
+  newId,
+  onClose,
+}: MotionDetailsProps): ReactNode {
+  const { openRules } = use(VotingContext);
+  const anchor = useRef<Element>(open.anchor);
+  const id = open.anchor.parentElement?.dataset.id;
+  const find = (): ReturnType<typeof motionsOf>[number] | undefined =>
+    motionsOf(editor.state.doc).find(({ motion }) => motion.attrs.id === id);
+  useEditorState(editor, ({ state }) => JSON.stringify(motionsOf(state.doc).map(({ motion }) => motion)), '');
+  const standing = find();
+  if (!standing) return null;
+  const { attrs, pos } = standing.motion;
+  const { result } = attrs;
+  const set = (name: keyof typeof attrs, value: unknown): void => {
+    const now = find();
+    if (now) editor.view.dispatch(editor.state.tr.setNodeAttribute(now.motion.pos, name, value));
+  };
+  const change = (patch: ResultChange): void => {
+    const now = find();
+    if (now) editor.view.dispatch(recordResult(editor.state.tr, now.motion.pos, patch, floor()));
+  };
+  const close = (): void => {
+    onClose();
+    editor.commands.focus();
+  };
+  const addAmendment = (): void => {
+    editor.view.dispatch(amend(editor.state.tr, pos, newId()));
+    close();
+  };
+  const { conditions, voters } = floor();
+  const updates = [
+    ['voting.useWording', { wording: asVoted(wordingOf(standing)) }],
+    ['voting.useConditions', conditions],
+  ] as const;
+  const choices = [
+    { id: '', label: t('editor.action.nobody') },
+    ...people.map((one) => ({ id: one.id, label: one.name, description: pickerHint(people, one) })),
+  ];
+  return (
+    <Popover
+      triggerRef={anchor}
+      isOpen
+      onOpenChange={(isOpen) => !isOpen && close()}
+      placement="bottom end"
+      className={styles.popover ?? ''}
+    >
+      <Dialog aria-label={t('voting.details')} className={own.form ?? ''}>
+        <CountField result={result} onChange={change} onDone={close} />
+        <div className={styles.pair}>
+          {(['mover', 'seconder'] as const).map((role) => (
+            <Select
+              key={role}
+              label={t(`voting.role.${role}`)}
+              items={choices}
+              value={findPerson(people, attrs[role] ?? '')?.id ?? ''}
+              onChange={(person) => set(role, person || null)}
+            />
+          ))}
+        </div>
+        <RollCall result={result} voters={voters} people={people} onChange={change} />
+        <OutcomeFields result={result} onChange={change} />
+        {(attrs.amendment || motionsOf(editor.state.doc)[0]?.motion.pos !== pos) && (
+          <Checkbox
+            label={t('voting.isAmendment')}
+            checked={attrs.amendment}
+            onChange={(is) => set('amendment', is)}
+          />
+        )}
+        <div className={own.acts}>
+          {updates
+            .filter(([, update]) => isVote(result) && !sameValue(result, { ...result, ...update }))
+            .map(([label, update]) => (
+              <Button key={label} size="sm" onPress={() => set('result', { ...result, ...update })}>
+                {t(label)}
+              </Button>
+            ))}
+          <Button size="sm" onPress={addAmendment}>
+            {t('voting.amend')}
+          </Button>
+          {openRules && (
+            <Button
+              size="sm"
+              variant="quiet"
+              onPress={() => {
+                close();
+                openRules();
+              }}
+            >
+              {t('voting.rules')}
+            </Button>
+          )}
+        </div>
+      </Dialog>
+    </Popover>
+  );
+}

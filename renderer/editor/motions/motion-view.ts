@@ -1,0 +1,86 @@
+// The look of a motion inside the editor: its label, its words, what became of it, and the button that edits that.
+
+import type { NodeViewRendererProps } from '@tiptap/core';
+import type { NodeView } from '@tiptap/pm/view';
+import { t } from '../../../shared/i18n/translate.ts';
+import shared from '../../ui/text/motion.module.css';
+import { factsOfMotion, motionLabel } from '../../ui/text/motion-facts.ts';
+import styles from '../editor.module.css';
+import type { ActionHost } from '../nodes/action-view.ts';
+import { button, element, isOutside, leaveByEscape } from '../nodes/parts.ts';
+import own from './motions.module.css';
+import { motionsOf, wordingOf } from './motions.ts';
+
+export function motionView(host: ActionHost, { editor, node, getPos }: NodeViewRendererProps): NodeView {
+  const dom = element('div', own.motion);
+  const body = element('div', undefined);
+  const head = element('span', styles.kind);
+  const name = element('bdi', undefined);
+  const text = element('div', undefined);
+  const facts = element('div', own.facts);
+  const details = button(styles.details);
+  dom.setAttribute('role', 'group');
+  dom.dir = 'auto';
+  dom.dataset.kind = 'motion';
+  for (const part of [head, facts, details]) part.contentEditable = 'false';
+  facts.setAttribute('aria-live', 'polite');
+  details.setAttribute('aria-haspopup', 'dialog');
+  details.textContent = t('voting.vote');
+  head.append(name);
+  body.append(head, text);
+  dom.append(body, details, facts);
+  leaveByEscape(dom, editor);
+
+  let [current, shown] = [node, ''];
+  const show = (): void => {
+    const standing = motionsOf(editor.state.doc).find(({ motion }) => motion.node === current);
+    if (!standing) return;
+    const { motion, worded, isDecision } = standing;
+    const lines = factsOfMotion(
+      motion.attrs,
+      { wording: wordingOf(standing), isAmended: worded !== motion },
+      host.people(),
+    );
+    const key = JSON.stringify([motion.attrs.id, motion.attrs.amendment, lines]);
+    if (key === shown) return;
+    shown = key;
+    name.textContent = motionLabel(motion.attrs);
+    dom.setAttribute('aria-label', name.textContent);
+    dom.dataset.id = motion.attrs.id;
+    dom.toggleAttribute('data-amends', motion.attrs.amendment);
+    dom.toggleAttribute('data-carried', isDecision);
+    facts.replaceChildren(
+      ...lines.map((fact) => {
+        const line = element('div', shared.fact);
+        line.textContent = fact.text;
+        line.dataset.tone = fact.tone;
+        return line;
+      }),
+    );
+  };
+  details.addEventListener('click', () => {
+    const pos = getPos();
+    if (pos !== undefined && editor.isEditable) host.openDetails(pos, details);
+  });
+  show();
+  const stop = host.onPeople(show);
+  // An amendment further down changes what a motion says.
+  editor.on('transaction', show);
+
+  return {
+    dom,
+    contentDOM: text,
+    update: (next) => {
+      if (next.type !== current.type) return false;
+      current = next;
+      show();
+      return true;
+    },
+    stopEvent: ({ target }) => target instanceof Node && details.contains(target),
+    ignoreMutation: (mutation) => isOutside(text, mutation),
+    destroy: () => {
+      stop();
+      editor.off('transaction', show);
+    },
+  };
+}

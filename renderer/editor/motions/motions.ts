@@ -1,0 +1,62 @@
+// The motions of the editor's text, and the edits to them.
+
+import type { Node } from '@tiptap/pm/model';
+import { TextSelection, type Transaction } from '@tiptap/pm/state';
+import { withoutAnyLabels } from '../../../shared/domain/disputes.ts';
+import { type Standing, standingsOf } from '../../../shared/domain/voting/motions.ts';
+import type { Floor } from '../../../shared/domain/voting/quorum.ts';
+import { changeResult, type ResultChange } from '../../../shared/domain/voting/record-vote.ts';
+import type { MotionNode } from '../../../shared/text/rich-text.ts';
+
+export interface VotingHost {
+  /** Rules and attendance for a vote that is recorded now. */
+  readonly floor: () => Floor;
+}
+
+export interface Motion {
+  readonly node: Node;
+  readonly pos: number;
+  readonly attrs: MotionNode['attrs'];
+}
+
+const known = new WeakMap<Node, readonly Standing<Motion>[]>();
+
+export function motionsOf(doc: Node): readonly Standing<Motion>[] {
+  const cached = known.get(doc);
+  if (cached) return cached;
+  const motions: Motion[] = [];
+  doc.descendants((node, pos) => {
+    if (node.type.name === 'motion') motions.push({ node, pos, attrs: node.attrs as Motion['attrs'] });
+    return !node.isTextblock;
+  });
+  const standings = standingsOf(motions, ({ attrs }) => attrs);
+  known.set(doc, standings);
+  return standings;
+}
+
+export function motionAt(doc: Node, pos: number): Standing<Motion> | undefined {
+  return motionsOf(doc).find(({ motion }) => motion.pos === pos);
+}
+
+export function wordingOf({ worded: { node } }: Standing<Motion>): string {
+  return withoutAnyLabels(node.textBetween(0, node.content.size, ' ', ' '));
+}
+
+export function recordResult(tr: Transaction, pos: number, change: ResultChange, floor: Floor): Transaction {
+  const standing = motionAt(tr.doc, pos);
+  if (!standing) return tr;
+  const result = changeResult(standing.motion.attrs.result, change, floor.conditions, wordingOf(standing));
+  return tr.setNodeAttribute(pos, 'result', result);
+}
+
+/** Adds an amendment after the motion's others. It starts as the motion now reads, with the caret at its end. */
+export function amend(tr: Transaction, pos: number, id: string): Transaction {
+  const own = motionAt(tr.doc, pos);
+  const main = own?.amends ? motionAt(tr.doc, own.amends.pos) : own;
+  if (!main) return tr;
+  const last = motionsOf(tr.doc).findLast(({ amends }) => amends === main.motion)?.motion ?? main.motion;
+  const { type, content } = main.worded.node;
+  const after = last.pos + last.node.nodeSize;
+  tr.insert(after, type.create({ id, amendment: true }, content));
+  return tr.setSelection(TextSelection.create(tr.doc, after + 1 + content.size)).scrollIntoView();
+}

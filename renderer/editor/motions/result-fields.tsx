@@ -1,0 +1,137 @@
+// The fields for a motion's result.
+
+import { type ReactNode, useState } from 'react';
+import type { Person } from '../../../shared/domain/meeting.ts';
+import { findPerson } from '../../../shared/domain/people/aliases.ts';
+import { sayIn } from '../../../shared/domain/voting/motion-words.ts';
+import {
+  parseCount,
+  type ResultChange,
+  withAnswer,
+  withCount,
+} from '../../../shared/domain/voting/record-vote.ts';
+import { ANSWERS, countOf, type MotionResult, OUTCOMES } from '../../../shared/domain/voting/result.ts';
+import { isRuling, tallyOf } from '../../../shared/domain/voting/tally.ts';
+import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
+import { Select } from '../../ui/controls/select.tsx';
+import { TextField } from '../../ui/controls/text-field.tsx';
+import styles from './motions.module.css';
+
+interface FieldProps {
+  readonly result: MotionResult | null;
+  readonly onChange: (change: ResultChange) => void;
+}
+
+function countText(result: MotionResult | null): string {
+  if (result?.count === 'unanimous') return t('voting.unanimous');
+  const count = result && countOf(result);
+  return count ? `${count.yes}-${count.no}-${count.abstain}` : '';
+}
+
+/** Written on Enter and on leaving the field, so that a half-typed count is never shared. */
+export function CountField({
+  result,
+  onChange,
+  onDone,
+}: FieldProps & { readonly onDone: () => void }): ReactNode {
+  const [draft, setDraft] = useState<string | null>(null);
+  const [isWrong, setWrong] = useState(false);
+  const save = (): boolean => {
+    if (draft === null) return true;
+    const count = parseCount(draft);
+    const isValid = count !== null || draft.trim() === '';
+    setWrong(!isValid);
+    if (isValid && draft !== countText(result)) onChange(withCount(result, count));
+    if (isValid) setDraft(null);
+    return isValid;
+  };
+  return (
+    <TextField
+      autoFocus
+      label={t('voting.count')}
+      description={isWrong ? undefined : t('voting.countHint')}
+      error={isWrong ? t('voting.countHint') : ''}
+      value={draft ?? countText(result)}
+      onChange={setDraft}
+      onBlur={save}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter') return;
+        event.preventDefault();
+        if (save()) onDone();
+      }}
+    />
+  );
+}
+
+export function RollCall(
+  props: FieldProps & { readonly voters: readonly Person[]; readonly people: readonly Person[] },
+): ReactNode {
+  const { result, voters, people, onChange } = props;
+  const ballots = result?.ballots ?? [];
+  const [startsOpen] = useState(ballots.length > 0);
+  const say = sayIn(shownLanguage());
+  // A ballot may name a voter by an id from before a merge, or somebody who has since left.
+  const called = voters.map((voter) => ({
+    id: ballots.find(({ id }) => findPerson(people, id)?.id === voter.id)?.id ?? voter.id,
+    name: voter.name,
+  }));
+  const rows = [...called, ...ballots.filter(({ id }) => !called.some((one) => one.id === id))];
+  const answers = [
+    { id: '', label: t('voting.noAnswer') } as const,
+    ...ANSWERS.map((id) => ({ id, label: say(id) })),
+  ];
+  return (
+    <details open={startsOpen}>
+      <summary>{t('voting.rollCall')}</summary>
+      {rows.length === 0 && t('voting.noVoters')}
+      {rows.map((row) => (
+        <div key={row.id} className={styles.ballot}>
+          <bdi>{row.name}</bdi>
+          <Select
+            label={row.name}
+            hideLabel
+            size="sm"
+            items={answers}
+            value={ballots.find(({ id }) => id === row.id)?.answer ?? ''}
+            onChange={(answer) => onChange(withAnswer(result, row, answer || null))}
+          />
+        </div>
+      ))}
+    </details>
+  );
+}
+
+export function OutcomeFields({ result, onChange }: FieldProps): ReactNode {
+  const say = sayIn(shownLanguage());
+  const tally = result && tallyOf(result);
+  return (
+    <>
+      {(tally?.outcome === 'tied' || tally?.casting) && (
+        <Select
+          label={t('voting.casting')}
+          items={(['yes', 'no'] as const).map((id) => ({ id, label: say(id) }))}
+          value={tally.casting}
+          onChange={(casting) => onChange({ casting })}
+        />
+      )}
+      <Select
+        label={t('voting.outcome')}
+        items={[
+          { id: '', label: t('voting.asCounted') } as const,
+          ...OUTCOMES.map((id) => ({ id, label: t(`voting.outcome.${id}`) })),
+        ]}
+        value={result?.declared ?? ''}
+        onChange={(declared) => onChange(declared ? { declared } : { declared: null, reason: '' })}
+      />
+      {result?.declared && (
+        <TextField
+          label={say('reason')}
+          maxLength={1000}
+          error={isRuling(result) && result.reason.trim() === '' ? t('voting.reasonNeeded') : ''}
+          value={result.reason}
+          onChange={(reason) => onChange({ reason })}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+import { Vote } from 'lucide-react';
+import { createContext, type ReactNode, use } from 'react';
+import type { Person } from '../../../shared/domain/meeting.ts';
+import { motionsIn, plainText } from '../../../shared/domain/registers/registers.ts';
+import { standingIn } from '../../../shared/domain/voting/motions.ts';
+import { EMPTY_RICH_DOC, type MotionNode, type RichDoc } from '../../../shared/text/rich-text.ts';
+import { cx } from '../cx.ts';
+import own from './motion.module.css';
+import { factsOfMotion, motionLabel } from './motion-facts.ts';
+import styles from './rich-text-view.module.css';
+
+/** The whole text, in which a motion finds its amendments. */
+export const ShownText = createContext<RichDoc>(EMPTY_RICH_DOC);
+
+/** A motion, read-only. `children` are its words. */
+export function MotionLine(props: {
+  readonly motion: MotionNode;
+  readonly people: readonly Person[];
+  readonly children: ReactNode;
+}): ReactNode {
+  const { motion, people } = props;
+  const { worded, isDecision } = standingIn(motionsIn(use(ShownText)), motion);
+  const facts = factsOfMotion(
+    motion.attrs,
+    { wording: plainText(worded), isAmended: worded !== motion },
+    people,
+  );
+  return (
+    <div className={cx(styles.line, isDecision ? styles.decision : styles.remark)} dir="auto">
+      <Vote size={16} />
+      <div>
+        <bdi className={styles.kind}>{motionLabel(motion.attrs)}</bdi> {props.children}
+        {facts.map(({ text, tone }) => (
+          <div key={text} className={own.fact} data-tone={tone}>
+            {text}
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}

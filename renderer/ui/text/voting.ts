@@ -1,0 +1,13 @@
+import { createContext } from 'react';
+import { type Floor, UNKNOWN_FLOOR } from '../../../shared/domain/voting/quorum.ts';
+import type { SharedText } from '../../../shared/text/crdt/model.ts';
+
+/** What a meeting tells the motions in its texts. */
+export interface Voting {
+  /** Rules and attendance for a vote that is recorded in `text`. */
+  readonly floorOf: (text: SharedText) => Floor;
+  /** `null` where the rules cannot be changed. */
+  readonly openRules: (() => void) | null;
+}
+
+export const VotingContext = createContext<Voting>({ floorOf: () => UNKNOWN_FLOOR, openRules: null });

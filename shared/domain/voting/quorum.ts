@@ -1,0 +1,100 @@
+// Who may vote, how many of them are in the room, and whether that is enough.
+
+import type { Attendance, Stretch } from '../attendance/attendance.ts';
+import type { Person } from '../meeting.ts';
+import { idsOf } from '../people/aliases.ts';
+import { type Instant, MINUTE } from '../time.ts';
+import type { Say } from './motion-words.ts';
+import type { Conditions } from './result.ts';
+import { PLAIN_COUNTING, type VotingRules } from './rules.ts';
+import { quorumOf } from './tally.ts';
+
+export interface Floor {
+  readonly conditions: Conditions;
+  /** Those in the room; all voting members where attendance was not taken. */
+  readonly voters: readonly Person[];
+}
+
+export const UNKNOWN_FLOOR: Floor = {
+  conditions: { rules: PLAIN_COUNTING, members: null, present: null },
+  voters: [],
+};
+
+export interface QuorumState {
+  readonly isMet: boolean;
+  readonly present: number;
+  readonly members: number;
+  readonly needed: number;
+}
+
+export const isMember = ({ kind }: Person): boolean => kind === 'attendee' || kind === 'absent';
+
+export function mayVote(person: Person, rules: VotingRules | null): boolean {
+  return isMember(person) && !rules?.nonVoting.some((id) => idsOf(person).includes(id));
+}
+
+/** `at` is `null` for now. Without rules, the list of people is not taken for a list of members. */
+export function floorAt(
+  rules: VotingRules | null,
+  people: readonly Person[],
+  { presences }: Attendance,
+  at: Instant | null,
+): Floor {
+  const holds = ({ from, to }: Stretch): boolean =>
+    at === null ? to === null : from <= at && (to === null || at < to);
+  const here = people.filter(({ id }) => presences.get(id)?.some(holds));
+  const isTaken = here.length > 0;
+  const listed = people.filter((person) => mayVote(person, rules));
+  const voters = isTaken ? listed.filter((person) => here.includes(person)) : listed;
+  const { nonVoting: _, members, ...counting } = rules ?? { ...PLAIN_COUNTING, nonVoting: [], members: null };
+  return {
+    voters,
+    conditions: {
+      rules: counting,
+      members: rules && (members ?? (listed.length || null)),
+      present: isTaken ? voters.length : null,
+    },
+  };
+}
+
+/** The last moment of the last of `stretches`; `null` while that goes on, and if there is none. */
+export function lastMomentOf(stretches: readonly Stretch[]): Instant | null {
+  const end = stretches.at(-1)?.to ?? null;
+  return end === null ? null : ((end - 1) as Instant);
+}
+
+/** `null` without a quorum rule or attendance. */
+export function quorumState({ rules, members, present }: Conditions): QuorumState | null {
+  const needed = quorumOf(rules, members);
+  if (needed === null || present === null || members === null) return null;
+  return { isMet: present >= needed, present, members, needed };
+}
+
+/** At the start of each sitting, and whenever it was won or lost. Comings and goings within a minute count as one. */
+export function quorumChanges(
+  rules: VotingRules,
+  people: readonly Person[],
+  attendance: Attendance,
+): readonly (QuorumState & { readonly from: Instant | null })[] {
+  const stateAt = (at: Instant | null): QuorumState | null =>
+    quorumState(floorAt(rules, people, attendance, at).conditions);
+  if (attendance.sittings.length === 0)
+    return [stateAt(null) ?? []].flat().map((one) => ({ ...one, from: null }));
+  const moves = [...attendance.presences.values()].flat().flatMap(({ from, to }) => [from, to ?? []].flat());
+  return attendance.sittings.flatMap(({ from: start, to: end }) =>
+    [...new Set([start, ...moves.filter((at) => at > start && (end === null || at < end))])]
+      .sort((a, b) => a - b)
+      .filter((at, i, all) => (all[i + 1] ?? Number.POSITIVE_INFINITY) - at >= MINUTE)
+      .flatMap((from) => [stateAt(from) ?? []].flat().map((state) => ({ ...state, from })))
+      .filter(({ isMet }, i, all) => isMet !== all[i - 1]?.isMet),
+  );
+}
+
+/** "Quorum present: 5 of 7 voting members, 4 needed". */
+export function quorumWords({ isMet, present, members, needed }: QuorumState, say: Say): string {
+  return say(
+    'labelled',
+    say(isMet ? 'quorumMet' : 'no-quorum'),
+    say('quorumCount', present, members, needed),
+  );
+}

@@ -1,0 +1,63 @@
+// Changes to a motion's result, and the words that a secretary types for them.
+
+import { asVoted } from './motions.ts';
+import { type Answer, type Ballot, type Conditions, type MotionResult, NO_RESULT } from './result.ts';
+
+export type ResultChange = Partial<
+  Pick<MotionResult, 'count' | 'ballots' | 'casting' | 'declared' | 'reason'>
+>;
+
+const UNANIMOUS = /^(?:unanimous(?:ly)?|einstimmig|(?:a l['’])?unanimite|unanime|(?:por )?unanimidad)$/;
+
+/** "5-2-1" (for, against, abstaining), "5-2", or "unanimous" in any language. */
+export function parseCount(typed: string): MotionResult['count'] {
+  const [, yes, no, abstain = 0] =
+    /^(\d{1,6}) ?[-–:] ?(\d{1,6})(?: ?[-–:] ?(\d{1,6}))?$/.exec(typed.trim()) ?? [];
+  if (yes !== undefined) return { yes: Number(yes), no: Number(no), abstain: Number(abstain) };
+  const word = typed.trim().toLowerCase().normalize('NFD').replace(/\p{M}/gu, '');
+  return UNANIMOUS.test(word) ? 'unanimous' : null;
+}
+
+export function isVote(result: MotionResult | null): boolean {
+  return (
+    result !== null && (result.count !== null || result.declared === 'carried' || result.declared === 'lost')
+  );
+}
+
+/** A vote takes `conditions` and `wording` when it is first recorded. A correction leaves them as they were. */
+export function changeResult(
+  old: MotionResult | null,
+  change: ResultChange,
+  conditions: Conditions,
+  wording: string,
+): MotionResult | null {
+  const next = { ...(old ?? NO_RESULT), ...change };
+  if (isVote(next)) return isVote(old) ? next : { ...next, ...conditions, wording: asVoted(wording) };
+  const { ballots, declared, reason } = next;
+  return declared || ballots.length > 0 ? { ...NO_RESULT, ballots, declared, reason } : null;
+}
+
+/** A count replaces a roll call and a stated outcome. Recusals stay, and so does a ruling that has a reason. */
+export function withCount(old: MotionResult | null, count: MotionResult['count']): ResultChange {
+  const { ballots, declared, reason } = old ?? NO_RESULT;
+  const isRuled = reason !== '' && (declared === 'carried' || declared === 'lost');
+  return {
+    count,
+    casting: null,
+    ballots: ballots.filter(({ answer }) => answer === 'recused'),
+    ...(!isRuled && { declared: null, reason: '' }),
+  };
+}
+
+/** The first vote by name makes it a roll call. */
+export function withAnswer(
+  old: MotionResult | null,
+  { id, name }: Omit<Ballot, 'answer'>,
+  answer: Answer | null,
+): ResultChange {
+  const { count, ballots: before } = old ?? NO_RESULT;
+  const ballots = [...before.filter((ballot) => ballot.id !== id), ...(answer ? [{ id, name, answer }] : [])];
+  if (ballots.every((ballot) => ballot.answer === 'recused'))
+    return { ballots, count: count === 'roll-call' ? null : count };
+  return { ...(count !== 'roll-call' && withCount(old, 'roll-call')), ballots };
+}
