@@ -31,7 +31,9 @@ export function arrange(stored: Rows): Meeting {
       .sort((a, b) => a.from - b.from || compare(a.id, b.id)),
     attachments: shown(rows.attachments).map((file) => ({ ...file, item: itemOrNull(file.item) })),
     next: shown(rows.next),
-    publications: shown(rows.publications).sort((a, b) => a.at - b.at || compare(a.id, b.id)),
+    publications: shown(rows.publications).sort(
+      (a, b) => (a.number ?? 0) - (b.number ?? 0) || a.at - b.at || compare(a.id, b.id),
+    ),
   };
 }
 

@@ -9,6 +9,7 @@ import { isRemoved } from './removal.ts';
 import { erasuresOf } from './schema.ts';
 import { allTexts } from './texts.ts';
 import { checkVersion } from './upgrade.ts';
+import { settleVersions } from './versions/later-changes.ts';
 
 /** `isDue` is given the id of each deletion. The meeting reads the same afterwards. */
 export function purgeDeletedText(
@@ -18,6 +19,7 @@ export function purgeDeletedText(
 ): void {
   if (checkVersion(doc) !== 'current') return;
   doc.transact(() => {
+    settleVersions(doc);
     for (const { entity, text } of allTexts(doc))
       purgeText(text, { isDue, isRemoved: isRemoved(entity), inConflicts });
   }, PURGE);

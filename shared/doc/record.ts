@@ -18,6 +18,7 @@ import { type Entity, type EntityRoot, metaOf, rootOf, runOf, SCHEMA_VERSION, SE
 import { readNumbers, writeNumbers } from './sent-numbers.ts';
 import { reviewEntriesOf } from './series/review-entries.ts';
 import { itemText, proposalNotes, writeRichText } from './texts.ts';
+import { withSettledVersions } from './versions/later-changes.ts';
 
 export function readRecord(doc: Y.Doc): MeetingRecord {
   const meeting = readMeeting(doc);
@@ -38,7 +39,8 @@ export function readRecord(doc: Y.Doc): MeetingRecord {
     blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(withTexts) })),
   }));
   const [proposals, comments] = [meeting.proposals.map(withNotes), recordComments(doc, meeting)];
-  return markLeftovers(doc, resolveAliases({ ...meeting, days, proposals, comments, ...readNumbers(doc) }));
+  const record = resolveAliases({ ...meeting, days, proposals, comments, ...readNumbers(doc) });
+  return withSettledVersions(doc, markLeftovers(doc, record));
 }
 
 /**

@@ -39,6 +39,7 @@ import {
   rootOf,
   runOf,
 } from './schema.ts';
+import { readVersionFields } from './versions/read-version.ts';
 
 /** One entity as it stands in the document. `value` is ready to be shown, but for references and what is inside. */
 export interface Row<T = unknown> {
@@ -166,6 +167,7 @@ const READERS: { readonly [R in EntityRoot]: Reader<R> } = {
     seal: read.text(get('seal')),
     lines: membersOf(entity, 'lines').filter(isLineName),
     hidden: membersOf(entity, 'hidden').filter(isLineName),
+    ...readVersionFields(get),
   }),
 };
 

@@ -21,6 +21,7 @@ import type { Language } from './language.ts';
 import type { RunEvent } from './run/run-event.ts';
 import type { FromSeries } from './series/from-series.ts';
 import type { CalendarDate, Instant, TimeOfDay, TimeZone } from './time.ts';
+import type { Approval, AsVersion } from './versions/version-facts.ts';
 import type { VotingRules } from './voting/rules.ts';
 
 export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal = Proposal> {
@@ -43,6 +44,8 @@ export interface Meeting<I extends AgendaItem = AgendaItem, P extends Proposal =
 export interface MeetingRecord extends Meeting<RecordItem, RecordProposal>, FromSeries {
   /** Absent until a number has left the app. */
   readonly numbers?: readonly SentNumber[];
+  /** It is a published version as it was stored (publish/versions/open-version.ts). No document or file has this. */
+  readonly asVersion?: AsVersion<MeetingRecord>;
 }
 
 /** A line has left the app under this number (registers/line-numbers.ts). */
@@ -236,4 +239,11 @@ export interface Publication {
   readonly lines: readonly string[];
   /** Names of the lines that stood in confidential items. */
   readonly hidden: readonly string[];
+  /** Releases before 0.3 stored neither this nor the content. */
+  readonly number?: number;
+  /** The record itself (versions/frozen.ts). */
+  readonly frozen?: string;
+  /** What it has of confidential items that are deleted by now: ids, and fingerprints of passages. */
+  readonly withheld?: readonly string[];
+  readonly approval?: Approval;
 }

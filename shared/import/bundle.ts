@@ -8,6 +8,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { type BundleHistory, HISTORY_ENTRY, historyEntry } from '../domain/files/bundle-history.ts';
 import type { MeetingId } from '../domain/ids.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
+import { keptFiles } from '../domain/versions/frozen.ts';
 import { message } from '../i18n/message.ts';
 import { type ImportProblem, importProblem } from './import-problem.ts';
 import { readMeetingJson } from './meeting-json.ts';
@@ -36,7 +37,7 @@ export function readBundle(bytes: Uint8Array): Result<Bundle, ImportProblem> {
   const record = readMeetingJson(strFromU8(json));
   if (!record.ok) return record;
   const attachments = new Map<string, Uint8Array>();
-  for (const { sha256: hash, name } of record.value.attachments) {
+  for (const { sha256: hash, name } of keptFiles(record.value)) {
     const content = hash === null ? undefined : entries.value[`attachments/${hash}`];
     if (hash === null || content === undefined || attachments.has(hash)) continue;
     if (bytesToHex(sha256(content)) !== hash) {

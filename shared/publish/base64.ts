@@ -1,8 +1,4 @@
-import { strFromU8, strToU8 } from 'fflate';
+import { fromBase64, toBase64 } from '../base/base64.ts';
 
-// Global in pages, workers and Node alike.
-declare const atob: (base64: string) => string;
-declare const btoa: (latin1: string) => string;
-
-export const toBase64 = (bytes: Uint8Array): string => btoa(strFromU8(bytes, true));
-export const fromBase64 = (text: string): Uint8Array => strToU8(atob(text), true);
+/** Releases offered them at this path. */
+export { fromBase64, toBase64 };

@@ -11,10 +11,12 @@ import type { Block, Printable } from './layout/model.ts';
 import { cancelledTable, registersOf, registerTable } from './layout/registers.ts';
 import type { PlacedLines } from './layout/rich-text.ts';
 import { holdersOf } from './layout/roles.ts';
+import { amendmentsTable, approvedNotes, standingNotes } from './layout/standing.ts';
 import { linkBlocks } from './layout/tickets.ts';
 import { meetingDates, stampWords } from './layout/times.ts';
 import { hasMinutes, isExtract, MAX_FOOTER, type PublishOptions } from './publish-options.ts';
-import { type Copy, redact } from './redact.ts';
+import type { Copy } from './redact.ts';
+import { redactWithAmendments } from './versions/amendments.ts';
 
 export { stampWords };
 
@@ -25,7 +27,7 @@ const CHARACTERS_PER_LINE = 95;
 const LONGEST_IN_FOOTER = 50;
 
 export function buildPrintable(record: MeetingRecord, options: PublishOptions): Printable {
-  return layOut(redact(record, options));
+  return layOut(redactWithAmendments(record, options));
 }
 
 export function layOut(copy: Copy): Printable {
@@ -70,6 +72,7 @@ function bodyOf(context: Context): readonly Block[] {
   const { record, options, leftOut, t } = context;
   const head = [
     ...factsTable(context),
+    ...[...standingNotes(context), ...approvedNotes(null, context)].flatMap((note) => paragraph(note)),
     ...paragraph(leftOut.length === 0 ? '' : t('leftOut', leftOut.join(', ')), 'small'),
   ];
   const annex = [...attachmentsTable(context), ...proposalsTable(context), ...timesTable(context)];
@@ -92,6 +95,7 @@ function bodyOf(context: Context): readonly Block[] {
     ...days,
     ...closingLine(context),
     ...nextMeetings(context),
+    ...amendmentsTable(context),
     ...approvalBlock(context),
     // The annex ends the last day's running head.
     ...annex.map((block, index) => (index === 0 && severalDays ? { ...block, runningHead: '' } : block)),

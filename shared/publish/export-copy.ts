@@ -8,7 +8,7 @@ import { datedName } from './dated-name.ts';
 import { type FormatId, isRedacted, LAID_OUT, type RedactedFormat } from './export-formats.ts';
 import { type Exported, type ExportWarning, namedOnly } from './exported.ts';
 import { bytesOfAddress } from './images.ts';
-import { translator } from './labels/labels.ts';
+import { type Translate, translator } from './labels/labels.ts';
 import { meetingLanguage } from './labels/meeting-language.ts';
 import type { Printable } from './layout/model.ts';
 import { summarize } from './mail/summary.ts';
@@ -17,9 +17,10 @@ import { preparePdf, type ReadAttachment } from './pdf/pdf-job.ts';
 import type { PdfJob } from './pdf/write-pdf.ts';
 import { hasMinutes, isExtract, type PublishOptions } from './publish-options.ts';
 import { latestPublished } from './published.ts';
-import { type Copy, redact } from './redact.ts';
+import { type Copy, lossesOf } from './redact.ts';
 import { writeMarkdown } from './render-markdown.ts';
 import { writeWebPage } from './render-web-page.ts';
+import { redactWithAmendments } from './versions/amendments.ts';
 import { countConfidential } from './without-confidential.ts';
 import { writeTable } from './write-table.ts';
 
@@ -102,9 +103,14 @@ export async function exportCopy(
 ): Promise<Exported> {
   // Programs read the other formats, so their times and dates are the same for every user.
   const region = LAID_OUT.includes(format) ? options.region : undefined;
-  return WRITERS[format](redact(record, { ...options, region }), host, () =>
-    exportName('pdf', record, options),
-  );
+  const copy = redactWithAmendments(record, { ...options, region });
+  const { bytes, warnings } = await WRITERS[format](copy, host, () => exportName('pdf', record, options));
+  // A table has no place for a note.
+  const losses = format === 'csv' ? lossesOf(record, options) : [];
+  return {
+    bytes,
+    warnings: [...warnings, ...losses.map(() => ({ code: 'version-incomplete', subject: '' }) as const)],
+  };
 }
 
 /** "Web team weekly, 2026-10-27, minutes, v2.pdf". */
@@ -113,17 +119,23 @@ export function exportName(format: FormatId, record: MeetingRecord, options: Pub
   const language = meetingLanguage(record, options.fallbackLanguage);
   const t = translator(language);
   const content = format === 'csv' && !isExtract(what) ? 'attendance' : what;
-  const published = hasMinutes(what) && latestPublished(record);
-  const version =
-    published && (published.isAmended ? t('fileAmended', published.version) : `v${published.version}`);
   const first = record.days.find(({ id }) => !isRedacted(format) || days === null || days.includes(id));
   const parts = [
     datedName(record.meta.title, first?.date, t('untitledMeeting')),
     language === 'en' ? content : t(content),
-    hasMinutes(what) && (version || t('fileDraft')),
+    hasMinutes(what) && versionInName(record, isRedacted(format), t),
     (options.confidential || !isRedacted(format)) &&
       countConfidential(record) > 0 &&
       t('confidential').toLowerCase(),
   ];
   return `${parts.filter(Boolean).join(', ')}.${format}`;
+}
+
+function versionInName(record: MeetingRecord, isCopy: boolean, t: Translate): string {
+  const published = latestPublished(record);
+  if (!published) return t('fileDraft');
+  const { name, isAmended, publication } = published;
+  if (isAmended) return t('fileAmended', name);
+  if (isCopy && publication.frozen !== undefined) return t('fileWorkingCopy', name);
+  return publication.approval ? t('fileApproved', name) : `v${name}`;
 }

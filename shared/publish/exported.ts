@@ -13,6 +13,7 @@ export interface ExportWarning {
     | 'named-only'
     | 'recipient-left-out'
     | 'paper-unreadable'
+    | 'version-incomplete'
     | 'no-history';
   /** The character, or the name of the font, picture, file or person. */
   readonly subject: string;
@@ -36,6 +37,7 @@ const MESSAGES: Readonly<Record<ExportWarning['code'], MessageKey>> = {
   'named-only': 'publish.warning.namedOnly',
   'recipient-left-out': 'publish.warning.recipients',
   'paper-unreadable': 'publish.warning.pdfs',
+  'version-incomplete': 'publish.warning.versionIncomplete',
   'no-history': 'publish.warning.noHistory',
 };
 const MAX_NAMED = 12;

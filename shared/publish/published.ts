@@ -1,10 +1,13 @@
-// Whether the minutes are a version that people can refer to. A published record is not locked: that it changed since is
-// found from what it says, so nobody has to tell, and a change that is taken back is none.
+// Whether the minutes are a draft, published or approved. That they changed since is found from what they say, so nobody has
+// to tell, an edit that syncs late counts too, and a change that is taken back is none.
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MeetingRecord, Publication, RecordItem } from '../domain/meeting.ts';
 import { namesOfLines } from '../domain/registers/registers.ts';
+import { thaw } from '../domain/versions/frozen.ts';
+import { canonical, whatIsSaid } from '../domain/versions/said.ts';
+import { type ApprovedVersion, approvedVersions, versionsOf } from '../domain/versions/versions.ts';
 import { type Translate, translator } from './labels/labels.ts';
 import { hasMinutes, type PublishWhat } from './publish-options.ts';
 import { hiddenLines } from './without-confidential.ts';
@@ -12,20 +15,34 @@ import { hiddenLines } from './without-confidential.ts';
 export interface Published {
   /** From 1 on. */
   readonly version: number;
+  /** "2", "2b". */
+  readonly name: string;
   readonly publication: Publication;
   /** The record says something else by now. */
   readonly isAmended: boolean;
+  /** The version whose approval holds, which may be an earlier one. */
+  readonly approved: (ApprovedVersion & { readonly isAmended: boolean }) | null;
 }
 
 /** The latest version; `null` where the minutes are a draft. */
 export function latestPublished(record: MeetingRecord): Published | null {
-  const publication = record.publications.at(-1);
-  if (!publication) return null;
-  const isAmended = publication.seal !== sealRecord(record);
-  return { version: record.publications.length, publication, isAmended };
+  const latest = versionsOf(record.publications).at(-1);
+  if (!latest) return null;
+  const { number: version, name, publication } = latest;
+  const differs = (from: Publication): boolean => {
+    if (record.asVersion) return from !== publication;
+    const [frozen, stage] = [thaw(from), from.approval ? 'approved' : 'published'] as const;
+    if (!frozen) return from.seal !== sealRecord(record);
+    return whatIsSaid(frozen.record, stage) !== whatIsSaid(record, stage);
+  };
+  const approved = approvedVersions(record.publications).at(-1);
+  return {
+    ...{ version, name, publication, isAmended: differs(publication) },
+    approved: approved ? { ...approved, isAmended: differs(approved.publication) } : null,
+  };
 }
 
-/** What is kept of the record when it is published: what it says and, unless they are stored, its numbers. */
+/** What releases before 0.3 kept of a published record: its seal and, unless they are stored, its numbers. */
 export function publicationOf(record: MeetingRecord): Pick<Publication, 'seal' | 'lines' | 'hidden'> {
   const { publications, numbers } = record;
   const added = numbers ? [] : namesOfLines(record);
@@ -52,34 +69,17 @@ export function sealRecord({ meta, people, days, attendance, run, lateMarks = []
     title,
     blocks: blocks.map(({ confidential: _, ...block }) => ({ ...block, items: block.items.map(stored) })),
   }));
-  const said = plain({ title: meta.title, zone: meta.timeZone, present, days: agenda, attendance, run });
+  const said = canonical(
+    { title: meta.title, zone: meta.timeZone, present, days: agenda, attendance, run },
+    FOLLOWING,
+  );
   return bytesToHex(sha256(utf8ToBytes(JSON.stringify(said))));
 }
 
 /** Ids of lines are not words; the others are what becomes of a line later. */
 const FOLLOWING: readonly string[] = ['id', 'status', 'deferredTo', 'settled'];
 
-function plain(value: unknown): unknown {
-  if (Array.isArray(value)) return value.filter((entry) => !isProgress(entry)).map(plain);
-  if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value)
-    .filter(([name]) => !FOLLOWING.includes(name))
-    .map(([name, field]) => [name, plain(field)] as const)
-    .filter(([, field]) => !saysNothing(field))
-    .toSorted(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(fields);
-}
-
-function isProgress(entry: unknown): boolean {
-  return typeof entry === 'object' && entry !== null && 'type' in entry && entry.type === 'progressNote';
-}
-
-function saysNothing(field: unknown): boolean {
-  if (typeof field === 'object' && field !== null) return Object.keys(field).length === 0;
-  return field === null || field === '' || field === false;
-}
-
-/** What a copy calls itself. */
+/** What a copy calls itself. Only a stored version is exactly "version 2": the meeting itself takes task updates. */
 export function statusWords(
   meeting: MeetingRecord,
   what: PublishWhat,
@@ -87,5 +87,11 @@ export function statusWords(
 ): string {
   if (!hasMinutes(what)) return t(what);
   const published = latestPublished(meeting);
-  return published ? t(published.isAmended ? 'amended' : 'version', published.version) : t('draft');
+  if (!published) return t('draft');
+  const { name, publication, isAmended, approved } = published;
+  if (meeting.asVersion) return t(publication.approval ? 'approvedVersion' : 'version', name);
+  if (approved?.isAmended) return t('amendedSinceApproval', approved.name);
+  if (isAmended && !approved) return t('amended', name);
+  if (publication.frozen === undefined) return t('version', name);
+  return approved ? t('approvedWorkingCopy', approved.name) : t('workingCopy', name);
 }

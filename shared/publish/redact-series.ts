@@ -1,12 +1,12 @@
 // What a copy keeps of the series and of the stored numbers. Part of redact.ts.
 
-import type { NextMeetingId } from '../domain/ids.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { agendaItems } from '../domain/plan/find-item.ts';
 import { numberText } from '../domain/registers/line-numbers.ts';
 import { namesOfLines, numbersOfLines } from '../domain/registers/registers.ts';
 import { nextDate } from '../domain/series/series-schedule.ts';
 import type { Instant } from '../domain/time.ts';
+import { BY_RULE } from '../domain/versions/frozen.ts';
 import type { PublishOptions } from './publish-options.ts';
 
 /** `cut` is what remains of `whole`. The review goes with its item, and no number tells of a line that was left out. */
@@ -25,7 +25,7 @@ export function redactSeries(
   );
   return {
     ...record,
-    ...(dates && { next: [{ id: 'by-rule' as NextMeetingId, title: '', dates, mode: '', note: '' }] }),
+    ...(dates && { next: [{ id: BY_RULE, title: '', dates, mode: '', note: '' }] }),
     ...(agendaItems(cut.days).some(({ id }) => id === review?.item) && review && { review }),
     ...(kept.length > 0 && { numbers: kept }),
   };

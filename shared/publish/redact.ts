@@ -17,6 +17,7 @@ import type { Schedule } from '../domain/series/from-series.ts';
 import { scheduleOf } from '../domain/series/series-schedule.ts';
 import { parseTracker, type Tracker } from '../domain/tickets/tracker.ts';
 import type { TimeZone } from '../domain/time.ts';
+import { type ApprovedVersion, approvedVersions } from '../domain/versions/versions.ts';
 import { LINE_KINDS } from '../text/line-kinds.ts';
 import type { RichBlock } from '../text/rich-text.ts';
 import { cutRecord } from './cut-record.ts';
@@ -30,6 +31,13 @@ import { countConfidential, withoutConfidential } from './without-confidential.t
 import { withoutInvites } from './without-invites.ts';
 
 export { statusWords };
+
+/** A line of approved minutes that reads differently now. '' where it is new, or gone. */
+export interface Amendment {
+  readonly place: string;
+  readonly before: string;
+  readonly after: string;
+}
 
 export interface Copy {
   /** What the reader may see. It has no e-mail addresses. */
@@ -47,6 +55,11 @@ export interface Copy {
   readonly status: string;
   /** What the options removed, in words. Confidential items are not mentioned; confidential tasks of the review are counted. */
   readonly leftOut: readonly string[];
+  readonly approved: Pick<ApprovedVersion, 'name' | 'approval'> | null;
+  /** Added by versions/amendments.ts. */
+  readonly amendments: readonly Amendment[];
+  /** What a stored version has lost since it was published, in sentences. */
+  readonly versionNotes: readonly string[];
   /** How many confidential tasks the review lacks. */
   readonly withheldTasks: number;
   /** False where items or days were removed. */
@@ -83,7 +96,10 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
   const locale =
     language === 'en' && options.region?.dateOrder === 'month-first' ? 'en-US' : LOCALES[language];
   const t = translator(language, locale);
-  const disputed = labelDisputes(meeting, language);
+  const { asVersion: _, withheldTasks: __, ...own } = meeting;
+  const publications = own.publications.map(({ frozen: _, withheld: __, approval: ___, ...each }) => each);
+  const disputed = labelDisputes({ ...own, publications }, language);
+  const approved = hasMinutes(options.what) ? approvedVersions(meeting.publications).at(-1) : undefined;
   const labelled = withoutInvites(disputed);
   const isConfidential = options.confidential && countConfidential(meeting) > 0;
   const status = options.status ?? statusWords(meeting, options.what, t);
@@ -129,6 +145,9 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
       ...(whole === labelled ? [] : [t('omitDialIn')]),
       ...(labelled === disputed && withoutInvites(typed) === typed ? [] : [t('omitInvites')]),
     ],
+    approved: approved ? { name: approved.name, approval: approved.approval } : null,
+    amendments: [],
+    versionNotes: lossesOf(meeting, options).map((label) => t(label)),
     withheldTasks: withheld,
     hasAllItems: open === whole && record.days.length === whole.days.length,
     pictures: open.attachments.filter(({ id }) => shown.has(id)),
@@ -147,6 +166,17 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
     lineNumber: (line) => lineNumbers.get(line) ?? '0',
     decisionNumber: (id) => decisionNumbers.get(id) ?? null,
   };
+}
+
+export function lossesOf(
+  { asVersion }: MeetingRecord,
+  { confidential }: PublishOptions,
+): readonly ('versionWithheld' | 'versionErased')[] {
+  const isWithheld = asVersion?.isWithheld || (asVersion?.isMarked && !confidential);
+  return [
+    ...(isWithheld ? ['versionWithheld' as const] : []),
+    ...(asVersion?.isErased ? ['versionErased' as const] : []),
+  ];
 }
 
 /** The meeting as a web page or a PDF carries it: without the fields and people that those do not print. */

@@ -33,9 +33,11 @@ import {
 } from './markdown/markdown-days.ts';
 import { renderReview } from './markdown/markdown-review.ts';
 import { renderRichMarkdown } from './markdown/markdown-rich.ts';
+import { renderStanding } from './markdown/markdown-standing.ts';
 import { escapeLineStart, fieldText, linkedText } from './markdown/markdown-text.ts';
 import { hasMinutes, type PublishOptions } from './publish-options.ts';
-import { type Copy, redact } from './redact.ts';
+import type { Copy } from './redact.ts';
+import { redactWithAmendments } from './versions/amendments.ts';
 
 const markOf = (version: number): string => `<!-- quorum.meeting ${version} -->`;
 export const MARKDOWN_MARK: string = markOf(1);
@@ -46,7 +48,7 @@ interface Scene extends MarkdownScene {
 }
 
 export function renderMarkdown(record: MeetingRecord, options: PublishOptions): string {
-  return writeMarkdown(redact(record, options));
+  return writeMarkdown(redactWithAmendments(record, options));
 }
 
 export function writeMarkdown(copy: Copy): string {
@@ -72,6 +74,7 @@ export function writeMarkdown(copy: Copy): string {
     `${markOf(markdownFormatVersion(record))}\n# ${fieldText(record.meta.title) || 'Untitled meeting'}`,
     `*${fieldText(copy.status)}, ${stampWords(options.now, copy.zone, copy.locale)}*`,
     renderFacts(context, scene),
+    renderStanding(context),
     titled('## Ways to join', record.logistics.map(renderWay)),
     renderPeople(record, scene),
     ...record.days.map((day) => renderDayMarkdown(day, copy.days.get(day.id)?.number ?? 0, scene)),

@@ -3,8 +3,9 @@
 import type { MeetingRecord } from '../domain/meeting.ts';
 import { layOut } from './build-printable.ts';
 import { isExtract, type PublishOptions } from './publish-options.ts';
-import { type Copy, embeddedRecord, redact } from './redact.ts';
+import { type Copy, embeddedRecord } from './redact.ts';
 import { type HtmlOptions, renderHtml } from './render-html.ts';
+import { redactWithAmendments } from './versions/amendments.ts';
 import { writeMeetingJson } from './write-meeting-json.ts';
 
 export function renderWebPage(
@@ -12,7 +13,7 @@ export function renderWebPage(
   options: PublishOptions,
   html: Pick<HtmlOptions, 'fontCss'> = {},
 ): string {
-  return writeWebPage(redact(record, options), html);
+  return writeWebPage(redactWithAmendments(record, options), html);
 }
 
 export function writeWebPage(copy: Copy, html: Pick<HtmlOptions, 'fontCss'> = {}): string {

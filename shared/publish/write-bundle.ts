@@ -1,5 +1,6 @@
 import { strToU8, type Zippable, zipSync } from 'fflate';
 import type { MeetingRecord } from '../domain/meeting.ts';
+import { keptFiles } from '../domain/versions/frozen.ts';
 import { writeMeetingJson } from './write-meeting-json.ts';
 
 /** Zip keeps wall time and has no zone: the local date is the same bytes everywhere. */
@@ -18,7 +19,7 @@ export function attachmentEntry(sha256: string): string {
  */
 export function writeBundle(record: MeetingRecord, attachments: ReadonlyMap<string, Uint8Array>): Uint8Array {
   const entries: Zippable = { [MEETING_ENTRY]: strToU8(writeMeetingJson(record)) };
-  const listed = new Set(record.attachments.map((attachment) => attachment.sha256));
+  const listed = new Set(keptFiles(record).map((attachment) => attachment.sha256));
   const kept = [...attachments].filter(([hash]) => listed.has(hash)).sort(([a], [b]) => (a < b ? -1 : 1));
   for (const [hash, bytes] of kept) entries[attachmentEntry(hash)] = [bytes, { level: 0 }];
   return zipSync(entries, { level: 6, mtime: ENTRY_DATE });

@@ -51,6 +51,8 @@ export function writeMeetingJson(record: MeetingRecord): string {
     review: record.review,
     schedule: record.schedule,
     lateMarks: record.lateMarks,
+    approved: record.approved,
+    withheldTasks: record.withheldTasks,
   };
   return `${JSON.stringify(file, null, 2)}\n`;
 }
@@ -179,4 +181,15 @@ const ATTACHMENT: FieldOrder<Attachment> = {
 };
 const NEXT: FieldOrder<NextMeeting> = { id: 1, title: 1, dates: 1, mode: 1, note: 1 };
 const NUMBER: FieldOrder<SentNumber> = { line: 1, number: 1, at: 1, day: 1 };
-const PUBLICATION: FieldOrder<Publication> = { id: 1, at: 1, by: 1, seal: 1, lines: 1, hidden: 1 };
+const PUBLICATION: FieldOrder<Publication> = {
+  id: 1,
+  at: 1,
+  by: 1,
+  seal: 1,
+  lines: 1,
+  hidden: 1,
+  number: 1,
+  approval: 1,
+  withheld: 1,
+  frozen: 1,
+};

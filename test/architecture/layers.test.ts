@@ -20,6 +20,13 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'shared/text': ['shared/domain', 'shared/base'],
   'shared/doc': ['shared/domain', 'shared/text', 'shared/base'],
   'shared/publish': ['shared/domain', 'shared/text', 'shared/base'],
+  // A stored version is validated as a meeting's JSON is.
+  'shared/publish/versions/open-version.ts': [
+    'shared/publish',
+    'shared/import/formats/quorum/meeting-schema.ts',
+    'shared/domain',
+    'shared/base',
+  ],
   'shared/import': ['shared/domain', 'shared/text', 'shared/base'],
   'shared/ipc': ['shared/base'],
   'shared/relay': ['shared/invite', 'shared/base'],

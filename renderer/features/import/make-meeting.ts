@@ -4,6 +4,7 @@ import { mediaType } from '../../../shared/domain/files/file-kinds.ts';
 import { IMPORT_SOURCE } from '../../../shared/domain/files/import-source.ts';
 import type { AttachmentId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { Attachment, MeetingMeta, MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { keptFiles } from '../../../shared/domain/versions/frozen.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { applyHistory } from '../../session/library/file-sync/apply-history.ts';
@@ -50,7 +51,7 @@ function withoutSeries({ seriesId: _, occurrence: __, repeat: ___, ...meta }: Me
 }
 
 export async function keepAttachments(shelf: MeetingShelf, opened: OpenedMeeting): Promise<void> {
-  for (const { name, sha256 } of opened.record.attachments) {
+  for (const { name, sha256 } of keptFiles(opened.record)) {
     const bytes = opened.attachments.get(sha256 ?? '');
     if (bytes) await keep(shelf, name, bytes);
   }

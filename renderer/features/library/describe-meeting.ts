@@ -30,7 +30,7 @@ export function stateOf(
 function isPublishingDue({ isOver, seriesId }: MeetingSummary, listed: readonly MeetingSummary[]): boolean {
   if (!isOver || !seriesId) return false;
   return listed.some(
-    (other) => other.seriesId === seriesId && (other.minutes === 'published' || other.minutes === 'amended'),
+    (other) => other.seriesId === seriesId && other.minutes !== 'none' && other.minutes !== 'draft',
   );
 }
 
@@ -39,6 +39,8 @@ const MINUTES_TONES: Readonly<Record<MeetingSummary['minutes'], Tone>> = {
   draft: 'neutral',
   published: 'ok',
   amended: 'warn',
+  approved: 'ok',
+  approvedAmended: 'warn',
 };
 
 /** "6 items, 3 actions, 1 decision"; after a meeting how many actions are done. */

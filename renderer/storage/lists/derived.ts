@@ -9,6 +9,7 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { type Passage, passagesOf } from '../../../shared/domain/search/passages.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
+import { keptFiles } from '../../../shared/domain/versions/frozen.ts';
 import type { LibraryDb, SummaryRow } from '../library-db.ts';
 import { buildFacts, type MeetingFacts } from './meeting-summary.ts';
 
@@ -21,7 +22,7 @@ export interface Derived {
 }
 
 /** Goes up when what is derived changes its form: everything that was kept in another form is made anew. */
-export const DERIVED_FORM = 13;
+export const DERIVED_FORM = 14;
 
 export function derive(id: MeetingId, doc: Y.Doc, updatedAt: Instant): Derived {
   const record = readRecord(doc);
@@ -33,9 +34,9 @@ export function derive(id: MeetingId, doc: Y.Doc, updatedAt: Instant): Derived {
   };
 }
 
-/** Content hashes of the files that a meeting lists. */
-export function filesOf({ attachments }: Pick<MeetingRecord, 'attachments'>): readonly string[] {
-  return attachments.flatMap(({ sha256 }) => sha256 ?? []);
+/** Content hashes of the files that a meeting or its published versions list. */
+export function filesOf(meeting: Pick<MeetingRecord, 'attachments' | 'publications'>): readonly string[] {
+  return keptFiles(meeting).flatMap(({ sha256 }) => sha256 ?? []);
 }
 
 /** The tables that `putDerived` writes, for a transaction around it. */

@@ -44,8 +44,8 @@ export interface MeetingSummary extends SeriesFacts {
   readonly waiting: boolean;
 }
 
-/** `amended`: changed since they were published. */
-export type MinutesState = 'none' | 'draft' | 'published' | 'amended';
+/** `amended`: changed since they were published. `approvedAmended`: since they were approved. */
+export type MinutesState = 'none' | 'draft' | 'published' | 'amended' | 'approved' | 'approvedAmended';
 
 /** What runs now, with all that a clock and a day line need. */
 export interface LiveItem {
@@ -102,6 +102,7 @@ export function buildFacts(id: MeetingId, record: MeetingRecord, updatedAt: Inst
 
 function minutesState(record: MeetingRecord): MinutesState {
   const published = latestPublished(record);
+  if (published?.approved) return published.approved.isAmended ? 'approvedAmended' : 'approved';
   if (published) return published.isAmended ? 'amended' : 'published';
   return agendaItems(record.days).some((item) => plainText(item.minutes).trim() !== '') ? 'draft' : 'none';
 }

@@ -1,7 +1,10 @@
 import type * as Y from 'yjs';
 import type { NewId, PublicationId } from '../../domain/ids.ts';
 import type { Publication } from '../../domain/meeting.ts';
+import type { Approval } from '../../domain/versions/version-facts.ts';
 import { addEntity, command, setMembers } from '../entity.ts';
+import { readMeeting } from '../read-meeting.ts';
+import { entityOf } from '../schema.ts';
 
 /** Declares the minutes, as they are now, the next version; what is kept of them: shared/publish/published.ts. */
 export function publishMinutes(
@@ -16,4 +19,21 @@ export function publishMinutes(
     setMembers(publication, 'hidden', hidden);
   });
   return id;
+}
+
+export function approveMinutes(doc: Y.Doc, version: PublicationId, approval: Approval): boolean {
+  if (!readMeeting(doc).publications.some(({ id }) => id === version)) return false;
+  command(doc, () => entityOf(doc, 'publications', version)?.set('approval', { ...approval }));
+  return true;
+}
+
+/** Two people may have recorded one approval apart, each on a version of their own: it goes from both. */
+export function withdrawApproval(doc: Y.Doc, { meeting, date }: Approval): boolean {
+  const versions = readMeeting(doc).publications.filter(
+    ({ approval }) => approval?.meeting === meeting && (meeting !== null || approval.date === date),
+  );
+  command(doc, () => {
+    for (const { id } of versions) entityOf(doc, 'publications', id)?.delete('approval');
+  });
+  return versions.length > 0;
 }

@@ -18,6 +18,7 @@ import { parseRecurrence } from '../../domain/series/recurrence.ts';
 import type { SeriesFacts } from '../../domain/series/series-plan.ts';
 import { hoursOf } from '../../domain/series/series-schedule.ts';
 import { isReviewItem } from '../../domain/series/standing.ts';
+import { approvedVersions } from '../../domain/versions/versions.ts';
 import { isDerivedClient } from '../derived-writes.ts';
 import { readRoster } from '../people/read-claims.ts';
 import { readRecord } from '../record.ts';
@@ -70,6 +71,13 @@ export function readRegister(
     ownSeries: record.meta.series,
     isOver,
     isFinal: isOver || record.publications.length > 0,
+    ...(record.publications.length > 0 && {
+      isPublished: true,
+      approvals: approvedVersions(record.publications).map(({ name, approval }) => ({
+        ...approval,
+        version: name,
+      })),
+    }),
     topics: readTopics(doc, record, run),
     review: readReview(doc),
     ...(ticketCache.length > 0 && { ticketCache }),

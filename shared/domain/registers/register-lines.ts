@@ -16,6 +16,7 @@ import type { DayHours } from '../series/from-series.ts';
 import type { SeriesFacts } from '../series/series-plan.ts';
 import type { TicketDetails } from '../tickets/ticket-details.ts';
 import type { CalendarDate, Duration, TimeZone } from '../time.ts';
+import type { Approval } from '../versions/version-facts.ts';
 import type { VotingRules } from '../voting/rules.ts';
 import { type LineNumber, numberText } from './line-numbers.ts';
 import { collectRegisters, itemNumbers, plainText, progressNotes } from './registers.ts';
@@ -132,6 +133,9 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts {
   readonly isOver?: boolean;
   /** It is over or published: its review is what it has recorded. */
   readonly isFinal?: boolean;
+  /** Of its minutes, oldest first. */
+  readonly approvals?: readonly (Approval & { readonly version: string })[];
+  readonly isPublished?: boolean;
   readonly claims?: Claims;
   readonly ticketCache?: readonly TicketDetails[];
   readonly topics?: readonly TopicLine[];

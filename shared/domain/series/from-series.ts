@@ -9,6 +9,16 @@ export interface FromSeries {
   readonly schedule?: Schedule;
   /** Items that are confidential in this export only, through an earlier meeting. */
   readonly lateMarks?: readonly ItemId[];
+  /** The minutes that were approved in this meeting. */
+  readonly approved?: readonly ApprovedMinutes[];
+  /** Tasks that a published version reviews, and that are confidential by now. */
+  readonly withheldTasks?: readonly string[];
+}
+
+export interface ApprovedMinutes {
+  /** Of their meeting. */
+  readonly day: CalendarDate;
+  readonly version: string;
 }
 
 export interface ExportedReview {

@@ -8,6 +8,7 @@ import { agendaItems } from '../plan/find-item.ts';
 import { originOf } from '../registers/references.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import type { CalendarDate } from '../time.ts';
+import { approvedIn, withheldTasks } from './approvals.ts';
 import type { ExportedTask, NamedPerson } from './from-series.ts';
 import { lateMarks } from './late-marks.ts';
 import { advance, formatRecurrence } from './recurrence.ts';
@@ -32,12 +33,15 @@ export function withSeries(
   const schedule = scheduleOfSeries(own, series);
   const repeat = repeatOf(series, schedule?.meetings.find(({ isOwn }) => isOwn)?.date ?? own.occurrence);
   const tracker = series.document?.tracker;
+  const [approved, withheld] = [approvedIn(own, series), withheldTasks(record, series)];
   return {
     ...result,
     meta: { ...record.meta, ...(repeat && { repeat }), ...(tracker !== undefined && { tracker }) },
     ...(item &&
       tasks.length + missing > 0 && { review: { item: item.id, tasks: tasks.map(exported), missing } }),
     ...(schedule && { schedule }),
+    ...(approved.length > 0 && { approved }),
+    ...(withheld.length > 0 && { withheldTasks: withheld }),
   };
 }
 

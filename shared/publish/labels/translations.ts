@@ -3,8 +3,10 @@
 
 import type { Translations } from '../../domain/language.ts';
 import { LINE_KINDS } from '../../text/line-kinds.ts';
+import { VERSION_LABELS } from './version-labels.ts';
 
 export const TRANSLATIONS = {
+  ...VERSION_LABELS,
   minutes: ['Minutes', 'Protokoll', 'Procès-verbal', 'Acta'],
   agenda: ['Agenda', 'Tagesordnung', 'Ordre du jour', 'Orden del día'],
   pack: ['Meeting pack', 'Sitzungsmappe', 'Dossier de séance', 'Documentación de la reunión'],

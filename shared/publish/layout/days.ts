@@ -23,6 +23,7 @@ import type { Block, HeadingBlock, Row, Span } from './model.ts';
 import { reviewBlocks } from './review.ts';
 import { createTextLayout, type PlacedLines } from './rich-text.ts';
 import { moderatorsOf } from './roles.ts';
+import { approvedNotes } from './standing.ts';
 import { ticketSpans } from './tickets.ts';
 import { dayName, dayTimes, formatSpan, itemTimes } from './times.ts';
 
@@ -188,7 +189,10 @@ function textsOf(item: RecordItem, level: number, context: Context, lines: Place
   const { t, record, options } = context;
   const text = createTextLayout(context, lines, item, level);
   const preparation = text.blocks(item.prep);
-  const review = reviewBlocks(item.id, context, lines);
+  const review = [
+    ...reviewBlocks(item.id, context, lines),
+    ...approvedNotes(item.id, context).flatMap((note) => paragraph(note)),
+  ];
   const minutes = text.blocks(item.minutes);
   const files = record.attachments.filter((file) => file.item === item.id).map(({ name }) => name);
   const boxed: Block = {

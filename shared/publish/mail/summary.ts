@@ -10,6 +10,7 @@ import type { Span } from '../layout/model.ts';
 import { registersOf } from '../layout/registers.ts';
 import { reviewBlocks, unlistedWords } from '../layout/review.ts';
 import type { PlacedLines } from '../layout/rich-text.ts';
+import { approvedNotes, standingNotes } from '../layout/standing.ts';
 import { meetingDates } from '../layout/times.ts';
 import { hasMinutes, isExtract } from '../publish-options.ts';
 import type { Copy } from '../redact.ts';
@@ -35,6 +36,9 @@ export function summarize(copy: Copy): Summary {
       : joinFacts(context);
   const head = [
     joined(' · ', [status, subtitleOf(context)]),
+    ...[...standingNotes({ ...context, amendments: [] }), ...approvedNotes('anywhere', context)].map((note) =>
+      spans(note),
+    ),
     ...facts.filter(([, value]) => value.length > 0).map(([label, value]) => spans(`${t(label)}: `, value)),
     ...(options.what === 'decisions' ? [] : unlistedWords(context).map((line) => spans(line))),
   ];

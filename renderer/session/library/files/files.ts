@@ -5,6 +5,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createDisposer, type Dispose } from '../../../../shared/base/disposer.ts';
 import { isSha256, MAX_MEETING_FILES } from '../../../../shared/domain/files/file-pieces.ts';
 import type { Attachment, Meeting } from '../../../../shared/domain/meeting.ts';
+import { keptFiles } from '../../../../shared/domain/versions/frozen.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { KeptFiles } from '../../../storage/files/kept-files.ts';
 import type { MeetingShelf } from '../../../storage/files/meeting-files.ts';
@@ -158,10 +159,10 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
     show();
   };
 
-  const follow = ({ attachments }: Meeting) => {
+  const follow = (state: Meeting) => {
     const before = [...listed.keys()].join();
     listed = new Map(
-      attachments.flatMap((file) => (file.sha256 && isSha256(file.sha256) ? [[file.sha256, file]] : [])),
+      keptFiles(state).flatMap((file) => (file.sha256 && isSha256(file.sha256) ? [[file.sha256, file]] : [])),
     );
     if ([...listed.keys()].join() === before) return update();
     offKept();
@@ -181,7 +182,7 @@ export function followFiles({ shelf, meeting, memory, keeper }: FilesOptions): F
 
   off.add(
     meeting.subscribe((next, before) => {
-      if (next.attachments !== before.attachments) follow(next);
+      if (next.attachments !== before.attachments || next.publications !== before.publications) follow(next);
     }),
   );
   // Receipts of devices that sync in the background arrive in the room's memory.

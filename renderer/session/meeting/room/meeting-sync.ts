@@ -4,6 +4,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createDisposer } from '../../../../shared/base/disposer.ts';
 import type { Meeting } from '../../../../shared/domain/meeting.ts';
+import { keptFiles } from '../../../../shared/domain/versions/frozen.ts';
 import { message, UserError } from '../../../../shared/i18n/message.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type Invite, MAX_TITLE, SECRET_LENGTH } from '../../../../shared/invite/invite.ts';
@@ -67,7 +68,7 @@ export function openSync(services: SyncServices, options: SyncOptions): SessionS
   const files = followFiles({ shelf: library.shelf(id), meeting, memory, keeper });
   off.add(files.dispose);
   const unsentFiles = (): number | null =>
-    countUnsentFiles(meeting.getState().attachments, files.files.states.getState());
+    countUnsentFiles(keptFiles(meeting.getState()), files.files.states.getState());
   const monitor = createStatusMonitor({
     doc,
     me,

@@ -113,8 +113,9 @@ export function readMeetingMarkdown(
   };
 }
 
-/** The last one is derived: what was planned comes back with the items. */
+/** The first and the last are derived: what was planned comes back with the items. */
 const KNOWN = [
+  'Status',
   'Ways to join',
   'People',
   'Proposals',

@@ -6,6 +6,7 @@ import { COMMENT_ACTIONS, MAX_COMMENT } from '../../../domain/comments/comment.t
 import { LANGUAGES } from '../../../domain/language.ts';
 import { isLineName, NUMBER_TEXT } from '../../../domain/registers/line-numbers.ts';
 import { trackerLine } from '../../../domain/tickets/tracker.ts';
+import { MAX_FROZEN } from '../../../domain/versions/frozen.ts';
 import type { VotingRules } from '../../../domain/voting/rules.ts';
 import { isVotingRules } from '../../../text/result-attr.ts';
 import { checkRichDoc } from '../../../text/rich-text-check.ts';
@@ -195,7 +196,13 @@ const next = v.object({ id, title: text, dates: text, mode: text, note: text });
 
 const lineName = v.pipe(v.string(), v.check(isLineName, 'invalid line name'));
 const lines = v.optional(v.pipe(v.array(lineName), v.maxLength(MOST_ENTRIES)), []);
-const publication = v.object({ id, at: instant, by: text, seal: text, lines, hidden: lines });
+const publication = v.object({
+  ...{ id, at: instant, by: text, seal: text, lines, hidden: lines },
+  number: v.exactOptional(v.pipe(whole, v.minValue(1))),
+  frozen: v.exactOptional(v.pipe(v.string(), v.maxLength(MAX_FROZEN))),
+  withheld: v.exactOptional(ids),
+  approval: v.exactOptional(v.object({ at: instant, by: text, date, meeting: v.nullable(id) })),
+});
 const number = v.pipe(v.string(), v.regex(NUMBER_TEXT, 'invalid line number'));
 const sent = v.object({ line: lineName, number, at: instant, day: v.nullable(date) });
 

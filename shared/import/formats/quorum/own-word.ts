@@ -21,7 +21,7 @@ const CONTENTS = /<h2>[^<]*<\/h2>(?:<nav>.*?<\/nav>)+/s;
 const LINK_NOTE = /(?<=<a href="[^#][^>]*>(?:(?!<\/a>).){1,500}<\/a>)<sup>\d{1,3}<\/sup>/g;
 const ITEM_NUMBER = /<a id="item_\d+"><\/a>\d+(?= )/g;
 const SUMMARY =
-  /<h2><a id="(decisions|actions|questions|topics|cancelled|planned_actual|approval)"><\/a>([^<]*)<\/h2><table>(<thead>.*?<\/thead>)?(.*?)<\/table>/gs;
+  /<h2><a id="(decisions|actions|questions|topics|cancelled|planned_actual|approval|amendments)"><\/a>([^<]*)<\/h2><table>(<thead>.*?<\/thead>)?(.*?)<\/table>/gs;
 const ACTION =
   /(<p>)?(?:<a id="\w+"><\/a>)*([☐☑☒]) (?:<a id="\w+"><\/a>)*<strong>A\d+[b-z]*<\/strong> (?:<strong>([^<]*):<\/strong> )?(.*?)(?:<\/p>|(?=<\/li>|<[uo]l>))/gs;
 /** A task of an earlier meeting. It comes back as text, or it would be counted twice. */
@@ -51,7 +51,9 @@ export function withoutRepeats(html: string): { html: string; findings: Finding[
     .replace(SUMMARY, (whole, id: string, title: string, head = '', body: string) => {
       const rows = body.match(/<tr>.*?<\/tr>/gs) ?? [];
       // A row that somebody added in Word links to nothing.
-      const added = ['planned_actual', 'approval'].includes(id) ? [] : rows.filter((row) => !isRepeat(row));
+      const added = ['planned_actual', 'approval', 'amendments'].includes(id)
+        ? []
+        : rows.filter((row) => !isRepeat(row));
       if (added.length === rows.length) return whole;
       findings.push(createFinding('furniture', null, title, message('import.finding.ownSummary')));
       return added.length === 0 ? '' : `<h2>${title}</h2><table>${head}${added.join('')}</table>`;

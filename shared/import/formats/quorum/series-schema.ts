@@ -38,4 +38,6 @@ export const seriesFields = {
   review: v.exactOptional(review),
   schedule: v.exactOptional(schedule),
   lateMarks: v.exactOptional(many(id)),
+  approved: v.exactOptional(many(v.object({ day: date, version: text }))),
+  withheldTasks: v.exactOptional(many(id)),
 };

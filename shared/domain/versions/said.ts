@@ -1,0 +1,69 @@
+// What the minutes say, as opposed to what follows the meeting: work on tasks, files, proposals, comments, next meetings.
+
+import { mapBlocks } from '../../text/map-blocks.ts';
+import type { RichBlock } from '../../text/rich-text.ts';
+import type { MeetingRecord, RecordItem } from '../meeting.ts';
+
+/** Before approval, a new owner or due date corrects the minutes. After it, that is work on the task too. */
+export type Stage = 'published' | 'approved';
+
+export function withoutTaskWork(record: MeetingRecord, stage: Stage): MeetingRecord {
+  const line = (block: RichBlock): RichBlock =>
+    block.type === 'actionItem'
+      ? {
+          ...block,
+          attrs: {
+            ...block.attrs,
+            ...{ status: 'open', deferredTo: null },
+            ...(stage === 'approved' && { assignees: [], helpers: [], due: null }),
+          },
+          content: block.content.filter(({ type }) => type !== 'progressNote'),
+        }
+      : block.type === 'remark'
+        ? { ...block, attrs: { ...block.attrs, settled: false } }
+        : block;
+  return mapItems(record, (item) => ({
+    ...item,
+    prep: mapBlocks(item.prep, line),
+    minutes: mapBlocks(item.minutes, line),
+  }));
+}
+
+/** Items and their slots. */
+export function mapItems(record: MeetingRecord, map: (item: RecordItem) => RecordItem): MeetingRecord {
+  const each = (item: RecordItem): RecordItem => map({ ...item, slots: item.slots.map(each) });
+  const days = record.days.map((day) => ({
+    ...day,
+    blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(each) })),
+  }));
+  return { ...record, days };
+}
+
+/** Equal for two records that say the same. Marking something confidential changes who may read it, not what it says. */
+export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
+  const { meta, logistics, people, days, attendance, run } = withoutTaskWork(record, stage);
+  const held = JSON.stringify([days, attendance, run]);
+  const named = people
+    .filter(({ id, kind, apology }) => kind !== 'named' || apology !== null || held.includes(`"${id}"`))
+    .map((person) => ({ ...person, email: '', timeZone: null }));
+  const said = { title: meta.title, zone: meta.timeZone, logistics, named, days, attendance, run };
+  return JSON.stringify(canonical(said, ['id', 'confidential']));
+}
+
+/** With sorted keys, and without progress notes, `ignored` fields and those that say nothing. */
+export function canonical(value: unknown, ignored: readonly string[]): unknown {
+  if (Array.isArray(value))
+    return value.filter((entry) => entry?.type !== 'progressNote').map((entry) => canonical(entry, ignored));
+  if (typeof value !== 'object' || value === null) return value;
+  const fields = Object.entries(value)
+    .filter(([name]) => !ignored.includes(name))
+    .map(([name, field]) => [name, canonical(field, ignored)] as const)
+    .filter(([, field]) => !saysNothing(field))
+    .toSorted(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(fields);
+}
+
+function saysNothing(field: unknown): boolean {
+  if (typeof field === 'object' && field !== null) return Object.keys(field).length === 0;
+  return field === null || field === '' || field === false;
+}

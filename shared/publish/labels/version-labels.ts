@@ -1,0 +1,88 @@
+// The labels of versions and their approval. Part of translations.ts.
+
+import type { Translations } from '../../domain/language.ts';
+
+export const VERSION_LABELS = {
+  workingCopy: [
+    'Minutes, working copy of version {0}',
+    'Protokoll, Arbeitskopie von Version {0}',
+    'Procès-verbal, copie de travail de la version {0}',
+    'Acta, copia de trabajo de la versión {0}',
+  ],
+  approvedVersion: [
+    'Approved minutes, version {0}',
+    'Genehmigtes Protokoll, Version {0}',
+    'Procès-verbal approuvé, version {0}',
+    'Acta aprobada, versión {0}',
+  ],
+  approvedWorkingCopy: [
+    'Approved minutes, working copy of version {0}',
+    'Genehmigtes Protokoll, Arbeitskopie von Version {0}',
+    'Procès-verbal approuvé, copie de travail (v{0})',
+    'Acta aprobada, copia de trabajo de la versión {0}',
+  ],
+  amendedSinceApproval: [
+    'Minutes, amended since approved version {0}',
+    'Protokoll, geändert seit genehmigter Version {0}',
+    'Procès-verbal, modifié depuis l’approbation (v{0})',
+    'Acta, modificada desde la versión aprobada {0}',
+  ],
+  fileApproved: ['v{0} approved', 'v{0} genehmigt', 'v{0} approuvé', 'v{0} aprobada'],
+  fileWorkingCopy: [
+    'v{0} working copy',
+    'v{0} Arbeitskopie',
+    'v{0} copie de travail',
+    'v{0} copia de trabajo',
+  ],
+  approvedInMeeting: [
+    'Version {0} was approved at the meeting of {1}.',
+    'Version {0} wurde in der Sitzung vom {1} genehmigt.',
+    'La version {0} a été approuvée à la réunion du {1}.',
+    'La versión {0} se aprobó en la reunión del {1}.',
+  ],
+  approvedOnDate: [
+    'Version {0} was approved on {1}.',
+    'Version {0} wurde am {1} genehmigt.',
+    'La version {0} a été approuvée le {1}.',
+    'La versión {0} se aprobó el {1}.',
+  ],
+  recordedBy: ['Recorded by {0}.', 'Festgehalten von {0}.', 'Consigné par {0}.', 'Registrado por {0}.'],
+  hasAmendments: [
+    'This copy has later amendments, which are listed in it.',
+    'Diese Fassung enthält spätere Änderungen, die darin aufgeführt sind.',
+    'Cet exemplaire comporte des modifications ultérieures, qui y sont listées.',
+    'Esta copia tiene modificaciones posteriores, que se enumeran en ella.',
+  ],
+  minutesApproved: [
+    'The minutes of {0} (version {1}) were approved.',
+    'Das Protokoll vom {0} (Version {1}) wurde genehmigt.',
+    'Le procès-verbal du {0} (version {1}) a été approuvé.',
+    'Se aprobó el acta del {0} (versión {1}).',
+  ],
+  amendments: [
+    'Amendments since approval',
+    'Änderungen seit der Genehmigung',
+    'Modifications depuis l’approbation',
+    'Modificaciones desde la aprobación',
+  ],
+  asApproved: ['As approved', 'Genehmigt', 'Texte approuvé', 'Texto aprobado'],
+  asAmended: ['As amended', 'Geändert', 'Texte modifié', 'Texto modificado'],
+  otherAmendments: [
+    'Formatting, or parts that this copy does not show',
+    'Formatierung oder Teile, die diese Fassung nicht zeigt',
+    'Mise en forme, ou parties absentes de cet exemplaire',
+    'Formato, o partes que esta copia no muestra',
+  ],
+  versionWithheld: [
+    'Parts that were marked confidential after this version was published are left out.',
+    'Teile, die nach der Veröffentlichung dieser Version als vertraulich markiert wurden, sind ausgelassen.',
+    'Les parties marquées confidentielles après la publication de cette version sont omises.',
+    'Se omiten las partes marcadas como confidenciales después de publicar esta versión.',
+  ],
+  versionErased: [
+    'Text was erased from this version after it was published. It is shown as […].',
+    'Aus dieser Version wurde nach der Veröffentlichung Text entfernt. Er ist als […] dargestellt.',
+    'Du texte a été effacé de cette version après sa publication. Il est indiqué par […].',
+    'Se borró texto de esta versión después de publicarla. Aparece como […].',
+  ],
+} as const satisfies Record<string, Translations>;

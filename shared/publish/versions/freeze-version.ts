@@ -1,0 +1,42 @@
+// Makes the next version of a meeting: the record as it leaves the app, with all that its exports depend on.
+
+import type { Attachment, MeetingRecord, Publication } from '../../domain/meeting.ts';
+import { nextDate } from '../../domain/series/series-schedule.ts';
+import { BY_RULE, type Frozen, freeze, MAX_FROZEN } from '../../domain/versions/frozen.ts';
+import { nextVersion } from '../../domain/versions/versions.ts';
+import { message } from '../../i18n/message.ts';
+import { ExportError } from '../exported.ts';
+import { meetingLanguage } from '../labels/meeting-language.ts';
+import type { PublishOptions } from '../publish-options.ts';
+import { publicationOf } from '../published.ts';
+import { layoutOptions } from './layout-options.ts';
+
+export interface Publishing extends Pick<Frozen, 'taskItems' | 'erasures'> {
+  readonly by: string;
+  /** Of the minutes. `now` becomes the version's date. */
+  readonly options: PublishOptions;
+  readonly logo?: Attachment | undefined;
+}
+
+/** `record` has what it takes from its series. Throws an `ExportError` where it is too large. */
+export function freezeVersion(record: MeetingRecord, how: Publishing): Omit<Publication, 'id'> {
+  const { by, options, logo, ...rest } = how;
+  // The schedule grows with the series, and minutes print only one date of it.
+  const { schedule: _, withheldTasks: __, ...own } = record;
+  const dates = record.next.length === 0 && nextDate(record);
+  const frozen = freeze({
+    ...rest,
+    ...(logo && { logo }),
+    layout: layoutOptions(options),
+    record: {
+      ...own,
+      meta: { ...own.meta, language: meetingLanguage(record, options.fallbackLanguage) },
+      people: own.people.map((person) => ({ ...person, email: '' })),
+      comments: [],
+      next: dates ? [{ id: BY_RULE, title: '', dates, mode: '', note: '' }] : own.next,
+      publications: own.publications.map(({ frozen: _, withheld: __, ...each }) => ({ ...each, seal: '' })),
+    },
+  });
+  if (frozen.length > MAX_FROZEN) throw new ExportError(message('publish.error.versionTooLarge'));
+  return { at: options.now, by, ...publicationOf(record), number: nextVersion(record.publications), frozen };
+}

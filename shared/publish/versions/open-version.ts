@@ -1,0 +1,100 @@
+// A published version as a record that can be read, compared and exported. Its content came from a peer or a file.
+
+import * as v from 'valibot';
+import { fail, ok, type Result } from '../../base/result.ts';
+import type { Attachment, MeetingRecord, Publication } from '../../domain/meeting.ts';
+import { keptFiles, thaw } from '../../domain/versions/frozen.ts';
+import { approvedVersions, type NamedVersion, versionsOf } from '../../domain/versions/versions.ts';
+import { type Message, message } from '../../i18n/message.ts';
+import { meetingSchema } from '../../import/formats/quorum/meeting-schema.ts';
+import { defaultPublishOptions, type PublishOptions } from '../publish-options.ts';
+import { latestPublished } from '../published.ts';
+import { countConfidential } from '../without-confidential.ts';
+import { withLaterMarks, withoutDeletedSecrets, withoutMoved } from './later-marks.ts';
+import { layoutOptions } from './layout-options.ts';
+
+export interface OpenVersion {
+  /** For exports: with today's confidential marks. */
+  readonly record: MeetingRecord;
+  /** As it was published, for members. */
+  readonly original: MeetingRecord;
+  /** The publisher's, with the version's date. */
+  readonly options: PublishOptions;
+  readonly logo: Attachment | null;
+}
+
+function validRecord(publication: Publication): MeetingRecord | null {
+  const checked = v.safeParse(meetingSchema, thaw(publication)?.record, { abortEarly: true });
+  // The schema is the types field by field; brands exist for the compiler only.
+  return checked.success ? (checked.output as unknown as MeetingRecord) : null;
+}
+
+/** `today` is the meeting, with what it takes from its series. Fails with the reason for the user. */
+export function openVersion(
+  today: MeetingRecord,
+  { name, publication }: NamedVersion,
+): Result<OpenVersion, Message> {
+  const [frozen, original] = [thaw(publication), validRecord(publication)];
+  if (!frozen || !original) {
+    const key = publication.frozen === undefined ? 'publish.notStored' : 'publish.unreadable';
+    return fail(message(key, { version: name }));
+  }
+  const marks = withLaterMarks(original, publication, today);
+  const record = withoutMoved(marks);
+  const approved = !publication.approval && approvedVersions(original.publications).at(-1)?.publication.id;
+  const all = versionsOf(today.publications);
+  const upTo = all.slice(
+    0,
+    all.findIndex((each) => each.publication.id === publication.id),
+  );
+  const amended = upTo.find((each) => each.publication.id === approved && each.publication.approval);
+  const amends = amended && openVersion(today, amended);
+  const emails = new Map(today.people.map(({ id, email }) => [id, email]));
+  const { frozen: _, withheld: __, ...own } = publication;
+  // Those that were published apart under its number give it its name.
+  const namesakes = upTo.filter((each) => each.publication.number === publication.number);
+  return ok({
+    original,
+    record: {
+      ...record,
+      people: record.people.map((person) => ({ ...person, email: emails.get(person.id) ?? '' })),
+      publications: [
+        ...original.publications.map(({ approval, ...each }) =>
+          approval && each.id === amended?.publication.id ? { ...each, approval } : each,
+        ),
+        ...namesakes.map(({ publication: { id, at } }) => ({ ...bare(own), id, at })),
+        own,
+      ],
+      asVersion: {
+        isErased: frozen.isErased === true,
+        isMarked: marks.isMarked,
+        isWithheld: frozen.isWithheld === true || marks.moved.size > 0,
+        ...(amends?.ok && { amends: amends.value.record }),
+      },
+    },
+    options: { ...defaultPublishOptions('minutes', publication.at), ...layoutOptions(frozen.layout) },
+    logo:
+      keptFiles({ attachments: [], publications: [publication] }).find(
+        ({ sha256 }) => sha256 === frozen.logo?.sha256,
+      ) ?? null,
+  });
+}
+
+const bare = ({ approval: _, ...publication }: Publication): Publication => publication;
+
+/** The version that stands for the minutes: the latest, while the meeting says the same. */
+export function standingVersion(today: MeetingRecord): NamedVersion | null {
+  const published = latestPublished(today);
+  const stands = published && !published.isAmended && validRecord(published.publication);
+  return stands ? (versionsOf(today.publications).at(-1) ?? null) : null;
+}
+
+/** What a JSON or Quorum file holds of the meeting. */
+export function completeRecord(today: MeetingRecord, omitDeleted = false): MeetingRecord {
+  if (!omitDeleted && countConfidential(today) > 0) return today;
+  const isSound = (each: Publication): boolean => each.frozen === undefined || validRecord(each) !== null;
+  if (today.publications.every(isSound)) return withoutDeletedSecrets(today);
+  // Nobody can tell what is confidential in a version that cannot be read.
+  const publications = today.publications.map((each) => (isSound(each) ? each : { ...each, frozen: '' }));
+  return withoutDeletedSecrets({ ...today, publications });
+}
