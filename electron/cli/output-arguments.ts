@@ -11,6 +11,7 @@ export const OUTPUT_FLAGS = {
   actions: { type: 'boolean' },
   decisions: { type: 'boolean' },
   pack: { type: 'boolean' },
+  'minutes-version': { type: 'string' },
   person: { type: 'string' },
   paper: { type: 'string' },
   preparation: { type: 'boolean' },
@@ -39,6 +40,10 @@ export interface OutputArguments {
   readonly status: string | null;
   /** Numbers of days from 1; `null` is all. */
   readonly days: readonly number[] | null;
+  /** "2", "2b", or "working" for the meeting as it is. Without it, the version that still says the same. */
+  readonly minutesVersion?: string | undefined;
+  /** The options that were asked for. A published version has its own for the rest. */
+  readonly given?: readonly string[];
   /** A name, or the start of one. */
   readonly person?: string | undefined;
   readonly language?: Language | undefined;
@@ -72,7 +77,12 @@ export function readOutputArguments(format: FormatId, values: Values): Result<Ou
   // Complete formats have always accepted --agenda, and ignore it.
   const fits = isRedacted(format) ? what === asked : asked === 'agenda';
   if (asked && !fits) return fail(`--${asked} cannot be written as ${format}.`);
+  const minutesVersion = values['minutes-version'];
+  if (minutesVersion !== undefined && !(isRedacted(format) && what === 'minutes'))
+    return fail('--minutes-version is for a copy of the minutes. A json or quorum file holds all versions.');
   return ok({
+    ...(minutesVersion !== undefined && { minutesVersion }),
+    given: Object.keys(values).map((flag) => flag.replace(/-(.)/g, (_, letter) => letter.toUpperCase())),
     ...{
       format,
       what,

@@ -13,6 +13,7 @@ import {
   MAX_LOGO,
   type PublishOptions,
 } from '../../shared/publish/publish-options.ts';
+import { completeRecord } from '../../shared/publish/versions/open-version.ts';
 import { withoutAccess } from '../../shared/publish/without-access.ts';
 import { countConfidential } from '../../shared/publish/without-confidential.ts';
 import { writeBundle } from '../../shared/publish/write-bundle.ts';
@@ -20,6 +21,7 @@ import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
 import { CommandError } from './command-error.ts';
 import { createExportHost } from './export-host.ts';
 import { readInput } from './files.ts';
+import { chosenVersion } from './minutes-version.ts';
 import type { OutputArguments } from './output-arguments.ts';
 
 export interface OpenedMeeting {
@@ -39,15 +41,11 @@ export async function renderOutput(
   warn: (message: string) => void = () => {},
 ): Promise<Result<Uint8Array, string>> {
   const { format, language } = command;
-  const record = language
-    ? { ...meeting.record, meta: { ...meeting.record.meta, language } }
-    : meeting.record;
-  const disputed = disputedTitles(record).map((title) => `'${title}'`);
-  if (disputed.length > 0)
-    warn(
-      `Conflicting edits are unresolved in ${disputed.join(', ')}. One version is given, marked as disputed.`,
-    );
+  const inLanguage = (record: MeetingRecord): MeetingRecord =>
+    language ? { ...record, meta: { ...record.meta, language } } : record;
   if (!isRedacted(format)) {
+    const record = inLanguage(completeRecord(meeting.record));
+    warnOfDisputes(record, warn);
     const secrets = privateParts(record).join(', ');
     if (secrets) warn(`A .${format} file holds the whole meeting, including: ${secrets}.`);
     const left = record.attachments.filter(
@@ -58,7 +56,12 @@ export async function renderOutput(
   }
   try {
     const { exportCopy } = await import('../../shared/publish/export-copy.ts');
-    const options = await publishOptions(record, command, now);
+    const version = chosenVersion(meeting.record, command);
+    const record = inLanguage(version?.record ?? meeting.record);
+    warnOfDisputes(record, warn);
+    const asked = await publishOptions(record, command, now);
+    const given = Object.entries(asked).filter(([name]) => command.given?.includes(name));
+    const options = version ? { ...version.options, ...Object.fromEntries(given) } : asked;
     const { bytes, warnings } = await exportCopy(
       format,
       record,
@@ -71,6 +74,14 @@ export async function renderOutput(
     if (error instanceof ExportError || error instanceof CommandError) return fail(error.message);
     throw error;
   }
+}
+
+function warnOfDisputes(record: MeetingRecord, warn: (message: string) => void): void {
+  const disputed = disputedTitles(record).map((title) => `'${title}'`);
+  if (disputed.length > 0)
+    warn(
+      `Conflicting edits are unresolved in ${disputed.join(', ')}. One version is given, marked as disputed.`,
+    );
 }
 
 function privateParts(record: MeetingRecord): readonly string[] {

@@ -1,6 +1,6 @@
 // What changed between two states of a meeting, with who wrote it: what history shows. Reads both, changes neither.
 
-import type * as Y from 'yjs';
+import * as Y from 'yjs';
 import { compareParts, type PartChanges, type TextChanges } from '../domain/compare/compare-records.ts';
 import { labelDisputes } from '../domain/disputes.ts';
 import type { MeetingRecord } from '../domain/meeting.ts';
@@ -60,6 +60,9 @@ export function changesBetween(
     }),
   }));
 }
+
+/** A state of which only the record is known, such as a published version. */
+export const stateOf = (record: MeetingRecord): State => ({ doc: new Y.Doc(), record });
 
 /** Each person once, by name ('' without one). A client whose note is missing is left out: nobody knows who that was. */
 export function namesOf(clients: Iterable<number>, writers: ReadonlyMap<number, Writer>): readonly string[] {

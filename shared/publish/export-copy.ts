@@ -53,11 +53,7 @@ const withPictures =
       if (address === null) missing.push({ code: 'picture-left-out', subject: file.name });
       else images.set(file.id, address);
     }
-    const given = copy.options.logo ?? '';
-    const logo =
-      host.fitLogo && /^data:image\/\w+;base64,/.test(given)
-        ? await host.fitLogo(bytesOfAddress(given))
-        : given;
+    const logo = await logoOf(copy.options, host);
     if (logo === null) missing.push({ code: 'picture-left-out', subject: copy.t('logo') });
     const { bytes, warnings } = await write(
       { ...copy, options: { ...copy.options, images, logo: logo ?? '' } },
@@ -65,6 +61,11 @@ const withPictures =
     );
     return { bytes, warnings: [...missing, ...warnings] };
   };
+
+async function logoOf({ logo = '', logoFile }: PublishOptions, host: ExportHost): Promise<string | null> {
+  if (logo === '' && logoFile) return host.readPicture(logoFile);
+  return host.fitLogo && /^data:image\/\w+;base64,/.test(logo) ? host.fitLogo(bytesOfAddress(logo)) : logo;
+}
 
 const pdf: Writer = withPictures(async (copy, host) => {
   const prepared = await preparePdf(copy, host.readAttachment);
@@ -136,6 +137,6 @@ function versionInName(record: MeetingRecord, isCopy: boolean, t: Translate): st
   if (!published) return t('fileDraft');
   const { name, isAmended, publication } = published;
   if (isAmended) return t('fileAmended', name);
-  if (isCopy && publication.frozen !== undefined) return t('fileWorkingCopy', name);
+  if (isCopy && !record.asVersion && publication.frozen !== undefined) return t('fileWorkingCopy', name);
   return publication.approval ? t('fileApproved', name) : `v${name}`;
 }

@@ -1,6 +1,7 @@
 import type { Region } from '../domain/calendar/region.ts';
 import type { AttachmentId, DayId, PersonId } from '../domain/ids.ts';
 import type { Language } from '../domain/language.ts';
+import type { Attachment } from '../domain/meeting.ts';
 import type { Instant, TimeZone } from '../domain/time.ts';
 import type { SentEvent } from './calendar/cancellations.ts';
 
@@ -55,6 +56,8 @@ export interface PublishOptions {
   readonly person?: PersonId | undefined;
   /** A `data:` address, printed above the title. */
   readonly logo?: string;
+  /** The logo of a published version, where `logo` is empty. */
+  readonly logoFile?: Attachment | undefined;
   /** A line at the foot of every page. */
   readonly footer?: string;
   /** Lines for the date of approval and for signatures, at the end of the minutes. */

@@ -44,7 +44,7 @@ test('minutes are published as a version, and say so when they are changed', asy
   await called('Draft minutes');
   await options().getByRole('button', { name: 'Publish version 1…' }).click();
   await page.getByRole('alertdialog').getByRole('button', { name: 'Publish', exact: true }).click();
-  await options().getByText('Version 1', { exact: true }).waitFor();
+  await options().getByRole('button', { name: 'Version 1 Version to export' }).waitFor();
   await options()
     .getByText(/^Published by Ines Maur on /)
     .waitFor();
@@ -60,7 +60,7 @@ test('minutes are published as a version, and say so when they are changed', asy
   await view('Publish');
   await options().getByRole('button', { name: 'Publish version 2…' }).click();
   await page.keyboard.press('Enter');
-  await options().getByText('Version 2', { exact: true }).waitFor();
+  await options().getByRole('button', { name: 'Version 2 Version to export' }).waitFor();
   await page.getByRole('region', { name: 'Messages' }).getByRole('button', { name: 'Undo' }).click();
   await options().getByText('Changed since version 1').waitFor();
 });

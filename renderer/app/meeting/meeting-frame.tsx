@@ -22,6 +22,7 @@ import { useTaskbar } from '../../features/timer/use-taskbar.ts';
 import { useTimersAnswered } from '../../features/timer/use-timers-answered.ts';
 import { MeetingVoting } from '../../features/voting/meeting-voting.tsx';
 import {
+  isApproved,
   MeetingProvider,
   useAccess,
   useMeeting,
@@ -60,6 +61,8 @@ import { useOpening } from './use-opening.ts';
 import { useScrollToLine } from './use-scroll-to-line.ts';
 
 const WAITING = lazyCode(async () => (await import('../../features/share/waiting-screen.tsx')).WaitingScreen);
+
+const APPROVED = lazyCode<object>(async () => (await import('../notices/approved-strip.tsx')).ApprovedStrip);
 
 /** A meeting's views, the likeliest first. */
 export function preloadAll(): void {
@@ -171,6 +174,7 @@ function OpenFrame(props: MeetingFrameProps) {
     ),
   );
   useAsCurrent();
+  const showsApproval = useMeeting(isApproved) && ['plan', 'run', 'history'].includes(place.view);
   return (
     <div className={styles.meeting}>
       <KeptAwake />
@@ -192,6 +196,7 @@ function OpenFrame(props: MeetingFrameProps) {
             />
           </MovedOnStrip>
         </MeetingStrips>
+        {showsApproval && <LazyView code={APPROVED} props={{}} waiting={null} />}
         <WhoAreYou />
       </div>
       <div className={styles.view}>

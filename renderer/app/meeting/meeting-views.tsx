@@ -20,7 +20,14 @@ import { useRecord } from './use-record.ts';
 const REVIEW = lazyCode(
   async () => (await import('../../features/actions/lists/review-tasks.tsx')).ReviewTasks,
 );
-const review = <LazyView code={REVIEW} props={{ lineHref }} waiting={null} />;
+const APPROVAL = lazyCode(
+  async () => (await import('../../features/publish/approval/approval-panel.tsx')).ApprovalPanel,
+);
+const minutesHref = (meeting: MeetingId): string => `#${meetingPath(meeting, 'publish')}`;
+const review = {
+  tasks: <LazyView code={REVIEW} props={{ lineHref }} waiting={null} />,
+  minutes: <LazyView code={APPROVAL} props={{ minutesHref }} waiting={null} />,
+};
 
 export interface MeetingViewProps {
   readonly place: MeetingPlace;
@@ -50,7 +57,7 @@ export function MeetingViewOf({ place, pdfWished, onPdfAnswered }: MeetingViewPr
       return (
         <Publish
           itemPath={itemPath}
-          changesHref={(version) => `#${historyPath(place.id, `now-${version}`)}`}
+          changesHref={(version) => `#${historyPath(place.id, `now-v${version}`)}`}
           sendsMinutes={asksToSend(place, location.search)}
           // The empty query clears `send=1`, so that a reload does not open the dialog again.
           onSendClosed={() => go(`${meetingPath(place.id, 'publish')}?`, { replace: true })}

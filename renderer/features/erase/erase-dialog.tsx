@@ -1,16 +1,21 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { eraseDeletedText } from '../../../shared/doc/erase.ts';
+import { readRecord } from '../../../shared/doc/record.ts';
+import { eraseFromVersions } from '../../../shared/doc/versions/later-changes.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { passagesOnlyInVersions } from '../../../shared/domain/versions/frozen.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { documentsOf } from '../../session/access/series-sharing.ts';
 import { editStored } from '../../session/library/edit-stored.ts';
 import { useKeptMeetings } from '../../session/library/use-meetings.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { Checkbox } from '../../ui/controls/checkbox.tsx';
 import { ConfirmDialog, type ConfirmDialogProps } from '../../ui/overlays/confirm-dialog.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
+import { PublishedPassages } from './published-passages.tsx';
 
 export function EraseDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const services = useServices();
@@ -22,18 +27,30 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
   const series = documentsOf(all, all.find((each) => each.id === id)?.seriesId);
   const others = series.filter((each) => each.id !== id && !(each.isUntouched && !each.kind));
   const [inSeries, setInSeries] = useState(false);
+  const [passages] = useState(() => passagesOnlyInVersions(readRecord(doc)));
+  const [ticked, setTicked] = useState<readonly string[]>([]);
+
+  function erase(from: OpenMeeting['doc']): boolean {
+    const gone = passagesOnlyInVersions(readRecord(from)).map(({ words }) => words);
+    eraseFromVersions(
+      from,
+      services.newId(),
+      gone.filter((words) => ticked.includes(words)),
+    );
+    return eraseDeletedText(from, services.now());
+  }
 
   async function eraseIn(other: MeetingId): Promise<boolean> {
     let isWhole = false;
     const edited = await editStored(services)(other, (stored) => {
-      isWhole = eraseDeletedText(stored, services.now());
+      isWhole = erase(stored);
       return true;
     });
     return edited.ok && isWhole;
   }
 
   const run: ConfirmDialogProps['run'] = async (onProgress) => {
-    const isWhole = eraseDeletedText(doc, services.now());
+    const isWhole = erase(doc);
     await versions.erased();
     const left: string[] = [];
     for (const [done, other] of (inSeries ? others : []).entries()) {
@@ -62,6 +79,7 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
         <li>{t('history.erase.copies')}</li>
       </ul>
       <p>{t('history.erase.advice')}</p>
+      <PublishedPassages passages={passages} ticked={ticked} onChange={setTicked} />
       {others.length > 0 && (
         <Checkbox label={t('history.erase.series')} checked={inSeries} onChange={setInSeries} />
       )}

@@ -18,6 +18,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
 import styles from './history-view.module.css';
 import { NameDialog } from './name-dialog.tsx';
+import { publishedVersions } from './published-versions.ts';
 import { readSelection, writeSelection } from './selection.ts';
 import { VersionList } from './version-list.tsx';
 import { VersionPage } from './version-page.tsx';
@@ -62,6 +63,7 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
           {versions ? (
             <VersionList
               versions={versions}
+              published={publishedVersions(record)}
               selected={selection.to}
               onSelect={(to) => onShow(writeSelection({ to, whole: selection.whole }))}
               {...written}

@@ -1,5 +1,5 @@
 // What history shows, as its address says it: `12` is version 12 against the one before it, `12-9` against version 9,
-// `12-whole` all of it as it read. `now` is the meeting itself.
+// `12-whole` all of it as it read. `now` is the meeting itself, and `v2` a published version.
 
 export const NOW = 'now';
 const WHOLE = 'whole';

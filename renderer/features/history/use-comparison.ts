@@ -2,13 +2,19 @@
 // read; what stays is plain data.
 
 import { useEffect, useState } from 'react';
-import { type AuthoredChanges, changesBetween, type State } from '../../../shared/doc/changes-between.ts';
+import {
+  type AuthoredChanges,
+  changesBetween,
+  type State,
+  stateOf,
+} from '../../../shared/doc/changes-between.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { errorText } from '../../../shared/i18n/translate.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { WORDING } from '../../session/meeting/wording.ts';
+import { comparable, isPublishedId, readPublished } from './published-versions.ts';
 import { NOW } from './selection.ts';
 
 export type Comparison =
@@ -31,13 +37,15 @@ export function useComparison(to: string, from: string | null, record: MeetingRe
   const { doc, versions } = useOpenMeeting();
   const [found, setFound] = useState<{ readonly key: string; readonly comparison: Comparison }>();
   const key = `${to}-${from}`;
-  // Only what is compared with now is compared anew when somebody writes.
-  const now = to === NOW || from === NOW ? record : null;
+  // Only what depends on now is compared anew when somebody writes.
+  const hasPublished = [to, from].some(isPublishedId);
+  const now = to === NOW || from === NOW || hasPublished ? record : null;
   useEffect(() => {
     let left = false;
     const tell = (comparison: Comparison) => !left && setFound({ key, comparison });
     async function read(id: string): Promise<State> {
       if (id === NOW && now) return { doc, record: now };
+      if (isPublishedId(id) && now) return stateOf(readPublished(now, id));
       const version = await versions.read(id);
       return { doc: version, record: readRecord(version) };
     }
@@ -50,7 +58,14 @@ export function useComparison(to: string, from: string | null, record: MeetingRe
           return { kind: 'ready', record: later.record, states: [later.record], changes: null };
         const earlier = await read(from);
         states.push(earlier);
-        const changes = changesBetween(earlier, later, readWriters(doc), WORDING);
+        const bare = (state: State): State => ({
+          ...state,
+          record: comparable(state.record, now ?? state.record),
+        });
+        // A published version does not know who wrote what.
+        const changes = hasPublished
+          ? changesBetween(bare(earlier), bare(later), new Map(), WORDING)
+          : changesBetween(earlier, later, readWriters(doc), WORDING);
         return { kind: 'ready', record: later.record, states: [later.record, earlier.record], changes };
       } finally {
         for (const state of states) if (state.doc !== doc) state.doc.destroy();
@@ -62,6 +77,6 @@ export function useComparison(to: string, from: string | null, record: MeetingRe
     return () => {
       left = true;
     };
-  }, [doc, versions, key, to, from, now]);
+  }, [doc, versions, key, to, from, now, hasPublished]);
   return found?.key === key ? found.comparison : BUSY;
 }

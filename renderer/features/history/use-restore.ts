@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { errorText, t } from '../../../shared/i18n/translate.ts';
-import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useLocked, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 
@@ -16,7 +16,7 @@ export interface Restore {
 /** Restores from a version and offers to take it back. `onProblem` gets what the user is to know. */
 export function useRestore(onProblem: (problem: string) => void): Restore {
   const { versions, undo } = useOpenMeeting();
-  const isReadOnly = useReadOnly();
+  const isReadOnly = useLocked();
   const { show } = useToasts();
   const [isBusy, setBusy] = useState(false);
   const showUndo = useUndoToast(undo);

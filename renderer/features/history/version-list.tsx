@@ -5,11 +5,13 @@ import { ListBox, ListBoxItem, ListBoxSection } from 'react-aria-components/List
 import type { Writer } from '../../../shared/doc/writers.ts';
 import type { Clocks } from '../../../shared/doc/written-since.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
+import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { clockAt } from '../../session/meeting/people/people-words.ts';
 import type { Version } from '../../session/meeting/versions.ts';
 import { useServices } from '../../session/services.tsx';
 import { cx } from '../../ui/cx.ts';
+import type { PublishedVersion } from './published-versions.ts';
 import { NOW } from './selection.ts';
 import styles from './version-list.module.css';
 import {
@@ -23,6 +25,7 @@ import {
 
 export interface VersionListProps {
   readonly versions: readonly Version[];
+  readonly published: readonly PublishedVersion[];
   readonly selected: string;
   readonly onSelect: (id: string) => void;
   /** How far each client of the document has written now. */
@@ -30,7 +33,7 @@ export interface VersionListProps {
   readonly writers: ReadonlyMap<number, Writer>;
 }
 
-export function VersionList({ versions, selected, onSelect, clocks, writers }: VersionListProps) {
+export function VersionList({ versions, published, selected, onSelect, clocks, writers }: VersionListProps) {
   const { ownZone } = useServices();
   const [latest] = versions;
   const since = latest ? writersWords(clocksOfVersion(latest), clocks, writers) : '';
@@ -57,6 +60,19 @@ export function VersionList({ versions, selected, onSelect, clocks, writers }: V
         <span className={styles.title}>{t('history.now')}</span>
         <span className={styles.detail}>{since || t('history.current')}</span>
       </ListBoxItem>
+      {published.length > 0 && (
+        <ListBoxSection>
+          <Header className={styles.day ?? ''}>{t('library.minutes.published')}</Header>
+          {published.map(({ id, label, publication: { at, by } }) => (
+            <ListBoxItem key={id} id={id} textValue={label} className={cx(styles.version, styles.named)}>
+              <span className={styles.title}>{label}</span>
+              <span className={styles.detail}>
+                {[formatDate(wallTime(at, ownZone).date, 'short'), by].filter(Boolean).join(' · ')}
+              </span>
+            </ListBoxItem>
+          ))}
+        </ListBoxSection>
+      )}
       {byDay(versions, ownZone).map((day) => (
         <ListBoxSection key={day.date}>
           <Header className={styles.day ?? ''}>{formatDate(day.date, 'weekday')}</Header>

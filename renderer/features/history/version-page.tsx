@@ -19,6 +19,7 @@ import { useIsPrinting } from '../../ui/printing.ts';
 import { ChangesView } from './changes-view.tsx';
 import styles from './history-view.module.css';
 import { printedRecord } from './printed-record.ts';
+import { publishedVersions } from './published-versions.ts';
 import { RestoreDialog } from './restore-dialog.tsx';
 import { NOW, type Selection, writeSelection } from './selection.ts';
 import { useComparison } from './use-comparison.ts';
@@ -40,7 +41,10 @@ export function VersionPage(props: VersionPageProps) {
   const { ownZone } = useServices();
   const { to, whole } = selection;
   const version = versions.find(({ id }) => id === to);
-  const before = versions[to === NOW ? 0 : versions.findIndex(({ id }) => id === to) + 1]?.id ?? null;
+  const published = publishedVersions(record);
+  const stored = published.find(({ id }) => id === to);
+  const list = stored ? published : versions;
+  const before = list[to === NOW ? 0 : list.findIndex(({ id }) => id === to) + 1]?.id ?? null;
   const from = selection.from ?? before;
   const comparison = useComparison(to, from, record);
   const isPrinting = useIsPrinting();
@@ -49,7 +53,7 @@ export function VersionPage(props: VersionPageProps) {
   const { isBusy, isReadOnly, restore } = useRestore(setProblem);
   // Looking at what changed up to now, an item goes back to what it was before.
   const source = versions.find(({ id }) => id === (to === NOW ? from : to));
-  if (to !== NOW && !version) {
+  if (to !== NOW && !version && !stored) {
     return (
       <Empty
         title={t('history.gone')}
@@ -60,6 +64,7 @@ export function VersionPage(props: VersionPageProps) {
   }
   const others = [
     ...(to === NOW ? [] : [{ id: NOW, label: t('history.now') }]),
+    ...published.filter(({ id }) => id !== to).map(({ id, label }) => ({ id, label })),
     ...versions
       .filter(({ id }) => id !== to)
       .map((other) => ({ id: other.id, label: versionLabel(other, ownZone) })),
@@ -68,7 +73,7 @@ export function VersionPage(props: VersionPageProps) {
   return (
     <>
       <div className={styles.bar}>
-        <h2>{version ? versionLabel(version, ownZone) : t('history.current')}</h2>
+        <h2>{version ? versionLabel(version, ownZone) : (stored?.label ?? t('history.current'))}</h2>
         <Segmented
           label={t('common.show')}
           size="sm"

@@ -6,7 +6,7 @@ import type { ItemId, NewId } from '../../../shared/domain/ids.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import type { PeopleById } from '../../../shared/domain/people/person-search.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { createRequiredContext } from '../../stores/required-context.ts';
@@ -38,7 +38,7 @@ export const [PeopleContext, usePlanPeople] = createRequiredContext<PlanPeople>(
 
 export function PlanProvider({ children }: { readonly children: ReactNode }) {
   const open = useOpenMeeting();
-  const readOnly = useReadOnly();
+  const readOnly = useLocked();
   const { newId, ownZone } = useServices();
   const showUndo = useUndoToast(open.undo);
   const drag = useRef<Dragged | null>(null);

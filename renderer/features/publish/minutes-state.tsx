@@ -1,53 +1,58 @@
 // Whether the minutes are a draft, a version that people can refer to, or were changed since; and the step to the next
 // version, which is asked for once: everybody who has the meeting sees it.
 
-import { useEffect, useState } from 'react';
-import { useStore } from 'zustand';
-import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
+import { useState } from 'react';
 import { formatClock, formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingRecord, Publication } from '../../../shared/domain/meeting.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
-import { t } from '../../../shared/i18n/translate.ts';
-import { latestPublished, type Published, publicationOf } from '../../../shared/publish/published.ts';
+import { nextVersion } from '../../../shared/domain/versions/versions.ts';
+import { errorText, t } from '../../../shared/i18n/translate.ts';
+import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
+import { latestPublished, type Published } from '../../../shared/publish/published.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
-import { publishedName } from '../../session/meeting/versions.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { Dialog } from '../../ui/overlays/dialog.tsx';
 import { useUndoToast } from '../../ui/overlays/use-undo-toast.ts';
 import { rich } from '../../ui/rich-message.ts';
+import { ApprovalState } from './approval/approval-state.tsx';
 import { ConflictWarning } from './conflict-warning.tsx';
 import { useHandOut } from './outgoing.ts';
 import styles from './publish-view.module.css';
+import { storeVersion, withLogoFile } from './store-version.ts';
 
 export function MinutesState(props: {
   readonly series: Series | null;
   readonly record: MeetingRecord;
+  /** Of the minutes. The next version keeps them. */
+  readonly options: PublishOptions;
   readonly changesHref: (version: string) => string;
 }) {
   const { record } = props;
-  const kept = useKeptVersions();
   const readOnly = useReadOnly();
   const { ownZone } = useServices();
   const [asks, setAsks] = useState(false);
   const published = latestPublished(record);
-  const next = (published?.version ?? 0) + 1;
-  const before = published && kept.get(publishedName(published.version));
+  const next = nextVersion(record.publications);
+  const isStored = published?.publication.frozen !== undefined;
   return (
     <Strip tone={toneOf(published)} boxed className={styles.state}>
       {published ? (
         <>
           <b>
             {t(published.isAmended ? 'publish.changedSince' : 'publish.version', {
-              version: published.version,
+              version: published.name,
             })}
           </b>
           <div className={styles.hint}>{byline(published.publication, record.meta.timeZone ?? ownZone)}</div>
-          {published.isAmended && before && (
-            <a href={props.changesHref(before)}>{t('publish.whatChanged')}</a>
+          {!isStored && (
+            <div className={styles.hint}>{t('publish.notStored', { version: published.name })}</div>
+          )}
+          {published.isAmended && isStored && (
+            <a href={props.changesHref(published.name)}>{t('publish.whatChanged')}</a>
           )}
         </>
       ) : (
@@ -56,26 +61,15 @@ export function MinutesState(props: {
           <div className={styles.hint}>{t('publish.draftHint')}</div>
         </>
       )}
-      {!readOnly && (published === null || published.isAmended) && (
+      {!readOnly && (!isStored || published?.isAmended) && (
         <Button size="sm" onPress={() => setAsks(true)}>
           {t('publish.publishVersion', { version: next })}
         </Button>
       )}
-      {asks && (
-        <PublishDialog record={record} series={props.series} version={next} onClose={() => setAsks(false)} />
-      )}
+      {published && <ApprovalState published={published} />}
+      {asks && <PublishDialog {...props} version={next} onClose={() => setAsks(false)} />}
     </Strip>
   );
-}
-
-/** Ids of the published versions that history has on this computer, by name. */
-function useKeptVersions(): ReadonlyMap<string, string> {
-  const { versions } = useOpenMeeting();
-  useEffect(() => {
-    versions.refresh().catch(console.warn);
-  }, [versions]);
-  const list = useStore(versions.list, ({ versions }) => versions);
-  return new Map((list ?? []).flatMap(({ id, why, name }) => (why === 'published' ? [[name, id]] : [])));
 }
 
 function byline({ at, by }: Publication, zone: TimeZone): string {
@@ -95,19 +89,29 @@ function toneOf(published: Published | null): 'neutral' | 'ok' | 'warn' {
 function PublishDialog(props: {
   readonly series: Series | null;
   readonly record: MeetingRecord;
+  readonly options: PublishOptions;
   readonly version: number;
   readonly onClose: () => void;
 }) {
   const { record, version, onClose } = props;
-  const { doc, undo } = useOpenMeeting();
-  const { newId, now, me } = useServices();
+  const { id, doc, undo } = useOpenMeeting();
+  const services = useServices();
+  const [isBusy, setBusy] = useState(false);
+  const [problem, setProblem] = useState('');
   const showUndo = useUndoToast(undo);
   const handOut = useHandOut();
-  const publish = () => {
-    const { stored } = handOut(props.series);
-    publishMinutes(doc, newId, { at: now(), by: me.name, ...publicationOf(stored) });
-    showUndo(t('publish.published', { version }), { tone: 'ok' });
-    onClose();
+  const publish = async (): Promise<void> => {
+    if (isBusy) return;
+    setBusy(true);
+    try {
+      const options = await withLogoFile(services, id, props.options);
+      storeVersion(doc, services, handOut(props.series), options);
+      showUndo(t('publish.published', { version }), { tone: 'ok' });
+      onClose();
+    } catch (error) {
+      setProblem(errorText(error));
+      setBusy(false);
+    }
   };
   return (
     <Dialog
@@ -118,13 +122,18 @@ function PublishDialog(props: {
       footer={
         <>
           <Button onPress={onClose}>{t('common.cancel')}</Button>
-          <Button variant="primary" autoFocus onPress={publish}>
+          <Button variant="primary" autoFocus onPress={() => void publish()}>
             {t('publish.confirm.button')}
           </Button>
         </>
       }
     >
       <div className={styles.meaning}>
+        {problem && (
+          <Strip tone="warn" role="alert" boxed>
+            {problem}
+          </Strip>
+        )}
         <ConflictWarning record={record} />
         <p>{rich('publish.confirm.effect', { version, b: (text) => <b>{text}</b> })}</p>
         <p>{t('publish.confirm.laterEdits')}</p>

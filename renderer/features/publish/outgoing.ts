@@ -2,13 +2,17 @@
 
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
-import type { MeetingId } from '../../../shared/domain/ids.ts';
+import type { MeetingId, PublicationId } from '../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
 import { type Series, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { withSeries } from '../../../shared/domain/series/with-series.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
+import { versionsOf } from '../../../shared/domain/versions/versions.ts';
+import { message, UserError } from '../../../shared/i18n/message.ts';
+import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
+import { openVersion } from '../../../shared/publish/versions/open-version.ts';
 import type { AllRegisters } from '../../session/library/use-registers.ts';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../session/meeting/open-meeting.ts';
@@ -25,6 +29,11 @@ export interface Outgoing {
   readonly series: Series | null;
   /** Its own register, and those where its reviewed tasks arose. */
   readonly numbered: readonly MeetingRegister[];
+}
+
+export interface CopyOptions extends PublishOptions {
+  /** The copy is of this published version, not of the meeting as it is. */
+  readonly version?: PublicationId | undefined;
 }
 
 export function outgoingOf(
@@ -49,17 +58,25 @@ export function seriesWhenRead(
   return !all || (all.missing > 0 && (series || meta.series !== '')) ? undefined : series;
 }
 
-/** The meeting as it is at this moment, with its numbers fixed. */
-export function useHandOut(): (series: Series | null) => Outgoing {
+/** The meeting as it is at this moment, with its numbers fixed, or a version of it. Throws where that cannot be read. */
+export function useHandOut(): (series: Series | null, version?: PublicationId) => Outgoing {
   const services = useServices();
   const open = useOpenMeeting();
   const fix = useFixNumbers(useToasts().show);
-  return (series) => {
+  return (series, id) => {
     const read = (): Outgoing => {
       const stored = readRecord(open.doc);
       return outgoingOf(open, stored, series, todayIn(services, stored.meta.timeZone));
     };
-    fix(read().numbered);
-    return read();
+    const today = read();
+    if (id === undefined) {
+      fix(today.numbered);
+      return read();
+    }
+    const version = versionsOf(today.record.publications).find(({ publication }) => publication.id === id);
+    if (!version) throw new UserError(message('history.gone'));
+    const opened = openVersion(today.record, version);
+    if (!opened.ok) throw new UserError(opened.error);
+    return { ...today, record: opened.value.record, numbered: [] };
   };
 }

@@ -2,16 +2,14 @@
 
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { readMeta } from '../../../shared/doc/rows.ts';
-import { currentRegion, displayLanguage } from '../../../shared/domain/calendar/region.ts';
 import { previewOf } from '../../../shared/domain/files/file-kinds.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
-import { isLanguage } from '../../../shared/domain/language.ts';
 import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { buildPrintable } from '../../../shared/publish/build-printable.ts';
 import { DOCUMENT_STYLE } from '../../../shared/publish/html/html-style.ts';
 import type { Printable } from '../../../shared/publish/layout/model.ts';
-import { defaultPublishOptions, type PublishOptions } from '../../../shared/publish/publish-options.ts';
+import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
 import { renderMain } from '../../../shared/publish/render-html.ts';
 import { registerStoreOf } from '../../session/library/register-store.ts';
 import { useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
@@ -19,16 +17,14 @@ import { useServices } from '../../session/services.tsx';
 import { onPrint } from '../../ui/printing.ts';
 import { useTextImages } from '../../ui/text/text-images.tsx';
 import { hasBegun } from './choices.ts';
-import { seriesWhenRead, useHandOut } from './outgoing.ts';
+import { type CopyOptions, seriesWhenRead, useHandOut } from './outgoing.ts';
+import { readerOptions } from './reader-options.ts';
 
 /** The layout takes pictures only as `data:` addresses, which cannot be made in time. This one stands in for them. */
 const PLACEHOLDER = 'data:image/svg+xml,%3Csvg xmlns="http://www.w3.org/2000/svg"/%3E';
 
 /** Without `options`: the minutes, or the agenda of a meeting that has not begun. */
-export function PrintSheet(props: {
-  readonly options?: PublishOptions;
-  readonly series?: Series | null;
-}): null {
+export function PrintSheet(props: { readonly options?: CopyOptions; readonly series?: Series | null }): null {
   const { id, doc } = useOpenMeeting();
   const { now, ownZone, library } = useServices();
   const registers = registerStoreOf(library);
@@ -43,13 +39,10 @@ export function PrintSheet(props: {
       document.body.appendChild(note).append(t('publish.printLater'));
       return () => note.remove();
     }
-    const { record } = handOut(series);
-    const language = displayLanguage();
+    const { record } = handOut(series, options?.version);
     const printable = buildPrintable(record, {
       ...defaultPublishOptions(hasBegun(record) ? 'minutes' : 'agenda', now()),
-      ownZone,
-      region: currentRegion(),
-      fallbackLanguage: isLanguage(language) ? language : 'en',
+      ...readerOptions(ownZone),
       ...options,
       images: new Map([...urls.keys()].map((id) => [id, PLACEHOLDER])),
     });

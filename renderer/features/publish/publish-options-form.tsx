@@ -35,8 +35,10 @@ export function PublishOptionsForm(props: {
   readonly options: PublishOptions;
   readonly choices: Choices;
   readonly choose: Choose;
+  /** For a published version, which has its own options: changes them for this copy only. */
+  readonly onAdjust?: ((options: Partial<PublishOptions>) => void) | undefined;
 }) {
-  const { record, format, options, choices, choose } = props;
+  const { record, format, options, choices, choose, onAdjust } = props;
   const { what } = options;
   const { doc } = useOpenMeeting();
   const readOnly = useReadOnly();
@@ -82,7 +84,7 @@ export function PublishOptionsForm(props: {
           label={t('publish.option.language')}
           items={LANGUAGES.map((id) => ({ id, label: LANGUAGE_NAMES[id] }))}
           value={meetingLanguage(record, options.fallbackLanguage)}
-          isDisabled={readOnly}
+          isDisabled={readOnly || onAdjust !== undefined}
           onChange={(language) => editMeta(doc, { language })}
         />
       )}
@@ -97,7 +99,7 @@ export function PublishOptionsForm(props: {
               { id: 'Letter', label: t('publish.option.letter') },
             ]}
             value={options.paper}
-            onChange={(paper) => choose('series', { paper })}
+            onChange={(paper) => (onAdjust ? onAdjust({ paper }) : choose('series', { paper }))}
           />
         </div>
       )}
@@ -118,12 +120,15 @@ export function PublishOptionsForm(props: {
             checked={isOn(options, part)}
             isDisabled={needs !== undefined && !options[needs]}
             onChange={(on) =>
-              choose('series', { [partsKey(what)]: { ...choices.series[partsKey(what)], [part]: on } })
+              onAdjust
+                ? onAdjust({ [part]: on })
+                : choose('series', { [partsKey(what)]: { ...choices.series[partsKey(what)], [part]: on } })
             }
           />
         ))}
       </div>
-      {LAID_OUT.includes(format) && (
+      {onAdjust && <p className={styles.hint}>{t('publish.versionOptions')}</p>}
+      {LAID_OUT.includes(format) && !onAdjust && (
         <LetterheadForm series={record.meta.series} options={options} choose={choose} />
       )}
     </>

@@ -15,6 +15,7 @@ import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { todayIn } from '../../session/series/series-services.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
+import { Empty } from '../../ui/display/empty.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { changedOptions } from './changed-options.ts';
 import { type Choices, optionsOf, partsKey } from './choices.ts';
@@ -33,11 +34,13 @@ import { SendDialog } from './send-dialog.tsx';
 import { type Choose, useChoices } from './use-choices.ts';
 import { keptRecipients } from './use-recipients.ts';
 import { useSave } from './use-save.ts';
+import { type Shown, useShownVersion } from './use-shown-version.ts';
+import { VersionPicker } from './version-picker.tsx';
 
 export interface PublishViewProps {
   readonly record: MeetingRecord;
   readonly itemPath: (item: ItemId) => string;
-  /** Where history shows what changed between a version of this computer and now. */
+  /** Where history shows what changed between a published version and now. */
   readonly changesHref: (version: string) => string;
   /** A PDF was asked for elsewhere (Ctrl P): made once, then answered. */
   readonly pdfWished: boolean;
@@ -107,7 +110,7 @@ function Publish(
   const format = choices.meeting.format ?? 'pdf';
   const { paper, clock, dateOrder } = currentRegion();
   const language = displayLanguage();
-  const { options, pdfOptions, minutesOptions } = useMemo(() => {
+  const working = useMemo(() => {
     const usual = { now: now(), paper };
     const user = {
       ownZone,
@@ -123,14 +126,28 @@ function Publish(
     };
   }, [choices, format, record, series, now, ownZone, paper, clock, dateOrder, language]);
 
+  const versions = useShownVersion(outgoing);
+  const [shown, pdf, minutes] = useMemo(
+    (): readonly [Shown, Shown, Shown] => [
+      isRedacted(format)
+        ? versions.show(working.options)
+        : { outgoing, options: working.options, problem: '' },
+      versions.show(working.pdfOptions),
+      versions.show(working.minutesOptions),
+    ],
+    [versions, working, outgoing, format],
+  );
+  const { options, problem } = shown;
+  const sent = sending === 'minutes' ? minutes : pdf;
+
   const changes =
     format === 'quorum' && omitDeleted
       ? [t('publish.changed.without', { parts: t('publish.option.deleted') })]
-      : changedOptions(record, format, options, paper);
+      : changedOptions(shown.outgoing.record, format, options, paper);
 
   const savePdf = useEffectEvent(() => {
     props.onPdfAnswered();
-    void save('pdf', pdfOptions);
+    void save('pdf', pdf.options);
   });
   useEffect(() => {
     if (pdfWished) savePdf();
@@ -138,7 +155,7 @@ function Publish(
 
   return (
     <div className={styles.view}>
-      <PrintSheet options={pdfOptions} series={series} />
+      <PrintSheet options={pdf.problem ? working.pdfOptions : pdf.options} series={series} />
       <section className={styles.options} aria-label={t('publish.options')}>
         <div className={styles.lead}>
           <h1>{t(`publish.heading.${options.what}`)}</h1>
@@ -147,16 +164,30 @@ function Publish(
               variant="primary"
               size="lg"
               icon={<FileDown />}
+              isDisabled={problem !== ''}
               onPress={() => void save(format, options)}
             >
               {t(`publish.save.${format}`)}
             </Button>
-            <Button size="lg" icon={<Send />} onPress={() => setSending('chosen')}>
+            <Button
+              size="lg"
+              icon={<Send />}
+              isDisabled={pdf.problem !== ''}
+              onPress={() => setSending('chosen')}
+            >
               {t('publish.send.open')}
             </Button>
           </div>
+          {isRedacted(format) && options.what === 'minutes' && (
+            <VersionPicker publications={record.publications} shown={versions} />
+          )}
           <SaveStatus saving={saving} />
-          <CopyWarnings outgoing={outgoing} format={format} options={options} itemPath={props.itemPath} />
+          <CopyWarnings
+            outgoing={shown.outgoing}
+            format={format}
+            options={options}
+            itemPath={props.itemPath}
+          />
         </div>
         <div className={styles.scroll}>
           <details className={styles.choice}>
@@ -164,7 +195,8 @@ function Publish(
             <FormatCards value={format} onChange={(id) => choose('meeting', { format: id })} />
             {isRedacted(format) ? (
               <PublishOptionsForm
-                record={record}
+                record={shown.outgoing.record}
+                onAdjust={options.version && versions.adjust}
                 format={format}
                 options={options}
                 choices={choices}
@@ -179,17 +211,30 @@ function Publish(
             )}
           </details>
           {changes.length > 0 && <p className={styles.changes}>{changes.join(' · ')}</p>}
-          <MissingList record={record} what={partsKey(options.what)} itemPath={props.itemPath} />
-          {hasMinutes(pdfOptions.what) && (
-            <MinutesState record={record} series={series} changesHref={props.changesHref} />
+          {!options.version && (
+            <MissingList record={record} what={partsKey(options.what)} itemPath={props.itemPath} />
+          )}
+          {hasMinutes(pdf.options.what) && (
+            <MinutesState
+              options={working.pdfOptions.what === 'minutes' ? working.pdfOptions : working.minutesOptions}
+              record={record}
+              series={series}
+              changesHref={props.changesHref}
+            />
           )}
         </div>
       </section>
-      <Preview format={format} record={record} options={options} />
+      {problem ? (
+        <main aria-label={t('publish.preview.title')}>
+          <Empty title={t('history.openFailed')} text={problem} />
+        </main>
+      ) : (
+        <Preview format={format} record={shown.outgoing.record} options={options} />
+      )}
       {sending && (
         <SendDialog
-          outgoing={outgoing}
-          options={sending === 'minutes' ? minutesOptions : pdfOptions}
+          outgoing={sent.outgoing}
+          options={sent.options}
           onClose={(madeCopy) => {
             setSending(null);
             if (sending === 'minutes') props.onSendClosed();

@@ -2,6 +2,7 @@
 // failed or cancelled export leaves nothing behind.
 
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
+import { keptFiles } from '../../../shared/domain/versions/frozen.ts';
 import type { SaveOutcome } from '../../../shared/ipc/contract.ts';
 import { exportCopy, exportName } from '../../../shared/publish/export-copy.ts';
 import {
@@ -12,6 +13,7 @@ import {
 } from '../../../shared/publish/export-formats.ts';
 import { type ExportWarning, namedOnly } from '../../../shared/publish/exported.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
+import { completeRecord } from '../../../shared/publish/versions/open-version.ts';
 import { attachmentEntry, ENTRY_DATE, MEETING_ENTRY } from '../../../shared/publish/write-bundle.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import type { Host } from '../../platform/host.ts';
@@ -36,8 +38,8 @@ export interface SaveParts {
 const COMPLETE_WRITERS: Readonly<
   Record<CompleteFormat, (record: MeetingRecord, parts: SaveParts) => Promise<Written>>
 > = {
-  json: async (record) => ({
-    bytes: new TextEncoder().encode(writeMeetingJson(record)),
+  json: async (record, { history }) => ({
+    bytes: new TextEncoder().encode(writeMeetingJson(completeRecord(record, history?.omitDeleted))),
     warnings: namedOnly(record.attachments.filter(({ sha256 }) => sha256)),
   }),
   quorum: streamBundle,
@@ -64,13 +66,14 @@ export async function saveAs(
 }
 
 /** Of Blobs, because attachments may be larger than memory. */
-async function streamBundle(record: MeetingRecord, { files, history }: SaveParts): Promise<Written> {
-  // Before anything is awaited, while the document still says what the record does.
-  const edits = history ? historyEntries(history, record) : [];
+async function streamBundle(today: MeetingRecord, { files, history }: SaveParts): Promise<Written> {
+  const record = completeRecord(today, history?.omitDeleted);
+  // Before anything is awaited, while the document still says what the record does. The edit history has the versions whole.
+  const edits = history && record === today ? historyEntries(history, record) : [];
   const entries = new Map<string, ZipEntry>();
   const warnings: ExportWarning[] =
     history && edits.length === 0 ? [{ code: 'no-history', subject: '' }] : [];
-  for (const { sha256, name } of record.attachments) {
+  for (const { sha256, name } of keptFiles(record)) {
     if (!sha256 || entries.has(sha256)) continue;
     const bytes = await files.read(sha256);
     if (bytes) entries.set(sha256, { path: attachmentEntry(sha256), bytes, date: ENTRY_DATE });

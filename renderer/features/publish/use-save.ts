@@ -4,13 +4,12 @@ import type { Series } from '../../../shared/domain/series/series-registers.ts';
 import { errorText, formatList, t, translate } from '../../../shared/i18n/translate.ts';
 import { EXPORT_FORMATS, type FormatId } from '../../../shared/publish/export-formats.ts';
 import { describeWarnings } from '../../../shared/publish/exported.ts';
-import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import type { SavedFile } from '../../platform/host.ts';
 import { prepareCalendar } from '../../session/library/exports/sent-events.ts';
 import { useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../session/services.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
-import { useHandOut } from './outgoing.ts';
+import { type CopyOptions, useHandOut } from './outgoing.ts';
 import { saveAs } from './save-as.ts';
 import type { Stage } from './worker/messages.ts';
 
@@ -19,11 +18,7 @@ export interface Saving {
   readonly stage: Stage | 'start' | null;
   readonly problem: string;
   /** True once the file is saved, or with `open`, handed to that instead. */
-  save(
-    format: FormatId,
-    options: PublishOptions,
-    open?: (file: SavedFile) => Promise<void>,
-  ): Promise<boolean>;
+  save(format: FormatId, options: CopyOptions, open?: (file: SavedFile) => Promise<void>): Promise<boolean>;
   cancel(): void;
 }
 
@@ -50,7 +45,7 @@ export function useSave(series: Series | null, isDeletedLeftOut = false): Saving
     setStage('start');
     setProblem('');
     try {
-      const { record, stored } = handOut(series);
+      const { record, stored } = handOut(series, options.version);
       const calendar =
         format === 'ics' &&
         (await prepareCalendar(services, { meeting: id, series: series?.id }, record, options));
@@ -59,13 +54,17 @@ export function useSave(series: Series | null, isDeletedLeftOut = false): Saving
       const { outcome, warnings } = await saveAs(
         format,
         record,
-        { ...options, now: now(), ...(calendar && { cancelled: calendar.cancelled }) },
+        {
+          ...options,
+          ...(!options.version && { now: now() }),
+          ...(calendar && { cancelled: calendar.cancelled }),
+        },
         { host: target, files, progress, history: { id, doc, omitDeleted, stored } },
       );
       if (outcome === 'cancelled') return false;
       if (calendar) calendar.onSaved();
       // What was handed out can be found again in history. Nobody waits for that.
-      versions.keep('saved', EXPORT_FORMATS[format].name).catch(console.warn);
+      if (!options.version) versions.keep('saved', EXPORT_FORMATS[format].name).catch(console.warn);
       const notes = describeWarnings(warnings, translate).join(' ');
       if (notes)
         show({ text: open ? notes : t('publish.savedWithWarnings', { warnings: notes }), tone: 'warn' });

@@ -8,7 +8,7 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import { type FoundItem, findItem } from '../../../shared/domain/plan/find-item.ts';
 import { passedOver, previousItem } from '../../../shared/domain/run/next-item.ts';
 import { type RunItem, runOrder } from '../../../shared/domain/run/run-order.ts';
-import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { takeToStart } from '../../session/meeting/run/to-write.ts';
 import { type RunFacts, useRunFacts } from '../../session/meeting/run/use-run-facts.ts';
 import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
@@ -48,7 +48,7 @@ export const [RunContext, useRun] = createRequiredContext<Run>('RunContext');
 
 export function RunProvider(props: { readonly item: ItemId | undefined; readonly children: ReactNode }) {
   const { id, doc, sync } = useOpenMeeting();
-  const readOnly = useReadOnly();
+  const readOnly = useLocked();
   const { ownZone } = useServices();
   const [, navigate] = useLocation();
   const days = useMeeting((meeting) => meeting.days);

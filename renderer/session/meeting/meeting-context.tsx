@@ -45,6 +45,16 @@ export function useReadOnly(): boolean {
   return useAccess().kind !== 'edit';
 }
 
+export const isApproved = ({ publications }: Meeting): boolean =>
+  publications.some(({ approval }) => approval);
+
+/** For what the minutes say: read-only, or approved and not being amended. Tasks and comments go on. */
+export function useLocked(): boolean {
+  const [readOnly, approved] = [useReadOnly(), useMeeting(isApproved)];
+  const isAmending = useStore(useOpenMeeting().amending);
+  return readOnly || (approved && !isAmending);
+}
+
 export function useSync(): MeetingSync {
   return useOpenMeeting().sync;
 }

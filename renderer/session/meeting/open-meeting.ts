@@ -8,6 +8,7 @@ import { ok, type Result } from '../../../shared/base/result.ts';
 import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { watchMeeting } from '../../../shared/doc/read-meeting.ts';
 import { repairDocument } from '../../../shared/doc/repair-document.ts';
+import { keepVersionsSettled } from '../../../shared/doc/versions/later-changes.ts';
 import type { EventId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { Meeting } from '../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
@@ -28,6 +29,7 @@ import { type Access, type Spoilt, watchAccess } from './access.ts';
 import { keepDocument, takeDocument } from './recent-documents.ts';
 import { openSync, type SyncServices } from './room/meeting-sync.ts';
 import { takeBackPresses } from './run/press.ts';
+import { hurryWhenHidden } from './saving/hurry-when-hidden.ts';
 import { type SaveState, watchSaveState } from './saving/save-state.ts';
 import { guardUnsaved } from './saving/unsaved-guard.ts';
 import { purgeExpired } from './text/deleted-text.ts';
@@ -50,6 +52,8 @@ export interface OpenMeeting {
   readonly files: MeetingFiles;
   /** How many of its parts have just become confidential, because they are so in an earlier meeting of its series. */
   readonly marked: StoreApi<{ readonly count: number }>;
+  /** The user has unlocked approved minutes, until the meeting is closed. */
+  readonly amending: StoreApi<boolean>;
   /**
    * Puts a spoilt document right from its last good state. Both are kept (`versions`). False: something of it stays spoilt. Rejects with the storage's error when they cannot be kept; then nothing is changed.
    */
@@ -124,6 +128,7 @@ export async function openMeeting(
   const offNewer = keepBeforeNewer(access.store, versions);
   const offWriting = noteOwnWriting(doc, me);
   const offLines = keepLinesApart(doc, mayEdit);
+  const offSettling = keepVersionsSettled(doc, mayEdit);
   const marked = createStore(() => ({ count: 0 }));
   const onMarked = (count: number): void => marked.setState({ count });
   const offSeries = followSeries(zoned, { id, doc, meeting: session.parts.meeting, mayEdit, onMarked });
@@ -138,6 +143,7 @@ export async function openMeeting(
     versions.dispose();
     offWriting();
     offLines();
+    offSettling();
     offSeries();
     offRoom();
     await close();
@@ -157,6 +163,7 @@ export async function openMeeting(
     sync,
     files,
     marked,
+    amending: createStore(() => false),
     repair: () => repair(doc, versions, health),
     dispose: () => {
       if (closing) return closing;
@@ -229,18 +236,5 @@ function startSession(
       off.dispose();
       await keeper.finish();
     },
-  };
-}
-
-/** A hidden page may be frozen or thrown away without another word. */
-function hurryWhenHidden(stored: StoredMeeting): Dispose {
-  const onHide = () => {
-    if (document.visibilityState === 'hidden') stored.hurry();
-  };
-  document.addEventListener('visibilitychange', onHide);
-  window.addEventListener('pagehide', stored.hurry);
-  return () => {
-    document.removeEventListener('visibilitychange', onHide);
-    window.removeEventListener('pagehide', stored.hurry);
   };
 }

@@ -1,6 +1,7 @@
 // The two things that reach into a published version afterwards: erasure, and confidential marks.
 
 import type * as Y from 'yjs';
+import type { Dispose } from '../../base/disposer.ts';
 import type { Attachment, MeetingRecord, Publication } from '../../domain/meeting.ts';
 import { passagesOf, thaw, withoutPassages } from '../../domain/versions/frozen.ts';
 import { createMatcher, fingerprint, passagesIn } from '../../domain/versions/passages.ts';
@@ -15,13 +16,13 @@ import { allTexts } from '../texts.ts';
 import { checkVersion } from '../upgrade.ts';
 
 /** By the id of each erasure, the fingerprints of its passages. It only grows. */
-export const erasuresOf = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('erasures');
+export const erasedPassagesOf = (doc: Y.Doc): Y.Map<unknown> => doc.getMap('erasedPassages');
 
 /** Replaces these passages with a gap in every version, also in one that has yet to arrive. It cannot be undone. */
 export function eraseFromVersions(doc: Y.Doc, id: string, passages: readonly string[]): void {
   doc.transact(() => {
     const prints = passages.map((words) => fingerprint(id, words));
-    if (prints.length > 0) erasuresOf(doc).set(id, prints);
+    if (prints.length > 0) erasedPassagesOf(doc).set(id, prints);
     // A version that was taken back is deleted text too.
     for (const key of rootOf(doc, 'publications').keys()) {
       const entity = entityOf(doc, 'publications', key);
@@ -52,13 +53,29 @@ export function settleVersions(doc: Y.Doc): void {
   }, PURGE);
 }
 
+/** A version that was published apart, or settled for another erasure, still has the words when it arrives. */
+export function keepVersionsSettled(doc: Y.Doc, mayEdit: () => boolean): Dispose {
+  const [publications, erased] = [rootOf(doc, 'publications'), erasedPassagesOf(doc)];
+  const settle = (): void => {
+    if (erased.size > 0 && mayEdit()) settleVersions(doc);
+  };
+  const onChange = (_: unknown, { origin }: Y.Transaction): void => {
+    if (origin !== PURGE) doc.once('afterAllTransactions', settle);
+  };
+  settle();
+  for (const root of [publications, erased]) root.observeDeep(onChange);
+  return () => {
+    for (const root of [publications, erased]) root.unobserveDeep(onChange);
+  };
+}
+
 export function withSettledVersions(doc: Y.Doc, record: MeetingRecord): MeetingRecord {
   return { ...record, publications: withLaterChanges(doc, record.publications) };
 }
 
 function withLaterChanges(doc: Y.Doc, publications: readonly Publication[]): readonly Publication[] {
   if (publications.every(({ frozen }) => frozen === undefined)) return publications;
-  const erasures = [...erasuresOf(doc)].map(([id, prints]) => ({
+  const erasures = [...erasedPassagesOf(doc)].map(([id, prints]) => ({
     id,
     prints: new Set<unknown>(Array.isArray(prints) ? prints : []),
   }));

@@ -72,6 +72,18 @@ export function passagesOf({ record, layout }: Frozen): ReadonlyMap<string, Pass
   return passagesIn([record, layout], record.attachments);
 }
 
+/** What only the published versions still say, and an erasure may take from them. */
+export function passagesOnlyInVersions(today: MeetingRecord): readonly Passage[] {
+  const held = passagesIn(today, today.attachments);
+  const stored = today.publications.flatMap((each) => {
+    const frozen = thaw(each);
+    if (!frozen) return [];
+    const next = frozen.record.next.filter(({ id }) => id !== BY_RULE);
+    return [...passagesOf({ ...frozen, record: { ...frozen.record, next } })];
+  });
+  return [...new Map(stored).values()].filter(({ words }) => !held.has(words));
+}
+
 /** The same text where no passage `isGone`. */
 export function withoutPassages(
   publication: Publication,

@@ -26,7 +26,7 @@ interface Node {
 const TYPED_FIELDS: ReadonlySet<string> = new Set([
   ...['title', 'series', 'label', 'value', 'details', 'name', 'organisation', 'role', 'remark', 'apology'],
   ...['presenterNote', 'cancelled', 'requestNote', 'reason', 'note', 'author', 'dates', 'mode', 'text'],
-  ...['deferredTo', 'carriedFrom', 'footer', 'tickets'],
+  ...['deferredTo', 'carriedFrom', 'footer', 'tickets', 'wording'],
 ]);
 /** Ids, times and the names of writers only. */
 const SKIPPED: ReadonlySet<string> = new Set(['run', 'publications', 'comments']);

@@ -2,7 +2,7 @@
 
 import { mapBlocks } from '../../text/map-blocks.ts';
 import type { RichBlock } from '../../text/rich-text.ts';
-import type { MeetingRecord, RecordItem } from '../meeting.ts';
+import type { MeetingMeta, MeetingRecord, RecordItem } from '../meeting.ts';
 
 /** Before approval, a new owner or due date corrects the minutes. After it, that is work on the task too. */
 export type Stage = 'published' | 'approved';
@@ -39,6 +39,20 @@ export function mapItems(record: MeetingRecord, map: (item: RecordItem) => Recor
   return { ...record, days };
 }
 
+/** These place a meeting in its series or say how it is shown. The rest of `meta` is part of the minutes. */
+const UNSAID: readonly string[] = [
+  ...['series', 'seriesId', 'occurrence', 'kind', 'repeat'],
+  ...['template', 'createdAt', 'language', 'tracker'],
+];
+
+/** What `meta` says, with the other fields from `rest`. */
+export function withSaidOf(meta: MeetingMeta, rest?: MeetingMeta): MeetingMeta {
+  return Object.fromEntries([
+    ...Object.entries(meta).filter(([name]) => !UNSAID.includes(name)),
+    ...Object.entries(rest ?? {}).filter(([name]) => UNSAID.includes(name)),
+  ]) as MeetingMeta;
+}
+
 /** Equal for two records that say the same. Marking something confidential changes who may read it, not what it says. */
 export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
   const { meta, logistics, people, days, attendance, run } = withoutTaskWork(record, stage);
@@ -46,7 +60,7 @@ export function whatIsSaid(record: MeetingRecord, stage: Stage): string {
   const named = people
     .filter(({ id, kind, apology }) => kind !== 'named' || apology !== null || held.includes(`"${id}"`))
     .map((person) => ({ ...person, email: '', timeZone: null }));
-  const said = { title: meta.title, zone: meta.timeZone, logistics, named, days, attendance, run };
+  const said = { meta: withSaidOf(meta), logistics, named, days, attendance, run };
   return JSON.stringify(canonical(said, ['id', 'confidential']));
 }
 

@@ -4,7 +4,7 @@
 import { alignLines } from '../../domain/compare/compare-lines.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { confidentialItems, marked } from '../../domain/plan/confidential.ts';
-import { mapItems, withoutTaskWork } from '../../domain/versions/said.ts';
+import { mapItems, withoutTaskWork, withSaidOf } from '../../domain/versions/said.ts';
 import { childrenOf, textOf, textOfSpans, words } from '../layout/blocks.ts';
 import { createContext } from '../layout/context.ts';
 import { minutesOfDay } from '../layout/days.ts';
@@ -38,7 +38,7 @@ function amendmentsOf(meeting: MeetingRecord, { options, language, t }: Copy): r
   const linesOf = ({ review: _, approved: __, ...state }: MeetingRecord): readonly Line[] => {
     const record: MeetingRecord = {
       ...mapItems(withoutTaskWork(state, 'approved'), (item) => marked(item, secret.has(item.id))),
-      meta: { ...meeting.meta, title: state.meta.title, timeZone: state.meta.timeZone, language },
+      meta: { ...withSaidOf(state.meta, meeting.meta), language },
       attachments: state.attachments.map((file) => ({ ...file, item: null })),
     };
     const context = createContext(redact(record, { ...options, images: new Map() }));

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../../base/result.ts';
-import type { Attachment, MeetingRecord, Publication } from '../../domain/meeting.ts';
+import type { MeetingRecord, Publication } from '../../domain/meeting.ts';
 import { keptFiles, thaw } from '../../domain/versions/frozen.ts';
 import { approvedVersions, type NamedVersion, versionsOf } from '../../domain/versions/versions.ts';
 import { type Message, message } from '../../i18n/message.ts';
@@ -18,9 +18,8 @@ export interface OpenVersion {
   readonly record: MeetingRecord;
   /** As it was published, for members. */
   readonly original: MeetingRecord;
-  /** The publisher's, with the version's date. */
+  /** The publisher's, with the version's date and logo. */
   readonly options: PublishOptions;
-  readonly logo: Attachment | null;
 }
 
 function validRecord(publication: Publication): MeetingRecord | null {
@@ -53,6 +52,9 @@ export function openVersion(
   const { frozen: _, withheld: __, ...own } = publication;
   // Those that were published apart under its number give it its name.
   const namesakes = upTo.filter((each) => each.publication.number === publication.number);
+  const logoFile = keptFiles({ attachments: [], publications: [publication] }).find(
+    ({ sha256 }) => sha256 === frozen.logo?.sha256,
+  );
   return ok({
     original,
     record: {
@@ -72,11 +74,11 @@ export function openVersion(
         ...(amends?.ok && { amends: amends.value.record }),
       },
     },
-    options: { ...defaultPublishOptions('minutes', publication.at), ...layoutOptions(frozen.layout) },
-    logo:
-      keptFiles({ attachments: [], publications: [publication] }).find(
-        ({ sha256 }) => sha256 === frozen.logo?.sha256,
-      ) ?? null,
+    options: {
+      ...defaultPublishOptions('minutes', publication.at),
+      ...layoutOptions(frozen.layout),
+      ...(logoFile && { logoFile }),
+    },
   });
 }
 

@@ -136,7 +136,10 @@ test('Publish, and opening the saved file', async () => {
   await press(page, 'publish.publishVersion', { version: 1 });
   await checkScreen(page, 'publish-confirm', language);
   await byRole(page.getByRole('alertdialog'), 'button', 'publish.confirm.button').click();
-  await page.getByText(t('publish.version', { version: 1 }), { exact: true }).waitFor();
+  await page
+    .locator('b')
+    .getByText(t('publish.version', { version: 1 }), { exact: true })
+    .waitFor();
   await checkScreen(page, 'publish-version', language);
 
   await format('quorum');

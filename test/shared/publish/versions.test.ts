@@ -1,27 +1,33 @@
+import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
+import { readArguments } from '../../../electron/cli/arguments.ts';
+import { renderOutput } from '../../../electron/cli/render-output.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
 import { editPerson } from '../../../shared/doc/commands/people.ts';
 import { approveMinutes, publishMinutes, withdrawApproval } from '../../../shared/doc/commands/publish.ts';
+import { eraseDeletedText } from '../../../shared/doc/erase.ts';
 import { purgeDeletedText } from '../../../shared/doc/purge.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
 import { readRecord, writeRecord } from '../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
-import { eraseFromVersions, settleVersions } from '../../../shared/doc/versions/later-changes.ts';
-import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
+import { eraseFromVersions, keepVersionsSettled } from '../../../shared/doc/versions/later-changes.ts';
+import type { Attachment, MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { agendaItems } from '../../../shared/domain/plan/find-item.ts';
-import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { thaw } from '../../../shared/domain/versions/frozen.ts';
+import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
+import { passagesOnlyInVersions, thaw } from '../../../shared/domain/versions/frozen.ts';
 import type { Approval } from '../../../shared/domain/versions/version-facts.ts';
 import { versionsOf } from '../../../shared/domain/versions/versions.ts';
+import { readBundle } from '../../../shared/import/bundle.ts';
 import { readMeetingJson } from '../../../shared/import/meeting-json.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
-import { publicationOf } from '../../../shared/publish/published.ts';
+import { latestPublished, publicationOf } from '../../../shared/publish/published.ts';
 import { renderMarkdown } from '../../../shared/publish/render-markdown.ts';
 import { renderWebPage } from '../../../shared/publish/render-web-page.ts';
 import { freezeVersion } from '../../../shared/publish/versions/freeze-version.ts';
 import { completeRecord, openVersion } from '../../../shared/publish/versions/open-version.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
+import type { RichBlock } from '../../../shared/text/rich-text.ts';
 import { NOW, para, sampleRecord } from './sample-record.ts';
 
 const OPTIONS = defaultPublishOptions('minutes', NOW);
@@ -140,6 +146,7 @@ describe('a published version', () => {
     publish(one);
     const [two, late] = [copyOf(one), copyOf(one)];
     publish(late);
+    keepVersionsSettled(one, () => true);
     eraseFromVersions(one, 'a', [SALARY]);
     eraseFromVersions(two, 'b', [CODE]);
     sync(one, two, late);
@@ -147,7 +154,6 @@ describe('a published version', () => {
       expect(exported(readRecord(late), name)).not.toMatch(/52,000|8026/);
       expect(exported(readRecord(late), name)).toContain('Text was erased');
     }
-    settleVersions(one);
     sync(one, two, late);
     expect(stored(readMeeting(late))).not.toMatch(/52,000|8026/);
     expect(stored(readMeeting(late))).toContain('The lamp is new.');
@@ -167,4 +173,87 @@ test('approved minutes show an edit that syncs late as an amendment, until the a
   expect(exported(readRecord(doc), '2')).toMatch(/Amendments since approval.*The lamp is new/s);
   withdrawApproval(doc, APPROVAL);
   expect(exported(readRecord(doc))).not.toContain('was approved');
+});
+
+test('an erasure offers what only versions say, and leaves none of what was chosen in the document', () => {
+  const doc = meeting();
+  publish(doc);
+  expect(passagesOnlyInVersions(readRecord(doc))).toEqual([]);
+  write(doc, FIRST, 'The lamp is new.');
+  expect(passagesOnlyInVersions(readRecord(doc))).toEqual([{ words: SALARY }, { words: CODE }]);
+  const before = readMeeting(doc).publications[0]?.frozen ?? '';
+  eraseFromVersions(doc, 'a', [CODE]);
+  expect(eraseDeletedText(doc, NOW)).toBe(true);
+  const bytes = Buffer.from(Y.encodeStateAsUpdate(doc));
+  expect([bytes.includes(before), bytes.includes(CODE)]).toEqual([false, false]);
+  expect(passagesOnlyInVersions(readRecord(doc))).toEqual([{ words: SALARY }]);
+});
+
+test('work on a task is no amendment, but rewording it is', () => {
+  const doc = meeting();
+  const task = (words: string, attrs = {}): void => {
+    const line = {
+      type: 'actionItem',
+      attrs: { id: 'task', assignees: [], helpers: [], due: null, status: 'open', ...attrs },
+      content: [para(words)],
+    } as unknown as RichBlock;
+    writeRichText(itemText(doc, FIRST.id, 'minutes') as Y.XmlFragment, { type: 'doc', content: [line] });
+  };
+  const isAmended = () => latestPublished(readRecord(doc))?.approved?.isAmended;
+  task('Buy a lamp');
+  approveMinutes(doc, publish(doc), APPROVAL);
+  task('Buy a lamp', { status: 'done', due: '2027-04-01', assignees: [readRecord(doc).people[0]?.id] });
+  expect(isAmended()).toBe(false);
+  task('Buy two lamps');
+  expect(isAmended()).toBe(true);
+});
+
+describe('quorum convert', () => {
+  async function convert(record: MeetingRecord, args: string, attachments = new Map<string, Uint8Array>()) {
+    const command = readArguments(['convert', 'in.quorum', ...args.split(' ')]);
+    if (!command.ok || command.value.kind !== 'convert') throw new Error(JSON.stringify(command));
+    const later = (NOW + 1e10) as Instant;
+    const written = await renderOutput({ record, attachments }, command.value, later);
+    if (!written.ok) throw new Error(written.error);
+    return Buffer.from(written.value);
+  }
+
+  test('writes the version that stands, or the one that is asked for', async () => {
+    const doc = meeting();
+    publish(doc);
+    const page = async (flags = '') => String(await convert(readRecord(doc), `out.html ${flags}`.trim()));
+    const then = await page();
+    expect(then).toBe(exported(readRecord(doc)));
+    expect(await page('--minutes-version working')).not.toBe(then);
+    write(doc, FIRST, 'The lamp is old.');
+    expect(await page()).toContain('The lamp is old.');
+    expect(await page('--minutes-version 1')).toBe(then);
+    expect(await page('--minutes-version 1 --footer Lighthouse')).toContain('Lighthouse');
+    await expect(page('--minutes-version 2')).rejects.toThrow('It takes 1, working.');
+    const old = meeting();
+    publishMinutes(old, () => 'old', { at: NOW, by: '', ...publicationOf(readRecord(old)) });
+    await expect(convert(readRecord(old), 'out.md --minutes-version 1')).rejects.toThrow(
+      'can’t be reproduced',
+    );
+  });
+
+  test('keeps a version’s logo through a Quorum file', async () => {
+    const png =
+      'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
+    const bytes = new Uint8Array(Buffer.from(png, 'base64'));
+    const sha256 = createHash('sha256').update(bytes).digest('hex');
+    const logo = {
+      id: 'logo',
+      name: 'logo.png',
+      type: 'image/png',
+      size: bytes.length,
+      sha256,
+    } as Attachment;
+    const doc = meeting();
+    publishMinutes(doc, () => 'one', freezeVersion(readRecord(doc), { by: '', options: OPTIONS, logo }));
+    const read = readBundle(await convert(readRecord(doc), 'out.quorum', new Map([[sha256, bytes]])));
+    if (!read.ok) throw new Error(JSON.stringify(read.error));
+    const { record, attachments } = read.value;
+    expect(String(await convert(record, 'out.html', new Map(attachments)))).toContain(png);
+  });
 });

@@ -22,7 +22,7 @@ import { runUnit } from '../../../../shared/domain/run/run-unit.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { itemTitle } from '../../../session/meeting/agenda/item-title.ts';
-import { useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
+import { isApproved, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import {
   appendPress,
   hasJustMoved,
@@ -85,7 +85,8 @@ export function useRunControls(deps: {
       focusMinutes(press.type === 'start');
       return appendPress(open, services, press);
     };
-    const blocked = () => access.getState().kind !== 'edit';
+    const blocked = () =>
+      access.getState().kind !== 'edit' || (isApproved(meeting.getState()) && !open.amending.getState());
     const justMoved = () => hasJustMoved(state, sync.clock.now());
     const titleOf = (item: ItemId) => itemTitle(meeting.getState().days, item) ?? '';
 

@@ -3,7 +3,7 @@ import type { AgendaItem } from '../../../../shared/domain/meeting.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { nameItem } from '../../../session/meeting/agenda/name-item.ts';
-import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { useServices } from '../../../session/services.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
 import { useIsFinding } from './find-in-run.tsx';
@@ -17,7 +17,7 @@ export function ItemTitle(props: {
   const { item, as: Heading = 'h1' } = props;
   const { doc } = useOpenMeeting();
   const { newId } = useServices();
-  const readOnly = useReadOnly();
+  const readOnly = useLocked();
   const isFinding = useIsFinding();
   const title = shownTitle(item);
   if (readOnly || isFinding || item.cancelled !== null) {

@@ -9,7 +9,7 @@ import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { TextEditor } from '../../../editor/text-editor.tsx';
 import { useFilesView } from '../../../session/meeting/files/files-context.tsx';
-import { useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { useLocked, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { ReviewSlot } from '../../../session/meeting/review-slot.tsx';
 import { isToWrite } from '../../../session/meeting/run/to-write.ts';
 import { useTextServices } from '../../../session/meeting/text/use-text-services.ts';
@@ -76,7 +76,7 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
 function SectionBody({ item, isSelected, isLive, focusMinutes }: SectionProps): ReactNode {
   const { doc } = useOpenMeeting();
   const services = useTextServices();
-  const readOnly = useReadOnly();
+  const readOnly = useLocked();
   const people = usePeople();
   const presenters = useNames()(item.presenters);
   const carets = useCaretSource(item.id, 'minutes');

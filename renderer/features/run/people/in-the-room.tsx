@@ -2,7 +2,7 @@
 
 import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { useLocked } from '../../../session/meeting/meeting-context.tsx';
 import { nameList } from '../../../session/meeting/people/people-words.ts';
 import { clockOf } from '../../../session/meeting/run/pace-words.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -48,7 +48,7 @@ export function InTheRoom() {
 
 export function TakeButton({ label }: { readonly label: string }) {
   const { take, button } = useRoom();
-  if (useReadOnly()) return null;
+  if (useLocked()) return null;
   return (
     <div className={styles.acts}>
       <Button ref={button} size="sm" onPress={() => take(null)}>
@@ -64,7 +64,7 @@ function NewlyConnected() {
   const people = usePeople();
   const connected = useConnected();
   const taking = useTaking(sitting, null);
-  const readOnly = useReadOnly();
+  const readOnly = useLocked();
   const waiting = people.filter(
     ({ id }) => connected.people.has(id) && presencesIn(attendance, id, sitting).length === 0,
   );

@@ -9,7 +9,7 @@ import { type Correctable, turnsOf } from '../../../../shared/domain/run/correct
 import type { CalendarDate, Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import { shownTitle } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { useMeeting, useOpenMeeting, useReadOnly } from '../../../session/meeting/meeting-context.tsx';
+import { useLocked, useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
 import { appendPress } from '../../../session/meeting/run/press.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -28,7 +28,7 @@ export function CorrectTimes(props: {
 }) {
   const { day, date, zone } = props;
   const [isOpen, setOpen] = useState(false);
-  const isReadOnly = useReadOnly();
+  const isReadOnly = useLocked();
   if (isReadOnly) return null;
   return (
     <>

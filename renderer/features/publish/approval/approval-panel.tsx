@@ -1,0 +1,171 @@
+// Under "Approve the minutes": the earlier minutes of the series, their open suggestions, and the step to approve them.
+
+import { type ReactNode, useEffect, useId, useState } from 'react';
+import { approveMinutes, withdrawApproval } from '../../../../shared/doc/commands/publish.ts';
+import { formatDate } from '../../../../shared/domain/calendar/display.ts';
+import { currentRegion } from '../../../../shared/domain/calendar/region.ts';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
+import { minutesToApprove } from '../../../../shared/domain/series/approvals.ts';
+import type { Approval } from '../../../../shared/domain/versions/version-facts.ts';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import { defaultPublishOptions } from '../../../../shared/publish/publish-options.ts';
+import { editStored } from '../../../session/library/edit-stored.ts';
+import { isReadOnly } from '../../../session/library/rooms/room-memory.ts';
+import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
+import { useLocked } from '../../../session/meeting/meeting-context.tsx';
+import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
+import { type OpenReview, useReview } from '../../../session/meeting/use-review.ts';
+import { useToday } from '../../../session/series/use-today.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Strip } from '../../../ui/display/strip.tsx';
+import { readerOptions } from '../reader-options.ts';
+import { withLogoFile } from '../store-version.ts';
+import { useChoices } from '../use-choices.ts';
+import styles from './approval-panel.module.css';
+import { approvalWords } from './approval-state.tsx';
+import { type EarlierMinutes, publishAndApprove, readEarlier } from './earlier-minutes.ts';
+import { Suggestions } from './suggestions.tsx';
+
+interface PanelProps {
+  readonly minutesHref: (meeting: MeetingId) => string;
+}
+
+export function ApprovalPanel(props: PanelProps): ReactNode {
+  const review = useReview();
+  return (
+    review &&
+    minutesToApprove(review.own, review.series).map((earlier) => (
+      <Minutes key={earlier.meeting} {...props} review={review} earlier={earlier} />
+    ))
+  );
+}
+
+function Minutes(
+  props: PanelProps & { readonly review: OpenReview; readonly earlier: MeetingRegister },
+): ReactNode {
+  const { review, earlier } = props;
+  const { own, series } = review;
+  const id = earlier.meeting;
+  const services = useServices();
+  const [heading, today] = [useId(), useToday()];
+  const [choices] = useChoices(earlier.series, series);
+  const sharing = useSharingStates()(id);
+  const mayEdit = !useLocked() && !isReadOnly(sharing.room);
+  const [minutes, setMinutes] = useState<EarlierMinutes | null>(null);
+  const [problem, setProblem] = useState('');
+  const [isBusy, setBusy] = useState(false);
+  // The register is new whenever that meeting has changed, here or through sync.
+  useEffect(() => {
+    let isCurrent = true;
+    readEarlier(services, earlier.meeting).then(
+      (read) => isCurrent && setMinutes(read),
+      (error: unknown) => isCurrent && setProblem(errorText(error)),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [services, earlier]);
+
+  async function edit(act: (doc: OpenMeeting['doc']) => boolean): Promise<void> {
+    if (isBusy) return;
+    setBusy(true);
+    setProblem('');
+    try {
+      const edited = await editStored(services)(id, act);
+      if (!edited.ok) setProblem(edited.error);
+      setMinutes(await readEarlier(services, id));
+    } catch (error) {
+      setProblem(errorText(error));
+    }
+    setBusy(false);
+  }
+  const approval = (): Approval => ({
+    ...{ at: services.now(), by: services.me.name },
+    ...{ date: own.firstDay ?? today, meeting: own.meeting },
+  });
+  async function publish(): Promise<void> {
+    const {
+      minutes: switches,
+      logo = '',
+      footer = '',
+      paper = currentRegion().paper,
+    } = choices?.series ?? {};
+    const usual = { ...defaultPublishOptions('minutes', services.now()), ...switches, logo, footer, paper };
+    const options = {
+      ...readerOptions(services.ownZone),
+      ...(minutes?.options ?? (await withLogoFile(services, id, usual))),
+    };
+    await edit((doc) => publishAndApprove(services, { id, doc }, { series, options, approval: approval() }));
+  }
+
+  const published = minutes?.published;
+  const approved = published?.approved;
+  const isHere = approved?.approval.meeting === own.meeting;
+  const isOpen = !isHere && (!approved || approved.isAmended);
+  const stored = minutes?.options ? published : null;
+  const version = published?.name ?? '';
+  return (
+    <section aria-labelledby={heading} aria-busy={!minutes || isBusy} className={styles.panel}>
+      <h2 id={heading}>
+        <a href={props.minutesHref(id)}>
+          {earlier.firstDay
+            ? t('publish.approval.of', { date: formatDate(earlier.firstDay, 'long') })
+            : t('common.minutes')}
+        </a>
+      </h2>
+      {minutes && (
+        <p role="status">
+          {approved
+            ? approvalWords(approved)
+            : t(
+                published
+                  ? published.isAmended
+                    ? 'publish.changedSince'
+                    : 'publish.version'
+                  : 'publish.draft',
+                { version },
+              )}
+        </p>
+      )}
+      {minutes && (
+        <Suggestions threads={minutes.suggestions} edit={mayEdit ? edit : null} onProblem={setProblem} />
+      )}
+      {problem && (
+        <Strip tone="warn" role="alert" boxed>
+          {problem}
+        </Strip>
+      )}
+      {minutes && mayEdit && (
+        <div className={styles.buttons}>
+          {isOpen && (!stored || stored.isAmended) && (
+            <Button
+              size="sm"
+              onPress={() => void publish().catch((error: unknown) => setProblem(errorText(error)))}
+            >
+              {t('publish.approval.publishAndMark', { version: minutes.next })}
+            </Button>
+          )}
+          {isOpen && stored && !stored.publication.approval && (
+            <Button
+              size="sm"
+              onPress={() => void edit((doc) => approveMinutes(doc, stored.publication.id, approval()))}
+            >
+              {t('publish.approval.mark', { version })}
+            </Button>
+          )}
+          {approved && isHere && (
+            <Button
+              size="sm"
+              variant="quiet"
+              onPress={() => void edit((doc) => withdrawApproval(doc, approved.approval))}
+            >
+              {t('publish.approval.withdraw')}
+            </Button>
+          )}
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,55 @@
+import type { ReactNode } from 'react';
+import { acceptSuggestion, markThread } from '../../../../shared/doc/commands/comments.ts';
+import type { PlacedThread } from '../../../../shared/domain/comments/threads.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import type { OpenMeeting } from '../../../session/meeting/open-meeting.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Button } from '../../../ui/controls/button.tsx';
+import { Chip } from '../../../ui/display/chip.tsx';
+import styles from './approval-panel.module.css';
+
+/** The open suggestions of a meeting that is not open. Without `edit` they are only listed. */
+export function Suggestions(props: {
+  readonly threads: readonly PlacedThread[];
+  readonly edit: ((act: (doc: OpenMeeting['doc']) => boolean) => Promise<void>) | null;
+  readonly onProblem: (problem: string) => void;
+}): ReactNode {
+  const { threads, edit } = props;
+  const { newId, now, me } = useServices();
+  const settle = ({ id }: PlacedThread, isAccepted: boolean): void =>
+    void edit?.((doc) => {
+      const signature = { by: me.name, at: now() };
+      if (!isAccepted) return markThread(doc, newId, id, 'reject', signature);
+      const outcome = acceptSuggestion(doc, newId, id, signature);
+      if (outcome === 'changed') props.onProblem(t('publish.approval.wordsChanged'));
+      return outcome !== 'gone';
+    });
+  return (
+    threads.length > 0 && (
+      <ul aria-label={t('publish.approval.suggestions')}>
+        {threads.map((thread) => (
+          <li key={thread.id}>
+            <div translate="no">
+              <small>{[thread.title, thread.first.by].filter(Boolean).join(' · ')}</small>{' '}
+              {thread.isConfidential && <Chip>{t('run.confidential')}</Chip>}
+              <p>
+                <del>{thread.quote}</del> <ins>{thread.first.replacement}</ins>
+              </p>
+              {thread.first.text && <p>{thread.first.text}</p>}
+            </div>
+            {edit && (
+              <div className={styles.buttons}>
+                <Button size="sm" onPress={() => settle(thread, true)}>
+                  {t('publish.approval.accept')}
+                </Button>
+                <Button size="sm" variant="quiet" onPress={() => settle(thread, false)}>
+                  {t('publish.approval.reject')}
+                </Button>
+              </div>
+            )}
+          </li>
+        ))}
+      </ul>
+    )
+  );
+}
