@@ -5,7 +5,7 @@ import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { followVotingRules } from '../../../shared/doc/commands/voting.ts';
 import { readFloor } from '../../../shared/doc/read-floor.ts';
 import type { VotingRules } from '../../../shared/domain/voting/rules.ts';
-import { useMeeting, useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
+import { useLocked, useMeeting, useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
 import { editDocument } from '../../session/series/series-services.ts';
 import { useEditableDocument, useSeriesOf } from '../../session/series/use-series.ts';
 import { useServices } from '../../session/services.tsx';
@@ -17,7 +17,7 @@ const DIALOG = lazyCode(async () => (await import('./rules-dialog.tsx')).RulesDi
 export function MeetingVoting({ children }: { readonly children: ReactNode }): ReactNode {
   const services = useServices();
   const { id, doc, meeting } = useOpenMeeting();
-  const readOnly = useReadOnly();
+  const readOnly = useLocked();
   const { seriesId, template } = useMeeting(({ meta }) => meta);
   const hasBegun = useMeeting(({ run, publications }) => run.length + publications.length > 0);
   const found = useSeriesOf(id, seriesId);

@@ -4,6 +4,7 @@ import * as Y from 'yjs';
 import { readArguments } from '../../../electron/cli/arguments.ts';
 import { renderOutput } from '../../../electron/cli/render-output.ts';
 import { editItem, removeItem } from '../../../shared/doc/commands/items.ts';
+import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { editPerson } from '../../../shared/doc/commands/people.ts';
 import { approveMinutes, publishMinutes, withdrawApproval } from '../../../shared/doc/commands/publish.ts';
 import { eraseDeletedText } from '../../../shared/doc/erase.ts';
@@ -18,6 +19,8 @@ import type { CalendarDate, Instant } from '../../../shared/domain/time.ts';
 import { passagesOnlyInVersions, thaw } from '../../../shared/domain/versions/frozen.ts';
 import type { Approval } from '../../../shared/domain/versions/version-facts.ts';
 import { versionsOf } from '../../../shared/domain/versions/versions.ts';
+import { NO_RESULT } from '../../../shared/domain/voting/result.ts';
+import { USUAL_RULES } from '../../../shared/domain/voting/rules.ts';
 import { readBundle } from '../../../shared/import/bundle.ts';
 import { readMeetingJson } from '../../../shared/import/meeting-json.ts';
 import { defaultPublishOptions } from '../../../shared/publish/publish-options.ts';
@@ -28,7 +31,7 @@ import { freezeVersion } from '../../../shared/publish/versions/freeze-version.t
 import { completeRecord, openVersion } from '../../../shared/publish/versions/open-version.ts';
 import { writeMeetingJson } from '../../../shared/publish/write-meeting-json.ts';
 import type { RichBlock } from '../../../shared/text/rich-text.ts';
-import { NOW, para, sampleRecord } from './sample-record.ts';
+import { motion, NOW, para, sampleRecord } from './sample-record.ts';
 
 const OPTIONS = defaultPublishOptions('minutes', NOW);
 const [SALARY, CODE] = ['The salary of the keeper rises to 52,000.', 'The door code is 8026.'];
@@ -205,6 +208,25 @@ test('work on a task is no amendment, but rewording it is', () => {
   task('Buy a lamp', { status: 'done', due: '2027-04-01', assignees: [readRecord(doc).people[0]?.id] });
   expect(isAmended()).toBe(false);
   task('Buy two lamps');
+  expect(isAmended()).toBe(true);
+});
+
+test('a version keeps its votes, and another count or other rules are amendments', () => {
+  const doc = meeting();
+  const vote = (yes: number): void => {
+    const result = { ...NO_RESULT, count: { yes, no: 2, abstain: 1 } };
+    const content = [motion('lamp', 'Buy a lamp', { result })];
+    writeRichText(itemText(doc, FIRST.id, 'minutes') as Y.XmlFragment, { type: 'doc', content });
+  };
+  const isAmended = () => latestPublished(readRecord(doc))?.approved?.isAmended;
+  vote(517);
+  approveMinutes(doc, publish(doc), APPROVAL);
+  vote(618);
+  expect(exported(readRecord(doc))).toContain('517');
+  expect(renderMarkdown(readRecord(doc), OPTIONS)).toMatch(/517.* → .*618/);
+  vote(517);
+  expect(isAmended()).toBe(false);
+  editMeta(doc, { voting: USUAL_RULES });
   expect(isAmended()).toBe(true);
 });
 
