@@ -10,6 +10,7 @@ export const MANUAL_PAGES: readonly string[] = [
   'meetings',
   'minutes',
   'voting',
+  'comments',
   'recurring',
   'tickets',
   'sharing',

@@ -5,10 +5,16 @@ import type { Page } from 'playwright-core';
 import * as Y from 'yjs';
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { crc32 } from '../../renderer/storage/log/checksum.ts';
+import { commentOnPassage } from '../../shared/doc/commands/comments.ts';
+import { selectWords } from '../../shared/doc/comments/anchors.ts';
 import { itemText } from '../../shared/doc/texts.ts';
+import type { Instant } from '../../shared/domain/time.ts';
+import { layoutOf } from '../../shared/text/crdt/read/text-index.ts';
+import { textOf } from '../../shared/text/runs.ts';
 import { type App, startApp } from '../e2e/support/app.ts';
 import { quantile } from '../net/app/key-times.ts';
 import { passTime } from '../net/app/until.ts';
+import { newId } from '../shared/doc/peers.ts';
 import { action } from '../shared/publish/sample-record.ts';
 import { addBlocks } from '../shared/text/edit.ts';
 import { buildBigMeeting } from './big-meeting.ts';
@@ -17,6 +23,8 @@ import { putMeeting } from './put-meeting.ts';
 
 const MEETING = 'bench-typing-0000000000';
 const ACTIONS = 200;
+const COMMENTED = 'bench-comments-00000000';
+const COMMENTS = 200;
 const KEYS = 400;
 const WRITERS = 2;
 /** Milliseconds between the letters of one writer: quick hands. */
@@ -47,11 +55,24 @@ export async function bench(): Promise<readonly BenchResult[]> {
     await stop();
     const arrived = await paragraph.textContent();
     if (!arrived?.includes('*')) throw new Error('Nothing came from the others');
+    addComments(doc, itemText(doc, item, 'minutes') ?? fail());
+    await putMeeting(page, COMMENTED, Y.encodeStateAsUpdateV2(doc));
+    await page.goto(`${app.url}#/m/${COMMENTED}/run/${item}`);
+    await page.reload();
+    await page.getByText(`Comment ${COMMENTS}`, { exact: true }).waitFor();
+    await paragraph.click();
+    const commented = await press(page);
     return [
       figure('key to paint without the wait for the frame, alone, p95', quantile(alone, 0.95), 'ms', 16),
       figure('the same with two others in the paragraph, p50', quantile(together, 0.5), 'ms'),
       figure('the same with two others in the paragraph, p95', quantile(together, 0.95), 'ms', 16),
       figure('the same with two others in the paragraph, worst', Math.max(...together), 'ms'),
+      figure(
+        `with ${COMMENTS} comments a keystroke against none, p50`,
+        quantile(commented, 0.5) / quantile(alone, 0.5),
+        'x',
+        1.2,
+      ),
     ];
   } finally {
     await app.close();
@@ -60,6 +81,18 @@ export async function bench(): Promise<readonly BenchResult[]> {
 
 function addAction(text: Y.XmlFragment, id: string): void {
   addBlocks(text, action(id, `Ask where the box has gone, ${id}`));
+}
+
+/** All in the text that is typed into, spread over its lines. */
+function addComments(doc: Y.Doc, text: Y.XmlFragment): void {
+  const lines = layoutOf(text).lines.map(({ spans }) => textOf(spans).length);
+  const places = lines.flatMap((length, line) =>
+    Array.from({ length: Math.floor(length / 20) }, (_, i) => [line, i * 20, i * 20 + 10] as const),
+  );
+  for (let i = 0; i < COMMENTS; i += 1) {
+    const selected = selectWords(text, [places[i % places.length] ?? fail()]) ?? fail();
+    commentOnPassage(doc, newId, selected, { by: 'Ana', at: i as Instant, text: `Comment ${i + 1}` });
+  }
 }
 
 async function press(page: Page): Promise<readonly number[]> {

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { useWhenIdle } from '../use-when-idle.ts';
-import { lineHref, REPORT } from './paths.ts';
+import { commentHref, lineHref, REPORT } from './paths.ts';
 
 const TASKS = lazyCode(async () => (await import('../../features/actions/lists/my-tasks.tsx')).MyTasks);
 
@@ -9,5 +9,9 @@ const TASKS = lazyCode(async () => (await import('../../features/actions/lists/m
 export function HomeTasks(): ReactNode {
   const [isDue, setDue] = useState(TASKS.loaded !== null);
   useWhenIdle(useCallback(() => setDue(true), []));
-  return isDue && <LazyView code={TASKS} props={{ lineHref, reportHref: `#${REPORT}` }} waiting={null} />;
+  return (
+    isDue && (
+      <LazyView code={TASKS} props={{ lineHref, commentHref, reportHref: `#${REPORT}` }} waiting={null} />
+    )
+  );
 }

@@ -1,5 +1,6 @@
 // The addresses of the app, all after the `#`: what the routes take and what links point to.
 
+import type { CommentLine } from '../../../shared/domain/comments/notifications.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 
 export const MEETING_VIEWS = ['plan', 'run', 'actions', 'publish'] as const;
@@ -81,6 +82,13 @@ export function historyPath(id: MeetingId, shown = ''): string {
 /** What a link to a line of the minutes points to: an action item, a decision. */
 export function lineHref(meeting: MeetingId, item: ItemId, line: string): string {
   return `#${meetingPath(meeting, 'run', item)}/${line}`;
+}
+
+/** A thread below an item's text is found as a line is. */
+export function commentHref(meeting: MeetingId, { on, thread }: CommentLine): string {
+  return 'item' in on
+    ? lineHref(meeting, on.item, thread)
+    : `#${meetingPath(meeting, 'plan')}/${on.proposal}`;
 }
 
 /** A line in the texts of an item, by its words: they find it again when it was moved or changed a little. */

@@ -1,6 +1,7 @@
 // What lists and series need to know of a document beyond its record.
 
 import type * as Y from 'yjs';
+import { commentLines } from '../../domain/comments/notifications.ts';
 import { labelDisputes } from '../../domain/disputes.ts';
 import type { MeetingId } from '../../domain/ids.ts';
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
@@ -59,6 +60,7 @@ export function readRegister(
   const run = deriveRun(record.run);
   const isOver = isMeetingOver(record.days, run);
   const ticketCache = readTicketCache(doc);
+  const comments = commentLines(record.comments);
   const unedited = uneditedCopies(doc, lines.actions);
   return {
     ...lines,
@@ -80,6 +82,7 @@ export function readRegister(
     }),
     topics: readTopics(doc, record, run),
     review: readReview(doc),
+    ...(comments.length > 0 && { comments }),
     ...(ticketCache.length > 0 && { ticketCache }),
   };
 }

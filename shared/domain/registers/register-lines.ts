@@ -6,6 +6,7 @@ import { isSettled, kindOf } from '../../text/line-nodes.ts';
 import type { ActionItemNode, ActionStatus, MotionNode, RichInline } from '../../text/rich-text.ts';
 import { readAttendance } from '../attendance/attendance.ts';
 import { type ItemAttendance, itemAttendance } from '../attendance/room-words.ts';
+import type { CommentLine } from '../comments/notifications.ts';
 import type { ActionId, DecisionId, ItemId, MeetingId, PersonId, RemarkId } from '../ids.ts';
 import type { MeetingRecord, Person } from '../meeting.ts';
 import type { Claims } from '../people/claim.ts';
@@ -138,6 +139,7 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts {
   readonly isPublished?: boolean;
   readonly claims?: Claims;
   readonly ticketCache?: readonly TicketDetails[];
+  readonly comments?: readonly CommentLine[];
   readonly topics?: readonly TopicLine[];
   /** By the task's id. */
   readonly review?: Readonly<Record<string, ReviewEntry>>;

@@ -18,6 +18,7 @@ import { isMine } from '../model/mine.ts';
 import type { LineHref } from '../register-context.ts';
 import { useSelf } from '../use-self.ts';
 import { AddTaskButton } from './add-task-dialog.tsx';
+import { type CommentHref, MyMentions } from './my-mentions.tsx';
 import { TaskList, TaskSection } from './task-list.tsx';
 import { useOpenTasks } from './use-open-tasks.ts';
 
@@ -25,12 +26,20 @@ const FIRST = 5;
 
 export interface MyTasksProps {
   readonly lineHref: LineHref;
+  readonly commentHref: CommentHref;
   readonly reportHref: string;
 }
 
 export function MyTasks(props: MyTasksProps): ReactNode {
   const all = useRegisters();
-  return all && <Mine {...props} all={all} />;
+  return (
+    all && (
+      <>
+        <MyMentions all={all} commentHref={props.commentHref} />
+        <Mine {...props} all={all} />
+      </>
+    )
+  );
 }
 
 function Mine({ all, lineHref, reportHref }: MyTasksProps & { readonly all: AllRegisters }): ReactNode {

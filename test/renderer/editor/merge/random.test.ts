@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// Three to five people edit at random, with cuts, reloads and delivery through third parties. A merge is one delivery that
+// Three to five people edit and comment at random, with cuts, reloads and delivery through third parties. A merge is one delivery that
 // brings a peer something new. QUORUM_MERGES sets how many; QUORUM_SEED the first meeting.
 import { expect, test } from 'vitest';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
@@ -8,6 +8,7 @@ import { COMMANDS, goAnywhere, placesOf } from './commands.ts';
 import { type Edit, viewOf, violations } from './intent.ts';
 import { closeAll, Peer, startWith } from './peer.ts';
 import { expectShown, perform } from './perform.ts';
+import { Review } from './review.ts';
 
 const MERGES = Number(process.env.QUORUM_MERGES ?? 1500);
 const FIRST = Number(process.env.QUORUM_SEED ?? 1);
@@ -29,6 +30,7 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
   // Schema 1 has no motions.
   const start = seed % 3 === 0 ? startWith(lines, 1) : startWith([...lines, `M ${word()}${word()}`, word()]);
   const peers = Array.from({ length: 3 + pick(3) }, () => new Peer(start, newClient()));
+  const review = new Review();
   const deliver = (to: Peer, from: Peer) => to !== from && to.receive(from) && ++merges > 0;
 
   for (let round = 0; round < ROUNDS; round += 1) {
@@ -47,9 +49,11 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
       const [name, command] = any(WEIGHTED);
       if (placesOf(peer).length === 0) continue;
       const { offered } = peer;
-      edits.push(perform(goAnywhere(peer, pick), command, word, pick));
+      const isReview = pick(6) === 0;
+      if (isReview) edits.push(...review.step(peer, word, pick));
+      else edits.push(perform(goAnywhere(peer, pick), command, word, pick));
       if (peer.offered.length < offered.length) decided.push(...offered);
-      log.push(`${who} ${name}: ${peer.outline.join('¶')}`);
+      log.push(`${who} ${isReview ? 'review' : name}: ${peer.outline.join('¶')}`);
       // The editor takes what happens within one task for one act.
       await Promise.resolve();
       while (pick(2) === 0) {
@@ -70,6 +74,7 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
       expect(JSON.stringify(peer.content), `Seed ${seed}`).toBe(JSON.stringify(reloaded.content));
       expectShown(peer);
     }
+    review.check(peers, reloaded);
     // The next round starts from a text without disputes.
     for (let choice = nextChoice(reloaded); choice; choice = nextChoice(reloaded))
       reloaded.doc.transact(choice.apply);

@@ -1,0 +1,79 @@
+// On Home: comments that mention the person who sits here or answer them, until they are cleared or resolved.
+
+import { MessageSquare, X } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { type CommentLine, reasonOf } from '../../../../shared/domain/comments/notifications.ts';
+import type { CommentId, MeetingId } from '../../../../shared/domain/ids.ts';
+import { shownName } from '../../../../shared/i18n/display-names.ts';
+import { errorText, t } from '../../../../shared/i18n/translate.ts';
+import type { AllRegisters } from '../../../session/library/use-registers.ts';
+import { useServices } from '../../../session/services.tsx';
+import { Button, IconButton } from '../../../ui/controls/button.tsx';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { meetingTitle } from '../model/action-entry.ts';
+import { isMine } from '../model/mine.ts';
+import { useSelf } from '../use-self.ts';
+import styles from './task-list.module.css';
+import { TaskSection } from './task-list.tsx';
+
+const CLEARED = 'cleared-comments';
+/** The latest so many are shown, and so many cleared ones remembered. */
+const [SHOWN, REMEMBERED] = [10, 5000];
+
+export type CommentHref = (meeting: MeetingId, comment: CommentLine) => string;
+
+const listOf = (stored: unknown): readonly unknown[] => (Array.isArray(stored) ? stored : []);
+
+export function MyMentions(props: {
+  readonly all: AllRegisters;
+  readonly commentHref: CommentHref;
+}): ReactNode {
+  const { settings } = useServices().library;
+  const { show } = useToasts();
+  const self = useSelf(props.all);
+  const [cleared, setCleared] = useState<ReadonlySet<unknown> | null>(null);
+  useEffect(() => settings.watch(CLEARED, (stored) => setCleared(new Set(listOf(stored)))), [settings]);
+  const entries = props.all.registers
+    .flatMap((of) =>
+      (of.comments ?? []).flatMap((line) => {
+        const reason = cleared && !cleared.has(line.id) && reasonOf(line, (ids) => isMine({ of }, ids, self));
+        if (!reason) return [];
+        const what = t(`comments.home.why.${reason}`, {
+          name: shownName(line.by),
+          meeting: meetingTitle(of),
+        });
+        return { line, what, href: props.commentHref(of.meeting, line) };
+      }),
+    )
+    .sort((a, b) => b.line.at - a.line.at);
+  if (entries.length === 0) return null;
+  const clear = (ids: readonly CommentId[]): void =>
+    void settings
+      .update(CLEARED, (stored) => [...listOf(stored), ...ids].slice(-REMEMBERED))
+      .catch((error: unknown) => show({ text: errorText(error), tone: 'warn' }));
+  const tools = (
+    <Button size="sm" variant="quiet" onPress={() => clear(entries.map(({ line }) => line.id))}>
+      {t('comments.home.clearAll')}
+    </Button>
+  );
+  return (
+    <TaskSection title={t('comments.home.title')} tools={tools}>
+      <ul className={styles.list}>
+        {entries.slice(0, SHOWN).map(({ line, what, href }) => (
+          <li key={`${href} ${line.id}`} className={styles.row}>
+            <MessageSquare className={styles.mentionIcon} />
+            <a href={href} className={styles.mention}>
+              <span dir="auto">{line.text}</span> <small>{what}</small>
+            </a>
+            <IconButton
+              size="sm"
+              label={t('comments.home.clear', { what })}
+              icon={<X size={14} />}
+              onPress={() => clear([line.id])}
+            />
+          </li>
+        ))}
+      </ul>
+    </TaskSection>
+  );
+}
