@@ -47,7 +47,7 @@ test.each(['meeting.json', 'meeting.quorum', 'indexeddb.tar.gz'])(
       : await importFile(name, SECOND);
     if (isStored) await page.evaluate(() => location.assign('#/m/BvMZLfIRb4VQfVl6ZAL1Lw/publish'));
     await openView(page, 'Publish');
-    await page.getByText('Version 1', { exact: true }).waitFor();
+    await page.getByText('Version 1', { exact: true }).and(page.locator('b')).waitFor();
     const { version: _, ...frozen } = JSON.parse(readFileSync(join(SECOND, 'meeting.json'), 'utf8'));
     expect(JSON.parse(String(await exportAs(page, 'JSON')))).toMatchObject(frozen);
   },
@@ -151,7 +151,7 @@ async function expectContent(page: Page): Promise<void> {
     await shown.first().waitFor();
   }
   await openView(page, 'Publish');
-  await page.getByText('Version 1', { exact: true }).waitFor();
+  await page.getByText('Version 1', { exact: true }).and(page.locator('b')).waitFor();
   await page.getByText(/^Published by Ines Maur/).waitFor();
   // Later releases may add fields, but never drop or change one.
   const { version: _, ...frozen } = JSON.parse(readFileSync(join(FROZEN, 'meeting.json'), 'utf8'));
