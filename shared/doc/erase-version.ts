@@ -21,8 +21,9 @@ export function eraseFromVersion(version: Y.Doc, meeting: Y.Doc): void {
     else deleted.clients.delete(client);
   }
   const roots = new Set<unknown>(ENTITY_ROOTS.map((root) => rootOf(version, root)));
+  const meta = metaOf(version);
   const isEntity = (type: Y.Item['parent']): boolean =>
-    type === metaOf(version) || (type instanceof Y.Map && roots.has(type._item?.parent));
+    type === meta || (type instanceof Y.Map && roots.has(type._item?.parent));
   version.transact((transaction) =>
     Y.iterateDeletedStructs(transaction, deleted, (item) => {
       if (!(item instanceof Y.Item) || item.deleted) return;

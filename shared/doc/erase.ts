@@ -3,10 +3,15 @@
 
 import * as Y from 'yjs';
 import type { Instant } from '../domain/time.ts';
+import { purgeLateCopies } from '../text/crdt/purge.ts';
 import { eraseCommentCopies } from './comments/erase-comments.ts';
+import { readErasures } from './erasures.ts';
 import { PURGE } from './origins.ts';
 import { purgeDeletedText } from './purge.ts';
+import { isRemoved } from './removal.ts';
 import { erasuresOf } from './schema.ts';
+import { allTexts } from './texts.ts';
+import { checkVersion } from './upgrade.ts';
 import { decode, readsTheSame, withholdDeleted } from './without-deleted.ts';
 
 /** The meeting reads the same afterwards. False where something had to stay, such as the text around an open conflict. */
@@ -18,6 +23,16 @@ export function eraseDeletedText(doc: Y.Doc, at: Instant): boolean {
   const isClean = erase(doc, isThorough);
   doc.transact(() => erasuresOf(doc).push([at]), PURGE);
   return isThorough && isClean;
+}
+
+/** Edits that were made before their writer heard of an erasure carry copies of the words beside them. This erases those too. */
+export function finishErasure(doc: Y.Doc): void {
+  const last = readErasures(doc).at(-1);
+  if (!last || checkVersion(doc) !== 'current') return;
+  doc.transact(() => {
+    const dropped = allTexts(doc).map(({ entity, text }) => !isRemoved(entity) && purgeLateCopies(text));
+    if (dropped.includes(true)) erasuresOf(doc).push([last.at]);
+  }, PURGE);
 }
 
 function erase(doc: Y.Doc, isThorough: boolean): boolean {

@@ -16,3 +16,9 @@ export function readErasures(doc: Y.Doc): readonly Erasure[] {
         erasures.push({ id: Y.createID(item.id.client, item.id.clock + index), at: at as Instant });
   return erasures;
 }
+
+/** The last one that a user asked for. The notes that finish it have the same time. */
+export function lastErasure(doc: Y.Doc): Erasure | undefined {
+  const all = readErasures(doc);
+  return all.find(({ at }) => at === all.at(-1)?.at);
+}

@@ -57,6 +57,7 @@ export function restoreVersion(doc: Y.Doc, version: Y.Doc, newId: NewId, roots =
         if (!source) return [];
         const known = entityOf(doc, root, id);
         if (known && isRemoved(source) && stays.has(id)) return [];
+        if (known && isRemoved(known) && isErased(root, source)) return [];
         // What is gone still says where the things stand that it held; a removed day that holds something is even shown.
         const isHidden = isRemoved(source) && !there.has(id);
         if (isHidden && known) restoreValues(known, source, VALUE_FIELDS[root]);
@@ -102,6 +103,13 @@ function spokenOf(record: MeetingRecord): ReadonlySet<string> {
       held.has(item) ? [...attrs.assignees, ...attrs.helpers] : [],
     ),
   ]);
+}
+
+/** Nothing of it is left to bring back. A day or block may still hold something. */
+function isErased(root: EntityRoot, { _map: fields }: Entity): boolean {
+  return (
+    root !== 'days' && root !== 'blocks' && ['title', 'name', 'value'].some((key) => fields.get(key)?.deleted)
+  );
 }
 
 /** Gives the texts that were written. */

@@ -44,6 +44,7 @@ import { MeetingStrips } from '../notices/meeting-strips.tsx';
 import { RoundNotice } from '../notices/round-notice.tsx';
 import { MeetingNotice } from '../notices/series-notices.tsx';
 import { useConfidentialNotice } from '../notices/use-confidential-notice.ts';
+import { useErasureNotice } from '../notices/use-erasure-notice.ts';
 import { useUnknownItemNotice } from '../notices/use-unknown-item-notice.ts';
 import { PdfOffer } from '../offline/pdf-offer.tsx';
 import { Busy } from '../routes/busy.tsx';
@@ -165,6 +166,7 @@ function OpenFrame(props: MeetingFrameProps) {
   usePageTitle(`${title || t('common.untitledMeeting')}, ${t(`common.view.${place.view}`)}`);
   useMeetingKeys();
   useConfidentialNotice();
+  useErasureNotice();
   useTimersAnswered();
   useTaskbar();
   useNotices(

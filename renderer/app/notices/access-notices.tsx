@@ -93,6 +93,16 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
   );
 }
 
+/** For an empty Home, which would look as if adding or recovering the device had failed. */
+export function useArrivalNotice(): ReactNode {
+  const [personal] = useSetting(PERSONAL, personalIn);
+  return (
+    personal &&
+    !personal.isShutOut &&
+    !personal.isStored && <Notice isCalm>{t('share.devices.arriving')}</Notice>
+  );
+}
+
 function Notice(props: {
   readonly isCalm?: boolean;
   readonly leadsToDevices?: boolean;

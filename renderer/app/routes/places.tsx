@@ -15,7 +15,7 @@ import styles from '../app.module.css';
 import { Failure } from '../errors/failure.tsx';
 import type { BesideMeeting } from '../meeting/beside.ts';
 import { preloadView } from '../meeting/meeting-code.ts';
-import { AccessNotices } from '../notices/access-notices.tsx';
+import { AccessNotices, useArrivalNotice } from '../notices/access-notices.tsx';
 import { HomeNotices } from '../notices/series-notices.tsx';
 import { useBackupOffer } from '../saving/use-backup-offer.tsx';
 import { Busy } from './busy.tsx';
@@ -174,6 +174,7 @@ function LibraryPlaces(props: PlacesProps) {
   const { me } = useServices();
   const kept = useKeptMeetings();
   const meetings = kept?.meetings;
+  const arriving = useArrivalNotice();
   const restore = useBackupOffer(meetings?.every(({ template }) => template) ?? false);
   const series = useMemo(() => listSeries(kept?.all ?? []), [kept]);
   const place = libraryPlace(path);
@@ -209,7 +210,7 @@ function LibraryPlaces(props: PlacesProps) {
           meetingHref={(meeting, view) => `#${openingPath(meeting.id, view)}`}
           allHref={`#${MEETINGS}`}
           deletedHref={`#${DELETED}`}
-          offer={restore.offer}
+          offer={arriving || restore.offer}
           notices={
             place.kind === 'home' && (
               <>

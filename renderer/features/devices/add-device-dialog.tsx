@@ -35,6 +35,10 @@ export function AddDeviceDialog({ onClose }: { readonly onClose: () => void }): 
     show({ text: t('share.devices.add.done'), tone: 'ok' });
     onClose();
   };
+  const renew = (): void => {
+    setRequest(null);
+    setExpired(false);
+  };
   const failure = notStored || problem || (isExpired ? t('share.devices.error.expired') : '');
   return (
     <Dialog
@@ -44,6 +48,11 @@ export function AddDeviceDialog({ onClose }: { readonly onClose: () => void }): 
       footer={
         <>
           <Button onPress={onClose}>{t('common.cancel')}</Button>
+          {isExpired && (
+            <Button variant="primary" onPress={renew}>
+              {t('share.devices.add.again')}
+            </Button>
+          )}
           {request && !isExpired && (
             <Button variant="primary" isDisabled={busy} onPress={() => void submit(confirm)}>
               {t('share.devices.add.confirm')}
@@ -60,7 +69,7 @@ export function AddDeviceDialog({ onClose }: { readonly onClose: () => void }): 
             {isOnlyLocal(stored.personal) ? (
               <p className={styles.wrong}>{t('share.reach.device')}</p>
             ) : (
-              <QrCode text={link} label={t('share.link.qrLabel')} />
+              <QrCode text={link} label={t('share.devices.add.qr')} />
             )}
             <CodeField label={t('share.devices.add.link')} code={link} />
           </>

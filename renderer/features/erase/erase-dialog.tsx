@@ -70,6 +70,7 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
       run={run}
       describeProgress={({ done, total }) => t('history.erase.progress', { done, total })}
       isDisabled={!mayEdit}
+      isDestructive
       onClose={onClose}
     >
       <p>{t('history.erase.effect')}</p>

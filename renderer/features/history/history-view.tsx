@@ -4,7 +4,7 @@
 import { Plus } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { readErasures } from '../../../shared/doc/erasures.ts';
+import { lastErasure } from '../../../shared/doc/erasures.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import { clocksOf } from '../../../shared/doc/written-since.ts';
 import { formatDate } from '../../../shared/domain/calendar/display.ts';
@@ -49,7 +49,7 @@ export function HistoryView({ record, shown, onShow, itemPath, onCopied }: Histo
   const written = useMemo(() => ({ clocks: clocksOf(doc), writers: readWriters(doc) }), [doc, record]);
   const selection = readSelection(shown);
   const { ownZone } = useServices();
-  const erasure = readErasures(doc).at(-1);
+  const erasure = lastErasure(doc);
   return (
     <div className={styles.view}>
       <nav aria-label={t('common.view.history')} className={styles.side}>

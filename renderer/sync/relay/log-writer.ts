@@ -6,6 +6,7 @@
 import * as Y from 'yjs';
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { finishErasure } from '../../../shared/doc/erase.ts';
 import { readErasures } from '../../../shared/doc/erasures.ts';
 import type { Cursor, Refusal } from '../../../shared/relay/protocol.ts';
 import { PeerChange } from '../validation/peer-change.ts';
@@ -51,6 +52,7 @@ export function writeLog(
   let outbox: Uint8Array[] | null = null;
   let [ownChanges, ownSent, sentSeq] = [1, 0, 0];
   let sending = false;
+  let erasuresFinished = 0;
   let refusal: LogWriter['refusal'] = null;
   let due = Number.POSITIVE_INFINITY;
   const flushLater = debounce(flush);
@@ -101,13 +103,15 @@ export function writeLog(
   async function flush(): Promise<void> {
     due = Number.POSITIVE_INFINITY;
     if (sending || !log.live) return;
+    if (outbox === null || readErasures(doc).length > erasuresFinished) finishErasure(doc);
+    erasuresFinished = readErasures(doc).length;
     const through = ownChanges;
     const batch = outbox?.filter(isMissing);
     const update = batch ? batch.length > 0 && Y.mergeUpdates(batch) : reader.coverage.missing(doc);
     outbox = [];
     sending = true;
     // The records before an erasure hold the erased text, and so may the batch. A snapshot replaces them all.
-    const covers = readErasures(doc).length > reader.erasures && !reader.overflowed && reader.cursor;
+    const covers = erasuresFinished > reader.erasures && !reader.overflowed && reader.cursor;
     const outcome = covers
       ? await append(Y.encodeStateAsUpdate(doc), true, covers)
       : update && (await append(update, !batch));

@@ -19,6 +19,7 @@ export interface ConfirmDialogProps {
   readonly describeFailure?: (error: unknown) => string;
   readonly describeProgress?: (progress: Progress) => string;
   readonly isDisabled?: boolean;
+  readonly isDestructive?: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
@@ -39,7 +40,7 @@ export function ConfirmDialog(props: ConfirmDialogProps): ReactNode {
         <>
           <Button onPress={onClose}>{t(busy ? 'common.close' : 'common.cancel')}</Button>
           <Button
-            variant="primary"
+            variant={props.isDestructive ? 'danger' : 'primary'}
             isDisabled={busy || props.isDisabled === true}
             onPress={() => void submit(() => props.run(setProgress))}
           >

@@ -3,7 +3,16 @@
 
 import { keyOf } from './char-ids.ts';
 import { conflictsIn } from './conflicts.ts';
-import { charsOf, DELETION, type Edit, isVisible, type SharedText, type Strand } from './model.ts';
+import {
+  type Char,
+  charsOf,
+  DELETION,
+  type Edit,
+  isVisible,
+  LOST,
+  type SharedText,
+  type Strand,
+} from './model.ts';
 import { indexOf, isStrandText, type TextIndex } from './read/text-index.ts';
 import { eraseChars } from './write/chars.ts';
 import { toCopies } from './write/context.ts';
@@ -53,33 +62,56 @@ export function purgeText(text: SharedText, { isDue, isRemoved, inConflicts }: P
   }
 }
 
-function erase(
-  index: TextIndex,
-  { id, spans, edits, contexts, texts, overlaps }: Strand,
-  due: ReadonlySet<string>,
-): void {
-  const rivals = new Set(
-    overlaps.flatMap(({ versions }) => versions.flatMap(({ chars }) => chars.map(keyOf))),
-  );
+function erase(index: TextIndex, strand: Strand, due: ReadonlySet<string>): void {
+  const { spans, edits } = strand;
+  const rivals = rivalsOf(strand);
   const chars = charsOf(spans).filter((char) => !rivals.has(keyOf(char)));
   const gone = chars.filter(({ hiddenBy }) => hiddenBy.some(({ key }) => due.has(key)));
   eraseChars(
     index,
     gone.filter(({ ghost }) => !ghost),
   );
-  const rewrite = (key: string, value: unknown): void => {
-    for (const holder of texts) if (holder.getAttribute(key)) holder.setAttribute(key, value);
-  };
   const purged = new Set(gone.flatMap(({ hiddenBy }) => hiddenBy.map(({ key }) => key)));
   for (const { key, client, clock, ranges, seen, kind } of edits)
-    if (due.has(key) && purged.has(key)) rewrite(key, [client, clock, ranges, seen, kind, true]);
-  const erased = new Set([...gone, ...chars.filter((char) => char.ghost && !isVisible(char))].map(keyOf));
-  for (const { key, seen, copies } of contexts) {
+    if (due.has(key) && purged.has(key)) rewrite(strand, key, [client, clock, ranges, seen, kind, true]);
+  dropCopies(index, strand, [...gone, ...chars.filter((char) => char.ghost && !isVisible(char))]);
+}
+
+/**
+ * Drops the copies that late edits brought of erased characters, as far as nothing shows them. Says whether there were any.
+ * To be called in a transaction.
+ */
+export function purgeLateCopies(text: SharedText): boolean {
+  const index = indexOf(text);
+  if (index.layout().unknown.length > 0) return false;
+  const dropped = index.strands().map((strand) => {
+    const rivals = rivalsOf(strand);
+    const hidden = strand.spans.filter((span) => span.ghost === 'erased' && !isVisible(span));
+    const unused = charsOf(hidden).filter((char) => char.text !== LOST && !rivals.has(keyOf(char)));
+    return unused.length > 0 && settling(index, [strand], () => dropCopies(index, strand, unused));
+  });
+  return dropped.includes(true);
+}
+
+function rivalsOf({ overlaps }: Strand): ReadonlySet<string> {
+  return new Set(overlaps.flatMap(({ versions }) => versions.flatMap(({ chars }) => chars.map(keyOf))));
+}
+
+function rewrite({ texts }: Strand, key: string, value: unknown): void {
+  for (const holder of texts) if (holder.getAttribute(key)) holder.setAttribute(key, value);
+}
+
+function dropCopies(index: TextIndex, strand: Strand, chars: readonly Char[]): boolean {
+  const erased = new Set(chars.map(keyOf));
+  let hasDropped = false;
+  for (const { key, seen, copies } of strand.contexts) {
     const all = copies.flatMap(([client, clock, text]) =>
       text.split('').map((char, i) => ({ client, clock: clock + i, text: char })),
     );
     const kept = all.filter((char) => !erased.has(keyOf(char)));
-    if (kept.length < all.length) rewrite(key, [seen, toCopies(kept)]);
+    if (kept.length < all.length) rewrite(strand, key, [seen, toCopies(kept)]);
+    hasDropped ||= kept.length < all.length;
   }
-  index.invalidate(id);
+  index.invalidate(strand.id);
+  return hasDropped;
 }

@@ -21,8 +21,14 @@ export function rivalsAmong(
 ): Candidate[] {
   const sum = say(sumOf(sequence, range, sequence.scope));
   const splits = sumOf(sequence, range, sequence.scope).filter(({ marker }) => marker);
-  // A whole version before a damaged one, then the one that hides the least of anybody's work.
+  // Words added to a line that was deleted and erased meanwhile would be hidden with that line, conflict and all.
+  const isAllThatIsLeft = (chars: readonly Char[]): boolean =>
+    chars.some(({ ghost }) => ghost === 'erased') &&
+    chars.some(({ ghost, text }) => !ghost && text.trim() !== '') &&
+    all.every((other) => other.chars === chars || wordsOf(other.text).length === 0);
+  // Then a whole version before a damaged one, then the one that hides the least of anybody's work.
   const rank = ({ text, chars }: Candidate): number[] => [
+    Number(isAllThatIsLeft(chars)),
     Number(!text.includes(LOST)),
     Number(splits.every((split) => chars.includes(split))),
     Number(!chars.some(({ ghost }) => ghost)),

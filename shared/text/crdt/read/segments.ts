@@ -1,7 +1,7 @@
 // Cuts a strand into segments at its split markers.
 
 import type { Fields } from '../../flatten.ts';
-import { isVisible, type Overlap, offsetOf, REJOINED, type Segment, type Span } from '../model.ts';
+import { isVisible, LOST, type Overlap, offsetOf, REJOINED, type Segment, type Span } from '../model.ts';
 
 /** A marker is named after the character behind it, so two people who split at one place make one split. */
 export function toSegments(
@@ -22,7 +22,7 @@ export function toSegments(
     const { fields, writers, conflicts } = fieldsOf(name);
     const begun = overlaps.filter(({ shown, chars }) => {
       const first = [...shown, ...chars].find(
-        (char) => !char.marker && (!char.ghost || shown.includes(char)),
+        (char) => !char.marker && (!char.ghost || (shown.includes(char) && char.text[0] !== LOST)),
       );
       return first && offsetOf(own, first) >= 0;
     });

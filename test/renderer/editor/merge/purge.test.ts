@@ -4,6 +4,7 @@ import * as Y from 'yjs';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { purgeExpired } from '../../../../renderer/session/meeting/text/deleted-text.ts';
 import { copyMeeting } from '../../../../shared/doc/copy-meeting.ts';
+import { eraseDeletedText, finishErasure } from '../../../../shared/doc/erase.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { Peer, startWith, sync } from './peer.ts';
 
@@ -58,3 +59,47 @@ test('a deletion is purged 30 days after this device noted it', async () => {
     [],
   ]);
 });
+
+test.each([false, true])(
+  'words added to a line that was deleted and purged meanwhile stay (joined: %s)',
+  (joins) => {
+    const start = startWith(['first', 'the secret plan']);
+    const [a, b] = [new Peer(start, 1), new Peer(start, 2).after('plan').type(' of mine')];
+    a.select('the secret plan').press('Backspace');
+    if (joins) a.press('Backspace');
+    purgeDeletedText(a.doc);
+    sync(a, b);
+    expect([a.outline, b.outline]).toEqual([0, 1].map(() => ['first', ' plan of mine']));
+    expect([findFindings(a.text).length, holds(a.doc, 'secret')]).toEqual([1, false]);
+    const chosen = [0, 1].map((version) => {
+      const peer = new Peer(a.saved, 3 + version);
+      peer.doc.transact(() => findFindings(peer.text)[0]?.versions[version]?.choice?.apply());
+      return [peer.outline.filter(Boolean), findFindings(peer.text).length];
+    });
+    expect(chosen).toEqual([
+      [['first', ' plan of mine'], 0],
+      [['first'], 0],
+    ]);
+  },
+);
+
+test.each(['', ' here'])(
+  'an erased word that a late edit brings along unseen is erased again (before "%s")',
+  (rest) => {
+    const a = new Peer(startWith(['pw']), 1).after('pw').type(` hunter2${rest}`);
+    const b = new Peer(a.saved, 2).after('hunter2').type(' says Bob');
+    a.select('hunter2').press('Backspace');
+    eraseDeletedText(a.doc, 1 as never);
+    sync(a, b);
+    const shown = a.outline;
+    expect([shown.join().includes('hunter2'), holds(a.doc, 'hunter2')]).toEqual([false, true]);
+    finishErasure(b.doc);
+    sync(a, b);
+    expect([a.outline, b.outline]).toEqual([shown, shown]);
+    expect([shown.join().includes('says Bob'), holds(a.doc, 'hunter2'), holds(b.doc, 'hunter2')]).toEqual([
+      true,
+      false,
+      false,
+    ]);
+  },
+);

@@ -6,6 +6,7 @@ import { readEntries } from '../../../../renderer/sync/relay/room-admin.ts';
 import { addBlock } from '../../../../shared/doc/commands/blocks.ts';
 import { addDay } from '../../../../shared/doc/commands/days.ts';
 import { addItem, editItem, removeItem } from '../../../../shared/doc/commands/items.ts';
+import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { eraseDeletedText } from '../../../../shared/doc/erase.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
@@ -18,7 +19,7 @@ import { targetOf } from './weekly-team.ts';
 vi.setConfig({ testTimeout: 120_000 });
 beforeEach(() => void testPage());
 
-const SECRETS = ['hunter2', 'sesame', 'swordfish', 'xyzzy'];
+const SECRETS = ['Budget talks', 'hunter2', 'sesame', 'swordfish', 'xyzzy'];
 const secretsIn = (value: unknown): string[] => {
   if (value instanceof Uint8Array) return secretsIn(Buffer.from(value).toString('latin1'));
   if (typeof value === 'string') return SECRETS.filter((secret) => value.includes(secret));
@@ -34,7 +35,7 @@ async function onDisk({ place: { name, ...place } }: Device) {
   return secretsIn(rows);
 }
 
-/** Ben has a saved version with four secrets, which Ana has then deleted: words, a title, and an item with its notes. */
+/** Ben has a saved version with secrets that Ana has then deleted: words, two titles, and an item with its notes. */
 async function start() {
   const team = await startTeam();
   const { ben, id, open, invite } = team;
@@ -52,6 +53,7 @@ async function start() {
   await his.dispose();
   doc.transact(() => splice(minutes(doc), 0, 4, 9, 'a card'), LOCAL);
   editItem(doc, present(kept), { title: 'Keys' });
+  editMeta(doc, { title: 'Office' });
   removeItem(doc, present(gone));
   const onRelay = async () => {
     const target = await targetOf(team.ana, invite, invite);
@@ -64,7 +66,10 @@ test('D135: erased text leaves both disks, the versions and the relay, and a new
   const { ana, ben, id, open, invite, minutes, onRelay } = await start();
   ben.setNetwork(false);
   expect([await onDisk(ana), await onRelay()]).toEqual([SECRETS, SECRETS]);
-  await ben.edit(id, (doc) => Boolean(type(minutes(doc), 'Ben adds this') ?? true));
+  await ben.edit(id, (doc) => {
+    type(minutes(doc), 'Ben adds this');
+    return true;
+  });
   expect(eraseDeletedText(open.doc, ana.services.now())).toBe(true);
   await open.versions.erased();
   expect(secretsIn(Y.encodeStateAsUpdate(open.doc))).toEqual([]);
@@ -80,10 +85,14 @@ test('D135: erased text leaves both disks, the versions and the relay, and a new
     expect([outline(version), wordsOf(minutes(version))]).toEqual([['-: Keys, '], ['Use  for the door']]);
     expect(JSON.stringify(await library.read(id))).toContain('Use a card for the door');
   }
+  await open.versions.restore(
+    present((await ana.library.versions(id)).find(({ name }) => name === 'Before')).id,
+  );
+  expect(outline(open.doc)).toEqual(['-: Keys']);
   const cy = await startDevice('Cy');
   await cy.join(invite);
-  await eventually(() => cy.library.read(id).then(JSON.stringify, () => '')).toContain('Ben adds this');
-  expect([await onDisk(cy), await onRelay()]).toEqual([[], []]);
+  await eventually(() => cy.library.read(id).then(JSON.stringify, () => '')).toContain('Use  for the door');
+  await eventually(async () => [await onDisk(cy), await onRelay()]).toEqual([[], []]);
 });
 
 test('an erasure made offline reaches the relay, also one that is restored to before it', async () => {
