@@ -68,7 +68,7 @@ export async function joinListed(
         [series, room.invite].every((each) => each.owner && ownerSigner(each, device))
       );
     // After a split, the user has opened the other group's link.
-    if (room?.rival && room.invite.series && !isInSeries(room, series))
+    if (room?.rival && room.invite.series && roomOf(room.invite.series) !== roomOf(series))
       return hasSeriesOwner(series, room.invite);
     if (room?.lostSeries && !room.invite.series) return roomOf(room.invite) === roomOf(access);
     if (room)

@@ -78,7 +78,7 @@ export async function measureIdle(
     return { ...seen };
   } finally {
     stop();
-    background.update([], new Set(), new Map());
+    background.update([], new Set(), new Map(), []);
     hub.pool.close();
     library.close();
   }

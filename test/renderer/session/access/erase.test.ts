@@ -9,6 +9,7 @@ import { addItem, editItem, removeItem } from '../../../../shared/doc/commands/i
 import { editMeta } from '../../../../shared/doc/commands/meeting.ts';
 import { eraseDeletedText } from '../../../../shared/doc/erase.ts';
 import { LOCAL } from '../../../../shared/doc/origins.ts';
+import { erasuresOf } from '../../../../shared/doc/schema.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { date, newId, outline, present, type } from '../../../shared/doc/peers.ts';
 import { splice, wordsOf } from '../../../shared/text/edit.ts';
@@ -106,4 +107,20 @@ test('an erasure made offline reaches the relay, also one that is restored to be
   await eventually(onRelay).toEqual([]);
   await server.restore();
   await eventually(() => onRelay().catch(() => null)).toEqual([]);
+});
+
+test('an edit made offline beside an erased word does not bring it back unseen', async () => {
+  const { ana, ben, id, open, minutes, onRelay } = await start();
+  type(minutes(open.doc), 'Say xyzzy now');
+  const his = await ben.open(id);
+  await eventually(() => wordsOf(minutes(his.doc))).toContain('Say xyzzy now');
+  ben.setNetwork(false);
+  splice(minutes(his.doc), 1, 9, 0, ' twice');
+  splice(minutes(open.doc), 1, 4, 5, '');
+  eraseDeletedText(open.doc, ana.services.now());
+  await eventually(onRelay).toEqual([]);
+  ben.setNetwork(true);
+  await eventually(() => wordsOf(minutes(open.doc))[1]).toBe('Say  twice now');
+  await eventually(async () => [await onDisk(ana), await onDisk(ben), await onRelay()]).toEqual([[], [], []]);
+  expect(erasuresOf(open.doc).length).toBe(2);
 });
