@@ -1,4 +1,5 @@
 import * as Y from 'yjs';
+import type { Dispose } from '../base/disposer.ts';
 import type { Instant } from '../domain/time.ts';
 import { erasuresOf } from './schema.ts';
 
@@ -21,4 +22,16 @@ export function readErasures(doc: Y.Doc): readonly Erasure[] {
 export function lastErasure(doc: Y.Doc): Erasure | undefined {
   const all = readErasures(doc);
   return all.find(({ at }) => at === all.at(-1)?.at);
+}
+
+/** Calls with each new erasure that comes from somebody else. */
+export function watchErasures(doc: Y.Doc, onErasure: (erasure: Erasure) => void): Dispose {
+  let known = lastErasure(doc)?.at;
+  const onChange = (_: unknown, { local }: Y.Transaction): void => {
+    const erasure = lastErasure(doc);
+    if (erasure && erasure.at !== known && !local) onErasure(erasure);
+    known = erasure?.at;
+  };
+  erasuresOf(doc).observe(onChange);
+  return () => erasuresOf(doc).unobserve(onChange);
 }
