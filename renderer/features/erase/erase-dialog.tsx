@@ -84,6 +84,7 @@ export function EraseDialog({ onClose }: { readonly onClose: () => void }): Reac
       {others.length > 0 && (
         <Checkbox label={t('history.erase.series')} checked={inSeries} onChange={setInSeries} />
       )}
+      {inSeries && <p>{t('history.erase.seriesPublished')}</p>}
     </ConfirmDialog>
   );
 }
