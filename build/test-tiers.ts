@@ -16,7 +16,6 @@ export const CORE_TESTS: readonly string[] = [
   'test/e2e/actions.test.ts',
   'test/e2e/journey.test.ts',
   'test/e2e/timer.test.ts',
-  'test/e2e/together.test.ts',
   'test/electron/built-page.test.ts',
   'test/electron/guards.test.ts',
   'test/electron/relay/server.test.ts',

@@ -28,7 +28,7 @@ const heldBy = (doc: Y.Doc) => wordsIn(Buffer.from(Y.encodeStateAsUpdate(doc)).t
 const shownBy = (doc: Y.Doc) => wordsIn([readRecord(doc), rivalVersions(doc)]);
 const without = (words: string[], others: string[]) => words.filter((word) => !others.includes(word));
 
-test('D134, D135: an erasure takes every deleted word out of the meeting and its versions, and no other', {
+test('D134 D135: an erasure takes every deleted word out of the meeting and its versions, and no other', {
   timeout: MEETINGS * 10_000,
 }, () => {
   const names = Object.keys(ALL);

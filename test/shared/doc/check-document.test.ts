@@ -53,21 +53,25 @@ describe('checking a document', () => {
     for (const root of ENTITY_ROOTS) {
       const id = ids[root] ?? 'x';
       if (!ids[root])
-        doc.getMap(root).set(
-          id,
-          new Y.Map([
-            ['confidential', true],
-            ['offset', -5],
-            ['mergedInto', 'y'],
-          ]),
-        );
+        doc
+          .getMap(root)
+          .set(
+            id,
+            new Y.Map<unknown>([
+              ['confidential', true],
+              ['offset', -5],
+              ...['mergedInto', 'author', 'mentions', 'replacement'].map((name) => [name, 'y'] as const),
+              ...(root === 'comments' ? Object.entries({ parent: 'y', action: 'resolve' }) : []),
+            ]),
+          );
       else (doc.getMap(root).get(id) as Y.Map<unknown>).set('confidential', true);
       const row = present(readRow(doc, root, id));
       const { value, order: _, removed: __, id: ___, ...place } = row;
       // `addition` is bookkeeping, which is neither repaired nor restored.
       const inner = ['id', 'addition', 'items', 'slots', ...SET_FIELDS[root]];
       const read = [...Object.keys({ ...value, ...place }).filter((name) => !inner.includes(name))];
-      const known = VALUE_FIELDS[root].filter((name) => name !== 'order');
+      // A comment's place is read with the text that it is on.
+      const known = VALUE_FIELDS[root].filter((name) => !['order', 'anchor', 'quote'].includes(name));
       expect(known.toSorted()).toEqual(read.toSorted());
     }
     expect(checkDocument(doc).filter(({ field }) => field === 'offset')).toEqual([]);

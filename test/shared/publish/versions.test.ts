@@ -82,7 +82,7 @@ const stored = ({ publications }: Pick<MeetingRecord, 'publications'>): string =
   JSON.stringify(publications.map(thaw));
 
 describe('a published version', () => {
-  test('exports as it did after edits, a purge, a later version and a trip through JSON', () => {
+  test('D136: exports as it did after edits, a purge, a later version and a trip through JSON', () => {
     const doc = meeting();
     publish(doc);
     const then = exported(readRecord(doc));
@@ -163,7 +163,7 @@ describe('a published version', () => {
   });
 });
 
-test('approved minutes show an edit that syncs late as an amendment, until the approval is taken back', () => {
+test('D137: approved minutes show an edit that syncs late as an amendment, until the approval is taken back', () => {
   const doc = meeting();
   const late = copyOf(doc);
   approveMinutes(doc, publish(doc), APPROVAL);
