@@ -2,6 +2,7 @@
 // lock, and in what belongs to such items. A word stays secret whatever becomes of its item.
 
 import type * as Y from 'yjs';
+import { isRemoved } from '../../../shared/doc/removal.ts';
 import { allTexts } from '../../../shared/doc/texts.ts';
 import type { MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { conflictsIn } from '../../../shared/text/crdt/conflicts.ts';
@@ -63,5 +64,6 @@ export function watch({ places, copies, closed, words, titles }: Secrets, record
 /** They stand below the text of an open conflict. */
 export const rivalVersions = (doc: Y.Doc) =>
   allTexts(doc)
+    .filter(({ entity }) => !isRemoved(entity))
     .flatMap(({ text }) => layoutOf(text).lines.flatMap((line) => conflictsIn(doc, line)))
     .flatMap(({ readings }) => readings.map(({ chars }) => textOf(chars)));
