@@ -208,7 +208,7 @@ test('the series page keeps topics and dates, and tasks outlive their meeting', 
   await page.keyboard.press('ControlOrMeta+End');
   await page.keyboard.type('\n\na: Book the boat');
   await button('Meeting options').click();
-  await page.getByRole('menuitem', { name: 'Delete' }).click();
+  await page.getByRole('menuitem', { name: 'Delete', exact: true }).click();
   await page
     .getByRole('alertdialog')
     .getByText(/^It has 1 open task/)
