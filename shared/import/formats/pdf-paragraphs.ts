@@ -33,10 +33,10 @@ export function splitMargins(pages: Pages): { readonly body: Pages; readonly mar
   const outer = (depth: number): PdfLine[] =>
     sorted.flatMap((lines) => lines.filter((_, i) => i < depth || i >= lines.length - depth));
   const counts = new Map<string, number>();
-  for (const line of outer(2)) counts.set(key(line), (counts.get(key(line)) ?? 0) + 1);
+  for (const line of outer(3)) counts.set(key(line), (counts.get(key(line)) ?? 0) + 1);
   const margins = new Set([
     ...outer(1).filter((line) => PAGE_NUMBER.test(wordsOf(line))),
-    ...outer(2).filter((line) => (counts.get(key(line)) ?? 0) > Math.max(pages.length / 2, 1)),
+    ...outer(3).filter((line) => (counts.get(key(line)) ?? 0) > Math.max(pages.length / 2, 1)),
   ]);
   // The header of the first page may be all the title that the document has.
   for (const line of pages[0] ?? [])

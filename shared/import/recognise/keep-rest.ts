@@ -9,6 +9,7 @@ import type { PagePart } from '../tree/page.ts';
 import { headingPart } from '../tree/sections.ts';
 import { contentOf } from './agenda/part-content.ts';
 import { hasOutcome } from './agenda/split-notes.ts';
+import { readMotionText } from './outcomes/motion-text.ts';
 import { PEOPLE_ZONES } from './outline/label-lines.ts';
 import { type Placed, placedText } from './placed-part.ts';
 import { visibleLines } from './read-logistics.ts';
@@ -26,7 +27,10 @@ export function withNotesItem(parts: readonly Placed[], hasItems: boolean, title
   );
   const nodes = rest.flatMap(contentOf);
   const isContent =
-    textOf(nodes).length > LONGEST_DETAILS || hasOutcome(nodes) || rest.some(({ kind }) => kind === 'table');
+    textOf(nodes).length > LONGEST_DETAILS ||
+    hasOutcome(nodes) ||
+    linesOf(nodes).some((line) => readMotionText(line, line, () => false)) ||
+    rest.some(({ kind }) => kind === 'table');
   if (!rest[0] || isBlank(nodes) || (hasItems && !isContent)) return parts;
   const taken = new Set<PagePart>(rest);
   return [

@@ -6,7 +6,14 @@ import { type MotionResult, NO_RESULT } from '../../domain/voting/result.ts';
 import { isRuling } from '../../domain/voting/tally.ts';
 import type { RichBlock } from '../../text/rich-text.ts';
 import { type MotionText, readMotionText, sentenceStarts } from '../recognise/outcomes/motion-text.ts';
-import { AMENDMENT, countIn, UNANIMOUS, type Verdict, verdictOf } from '../recognise/outcomes/verdicts.ts';
+import {
+  AMENDMENT,
+  countIn,
+  EXCEPTION,
+  UNANIMOUS,
+  type Verdict,
+  verdictOf,
+} from '../recognise/outcomes/verdicts.ts';
 import type { PeopleBook } from '../recognise/people/people-book.ts';
 
 export interface Draft {
@@ -114,7 +121,7 @@ export function resultOf(verdicts: readonly Verdict[], wording: string): MotionR
   const text = verdicts.map((verdict) => verdict.text).join('; ');
   if (!declared && /two.thirds|2\/3|supermajority|zweidrittel|deux tiers|dos tercios/i.test(text))
     return null;
-  const isAll = declared === 'carried' && UNANIMOUS.test(text) && !/except|abst|enthalt/i.test(text);
+  const isAll = declared === 'carried' && UNANIMOUS.test(text) && !EXCEPTION.test(text);
   const count = countIn(text, declared !== 'postponed') ?? (isAll ? 'unanimous' : null);
   const result: MotionResult = { ...NO_RESULT, declared, count, wording: asVoted(wording) };
   // "Defeated 5-2" may give the larger side first.

@@ -46,6 +46,19 @@ test.each(
         SAND,
       ),
     'minute numbers that look like dates': `${HEAD}${p('26.03.01 Crane', RUST)}<h2>26.03.02 Rent</h2>${p(PAID, `<b>26.03.03 Beach:</b> ${SAND}`)}`,
+    'typed numbers above bullets':
+      HEAD +
+      [
+        ['1. Crane', RUST],
+        ['2. Rent', PAID],
+        ['3. Beach', SAND],
+      ]
+        .map(([name = '', text]) => `${p(name)}<ul><li>${text}</li></ul>`)
+        .join(''),
+    'plain labels': HEAD + p('Crane:', RUST, 'Rent:', PAID, 'Beach:', SAND),
+    'lettered points in bold': HEAD + TOPICS + p('<b>a. Dunes</b>', '<b>b. Huts</b>'),
+    'a motion in bold':
+      HEAD + TOPICS + p('<b>A motion made by Ann Lee to rake it was seconded and approved</b>'),
     'facts in bold': HEAD + p('<b>Guests counted: 12</b>') + TOPICS + p('<b>ATTESTED</b>'),
     'automatic numbers':
       HEAD +
@@ -145,13 +158,53 @@ test.each([
   expect(summary).toMatchObject({ people: ['Ann Lee', 'Bo Ek'], absent: ['Cy Orr'] });
 });
 
-test('an address in the style of the title is doubted, and one correction brings out the topics', () => {
-  const html = `<h1>Quay Trust</h1><h1>Boat House, Pier 4</h1>${FACTS}${TOPICS}`;
-  const { findings } = importText('minutes.html', html).report;
-  expect(findings.map(({ reason }) => reason.key)).toContain('import.finding.oneTopic');
-  const corrections = [{ role: 'text', by: 'text', values: ['Boat House'] }] as const;
-  const corrected = importText('minutes.html', html, { ...importOptions(), corrections });
-  expect(summaryOf(corrected).items).toEqual(['Crane', 'Rent', 'Beach']);
+test.each([
+  '<h1>Quay Trust</h1><h1>Boat House, Pier 4</h1>',
+  '<h1>Quay Trust</h1><h2>UNAPPROVED</h2><h2>Annual General Meeting</h2>',
+  '<h1>Quay Trust</h1><h2>Meeting minutes</h2>',
+  '<h1>Quay Trust</h1><h3>4 March 2026 7:30 PM BOAT HOUSE</h3>',
+  p('<b>Quay Trust</b>', '<b>Meeting Minutes</b>'),
+  `<h1>Quay Trust</h1>${p('c/o Ann', 'Pier 4', 'Oldport', 'Kent', 'Box 12', 'Fax 13', '<b>ANNUAL MEETING</b>')}`,
+])('no line of the title block %s is a topic', (head) => {
+  expect(summaryOf(importText('minutes.html', head + FACTS + TOPICS))).toMatchObject({
+    title: 'Quay Trust',
+    people: ['Ann Lee', 'Bo Ek'],
+    items: ['Crane', 'Rent', 'Beach'],
+  });
+});
+
+test.each([
+  'Summer fair',
+  'Fair on 6 June 2026',
+  'Annual general meeting',
+  'Minutes of the meeting of 4 February 2026',
+  'Approve minutes',
+])('the first topic %j is no part of the title block', (name) => {
+  for (const head of ['# Quay minutes\n\nDate: 4 March 2026', '# Quay minutes, 4 March 2026'])
+    for (const text of ['It was discussed.', 'Moved to 9 May 2026']) {
+      const found = summaryOf(importText('a.md', `${head}\n\n## ${name}\n\n${text}\n\n## Rent\n\nPaid.`));
+      expect(found).toMatchObject({ date: '2026-03-04', items: [name, 'Rent'] });
+    }
+});
+
+test('a motion above the first topic is read', () => {
+  const html = HEAD + p('Ann Lee moved to accept the agenda, seconded by Bo Ek. Carried.') + TOPICS;
+  expect(summaryOf(importText('minutes.html', html)).decisions).toHaveLength(1);
+});
+
+test('sentences between timed lines are their text', () => {
+  const text = 'Quay minutes\n\n8:06 PM Crane\nIt is rusty.\n8:10 PM Rent\nIt was paid.\n8:20 PM Beach';
+  expect(summaryOf(importText('minutes.txt', text)).items).toEqual(['Crane', 'Rent', 'Beach']);
+});
+
+test('a sentence may introduce the attendees', () => {
+  const html = p(
+    'Quay minutes',
+    'The roll was called and these trustees of the quay were present:',
+    'Ann Lee',
+    'Bo Ek',
+  );
+  expect(summaryOf(importText('minutes.html', html + TOPICS)).people).toEqual(['Ann Lee', 'Bo Ek']);
 });
 
 test('capitals that open paragraphs are topics', () => {

@@ -17,6 +17,7 @@ export interface AgendaText {
 /** One such line may stand in any letter, and a few in any long text. */
 const FEWEST = 2;
 const SMALLEST_SHARE = 1 / 3;
+const SENTENCE = /\p{L}{3}\.$|^.{100}/u;
 
 /** `null` for a text that is no agenda. */
 export function findAgendaText(text: string): AgendaText | null {
@@ -30,11 +31,13 @@ export function findAgendaText(text: string): AgendaText | null {
     planned.length < lines.filter(({ isInner }) => !isInner).length * SMALLEST_SHARE
   )
     return null;
-  // Where the planned lines are no list, the lists between them are their text.
+  // Where the planned lines are no list, the lists and sentences between them are their text.
   const isList = planned.some(({ isListed }) => isListed);
   const indented = lines.map((line) => ({
     ...line,
-    isInner: lines[0]?.isInner ? !isPlanned(line.text) : line.isInner || (line.isListed && !isList),
+    isInner: lines[0]?.isInner
+      ? !isPlanned(line.text)
+      : line.isInner || (!isList && (line.isListed || (SENTENCE.test(line.text) && !isPlanned(line.text)))),
   }));
   return { head: parts.lines.slice(0, start).map(({ text, line }) => textPart(text, line)), lines: indented };
 }

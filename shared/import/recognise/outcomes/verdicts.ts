@@ -52,9 +52,9 @@ const SIDES = [
 /** "2 for, 5 against" and "For: 2, against: 5" put the number on different sides. */
 const COUNTS = [
   SIDES.map((side) =>
-    words(`(?<!\\d)(\\d{1,4}|none) (?:votes? |voted |stimmen |voix |votos )?(?:${side})(?:-stimmen)?`),
+    words(`(?<!\\d)(\\d{1,4}|none|nil) (?:votes? |voted |stimmen |voix |votos )?(?:${side})(?:-stimmen)?`),
   ),
-  SIDES.map((side) => words(`(?:${side}) ?[:=–-]? ?(\\d{1,4}|none)(?!\\d)`)),
+  SIDES.map((side) => words(`(?:${side}) ?[:=–-]? ?(\\d{1,4}|none|nil)(?!\\d)`)),
 ];
 const ABSTAINS = words(`${SIDES[2]}|enthielt|abst(?:enue?s?|uvo)`);
 const SMALL_NUMBERS = [
@@ -84,12 +84,14 @@ const OUTCOMES: readonly (readonly [Outcome, RegExp])[] = [
     ),
   ],
 ];
-const HOW = '(?:\\P{L}*$|:? (?:unanim|with|by|on a|as amended|nem|mit|à|par|por|\\d))';
+const HOW = '(?:(?: to)?\\P{L}*$|:? (?:unanim|with|by|on a|as amended|nem|mit|à|par|por|\\d))';
 export const UNANIMOUS: RegExp = words(
-  `(?<!(?:${NOT}|almost|nearly|fast) )(?:unanim\\p{L}+|all (?:(?!but|bar|not)\\p{L}+ ){0,2}in favou?r|all ayes?|einstimmig)`,
+  `(?<!(?:${NOT}|almost|nearly|fast) )(?:unanim\\p{L}+|all (?:(?!but|bar|not)\\p{L}+ ){0,3}in favou?r|all ayes?|einstimmig)`,
 );
+/** With these, a vote was not unanimous after all. */
+export const EXCEPTION: RegExp = /except|apart from|other than|save for|all (?:the )?other|abst|enthalt/i;
 const BARE_YES = new RegExp(
-  `^\\P{L}*(?:(?:and|it|this|all|was|motion|vote|result|outcome|ergebnis|duly|unanimously|einstimmig|mehrheitlich):? )*(?:(?:${YES})${HOW}|(?:${UNANIMOUS.source})\\P{L}*$)|^it was (?:\\p{L}+ly )?resolved`,
+  `^\\P{L}*(?:(?:and|it|this|all|was|motion|vote|result|outcome|ergebnis|duly|unanimously|einstimmig|mehrheitlich):? )*(?:(?:${YES})${HOW}|(?:the (?:\\S+ )?(?:council|board|committee) w\\S+ )?(?:${UNANIMOUS.source})\\P{L}*$)|^it was (?:\\p{L}+ly )?resolved`,
   'iu',
 );
 const MOTION_CARRIED = words(
@@ -137,7 +139,8 @@ export function verdictOf(sentence: string, place: 'own' | 'near' | 'far'): Verd
   });
   const first = outcomes.findIndex((outcome) => outcome !== undefined);
   const [outcome = null, other] = new Set(outcomes.filter(Boolean));
-  return first < 0 ? null : { outcome: other ? 'unclear' : outcome, text: clauses.slice(first).join(', ') };
+  const start = EXCEPTION.test(sentence) && place !== 'own' ? 0 : first;
+  return first < 0 ? null : { outcome: other ? 'unclear' : outcome, text: clauses.slice(start).join(', ') };
 }
 
 /** `hasScore`: "5-2" is a count here. */

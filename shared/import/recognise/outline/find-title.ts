@@ -14,6 +14,7 @@ import { markerOf } from '../outcomes/text-markers.ts';
 import { titleKey } from '../title-key.ts';
 import { zoneOf } from '../vocabulary.ts';
 import { labelOf } from './label-lines.ts';
+import { titleBlockEnd } from './title-block.ts';
 
 export interface TitledPage {
   readonly title: string;
@@ -32,17 +33,6 @@ const STAMP = /^\P{L}*(?:(?:draft|confidential)\P{L}*)?$/iu;
 const SUBTITLE = /^.{0,40}\b(?:minutes|meeting|protokoll|reunion)\b(?:[^.]{0,60}$|.{0,80}\bheld\b)/;
 
 export const namesMeeting = (text: string): boolean => MEETING_WORD.test(fold(text));
-
-/** Where the first main heading names a meeting, the few short lines above it are a letterhead. */
-export function letterheadEnd(parts: readonly PagePart[]): number {
-  const at = parts
-    .slice(0, 6)
-    .findIndex((part) => partText(part).length >= 60 || namesMeeting(partText(part)));
-  const first = parts.find((part) => part.corrected || (part.kind === 'heading' && part.level === 1));
-  return first?.kind === 'heading' && first === parts[at] && namesMeeting(first.text) && isTitle(first.text)
-    ? at
-    : 0;
-}
 
 export function findTitle(page: Page, fileName: string): TitledPage {
   const { parts } = page;
@@ -64,7 +54,8 @@ export function findTitle(page: Page, fileName: string): TitledPage {
       SUBTITLE.test(fold(partText(next)));
     const above = parts.slice(0, at).filter((part) => partText(part) !== '' && !('isMetadata' in part));
     const isKind = namesMeeting(first.text);
-    const leads = at === letterheadEnd(parts) || above.every((part) => isKind && isFiller(part));
+    const leads =
+      (first.level === 1 && at < titleBlockEnd(parts)) || above.every((part) => isKind && isFiller(part));
     const isNamed = page.title !== '' && titleKey(page.title).includes(titleKey(first.text));
     const fits =
       first.level === 1

@@ -5,17 +5,16 @@ import { isBlock, textOf } from '../../tree/html-text.ts';
 import { leadOf, splitTitle } from '../../tree/lead.ts';
 import { joinLines, linesWithin } from '../../tree/lines.ts';
 import { type Page, type PagePart, partsOf } from '../../tree/page.ts';
-import { headingPart, partText } from '../../tree/sections.ts';
-import { isDateLine } from '../dates/read-dates.ts';
+import { headingPart } from '../../tree/sections.ts';
 import { zoneOf } from '../vocabulary.ts';
-import { letterheadEnd, namesMeeting } from './find-title.ts';
 import { TOPIC, unfoldForms } from './forms.ts';
+import { titleBlockEnd, withPlainTitleBlock } from './title-block.ts';
 import { findTitles, type Line } from './topic-lines.ts';
 
 export function inferHeadings(page: Page): Page {
   const unfolded = unfoldForms(page.parts);
-  const start = letterheadEnd(unfolded);
-  const parts = withPlainHead(unfolded, start);
+  const start = titleBlockEnd(unfolded);
+  const parts = withPlainTitleBlock(unfolded, start);
   const [top, ...headings] = parts.filter((part) => part.kind === 'heading');
   const styled = headings.find(({ text }) => zoneOf(text) === null);
   const level =
@@ -23,10 +22,10 @@ export function inferHeadings(page: Page): Page {
   const named = parts.filter(({ corrected }) => corrected?.role === 'topic').length;
   // Once the user has named the topics, turning a heading into text must not bring out new guesses below it.
   const end = parts.find((part, i) => part === styled || (named > 1 && i > 0 && part.corrected?.isHeading));
-  const split = parts
-    .slice(0, end && parts.indexOf(end))
-    .map((part, i) => (i < start ? [] : linesOfPart(part)));
-  const titles = findTitles(split.flat(), named);
+  const split = parts.slice(0, end && parts.indexOf(end)).map(linesOfPart);
+  // The last paragraph of the title block may run on into the first topic.
+  const opening = split.slice(0, start - 1).flat().length + Math.min(split[start - 1]?.length ?? 0, 1);
+  const titles = findTitles(split.flat(), opening, named);
   // Above styled topics, a bold line or two are only that.
   if (styled && [...titles.values()].filter((title) => zoneOf(title) === null).length < 3)
     return { ...page, parts };
@@ -59,18 +58,4 @@ function linesOfPart(part: PagePart): Line[] {
     text: textOf(line.nodes),
     lead: leadOf(line.nodes) || (/^\p{Lu}[\p{Lu} &'’/-]{3,40}(?=: )/u.exec(textOf(line.nodes))?.[0] ?? ''),
   }));
-}
-
-/** The headings of a letterhead are text. Where no heading is a topic, so is a date or a subtitle right below the title. */
-function withPlainHead(parts: readonly PagePart[], start: number): readonly PagePart[] {
-  const [title, second, ...rest] = parts.slice(start);
-  const isTopic = (part: PagePart): boolean => part.kind === 'heading' && !zoneOf(part.text);
-  const text =
-    title?.kind === 'heading' && second && isTopic(second) && !second.corrected ? partText(second) : '';
-  const end = start + ((isDateLine(text) || namesMeeting(text)) && !rest.some(isTopic) ? 2 : 1);
-  return parts.map((part, i) =>
-    part.kind === 'heading' && i !== start && i < end
-      ? { kind: 'text', line: part.line, nodes: part.nodes }
-      : part,
-  );
 }

@@ -154,7 +154,9 @@ export function labelOf({ nodes }: Pick<NodeLine, 'nodes'>): Label | null {
       value: withoutHead(nodes, head),
     };
   }
-  const closing = /[.!] ([^.!:]{2,40}):$/.exec(text.slice(-50))?.[1] ?? '';
+  const closing =
+    /(?<=[.!] )[^.!:]{2,40}(?=:$)|(?<= were )(?:present|in attendance)(?=:$)/.exec(text.slice(-50))?.[0] ??
+    '';
   return zoneOf(closing) === 'attendees' ? { zone: 'attendees', name: closing, text: '', value: [] } : null;
 }
 

@@ -15,7 +15,6 @@ import {
 } from '../../tree/sections.ts';
 import { topicKey } from '../agenda/item-line.ts';
 import { contentsOf, isContentsList } from '../contents-list.ts';
-import { OTHER_MEETING } from '../dates/date-candidates.ts';
 import { readDayLabel } from '../dates/day-label.ts';
 import { isDateLine } from '../dates/read-dates.ts';
 import { markOutcomes } from '../outcomes/read-outcomes.ts';
@@ -119,16 +118,13 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft): Pla
     // The roll call is often one of the first items.
     const takesRoll = items <= 3 && !placed.some(({ zone }) => zone === 'attendees');
     const labels = new Set(bodyLines(items <= 3 ? section.body : []).map((line) => labelOf(line)?.zone));
-    const isFirst = items === 1 && !OTHER_MEETING.test(section.heading.text);
-    const takesDate = isFirst && labels.has('date') && !placed.some(({ zone }) => zone === 'date');
     // Among other offices, "Secretary: Ann Lee" is more often the result of an election.
     const takes = (zone: Zone): boolean =>
-      PEOPLE_ZONES.includes(zone)
-        ? takesRoll &&
-          (zone !== 'note-taker' ||
-            labels.has('attendees') ||
-            !OFFICE.test(section.body.map(partText).join(' ')))
-        : takesDate && zone === 'date';
+      takesRoll &&
+      PEOPLE_ZONES.includes(zone) &&
+      (zone !== 'note-taker' ||
+        labels.has('attendees') ||
+        !OFFICE.test(section.body.map(partText).join(' ')));
     const inside = ({ heading, body, children }: Section): void => {
       const own = zoneOfSection({ heading, body, children }, 'agenda');
       if (takesRoll && own !== null && PEOPLE_ZONES.includes(own)) put(body, own, heading.text, () => true);

@@ -6,6 +6,7 @@ import type { NodeLine } from '../../tree/lines.ts';
 import { isPlanned, topicKey } from '../agenda/item-line.ts';
 import { findDates } from '../dates/dates.ts';
 import { isDateLine } from '../dates/read-dates.ts';
+import { LABEL, USUAL_TOPIC } from '../doubt-words.ts';
 import { readMotionText } from '../outcomes/motion-text.ts';
 import { markerOf } from '../outcomes/text-markers.ts';
 import { verdictOf } from '../outcomes/verdicts.ts';
@@ -30,10 +31,9 @@ const FACT = /^[^:\d]+: \d[\d .:/-]*(?:[ap]\.?m\.?)?$/i;
 
 /**
  * Marked lines always count, numbered ones unless they are fewer, and bold openings only where there is nothing else.
- * `corrected` is the number of topics that the user has named, which are not among the lines.
+ * The title block ends at `start`. `corrected` is the number of topics that the user has named, which are not among the lines.
  */
-export function findTitles(lines: readonly Line[], corrected: number): Map<Line, string> {
-  const start = titleBlockEnd(lines);
+export function findTitles(lines: readonly Line[], start: number, corrected: number): Map<Line, string> {
   const repeats = countRepeats(lines);
   const { titles, entries } = markedLines(lines, start, repeats);
   const hasAgenda = lines.some(({ text }) => zoneOf(text) === 'agenda');
@@ -46,7 +46,9 @@ export function findTitles(lines: readonly Line[], corrected: number): Map<Line,
   const minuted = lines.filter((line, i) => {
     const next = lines[i + 1];
     const hasText =
-      (next?.kind === 'paragraph' && !run.has(next)) || /: .+\.$/.test(line.text.slice(0, 2000));
+      !(line.listed || line.text.endsWith('.')) ||
+      (next?.kind === 'paragraph' && !run.has(next)) ||
+      /: .+\.$/.test(line.text.slice(0, 2000));
     return run.has(line) && (line.lead !== '' || (hasText && (!hasAgenda || others.length > 0)));
   });
   if (minuted.length > 1 && minuted.length * 2 >= run.size && run.size >= others.length + corrected)
@@ -54,11 +56,25 @@ export function findTitles(lines: readonly Line[], corrected: number): Map<Line,
   else if (others.length === 0 && corrected < 2 && !hasAgenda) {
     const leads = lines.filter(
       (line, i) =>
-        line.lead !== '' && i >= start && line.kind === 'paragraph' && repeats[i] === 1 && mayBeTitle(line),
+        labelIn(line) !== '' &&
+        i >= start &&
+        line.kind === 'paragraph' &&
+        repeats[i] === 1 &&
+        mayBeTitle(line),
     );
-    for (const line of leads.length > 2 ? leads : []) titles.set(line, line.lead);
+    for (const line of leads.length > 2 ? leads : []) titles.set(line, labelIn(line));
   }
   return titles;
+}
+
+/** Without emphasis: "Parking:" alone, and what most meetings have, such as "Old business". */
+function labelIn({ lead, text }: Line): string {
+  return (
+    lead ||
+    (LABEL.test(text) || USUAL_TOPIC.test(text.toLowerCase())
+      ? (text.split(/ ?[:;–-](?: |$)/, 1)[0] ?? '')
+      : '')
+  );
 }
 
 /** Bold lines, capitals, "Agenda", "Topic: ..." and repeated entries of the agenda. `entries` are those of a section's list. */
@@ -72,12 +88,14 @@ function markedLines(lines: readonly Line[], start: number, repeats: readonly nu
     if (line.kind !== 'paragraph' || text === '' || text.length > LONGEST_HEADING) return false;
     // "Discussion:" returns under every topic.
     if ((repeats[i] ?? 0) > (own !== null || text.endsWith(':') ? 1 : 2)) return false;
+    if (i > 0 && i < start) return false;
     if (SECTIONS.includes(own)) return !nodes.some((node) => isElement(node, 'a'));
     if (listed.has(topicKey(text))) return true;
     const isMarked = lead === text || TOPIC.test(text) || (CAPITALS.test(text) && zone !== 'attendees');
-    const isPlaced =
-      i === 0 ? !isDateLine(text) || lines.slice(1).some((one) => isDateLine(one.text)) : i >= start;
-    return isMarked && isPlaced && own === null && !/[.,;!]$/.test(text) && mayBeTitle(line);
+    const isPlaced = i > 0 || !isDateLine(text) || lines.slice(1).some((one) => isDateLine(one.text));
+    return (
+      isMarked && isPlaced && own === null && !/[.,;!]$|^(?:[a-z]|[ivx]+)[.)] /.test(text) && mayBeTitle(line)
+    );
   };
   lines.forEach((line, i) => {
     const { text } = firstLine(line.nodes).first;
@@ -94,7 +112,11 @@ function markedLines(lines: readonly Line[], start: number, repeats: readonly nu
 
 function mayBeTitle({ nodes, text }: Line): boolean {
   const motion = readMotionText(text, text, () => false);
-  if ((motion && (motion.label > 0 || !motion.hasWording)) || CLOSING.test(text) || FACT.test(text))
+  if (
+    (motion && (motion.label > 0 || motion.mover || !motion.hasWording)) ||
+    CLOSING.test(text) ||
+    FACT.test(text)
+  )
     return false;
   if (
     markerOf(text) ||
@@ -117,18 +139,6 @@ function countRepeats(lines: readonly Line[]): number[] {
     return key;
   });
   return keys.map((key) => counts.get(key) ?? 0);
-}
-
-/** Down to the date or the attendees, lines say what the meeting is, however bold they are. */
-function titleBlockEnd(lines: readonly Line[]): number {
-  let end = 1;
-  for (const [i, line] of lines.slice(0, 8).entries()) {
-    if (end === 1 && i < 5 && isDateLine(line.text)) end = Math.max(i, 1);
-    if (labelOf(line)?.zone === 'attendees') return Math.max(i, 1);
-    const isProse = line.text.endsWith('.') && findDates(line.text).length === 0;
-    if (line.listed || isProse || /^\d{1,2}[.)] \D*$|call to order|welcome/i.test(line.text)) break;
-  }
-  return end;
 }
 
 /** "3. Bus shelter: the roof leaks." is about the bus shelter. */
