@@ -1,4 +1,4 @@
-import { CircleCheck } from 'lucide-react';
+import { CircleCheck, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { formatClock } from '../../../shared/domain/calendar/display.ts';
 import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
@@ -7,9 +7,10 @@ import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { CorrectedLine } from '../../../shared/import/corrections/correct-pages.ts';
 import type { Correction } from '../../../shared/import/corrections/corrections.ts';
-import type { Finding } from '../../../shared/import/report/fidelity-report.ts';
-import { Button } from '../../ui/controls/button.tsx';
+import { type Finding, isLeftOut } from '../../../shared/import/report/fidelity-report.ts';
+import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { suggestionOf } from './apply-suggestion.ts';
+import { excerpt } from './correction-words.ts';
 import styles from './import-view.module.css';
 import { type SortedFindings, sameMessage } from './sort-findings.ts';
 import { suggestedMark } from './source/suggested-marks.ts';
@@ -20,6 +21,9 @@ export interface SourceActions {
   /** Selects the line of a finding. */
   show(finding: Finding): void;
   correct(correction: Correction, example: string): void;
+  dismiss(finding: Finding): void;
+  /** The warnings on screen are about to change. */
+  readonly isBusy: boolean;
 }
 
 export interface FindingsListProps {
@@ -129,6 +133,17 @@ function FindingLine(props: FindingsListProps & { readonly finding: Finding }) {
             {suggestion.label}
           </Button>
         )}
+        {source && kind !== 'correction' && !isLeftOut(finding) && (
+          <IconButton
+            size="sm"
+            label={t('import.dismiss', { text: excerpt(text) })}
+            icon={<X />}
+            onPress={({ target }) => {
+              focusNext(target);
+              source.dismiss(finding);
+            }}
+          />
+        )}
       </span>
       {isApplied && (
         <span className={styles.message} role="status">
@@ -158,18 +173,23 @@ function MarkButton(props: {
   return (
     <Button
       size="sm"
+      isDisabled={isAll === true && source.isBusy}
       className={isAll ? styles.markAll : undefined}
       {...(!isAll && {
         'aria-label': `${t('import.markOne', { role })}: ${t('import.quoted', { text: example })}`,
       })}
       onPress={({ target }) => {
-        // The button goes with its warning.
-        const next = target.closest('li')?.nextElementSibling?.querySelector('button');
-        (next ?? target.closest('aside'))?.focus({ preventScroll: true });
+        focusNext(target);
         source.correct({ ...first, values }, example);
       }}
     >
       {isAll ? t('import.markAll', { role, count: values.length }) : t('import.markOne', { role })}
     </Button>
   );
+}
+
+/** The button goes with its warning. */
+function focusNext(button: Element): void {
+  const next = button.closest('li')?.nextElementSibling?.querySelector('button');
+  (next ?? button.closest('aside'))?.focus({ preventScroll: true });
 }

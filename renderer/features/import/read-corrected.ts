@@ -7,8 +7,8 @@ import { type Correction, isOutcome, selectLines } from '../../../shared/import/
 import { partsMeant } from '../../../shared/import/corrections/line-parts.ts';
 import type { ImportResult } from '../../../shared/import/import-page.ts';
 import type { ImportProblem } from '../../../shared/import/import-problem.ts';
+import { type Edit, isForReader, withEdits } from './edits/edits.ts';
 import { sideEffects } from './side-effects.ts';
-import { withTyped } from './typed-details.ts';
 
 type Read<T> = (corrections: readonly Correction[]) => Promise<Result<T, ImportProblem>>;
 
@@ -20,10 +20,11 @@ const ROUNDS = 3;
 
 export async function readCorrected<T extends ImportResult>(
   read: Read<T>,
-  corrections: readonly Correction[],
+  edits: readonly Edit[],
   newId: NewId,
   known: KnownPins = new Map(),
 ): Promise<Result<T, ImportProblem>> {
+  const corrections = edits.filter(isForReader);
   const keyAt = (count: number): string => JSON.stringify(corrections.slice(0, count));
   let done = corrections.length;
   while (done > 0 && !known.has(keyAt(done))) done -= 1;
@@ -56,5 +57,5 @@ export async function readCorrected<T extends ImportResult>(
     ...line,
     roles: line.roles.filter((role) => role !== pinned.get(line.id)),
   }));
-  return ok(withTyped({ ...result.value, ...(lines && { lines }) }, corrections, newId));
+  return ok(withEdits({ ...result.value, ...(lines && { lines }) }, edits, newId));
 }

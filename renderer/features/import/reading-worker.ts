@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { fail, ok, type Result } from '../../../shared/base/result.ts';
+import type { CalendarDate } from '../../../shared/domain/time.ts';
 import { message } from '../../../shared/i18n/message.ts';
 import { type Correction, SELECTORS } from '../../../shared/import/corrections/corrections.ts';
 import { type Unpacked, unpackDocuments } from '../../../shared/import/formats/zip-documents.ts';
@@ -12,15 +13,17 @@ import type { ImportOptions } from '../../../shared/import/recognise/read-record
 import { createFinding } from '../../../shared/import/report/fidelity-report.ts';
 import { ROLES } from '../../../shared/import/tree/corrected.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
+import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 import { newId } from '../../platform/ids.ts';
 import { loadPdfJs, startPdf } from '../../ui/pdf/start-pdf.ts';
+import type { Edit } from './edits/edits.ts';
 import { type KnownPins, readCorrected } from './read-corrected.ts';
 
 export interface ReadingJob extends Pick<ImportOptions, 'now' | 'date' | 'dateOrder' | 'titles'> {
   /** The same each time that a file is read. */
   readonly key: number;
   readonly source: OpenedFile;
-  readonly corrections: readonly Correction[];
+  readonly corrections: readonly Edit[];
   /** The address of the page. */
   readonly base: string;
 }
@@ -35,6 +38,17 @@ const CORRECTIONS = v.array(
     role: v.picklist(ROLES),
     by: v.picklist([...SELECTORS, 'part', 'typed']),
     values: v.array(v.string()),
+    meeting: v.optional(v.string()),
+    dismissed: v.optional(v.string()),
+    task: v.optional(
+      v.object({
+        line: v.object({ words: v.string(), index: v.number(), count: v.number() }),
+        isNew: v.boolean(),
+        text: v.string(),
+        assignees: v.array(v.string()),
+        due: v.nullable(v.custom<CalendarDate>(isCalendarDate)),
+      }),
+    ),
   }),
 );
 

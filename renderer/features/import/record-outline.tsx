@@ -1,3 +1,5 @@
+// biome-ignore-all lint/suspicious/noArrayIndexKey: ids are new after each correction, and the focus has to stay
+
 import { groupBy } from '../../../shared/base/group-by.ts';
 import { formatClock, formatClockRange, formatDate } from '../../../shared/domain/calendar/display.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
@@ -11,17 +13,9 @@ import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../../ui/cx.ts';
 import { Chip } from '../../ui/display/chip.tsx';
 import styles from './import-view.module.css';
+import { type Outcome, OutcomeLine } from './outcome-line.tsx';
 
 type NamesOf = (ids: readonly PersonId[]) => string;
-
-interface Outcome {
-  readonly id: string;
-  readonly kind: 'action' | 'decision' | 'motion';
-  readonly text: string;
-  readonly who?: string;
-  /** A motion's result, or when a task is due. */
-  readonly detail: string;
-}
 
 /** Days, blocks and items as they were understood: times, people, actions and decisions. */
 export function RecordOutline({
@@ -36,9 +30,9 @@ export function RecordOutline({
   const outcomes = outcomesByItem(record, namesOf);
   return (
     <>
-      {record.days.map((day) => (
+      {record.days.map((day, i) => (
         <DayOutline
-          key={day.id}
+          key={i}
           day={day}
           isDated={isDated}
           zone={record.meta.timeZone}
@@ -81,8 +75,8 @@ function DayOutline(props: {
         {props.isDated ? formatDate(day.date, 'shortWithYear') : t('import.dateUnconfirmed')}
         {day.title && `, ${day.title}`}
       </h3>
-      {day.blocks.map((block) => (
-        <div key={block.id}>
+      {day.blocks.map((block, i) => (
+        <div key={i}>
           {(block.title || block.moderators.length > 0) && (
             <div className={styles.block}>
               {[
@@ -96,14 +90,8 @@ function DayOutline(props: {
           <ul>
             {block.items
               .flatMap((item) => [item, ...item.slots])
-              .map((item) => (
-                <ItemLine
-                  key={item.id}
-                  item={item}
-                  plan={plan}
-                  {...props}
-                  slot={!block.items.includes(item)}
-                />
+              .map((item, at) => (
+                <ItemLine key={at} item={item} plan={plan} {...props} slot={!block.items.includes(item)} />
               ))}
           </ul>
         </div>
@@ -142,18 +130,8 @@ function ItemLine(props: {
       <span className={styles.itemEnd}>
         {item.cancelled !== null && <Chip>{t('common.status.cancelled')}</Chip>}
       </span>
-      {props.outcomes.get(item.id)?.map(({ id, kind, text, who: names, detail }) => (
-        <p key={id} className={styles.outcome}>
-          <Chip tone={kind === 'action' ? 'accent' : 'decision'}>{t(`import.role.${kind}`)}</Chip> {text}
-          {names && <span className={styles.who}> · {names}</span>}
-          {detail && <span className={styles.who}> · {detail}</span>}
-          {names === '' && (
-            <>
-              {' '}
-              <Chip tone="warn">{t('import.unassigned')}</Chip>
-            </>
-          )}
-        </p>
+      {props.outcomes.get(item.id)?.map((outcome, i) => (
+        <OutcomeLine key={i} {...outcome} />
       ))}
     </li>
   );

@@ -2,28 +2,35 @@
 
 import { type ReactNode, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { formatList, t } from '../../../shared/i18n/translate.ts';
-import { type Correction, selectLines } from '../../../shared/import/corrections/corrections.ts';
+import { t } from '../../../shared/i18n/translate.ts';
+import type { Correction } from '../../../shared/import/corrections/corrections.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import { type Finding, isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Segmented } from '../../ui/controls/segmented.tsx';
 import { announce } from '../../ui/overlays/live-region.tsx';
+import { describe, elsewhere } from './correction-words.ts';
 import type { Asking } from './date-questions.tsx';
-import { DetailsDialog } from './details-dialog.tsx';
+import { DetailsDialog } from './edits/details-dialog.tsx';
+import { type Edit, findingKey, meetingKeys } from './edits/edits.ts';
+import { TaskDialog } from './edits/task-dialog.tsx';
+import { detailsOf, typedCorrections } from './edits/typed-details.ts';
+import { type TypedTask, taskOf } from './edits/typed-task.ts';
 import type { SourceActions } from './findings-list.tsx';
 import styles from './import-view.module.css';
+import { EditTask } from './outcome-line.tsx';
 import { lineOfFinding } from './source/read-as.ts';
 import { NO_SELECTION, selectOnly } from './source/selection.ts';
 import { SourcePane } from './source/source-pane.tsx';
 import { suggestedMark } from './source/suggested-marks.ts';
-import { detailsOf, typedCorrections } from './typed-details.ts';
 import { correctionsOf, type MadeCorrection, type ReadFile } from './use-reading.ts';
 
 export interface ReviewPanesProps {
   readonly source: OpenedFile;
   readonly opened: OpenedMeeting;
+  /** Which of the file's meetings is shown. */
+  readonly index?: number;
   readonly asking: Asking;
   /** The other files of its archive. */
   readonly others?: readonly ReadFile[];
@@ -40,6 +47,9 @@ export function ReviewPanes(props: ReviewPanesProps) {
   const [selection, setSelection] = useState(NO_SELECTION);
   const [pane, setPane] = useState<'result' | 'source'>('result');
   const [isEditing, setEditing] = useState(false);
+  const [task, setTask] = useState<TypedTask>();
+  const shown = meetings[props.index ?? 0] ?? opened;
+  const { record, report } = shown;
   const list = useRef<HTMLDivElement>(null);
   const made = correctionsOf(answers, source);
 
@@ -76,7 +86,16 @@ export function ReviewPanes(props: ReviewPanesProps) {
     if (!isRepeat) add([one]);
     announce(`${describe(one)} ${elsewhere(one, others)}`.trim());
   };
-  const details = detailsOf(opened.record, !opened.report.findings.some(isDateQuestion));
+  const edit = (made: Edit, example: string): MadeCorrection => {
+    const meeting = meetingKeys(meetings)[meetings.indexOf(shown)];
+    return { correction: { ...made, meeting }, example, source, inAllFiles: false };
+  };
+  const dismiss = (finding: Finding): void => {
+    const one = edit({ role: 'text', by: 'typed', values: [], dismissed: findingKey(finding) }, finding.text);
+    add([one]);
+    announce(describe(one));
+  };
+  const details = detailsOf(record, !report.findings.some(isDateQuestion));
 
   return (
     <div className={styles.review} data-pane={lines && pane}>
@@ -113,28 +132,32 @@ export function ReviewPanes(props: ReviewPanesProps) {
         tabIndex={0}
       >
         <div className={styles.column}>
-          {lines && meetings.length === 1 && (
+          {lines && (
             <div className={styles.editDetails}>
               <Button size="sm" onPress={() => setEditing(true)}>
-                {t('import.editDetails')}
+                {t(opened.earlier ? 'import.editNames' : 'import.editDetails')}
               </Button>
             </div>
           )}
-          {props.children}
+          <EditTask value={lines && ((id) => setTask(taskOf(record, id)))}>{props.children}</EditTask>
         </div>
         {isEditing && (
           <DetailsDialog
             details={details}
+            hasDate={!opened.earlier}
             onClose={() => setEditing(false)}
             onSave={(typed) =>
-              add(
-                typedCorrections(details, typed).map((correction) => ({
-                  correction,
-                  example: correction.values.join(', '),
-                  source,
-                  inAllFiles: false,
-                })),
-              )
+              add(typedCorrections(details, typed).map((one) => edit(one, one.values.join(', '))))
+            }
+          />
+        )}
+        {task && (
+          <TaskDialog
+            task={task}
+            people={record.people}
+            onClose={() => setTask(undefined)}
+            onSave={(typed) =>
+              add([edit({ role: 'action', by: 'typed', values: [], task: typed }, typed.text)])
             }
           />
         )}
@@ -162,36 +185,8 @@ export function ReviewPanes(props: ReviewPanesProps) {
             </ul>
           </section>
         )}
-        {props.findings(lines && { lines, show, correct })}
+        {props.findings(lines && { lines, show, correct, dismiss, isBusy: asking.isBusy })}
       </aside>
     </div>
   );
-}
-
-const LONGEST_EXAMPLE = 40;
-const MOST_NAMED_FILES = 10;
-
-/** Which lines of the other files a correction reaches. */
-function elsewhere({ correction, inAllFiles }: MadeCorrection, others: readonly ReadFile[]): string {
-  if (!inAllFiles) return '';
-  const reached = others.flatMap(({ source: { name }, result }) => {
-    const count = result.ok ? selectLines(correction, result.value.lines ?? []).length : 0;
-    return count > 0 ? { name, count } : [];
-  });
-  const files = reached.slice(0, MOST_NAMED_FILES).map(({ name, count }) => `${name} (${count})`);
-  if (reached.length > files.length)
-    files.push(t('import.moreFiles', { count: reached.length - files.length }));
-  const count = reached.reduce((sum, one) => sum + one.count, 0);
-  return t('import.elsewhere', { count, files: formatList(files) });
-}
-
-function describe({ correction: { role, by, values }, example, inAllFiles }: MadeCorrection): string {
-  const text = example.length > LONGEST_EXAMPLE ? `${example.slice(0, LONGEST_EXAMPLE).trimEnd()}…` : example;
-  if (by === 'typed' && role === 'text') return t('import.correction.removed', { text });
-  const words = t(`import.correction.${by}`, {
-    role: t(`import.role.${by === 'typed' && role === 'action' ? 'others' : role}`),
-    text,
-    more: values.length - 1,
-  });
-  return inAllFiles ? t('import.correctionInAllFiles', { correction: words }) : words;
 }

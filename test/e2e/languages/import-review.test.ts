@@ -70,6 +70,13 @@ test('Correcting an import', async () => {
   await mark(page, 'action');
   await page.getByRole('main').getByText(t('import.role.action'), { exact: true }).waitFor();
   await checkScreen(page, 'review-corrected', NAMES);
+  const edit = page.getByRole('button', { name: t('import.editTask') });
+  await edit.press('Enter');
+  await page.getByRole('dialog').getByRole('textbox').nth(1).fill(own('Dora Marsh'));
+  await checkScreen(page, 'review-task', NAMES);
+  await byRole(page, 'button', 'common.save').click();
+  await page.getByRole('main').getByText(own('Dora Marsh')).waitFor();
+  await edit.and(page.locator(':focus')).waitFor();
 
   await page.emulateMedia({ colorScheme: 'dark' });
   await line(page, 'Curlew').click();
@@ -98,14 +105,16 @@ test('Correcting an import', async () => {
 
 test('A warning is answered with one press', async () => {
   const { page } = await startTour();
-  const text = 'It leaks. The quote was accepted. Bo will ring the roofer. Ann will pay.';
+  const text = 'It leaks. The quote was accepted. Bo will ring the roofer. Ann will pay. Bo will turn fifty.';
   await choose(page, { 'a.md': `# Minutes\n\n2025-03-15\n\nPresent: Ann Lee, Bo Ek\n\n## Roof\n\n${text}` });
   await byRole(page, 'button', 'import.markOne', { role: t('import.role.decision') }).press('Enter');
   await page.getByRole('main').getByText('The quote was accepted.').waitFor();
   expect(await page.locator('aside:focus-within').count()).toBe(1);
+  await byRole(page, 'button', 'import.dismiss', { text: 'Bo will turn fifty.' }).click();
   await byRole(page, 'button', 'import.markAll', { role: t('import.role.action'), count: 2 }).click();
   await page.getByRole('main').getByText('ring the roofer. · Bo Ek').waitFor();
   await page.getByRole('main').getByText('pay. · Ann Lee').waitFor();
+  expect(await page.getByRole('main').getByText('fifty').count()).toBe(0);
 });
 
 test('A long document is drawn only near the window, and its last line can be corrected', async () => {

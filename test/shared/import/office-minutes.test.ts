@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
 import { accountedWords, missingWords, visibleWords } from './accounting.ts';
 import { summaryOf } from './documents.ts';
-import { actionLines, allItems, importOptions, importText } from './import-fixture.ts';
+import { actionLines, allItems, importText } from './import-fixture.ts';
 
 const p = (...lines: string[]): string => lines.map((line) => `<p>${line}</p>`).join('\n');
 const table = (...rows: string[]): string =>

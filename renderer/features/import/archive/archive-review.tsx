@@ -9,6 +9,7 @@ import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { isDateQuestion } from '../../../../shared/import/report/fidelity-report.ts';
 import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
+import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { ZoneBox } from '../../../ui/controls/zone-box.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
@@ -21,7 +22,7 @@ import { useDuplicates } from '../use-duplicates.ts';
 import type { ReadFile } from '../use-reading.ts';
 import { ArchiveRow } from './archive-row.tsx';
 import { FileReview } from './file-review.tsx';
-import { archiveEntries, importArchive, suggestSeries } from './import-archive.ts';
+import { archiveEntries, importArchive, suggestSeries, unrelatedEntries } from './import-archive.ts';
 
 export interface ArchiveReviewProps {
   readonly files: readonly ReadFile[];
@@ -36,7 +37,13 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   const toasts = useToasts();
   const entries = useMemo(() => archiveEntries(files), [files]);
   const duplicates = useDuplicates(entries);
-  const [series, setSeries] = useState(() => suggestSeries(entries));
+  const [typedSeries, setSeries] = useState<string>();
+  const [suggested, others] = useMemo(
+    () => [suggestSeries(entries), unrelatedEntries(entries)] as const,
+    [entries],
+  );
+  const series = typedSeries ?? suggested;
+  const [takesAll = typedSeries !== undefined, setTakesAll] = useState<boolean>();
   const [timeZone, setZone] = useState<TimeZone | null>(null);
   const [choices, setChoices] = useState<Readonly<Record<string, boolean>>>({});
   const [done, setDone] = useState<number | null>(null);
@@ -52,6 +59,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   const chosen = entries.filter(
     ({ key, isRepeat }, index) => choices[key] ?? !(isRepeat || duplicates?.[index]),
   );
+  const unrelated = others.filter((entry) => chosen.includes(entry));
   const undated = chosen.filter(({ opened }) => opened.report.findings.some(isDateQuestion));
   const name =
     files.length === 1 ? (files[0]?.source.name ?? '') : t('import.fileCount', { count: files.length });
@@ -63,12 +71,13 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
     try {
       const { made, remove } = await importArchive(services, chosen, {
         series: series.trim(),
+        unrelated: takesAll ? [] : unrelated,
         timeZone,
         known: entries.filter((_, index) => duplicates?.[index]),
         signal,
         onProgress: setDone,
       });
-      const onUndo = onImported(series.trim());
+      const onUndo = onImported(takesAll || unrelated.length === 0 ? series.trim() : '');
       const undo = (): void => {
         remove().then(onUndo, () => toasts.show({ text: t('import.undoFailed'), tone: 'warn' }));
       };
@@ -175,6 +184,16 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
               value={series}
               onChange={setSeries}
             />
+            {series.trim() !== '' && unrelated.length > 0 && (
+              <Checkbox
+                label={t('import.includeUnrelated', {
+                  title: unrelated[0]?.opened.record.meta.title ?? '',
+                  more: unrelated.length - 1,
+                })}
+                checked={takesAll}
+                onChange={setTakesAll}
+              />
+            )}
             <ZoneBox label={t('import.defaultZone')} value={timeZone} at={services.now()} onZone={setZone} />
           </div>
           <SkippedFiles files={files} />

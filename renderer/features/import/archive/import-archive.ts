@@ -52,13 +52,13 @@ export function seriesName(title: string): string {
   return undatedName(withoutDates(title));
 }
 
+const seriesOf = ({ opened: { record } }: ArchiveEntry): string =>
+  record.meta.series || seriesName(record.meta.title);
+
 /** The most common title without its date, if at least a third of the meetings share it. */
 export function suggestSeries(entries: readonly ArchiveEntry[]): string {
   const counts = new Map<string, number>();
-  for (const { opened } of entries) {
-    const name = opened.record.meta.series || seriesName(opened.record.meta.title);
-    counts.set(name, (counts.get(name) ?? 0) + 1);
-  }
+  for (const name of entries.map(seriesOf)) counts.set(name, (counts.get(name) ?? 0) + 1);
   return (
     [...counts]
       .filter(([, count]) => count > 1 && count * 3 >= entries.length)
@@ -66,9 +66,17 @@ export function suggestSeries(entries: readonly ArchiveEntry[]): string {
   );
 }
 
+/** Those whose titles do not fit the suggested series. */
+export function unrelatedEntries(entries: readonly ArchiveEntry[]): ArchiveEntry[] {
+  const suggested = suggestSeries(entries).toLowerCase();
+  return entries.filter((entry) => suggested !== '' && seriesOf(entry).toLowerCase() !== suggested);
+}
+
 export interface ArchiveOptions {
   /** '' leaves each meeting in the series that it names. */
   readonly series: string;
+  /** These do not join it. */
+  readonly unrelated?: readonly ArchiveEntry[];
   /** For meetings that name none. */
   readonly timeZone: TimeZone | null;
   /** Entries that the library has already. Their second copies stay out of the series. */
@@ -97,11 +105,13 @@ export async function importArchive(
     );
   };
   const isCopy = (entry: ArchiveEntry): boolean => entry.isRepeat || options.known?.includes(entry) === true;
-  const named = entries.map(({ opened: { record } }) => {
+  const named = entries.map((entry) => {
+    const { record } = entry.opened;
+    const series = options.unrelated?.includes(entry) ? '' : options.series;
     const { meta } = record;
     return {
       ...record,
-      meta: { ...meta, series: options.series || meta.series, timeZone: meta.timeZone ?? options.timeZone },
+      meta: { ...meta, series: series || meta.series, timeZone: meta.timeZone ?? options.timeZone },
     };
   });
   // Quorum's own files know which lines are one task.

@@ -1,9 +1,10 @@
 // Rolling notes list an open task again every week. Linked, its lines read as one task (shared/domain/registers/tasks.ts).
 
 import type { ActionId, PersonId } from '../../../../shared/domain/ids.ts';
-import type { MeetingRecord, Person, RecordItem } from '../../../../shared/domain/meeting.ts';
+import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import { isClosed, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
+import { mapItems } from '../../../../shared/domain/versions/said.ts';
 import { mapBlocks } from '../../../../shared/text/map-blocks.ts';
 import type { RichBlock } from '../../../../shared/text/rich-text.ts';
 import { readRegisters } from '../../../session/library/read-library.ts';
@@ -70,15 +71,9 @@ function link(record: MeetingRecord, open: OpenTasks): MeetingRecord {
       ? { ...block, attrs: { ...attrs, id: first.id, carriedFrom: attrs.carriedFrom ?? first.date } }
       : block;
   };
-  const item = (each: RecordItem): RecordItem => ({
-    ...each,
-    minutes: mapBlocks(each.minutes, line),
-    prep: mapBlocks(each.prep, line),
-    slots: each.slots.map(item),
-  });
-  const days = record.days.map((day) => ({
-    ...day,
-    blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(item) })),
+  return mapItems(record, (item) => ({
+    ...item,
+    minutes: mapBlocks(item.minutes, line),
+    prep: mapBlocks(item.prep, line),
   }));
-  return { ...record, days };
 }

@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import {
   archiveEntries,
   importArchive,
+  suggestSeries,
+  unrelatedEntries,
 } from '../../../../renderer/features/import/archive/import-archive.ts';
 import { likelySeries } from '../../../../renderer/features/import/archive/series-offer.tsx';
 import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
@@ -163,4 +165,28 @@ test("next month's minutes close and repeat the tasks of those imported before",
   await rescueTasks(services, march);
   await services.library.remove(march);
   expect(await states()).toEqual(['fix the door open', 'order seeds. done']);
+});
+
+test('a meeting with another title stays out of the suggested series', async () => {
+  testPage();
+  const files = ['Choir, 4 March 2026', 'Choir, 11 March 2026', 'Pay review, 12 March 2026'].map(
+    async (title) => {
+      const source = { name: `${title}.md`, bytes: new TextEncoder().encode(`# ${title}\n\n## Plans`) };
+      return {
+        source,
+        result: { ok: true as const, value: await importDocument(source.name, source.bytes) },
+      };
+    },
+  );
+  const entries = archiveEntries(await Promise.all(files));
+  const { services } = await startDesk('2027-03-26');
+  const { made } = await importArchive(services as Services, entries, {
+    series: suggestSeries(entries),
+    unrelated: unrelatedEntries(entries),
+    timeZone: null,
+    signal: new AbortController().signal,
+    onProgress: () => {},
+  });
+  const records = await Promise.all(made.map((id) => services.library.read(id)));
+  expect(records.map(({ meta }) => meta.series)).toEqual(['Choir', 'Choir', '']);
 });

@@ -4,7 +4,7 @@ import {
   detailsOf,
   typedCorrections,
   withTyped,
-} from '../../../../renderer/features/import/typed-details.ts';
+} from '../../../../renderer/features/import/edits/typed-details.ts';
 import { importDocument, summaryOf } from '../../../shared/import/documents.ts';
 
 const TEXT =

@@ -1,16 +1,18 @@
 import { useState } from 'react';
-import type { CalendarDate } from '../../../shared/domain/time.ts';
-import { t } from '../../../shared/i18n/translate.ts';
-import { Button } from '../../ui/controls/button.tsx';
-import { DateField } from '../../ui/controls/date-field.tsx';
-import { TextField } from '../../ui/controls/text-field.tsx';
-import { Dialog } from '../../ui/overlays/dialog.tsx';
-import styles from './import-view.module.css';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { DateField } from '../../../ui/controls/date-field.tsx';
+import { TextField } from '../../../ui/controls/text-field.tsx';
+import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import styles from './edits.module.css';
 import type { Details } from './typed-details.ts';
 
 /** For what no line of the source holds, or holds wrongly. */
 export function DetailsDialog(props: {
   readonly details: Details;
+  /** The meetings of one file are told apart by their dates, which stay. */
+  readonly hasDate: boolean;
   readonly onSave: (details: Details) => void;
   readonly onClose: () => void;
 }) {
@@ -26,7 +28,7 @@ export function DetailsDialog(props: {
   };
   return (
     <Dialog
-      title={t('import.details')}
+      title={t(props.hasDate ? 'import.details' : 'import.names')}
       size="sm"
       onClose={props.onClose}
       footer={
@@ -40,7 +42,9 @@ export function DetailsDialog(props: {
     >
       <div className={styles.fields}>
         <TextField {...field('title')} autoFocus />
-        <DateField {...field('date')} value={(details.date || null) as CalendarDate | null} />
+        {props.hasDate && (
+          <DateField {...field('date')} value={(details.date || null) as CalendarDate | null} />
+        )}
         <TextField {...field('attendees')} multiline rows={7} description={t('import.oneNameALine')} />
         <TextField {...field('absent')} multiline />
         <TextField {...field('others')} multiline description={t('import.othersHint')} />

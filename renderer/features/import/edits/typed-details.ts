@@ -1,10 +1,10 @@
 // The title, date and names that the user types in the review, as corrections and as changes of the record. Pure.
 
-import type { NewId } from '../../../shared/domain/ids.ts';
-import type { MeetingRecord, Person } from '../../../shared/domain/meeting.ts';
-import type { Correction } from '../../../shared/import/corrections/corrections.ts';
-import type { ImportedMeeting } from '../../../shared/import/import-page.ts';
-import { countRecord } from '../../../shared/import/report/count-record.ts';
+import type { NewId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
+import type { Correction } from '../../../../shared/import/corrections/corrections.ts';
+import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
+import { countRecord } from '../../../../shared/import/report/count-record.ts';
 import { withTypedPeople } from './typed-people.ts';
 
 export interface Details {
@@ -18,7 +18,7 @@ export interface Details {
   readonly others: string;
 }
 
-const namesIn = (text: string): string[] =>
+export const namesIn = (text: string): string[] =>
   [...new Set(text.split('\n').map((name) => name.trim()))].filter(Boolean);
 
 export function detailsOf({ meta, days, people }: MeetingRecord, isDated: boolean): Details {

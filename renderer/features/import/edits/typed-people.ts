@@ -1,13 +1,13 @@
 // The names that the user has typed or deleted, as changes of the record. No word of the document is lost. Pure.
 
-import type { JoinWayId, NewId, PersonId } from '../../../shared/domain/ids.ts';
-import type { MeetingRecord, Person } from '../../../shared/domain/meeting.ts';
-import { BLANK_PERSON } from '../../../shared/domain/people/blank-person.ts';
-import { plainText } from '../../../shared/domain/registers/registers.ts';
-import { t } from '../../../shared/i18n/translate.ts';
-import type { Correction } from '../../../shared/import/corrections/corrections.ts';
-import { nameKey } from '../../../shared/import/recognise/people/names.ts';
-import type { ActionItemNode } from '../../../shared/text/rich-text.ts';
+import type { JoinWayId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
+import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
+import { plainText } from '../../../../shared/domain/registers/registers.ts';
+import { t } from '../../../../shared/i18n/translate.ts';
+import type { Correction } from '../../../../shared/import/corrections/corrections.ts';
+import { nameKey } from '../../../../shared/import/recognise/people/names.ts';
+import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 
 const KINDS: Partial<Record<Correction['role'], Person['kind']>> = {
   attendees: 'attendee',

@@ -1,0 +1,59 @@
+// Corrections that change the result after a file has been read: typed details, tasks and dismissed warnings. Pure.
+
+import { groupBy } from '../../../../shared/base/group-by.ts';
+import type { NewId } from '../../../../shared/domain/ids.ts';
+import type { Correction } from '../../../../shared/import/corrections/corrections.ts';
+import type { ImportedMeeting, ImportResult } from '../../../../shared/import/import-page.ts';
+import { createFinding, type Finding } from '../../../../shared/import/report/fidelity-report.ts';
+import { runsOf } from '../../../../shared/import/tree/hoist.ts';
+import { withTyped } from './typed-details.ts';
+import { type TypedTask, withTask } from './typed-task.ts';
+
+export interface Edit extends Correction {
+  /** One of `meetingKeys`. */
+  readonly meeting?: string | undefined;
+  readonly task?: TypedTask | undefined;
+  /** The `findingKey` of a warning. */
+  readonly dismissed?: string | undefined;
+}
+
+export const isForReader = ({ meeting, task, dismissed }: Edit): boolean => !(meeting || task || dismissed);
+
+export const findingKey = ({ reason, line, text }: Finding): string => `${reason.key}/${line}/${text}`;
+
+/** Ids are new with each reading, so meetings go by their dates. A file's only meeting has no key: its date may be corrected. */
+export function meetingKeys(meetings: readonly ImportedMeeting[]): (string | undefined)[] {
+  const dateOf = ({ record }: ImportedMeeting): string => record.days[0]?.date ?? '';
+  const byDate = groupBy(meetings, dateOf);
+  return meetings.map((one) =>
+    meetings.length > 1 ? `${dateOf(one)}/${byDate.get(dateOf(one))?.indexOf(one)}` : undefined,
+  );
+}
+
+/** In order, since each was made on the result of those before. One whose line or meeting is gone is reported. */
+export function withEdits<T extends ImportResult>(result: T, edits: readonly Edit[], newId: NewId): T {
+  const meetings = [result, ...(result.earlier ?? [])];
+  const keys = meetingKeys(meetings);
+  const typed = edits.filter(({ by, dismissed }) => by === 'typed' && !dismissed);
+  const [newest, ...earlier] = meetings.map((read, i) => {
+    const missed = typed.filter(({ meeting }) => i === 0 && !keys.includes(meeting));
+    const own = typed.filter(({ meeting }) => meeting === keys[i]);
+    const { record, report } = runsOf(own, ({ task }) => !!task).reduce<ImportedMeeting>((before, run) => {
+      const [{ task }] = run;
+      const after = task ? withTask(before, task, newId) : withTyped(before, run, newId);
+      if (!after) missed.push(...run);
+      return after ?? before;
+    }, read);
+    const dismissed = new Set(edits.map((one) => one.meeting === keys[i] && one.dismissed));
+    const findings = [
+      ...missed.map(({ task, values }) =>
+        createFinding('correction', null, task?.text ?? values.join(', '), {
+          key: 'import.finding.correctedGone',
+        }),
+      ),
+      ...report.findings.filter((one) => !dismissed.has(findingKey(one))),
+    ];
+    return { record, report: { ...report, findings } };
+  });
+  return { ...result, ...newest, ...(result.earlier && { earlier }) };
+}

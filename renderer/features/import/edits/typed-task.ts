@@ -1,0 +1,128 @@
+// A task as the user typed it in the review: a change to one that was read, or a new one below a decision. Pure.
+
+import type { ActionId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
+import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
+import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import { linesIn, plainText } from '../../../../shared/domain/registers/registers.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
+import { mapItems } from '../../../../shared/domain/versions/said.ts';
+import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
+import { nameKey } from '../../../../shared/import/recognise/people/names.ts';
+import { countRecord } from '../../../../shared/import/report/count-record.ts';
+import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
+import { mapBlocks } from '../../../../shared/text/map-blocks.ts';
+import type { ActionItemNode, LineNode, RichDoc } from '../../../../shared/text/rich-text.ts';
+
+export interface TypedTask {
+  /** The words of the line that it is about, and its place among the lines that have them: ids do not outlast a reading. */
+  readonly line: { readonly words: string; readonly index: number; readonly count: number };
+  /** That line is a decision or a motion, and the task is added to it. */
+  readonly isNew: boolean;
+  readonly text: string;
+  readonly assignees: readonly string[];
+  readonly due: CalendarDate | null;
+}
+
+const linesOf = ({ days }: MeetingRecord): LineNode[] =>
+  agendaItems(days).flatMap(({ prep, minutes }) => [...linesIn(prep), ...linesIn(minutes)]);
+const wordsOf = (line: LineNode): string =>
+  plainText(line.type === 'actionItem' ? line.content.slice(0, 1) : [line]);
+const linesLike = (record: MeetingRecord, words: string, isNew: boolean): LineNode[] =>
+  linesOf(record).filter((line) => (line.type !== 'actionItem') === isNew && wordsOf(line) === words);
+
+/** What the form for the line with this id starts with. */
+export function taskOf(record: MeetingRecord, id: string): TypedTask | undefined {
+  const line = linesOf(record).find(({ attrs }) => attrs.id === id);
+  if (!line) return undefined;
+  const [words, task] = [wordsOf(line), line.type === 'actionItem' ? line.attrs : undefined];
+  const alike = linesLike(record, words, !task);
+  return {
+    line: { words, index: alike.indexOf(line), count: alike.length },
+    isNew: !task,
+    text: words,
+    assignees: record.people.flatMap(({ id, name }) => (task?.assignees.includes(id) ? name : [])),
+    due: task?.due ?? null,
+  };
+}
+
+/** `null` where other corrections have changed its line. */
+export function withTask(
+  { record, report }: ImportedMeeting,
+  task: TypedTask,
+  newId: NewId,
+): ImportedMeeting | null {
+  const alike = linesLike(record, task.line.words, task.isNew);
+  const line = alike[task.line.index];
+  if (!line || alike.length !== task.line.count) return null;
+  const chosen = task.assignees.map(
+    (name): Person =>
+      record.people.find((one) => nameKey(one.name) === nameKey(name)) ?? {
+        ...BLANK_PERSON,
+        id: newId() as PersonId,
+        kind: 'named',
+        name,
+      },
+  );
+  const old = line.type === 'actionItem' ? line : undefined;
+  const node = taskNode(task, [...new Set(chosen.map(({ id }) => id))], old, newId);
+  const change = (text: RichDoc): RichDoc =>
+    old
+      ? mapBlocks(text, (block) => (block === old ? node : block))
+      : {
+          ...text,
+          content: text.content.flatMap((block) => (linesIn(block).includes(line) ? [block, node] : block)),
+        };
+  const changed = mapItems(record, (item) => ({
+    ...item,
+    prep: change(item.prep),
+    minutes: change(item.minutes),
+  }));
+  // Somebody whom only this task named was misread.
+  const mentions = JSON.stringify({ ...changed, people: [] });
+  const misread = record.people.filter(
+    ({ id, kind, role }) =>
+      kind === 'named' &&
+      !role &&
+      old?.attrs.assignees.includes(id) &&
+      !mentions.includes(JSON.stringify(id)),
+  );
+  const people = [...new Set([...record.people, ...chosen])].filter((one) => !misread.includes(one));
+  const isAnswered = ({ reason: { key }, text }: Finding): boolean =>
+    key === 'import.finding.noActions' || misread.some(({ name }) => name === text);
+  // Of the warnings that quote its words, the shortest is about this task.
+  const own = [
+    chosen[0] && !old?.attrs.assignees[0] && 'noAssignee',
+    task.due && !old?.attrs.due && 'noDueDate',
+  ].map(
+    (name) =>
+      report.findings
+        .filter(
+          ({ reason, text }) =>
+            old && reason.key === `import.finding.${name}` && text.includes(task.line.words),
+        )
+        .sort((a, b) => a.text.length - b.text.length)[0],
+  );
+  const findings = report.findings.filter((one) => !isAnswered(one) && !own.includes(one));
+  const edited = { ...changed, people };
+  return { record: edited, report: { ...report, findings, counts: countRecord(edited) } };
+}
+
+/** Unchanged words keep their links and emphasis. */
+function taskNode(
+  { text, due }: TypedTask,
+  assignees: PersonId[],
+  old: ActionItemNode | undefined,
+  newId: NewId,
+): ActionItemNode {
+  const blank = { id: newId() as ActionId, status: 'open', deferredTo: null, carriedFrom: null } as const;
+  const helpers = old?.attrs.helpers.filter((id) => !assignees.includes(id)) ?? [];
+  return {
+    type: 'actionItem',
+    attrs: { ...(old?.attrs ?? blank), assignees, helpers, due },
+    content:
+      old && wordsOf(old) === text
+        ? old.content
+        : [{ type: 'paragraph', content: [{ type: 'text', text }] }, ...(old?.content.slice(1) ?? [])],
+  };
+}

@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest';
+import { type Edit, findingKey, meetingKeys } from '../../../../renderer/features/import/edits/edits.ts';
+import { taskOf } from '../../../../renderer/features/import/edits/typed-task.ts';
+import { readCorrected } from '../../../../renderer/features/import/read-corrected.ts';
+import { ok } from '../../../../shared/base/result.ts';
+import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
+import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
+import { importDocument, summaryOf } from '../../../shared/import/documents.ts';
+import { countingIds } from '../../../shared/import/import-fixture.ts';
+
+const HEAD = '# Club minutes\n\nDate: 5 May 2025\n\nPresent: Ann Lee, Bo Ek\n\n## Roof\n\n';
+
+async function read(text: string, ...edits: Edit[]) {
+  const result = await readCorrected(
+    async (corrections) => ok(await importDocument('a.md', text, { corrections })),
+    edits,
+    countingIds('typed'),
+  );
+  if (!result.ok) throw new Error(result.error.message);
+  return result.value;
+}
+const typed = (role: Edit['role'], values: string[], more = {}): Edit => ({
+  role,
+  by: 'typed',
+  values,
+  ...more,
+});
+const warnings = ({ report }: ImportedMeeting, key: string) =>
+  report.findings.filter(({ reason }) => reason.key.endsWith(key));
+
+/** Changes the nth line, counting tasks before decisions. */
+function change({ record }: ImportedMeeting, nth: number, fields: object) {
+  const { actions, decisions } = collectRegisters(record);
+  const lines = [...actions.map(({ action }) => action), ...decisions.map(({ decision }) => decision)];
+  return typed('action', [], { task: { ...taskOf(record, lines[nth]?.attrs.id ?? ''), ...fields } });
+}
+
+test('of two equal tasks, one is assigned, and keeps its link, state and notes', async () => {
+  const text = `${HEAD}- [ ] read the quote\n- [x] read the [quote](https://example.org/q)\n  - too dear`;
+  const result = await read(
+    text,
+    change(await read(text), 1, { assignees: ['bo ek', 'Cy Orr'], due: '2025-06-01' }),
+  );
+  expect(summaryOf(result).actions).toEqual([
+    'open : read the quote | null',
+    expect.stringMatching(/^done Bo Ek.+Cy Orr: read the quote \| 2025-06-01.*too dear/),
+  ]);
+  expect(JSON.stringify(result.record)).toContain('example.org/q');
+  expect(summaryOf(result).people).toEqual(['Ann Lee', 'Bo Ek']);
+  expect(warnings(result, 'noAssignee')).toHaveLength(1);
+});
+
+test('a misread assignee goes with their last task', async () => {
+  const text = `${HEAD}Action: Caretaker will sweep\n\nAction: Caretaker will mop`;
+  const first = await read(text);
+  const edits = [0, 1].map((nth) => change(first, nth, { assignees: ['Bo Ek'] }));
+  expect((await read(text, ...edits.slice(0, 1))).record.people).toHaveLength(3);
+  expect((await read(text, ...edits)).record.people).toHaveLength(2);
+});
+
+test('a decision gets a task, which can be changed, and whose assignee can be renamed', async () => {
+  const text = `${HEAD}Decision: Cy buys tiles`;
+  const added = change(await read(text), 0, { assignees: ['Cy'] });
+  const edited = change(await read(text, added), 0, { text: 'Buy tiles' });
+  const result = await read(text, added, edited, typed('text', ['Cy']), typed('attendees', ['Cy Orr']));
+  expect(summaryOf(result)).toMatchObject({
+    decisions: ['Cy buys tiles'],
+    actions: ['open Cy Orr: Buy tiles | null'],
+    people: ['Ann Lee', 'Bo Ek', 'Cy Orr'],
+  });
+  expect(warnings(result, 'noActions')).toEqual([]);
+});
+
+test('an edit whose line became text is reported, and does not pass to its twin', async () => {
+  const text = `${HEAD}Action: sweep up\n\nAction: sweep up`;
+  const result = await read(text, change(await read(text), 0, { assignees: ['Bo Ek'] }), {
+    role: 'text',
+    by: 'id',
+    values: ['5'],
+  });
+  expect(summaryOf(result).actions).toEqual(['open : sweep up | null']);
+  expect(warnings(result, 'correctedGone')).toHaveLength(1);
+});
+
+test('a dismissed warning stays away after other corrections', async () => {
+  const text = `${HEAD}Bo will turn fifty.\n\nGutter\n\nAnn will pay.`;
+  const [dismissed] = warnings(await read(text), 'unreadAction').map(findingKey);
+  const result = await read(text, typed('text', [], { dismissed }), {
+    role: 'topic',
+    by: 'id',
+    values: ['6'],
+  });
+  expect(warnings(result, 'unreadAction')).toMatchObject([{ text: 'Ann will pay.' }]);
+});
+
+test('names are typed for one meeting of rolling notes', async () => {
+  const text = `# Crew\n\n${['14 May', '9 April'].map((day) => `## ${day} 2024\n\nPresent: Ann Lee\n\n`).join('')}`;
+  const first = await read(text);
+  const edit = typed('attendees', ['Cy Orr'], { meeting: meetingKeys([first, ...(first.earlier ?? [])])[1] });
+  const result = await read(text, edit);
+  expect([result, ...(result.earlier ?? [])].map((one) => summaryOf(one).people)).toEqual([
+    ['Ann Lee'],
+    ['Ann Lee', 'Cy Orr'],
+  ]);
+  const joined = await read(text, edit, { role: 'date', by: 'id', values: ['2'] });
+  expect(warnings(joined, 'correctedGone')).toMatchObject([{ text: 'Cy Orr' }]);
+});
