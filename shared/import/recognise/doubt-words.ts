@@ -50,7 +50,7 @@ export const LABEL: RegExp =
 export const FORMALITY: RegExp =
   /order|open|welcome|agenda|adjourn|clos|other|aob|begru|sonstig|divers|varios/;
 export const DETAIL: RegExp =
-  /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|\bseconded\b|^meeting minutes\b.*\d{4}$/;
+  /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|^(?:attendees|visitors|present)$|\bseconded\b|^meeting minutes\b.*\d{4}$/;
 export const MORE_PEOPLE: RegExp =
   /^(?!to |.*: \d+$)(?:\S+ ){0,2}(?:attendees|attendance|participants|rol[le] call|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
 /** Names alone, or several after any label. */
@@ -63,9 +63,9 @@ export const ORGANISATION: RegExp =
   / (?:Inc|LL[CP]|Ltd|Limited|Corp\w*|Company|GmbH|Associat\w+|Partners|University|College|Society|Foundation|Police|District|Engineering|Consulting)\b/;
 /** An office or a group in a name, or two names in one. */
 export const ODD_NAME: RegExp =
-  /\b(?:Cllrs|Councill?ors?|Chair\w*|President|Secretary|Treasurer|Members?|Present|Guests?|and|und)\b|\p{Ll}{2} \p{Lu}\. \p{Lu}(?<=^\p{Lu}\. .*)|(?:\S+ ){4}|:|\p{Ll} \S*\p{Ll} (?![IV]+$)\p{Lu}{2,}$/u;
+  /\b(?:Cllrs|Councill?ors?|Chair\w*|President|Secretary|Treasurer|Members?|Present|Guests?|MEMBERS|ABSENT|OBSERVERS|GUESTS|and|und)\b|\p{Ll}{2} \p{Lu}\. \p{Lu}(?<=^\p{Lu}\. .*)|(?:\S+ ){4}|:|\p{Ll} \S*\p{Ll} (?![IV]+$)\p{Lu}{2,}$/u;
 /** A title that any minutes could have. */
 export const ANY_MINUTES: RegExp =
   /^(?:\P{L}|\b(?:meeting|minutes|notes|log|of|for|from|the|on|protokoll|sitzung|vom|compte|rendu|reunion|du|de|acta)\b)*$/u;
 export const ODD_TITLE: RegExp =
-  /\.(?:docx?|odt|rtf|pdf|txt|html?|md)$|^[%#=*]+ |^[<{]|:$|\btemplate\b|^\w+ = |^(?:untitled|page \d|microsoft word)|^(?:chair\w*|secretary|present|date|time|location|vorsitz|datum|lieu|fecha|lugar) ?:/i;
+  /\.(?:docx?|odt|rtf|pdf|txt|html?|md)$|^[%#=*]+ |^[<{`]|:$| (?:of|the|de|der)$| (?:was|were) |\btemplate\b|^\w+ = |^(?:untitled|page \d|microsoft word)|^(?:chair\w*|secretary|present|date|time|location|vorsitz|datum|lieu|fecha|lugar) ?:/i;

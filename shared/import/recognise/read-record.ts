@@ -131,6 +131,8 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
 function isMinutes({ title, fileName, page, parts, lines }: PlacedPage, isPast: boolean): boolean {
   if (page.isInvitation) return false;
   if (parts.some((placed) => 'role' in placed && placed.role === 'minutes')) return true;
+  // Notes are often taken in the agenda, which keeps its title.
+  if (isPast && /minutes|protokoll/i.test(fileName)) return true;
   for (const name of [page.series ?? title, fileName].map(fold)) {
     if (/minutes|notes|protokoll|niederschrift|compte.rendu|proces.verbal|\bacta\b/.test(name)) return true;
     if (/agenda|tagesordnung|einladung|ordre du jour|orden del dia/.test(name)) return false;

@@ -345,6 +345,9 @@ test('a corrected date that joins rolling notes into one meeting says so', async
 
 test.each([
   ['vagueTitle', `# Meeting minutes for 4 March 2026\n\n${TOPICS}`],
+  ['oddTitle', `The meeting was opened by Ann\n\n${TOPICS}`],
+  ['oddTitle', `# Minutes of a meeting of\n\n${TOPICS}`],
+  ['oddName', `${TITLE}Present:\n\nAnn Lee, Bo Ek\n\nMEMBERS ABSENT Cy Orr\n\n${TOPICS}`],
   ['oddName', `${TITLE}Present: Ann Lee, Bo Ek IBM\n\n${TOPICS}`],
   ['unreadNames', `${TITLE}Present: Ann Lee, Bo Ek (Oslo). Speaker - Cy Orr\n\n${TOPICS}`],
   ['unreadNames', `${HEAD}7 members of the public\n\nMr Cy Orr - County Councillor\n\n${TOPICS}`],
@@ -435,4 +438,9 @@ test('a page header that names the meeting casts doubt on another title', async 
 test('no hint takes the lack of a decision for one, or a decision for a task', () => {
   expect(doubts(`${HEAD + TOPICS}Nothing was agreed.`)).not.toContain('unreadDecision');
   expect(doubts(`${HEAD + TOPICS}We agreed to spend £200.`)).not.toContain('unreadAction');
+});
+
+test('minutes that were taken in the agenda are looked over', () => {
+  const { report } = importText('minutes.md', `# Quay agenda\n\nDate: 4 March 2026\n\n${TOPICS}Bo will pay.`);
+  expect(report.findings.map(({ reason }) => reason.key)).toContain('import.finding.unreadAction');
 });
