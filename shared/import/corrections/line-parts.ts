@@ -50,7 +50,9 @@ export function piecesOfLine({ text, lead }: SourceLine): Range[] {
   const title = glue
     ? lead.length + glue[0].length
     : (/^[^.;]{3,60}?(?::| [–—-]) /.exec(text)?.[0].length ?? 0);
-  const clauses = [...text.matchAll(/(?<=; )/g), ...text.matchAll(NEXT_TASK)].map(({ index }) => index);
+  const clauses = [...text.matchAll(/(?<=; |\p{Ll} [–—-] )/gu), ...text.matchAll(NEXT_TASK)].map(
+    ({ index }) => index,
+  );
   return rangesFrom([...sentencesOf(text).map(({ from }) => from), title, ...clauses], text);
 }
 

@@ -15,7 +15,7 @@ const SUBJECT = new RegExp(
   `^(?:[Tt]he |(?:Mrs?|Ms|Dr)\\. )?(${NAMES}) (?:\\([^()]*\\) )?(?:(${WILL})|to) (?!be\\b(?! \\w+ing\\b)|not\\b)(?=\\p{Ll})`,
   'u',
 );
-const CLAUSE = /^\P{L}+|[:;,–—\]\p{So}] | - |(?<= \p{Ll}+)-| and /gu;
+const CLAUSE = /^\P{L}+|[:;–—\]\p{So}] | - |(?<= \p{Ll}+)-| and |, (?<! with (?:\p{Lu}\p{L}*,? ){1,8})/gu;
 /** "The board directed Superintendent Lee to …" */
 const ORDERED = new RegExp(`\\b(?:asked|directed|instructed|advised|requested) (?:the )?(${NAMES}) to `, 'u');
 const INSIDE = new RegExp(

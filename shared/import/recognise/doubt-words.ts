@@ -52,7 +52,7 @@ export const FORMALITY: RegExp =
 export const DETAIL: RegExp =
   /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|^(?:attendees|visitors|present)$|\bseconded\b|^meeting minutes\b.*\d{4}$/;
 export const MORE_PEOPLE: RegExp =
-  /^(?!to |.*: \d+$)(?:\S+ ){0,2}(?:attendees|attendance|participants|rol[le] call|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
+  /^(?!to |.*: \d+$)(?:\S+ ){0,2}(?:attendees|(?:directors|trustees|observers)(?=$)|attendance|participants|rol[le] call|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
 /** Names alone, or several after any label. */
 export const NAMES: RegExp =
   /^(?:[^:]{1,40}: (?=.*,))?(?:(?:\p{Lu}[\p{L}.'’-]{0,30}|and|und|et|y)(?:,? |$| [–-] )){1,12}$/u;

@@ -17,7 +17,7 @@ import * as words from './doubt-words.ts';
 import { fold } from './label-key.ts';
 import { namesMeeting } from './outline/find-title.ts';
 import { labelOf, PEOPLE_ZONES } from './outline/label-lines.ts';
-import { BODY } from './people/names.ts';
+import { BODY, looksLikeName } from './people/names.ts';
 import type { AgendaRole, Placed, PlacedPage } from './placed-part.ts';
 import { type Column, columnOf, zoneOf } from './vocabulary.ts';
 
@@ -95,7 +95,7 @@ export function reportDoubts(
   const [subtitle, second] = above.filter(({ role }) => role === 'item').map(({ text }) => keyOf(text));
   for (const [key, [topic = '', again]] of groupBy(topics, keyOf)) {
     const isBare =
-      ((bare.has(topic) && bare.size * 2 < topics.length) ||
+      ((bare.has(topic) && (bare.size * 2 < topics.length || named.get(key)?.role === 'item')) ||
         (key === subtitle && !second && namesMeeting(key))) &&
       !words.FORMALITY.test(key);
     const isOdd = isBare || again || words.DETAIL.test(key) || /^.{50,}[.…]$|^.{140}/.test(topic);
@@ -175,9 +175,15 @@ function doubtAttendees({ people }: MeetingRecord, lines: readonly Line[], warn:
   const hasSurnames = isShort.filter(Boolean).length * 2 < names.length;
   const isJoined = (name: string): boolean =>
     /^(?:\p{Lu}\p{Ll}+ ){3}\p{Lu}/u.test(name) && names.some((one) => /^\S+ \S+$/.test(one));
+  const isOffice = (name: string): boolean =>
+    /\d\p{Lu}/u.test(name) || people.some((one) => one.name === name && looksLikeName(one.remark));
   const lineOf = (name: string) => lines.find(({ text }) => text.includes(name))?.line;
   for (const [i, name] of names.slice(0, 200).entries())
-    if (words.ODD_NAME.test(name) || isJoined(name) || (hasSurnames && isShort[i] && isShort[i + 1]))
+    if (
+      words.ODD_NAME.test(name) ||
+      isJoined(name) ||
+      (hasSurnames && isShort[i] && (isShort[i + 1] || isOffice(name)))
+    )
       warn('import.finding.oddName', name, lineOf(name));
   for (const { name, remark } of people.filter(({ kind }) => kind !== 'named').slice(0, 200)) {
     if (words.ORGANISATION.test(name) || BODY.test(name)) warn('import.finding.oddName', name, lineOf(name));

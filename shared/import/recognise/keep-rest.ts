@@ -47,11 +47,12 @@ export function restAsDetails(
   newId: NewId,
   report: ReportDraft,
   titles: DefaultTitles,
+  more: readonly string[],
 ): JoinWay[] {
   const lines = parts.flatMap(({ zone, part }) =>
     zone === 'other' ? visibleLines(contentOf(part), part.line, report) : [],
   );
-  const all = [...parts.flatMap(groupSentence), ...lines, ...report.keepLeftovers()];
+  const all = [...more, ...parts.flatMap(groupSentence), ...lines, ...report.keepLeftovers()];
   // As a way to join, they are left out of a copy that hides dial-in details.
   const access = all.filter((line) => ACCESS.test(line));
   const notes = all.filter((line) => !ACCESS.test(line));

@@ -103,7 +103,15 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const attachments = readAttachments(parts, newId, report);
   const logistics = readLogistics(parts, newId, report);
   const next = readNextMeetings(parts, agenda, newId, report);
-  logistics.push(...restAsDetails(parts, newId, report, titles));
+  logistics.push(
+    ...restAsDetails(
+      parts,
+      newId,
+      report,
+      titles,
+      dates.hours && items.every(({ duration }) => !duration) ? [dates.hours] : [],
+    ),
+  );
   const record: MeetingRecord = {
     meta: {
       title: placed.title === '' ? titles.meeting : placed.title,

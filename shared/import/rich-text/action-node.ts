@@ -4,7 +4,8 @@ import { message } from '../../i18n/message.ts';
 import type { ActionItemNode, ProgressNote, RichInline } from '../../text/rich-text.ts';
 import { findDates, type ResolveDate, WEEKDAY } from '../recognise/dates/dates.ts';
 import { type Head, NEXT_TASK } from '../recognise/outcomes/action-assignees.ts';
-import { deferral, readActionText } from '../recognise/outcomes/action-text.ts';
+import { DONE, deferral, readActionText } from '../recognise/outcomes/action-text.ts';
+import { isPersonal } from '../recognise/people/names.ts';
 import type { MentionRole, PeopleBook } from '../recognise/people/people-book.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { inlineText, isStruckInline, sliceInline, tidyInline } from './rich-inline.ts';
@@ -27,9 +28,10 @@ export interface TextContext {
   readonly later?: readonly string[];
 }
 
-const DEADLINE = new RegExp(`\\b(?:due|deadline|${WEEKDAY}|by (?:the )?(?:next|end|tomorrow))`, 'i');
-
-const DONE = /(?: [–—-] | [([])(?:done|completed?|erledigt|fait|hecho)[)\]]?\.?$/i;
+const DEADLINE = new RegExp(
+  `\\b(?:due|deadline|bis (?:zum )?\\d|${WEEKDAY}|by (?:the )?(?:next|end|tomorrow))`,
+  'i',
+);
 
 type Status = Pick<ActionItemNode['attrs'], 'status' | 'deferredTo'>;
 
@@ -58,7 +60,10 @@ export function actionNode(
     report.find('action', at, text, message('import.finding.noAssignee'));
   }
   const second = [...text.matchAll(NEXT_TASK)].find(
-    ({ index, 1: name = '' }) => index > parts.from && isKnown(name) && !parts.assignees.includes(name),
+    ({ index, 1: name = '' }) =>
+      index > parts.from &&
+      (isKnown(name) || (isPersonal(name) && text.includes(`${name} will `))) &&
+      !parts.assignees.includes(name),
   );
   if (second && assignees.length > 0)
     report.find('action', at, text.slice(second.index), message('import.finding.secondTask'));

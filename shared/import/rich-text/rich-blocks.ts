@@ -45,12 +45,7 @@ function createBuilder(all: readonly HtmlNode[], context: LineContext): BuildBlo
     let run: HtmlNode[] = [];
     let at = line;
     const flush = (): void => {
-      const numbers = [
-        at,
-        ...linesWithin(run, at)
-          .slice(1)
-          .map((one) => one.line),
-      ];
+      const numbers = linesWithin(run, at).map((one) => one.line);
       built.push(
         ...lineBlocks(inlineLines(run, at, context.report), numbers, context),
         ...pictureBlocks(run),

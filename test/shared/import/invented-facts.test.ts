@@ -444,3 +444,43 @@ test('minutes that were taken in the agenda are looked over', () => {
   const { report } = importText('minutes.md', `# Quay agenda\n\nDate: 4 March 2026\n\n${TOPICS}Bo will pay.`);
   expect(report.findings.map(({ reason }) => reason.key)).toContain('import.finding.unreadAction');
 });
+
+test.each([
+  'audit the year ending 31 March 2026',
+  'correct the invoice dated 2 October 2025',
+  'list those who joined after 1 May 2026',
+  'postpone the AGM until 4 June',
+  'move the AGM to 4 June 2026',
+  'send the minutes of 4 February 2026',
+])('the date in the task to %s is no due date', (words) => {
+  expect(summary(`${HEAD + TOPICS}Action: Bo to ${words}`).actions).toEqual([`open Bo Ek: ${words} | null`]);
+});
+
+test.each([' - done', ' (done)'])('%j is not among the words by which a repeated task is known', (end) => {
+  expect(summary(`${HEAD + TOPICS}Action: Bo to oil it${end}`).actions).toEqual([
+    expect.stringMatching(/^done Bo Ek: oil it \| null/),
+  ]);
+});
+
+test.each([
+  ['secondTask', `${TOPICS}- [ ] Bo to fix the gate\nZoe will water the beds.`],
+  ['noDueDate', `${TOPICS}Aufgabe: Bo holt bis zum 15.01. Angebote ein`],
+  ['morning', '## Agenda\n\n- 7:10 Crane\n- 7:30 Rent'],
+])('%s is reported', (key, body) => {
+  expect(doubts(HEAD + body)).toContain(key);
+});
+
+test('the time at which a meeting ended is kept', () => {
+  const { record } = read(`# Quay minutes\n\nDate: 4 March 2026, 19:00 - 21:00\n\n${TOPICS}`);
+  expect(JSON.stringify(record.logistics)).toContain('19:00 - 21:00');
+});
+
+test('a title may end with an abbreviation', () => {
+  expect(summary(`Hafen e.V.\n\nDatum: 4.3.2026\n\n${TOPICS}`).title).toBe('Hafen e.V.');
+});
+
+test('the line right below a numbered topic has its own number', () => {
+  const text = 'Quay minutes\n\n1. Crane\nBo Ek will paint it.\n\n2. Rent\nIt was paid.';
+  const { findings } = importText('quay.txt', text).report;
+  expect(findings.find(({ reason }) => reason.key.endsWith('unreadAction'))?.line).toBe(4);
+});

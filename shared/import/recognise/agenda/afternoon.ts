@@ -28,6 +28,14 @@ export function withAfternoons<T extends Timed>(
     };
     const start = after(item.start, last);
     last = start ?? last;
+    // Clubs meet at 7:30 in the evening, and shifts in the morning.
+    const isUnsure =
+      opening === null &&
+      item === items[0] &&
+      start !== null &&
+      start < 8 * 60 &&
+      item.halfless?.includes(start);
+    if (isUnsure) report.find('time', item.line, item.title, message('import.finding.morning'));
     if (start !== item.start && !isReported) {
       isReported = true;
       report.find('time', item.line, item.title, message('import.finding.afternoon'));

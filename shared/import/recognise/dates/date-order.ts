@@ -41,8 +41,9 @@ function findOrder(page: Page, fileName: string, date: WrittenDate, report: Repo
   }
   const [dmy, mdy] = [calendarDate(inOrder(date, 'dmy'), 0), calendarDate(inOrder(date, 'mdy'), 0)];
   if (dmy === null || mdy === null) return 'dmy';
-  if (fileName.includes(dmy)) evidence.add('dmy');
-  if (fileName.includes(mdy)) evidence.add('mdy');
+  const isInName = (day: string): boolean => new RegExp(day.replaceAll('-', '[-_. ]?')).test(fileName);
+  if (isInName(dmy)) evidence.add('dmy');
+  if (isInName(mdy)) evidence.add('mdy');
   const [only] = evidence;
   if (only && evidence.size === 1) return only;
   const reason = message('import.finding.ambiguousDate', { dayFirstDate: dmy, monthFirstDate: mdy });

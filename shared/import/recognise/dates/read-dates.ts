@@ -16,6 +16,8 @@ export interface PageDates {
   readonly first: CalendarDate | null;
   readonly last: CalendarDate | null;
   readonly opening: TimeOfDay | null;
+  /** As written, where they include the end, for which a meeting has no field. */
+  readonly hours?: string | undefined;
   readonly line: number;
   /** A zone named exactly beside the date. */
   readonly zone: TimeZone | null;
@@ -60,6 +62,7 @@ export function readPageDates(
       first: dates.first ?? found.first,
       last: found.last ?? dates.last,
       opening: dates.opening ?? withAfternoons(first, null, report)[0]?.start ?? null,
+      hours: opening.time?.end ? opening.time.text : dates.hours,
       line,
       zone: dates.zone ?? (isTimeZone(zone) ? zone : null),
     };

@@ -13,7 +13,7 @@ const BRACKETS = /[([]([^()[\]]{2,80}?)(?: ongoing)?[)\]] ?(?=[.,;?]|$)/g;
 const NAME = "\\p{Lu}[\\p{L}'’-]*(?: \\p{Lu}[\\p{L}'’-]*){0,2}";
 /** Without one of these, "to" may be a preposition: "Letter to members". */
 const TASK_VERB =
-  'add|arrange|ask|book|bring|buy|call|check|circulate|confirm|contact|create|do|draft|e-?mail|find|finish|fix|follow|get|investigate|invite|look|make|order|organi[sz]e|prepare|provide|put|reach|report|review|schedule|send|set|share|speak|submit|take|talk|update|write';
+  'add|arrange|ask|book|bring|buy|call|check|circulate|confirm|contact|create|do|draft|e-?mail|find|finish|fix|follow|get|investigate|invite|look|make|order|organi[sz]e|pay|prepare|provide|put|reach|report|review|schedule|send|set|share|speak|submit|take|talk|update|write';
 /** After these words, even a name on no list is that of an assignee. */
 const SUBJECT = new RegExp(
   `^((?:${NAME}(?:,? and |, | ?[&/] ?)){0,5}${NAME}) (?:will|shall|(?:has )?(?:agree|offer|volunteer)\\w* to|(?:(?:is |needs )?to|should)(?= (?:${TASK_VERB})\\b)) (?!be\\b|not\\b)(?=\\p{Ll})`,
@@ -23,7 +23,7 @@ const SUBJECT = new RegExp(
 export const AND: RegExp = /^(?:and|&|und|et|y) /;
 /** Where "Ann to buy seeds and Bo to buy pots" may begin anew. In English, a verb alone is too weak a sign. */
 export const NEXT_TASK: RegExp = new RegExp(
-  `(?:(?=and |& |und |et |y )(?<=\\p{L},? )(?<!(?:^|[.:;,] )${NAME},? )(?:(?:and|&) (?=${NAME} (?:to|will) )|(?:und|et|y) )|(?<=\\p{Ll}[,;] )(?=${NAME} (?:to|will) )|(?<=\\p{Ll}{3}\\. ))(${NAME}) (?!(?:to |will )?be |is |was |has |and )\\p{Ll}`,
+  `(?:(?=and |& |und |et |y )(?<=\\p{L},? )(?<!(?:^|[.:;,] )${NAME},? )(?:(?:and|&) (?=${NAME} (?:to|will) )|(?:und|et|y) )|(?<=\\p{Ll}[,;] )(?=${NAME} (?:to|will) )|(?<=\\p{Ll}{3}\\. )|(?<=\\b(?:the|an?) \\p{Ll}+ )(?=${NAME} will ))(${NAME}) (?!(?:to |will )?be |is |was |has |and )\\p{Ll}`,
   'gu',
 );
 
@@ -81,7 +81,7 @@ function knownNames(text: string, { isKnown }: People): string[] | null {
 }
 
 function readPeople(text: string, context: People, loose: boolean): Omit<Head, 'end'> | null {
-  const assignees = knownNames(text, context);
+  const assignees = knownNames(text.replace(/^\((.*)\)$/, '$1'), context);
   if (assignees) return { assignees, helpers: [] };
   const withOthers =
     /[\s,(]+(?:with(?: help (?:from|of))?|helped by|assisted by|supported by)\s+([^()]+?)\)?\s*$/i.exec(text);

@@ -36,8 +36,12 @@ const STATUS_WORDS =
   /^(?:in progress|done|started|ongoing|under ?way|completed?|waiting|blocked|no progress|on hold)\b(?! by\b)/i;
 const DUE_WORD =
   /(?:\bdue(?: date| by| on)?|\bby|\buntil|\bdeadline|\bby the|\bbis(?: zum)?|\b(?:avant|pour) le|\bantes del|\bpara el)\s*:?\s*$/i;
+export const DONE: RegExp = /(?: [–—-] | [([])(?:done|completed?|erledigt|fait|hecho)[)\]]?\.?$/i;
 const GOES_ON = /^(?:, \p{Ll}| (?!Update\b)\p{L})/u;
-const NEEDS_MORE = / (?:is|are|was|were|be|on|for|of|the|ist|sind|am|est|sont|le|es|el) $/;
+const NEEDS_MORE = / (?:is|are|was|were|be|on|for|before|around|the|ist|sind|am|est|sont|le|es|el) $/;
+/** The date says what the task is about. */
+const NOT_DUE =
+  / (?:of|to|from|since|after|and|or|dated|end(?:ing|ed)|starting|beginning|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off)\b.* until $/i;
 
 export function readActionText(line: string, context: ActionContext, given?: Head): ActionText {
   if (line.length > LONGEST_LINE) return { ...UNREAD, to: line.length };
@@ -60,6 +64,9 @@ export function readActionText(line: string, context: ActionContext, given?: Hea
     read.push(line.slice(from + carried.index, to));
     to = from + carried.index;
   }
+  const done = DONE.exec(line.slice(from, to === line.length ? to : from))?.[0] ?? '';
+  if (done !== '') read.push(done);
+  to -= done.length;
   const status = statusStart(line.slice(from, to));
   if (status > 0) {
     notes.unshift({ from: from + status, to });
@@ -116,7 +123,7 @@ function dueAt(line: string, from: number, date: WrittenDate, meeting: CalendarD
   const after = line.slice(date.index + date.length);
   const word = DUE_WORD.exec(before);
   const atEnd = /^[\s.)\]]*$/.test(after);
-  if (date.year === null && !(word && atEnd)) return null;
+  if (NOT_DUE.test(before) || (date.year === null && !(word && atEnd))) return null;
   const afterSentence = /[.!?…)"”]\s*[([]?\s*$/.test(before);
   // A date that opens the line says when it was written.
   if (!word && !((atEnd || afterSentence) && WORD.test(before.slice(from)))) return null;

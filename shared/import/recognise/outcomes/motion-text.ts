@@ -85,10 +85,12 @@ function personAt(sentence: string, [passive, active]: readonly [RegExp, RegExp]
     ? after(by)
     : (NAME_BEFORE.exec(sentence.slice(0, verb?.index ?? 0).slice(-80))?.[1] ?? after(verb));
   const bare = name?.replace(
-    / (?:second(?:e[dr])?|moved|motion|carried|that|and|all|unanimous\w*)\b.*|(?<=\p{L}{2}|\d)\.$/iu,
+    / (?:second(?:e[dr])?|moved|motion|carried|passed|approved|adopt\w*|that|and|all|unanimous\w*)\b.*|(?<=\p{L}{2}|\d)\.$/iu,
     '',
   );
-  return /^(?:It|He|She|They|We|I|This|These|The|Both|All|Two|Motion|TB[ACD])\b/.test(bare ?? '')
+  return /^(?:It|He|She|They|We|I|This|These|The|Both|All|Two|Motion|Amendments?|Minutes|TB[ACD])\b/.test(
+    bare ?? '',
+  )
     ? undefined
     : bare;
 }

@@ -17,8 +17,8 @@ const FAILURE = [
   'postponed|deferred|put off|referred|rescinded|overturned|vetoed|out of order|voted (?:\\p{L}+ )?(?:down|against)|(?:laid|lay) on the table|held over',
   "(?:not|never|\\p{L}+n['’]t) (?:yet |been |be )*(?:carr(?:y|ied)|pass(?:ed)?|adopted|approved|agreed|seconded|voted|put|moved|decided|reached)",
   '(?:no|without a|(?:lack|want) of(?: a)?) (?:second(?:er)?|quorum|vote|majority|consensus|decision|agreement)|no(?:body| one) seconded|pending|tb[cd]|undecided',
-  'abgelehnt|zurückgezogen|zurückgestellt|vertagt|verschoben|gescheitert|verworfen|aufgehoben|keine (?:mehrheit|abstimmung)|nicht (?:angenommen|beschlossen|beschlussfähig|gefasst|abgestimmt)',
-  '(?:rejet|refus|retir|report|ajourn|repouss)ée?s?|(?:non|pas)(?: été)? (?:adopt|approuv|vot)ée?s?',
+  'abgelehnt|zurückgezogen|zurückgestellt|vertagt|verschoben|gescheitert|verfehlt|verworfen|aufgehoben|keine (?:mehrheit|abstimmung)|nicht (?:angenommen|beschlossen|beschlussfähig|gefasst|erreicht|abgestimmt)',
+  '(?:rejet|refus|retir|report|ajourn|repouss)ée?s?|(?:non|pas)(?: été)? (?:(?:adopt|approuv|vot)ée?s?|atteinte?)',
   '(?:rechaz|retir|aplaz|deneg|desestim)ad[oa]s?|se rechaz[aó]|pospuest[oa]s?|no (?:fue |se )?(?:aprob\\p{L}+|aprueba|prosper\\p{L}+)',
 ].join('|');
 
@@ -28,7 +28,7 @@ const CARRIED = words(
 );
 /** What a verdict is about. Without it, "the build failed" is none. */
 const SUBJECT = words(
-  `${MOTION}|vot(?:es?|ed|ing)|proposal|result|outcome|status|quorum|mover|no(?:body| one)? second(?:e[rd])?|decision|^(?:it|this|both|all)|vorschlag|beschluss|abstimmung|ergebnis|proposition|propuesta|votación`,
+  `${MOTION}|vot(?:es?|ed|ing)|proposal|result|outcome|status|quorum|majorit[yé]|\\p{L}*mehrheit|mover|no(?:body| one)? second(?:e[rd])?|decision|^(?:it|this|both|all)|vorschlag|beschluss|abstimmung|ergebnis|proposition|propuesta|votación`,
 );
 const FAILED_MOTION = words(
   `(?:${MOTION}) .{0,200}(?:${FAILURE})|(?:motion|moved?) to (?:table|postpone|defer|refer|withdraw)`,
@@ -84,7 +84,8 @@ const OUTCOMES: readonly (readonly [Outcome, RegExp])[] = [
     ),
   ],
 ];
-const HOW = '(?:(?: to)?\\P{L}*$|:? (?:unanim|with|by|on a|as amended|nem|mit|à|par|por|\\d))';
+const HOW =
+  '(?:(?: to)?\\P{L}*$|:? (?:unanim|all in|with|by|on a|on the (?:\\S+ )?casting|as amended|nem|mit|à|par|por|\\d))';
 export const UNANIMOUS: RegExp = words(
   `(?<!(?:${NOT}|almost|nearly|fast) )(?:unanim\\p{L}+|all (?:(?!but|bar|not)\\p{L}+ ){0,3}in favou?r|all ayes?|einstimmig)`,
 );
@@ -124,6 +125,7 @@ export function verdictOf(sentence: string, place: 'own' | 'near' | 'far'): Verd
   const outcomes = clauses.map((clause, index): Verdict['outcome'] | undefined => {
     const isFree = place !== 'own' || (index > 0 && /^(?:the )?motion /i.test(clause));
     if (NOT_YET.test(clause.replace(/(?:tabled|postponed|deferred|put off) until.*/i, ''))) return undefined;
+    if (/\btied\b/i.test(clause) && /casting vote/i.test(sentence)) return null;
     if (
       BARE_VERDICT.test(clause.replace(/^was /, '')) ||
       (isFree && FAILED.test(clause) && SUBJECT.test(clause))
@@ -134,6 +136,7 @@ export function verdictOf(sentence: string, place: 'own' | 'near' | 'far'): Verd
     const isCount = COUNTS.flat().some((side) =>
       side.test(clause.length < 40 ? clause : clause.slice(0, 16)),
     );
+    if (/^majority (?:in )?favou?rs?$/i.test(clause)) return null;
     if (isFree && ABSTAINS.test(clause) && clause.length < 60) return null;
     return (isCount && (isFree || index > 0)) || (VOTE.test(clause) && SCORE.test(clause)) ? null : undefined;
   });

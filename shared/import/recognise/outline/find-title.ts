@@ -29,7 +29,7 @@ const MEETING_WORD =
   /meeting|minutes|agenda|notes|committee|\bwg\b|board|sitzung|protokoll|versammlung|treffen|reunion|assemblee|proces.verbal|compte.rendu|\bacta\b/;
 /** Of a sentence that goes on with when and where. */
 const OPENING = /^Minutes of .{5,100}?(?=,? held )/i;
-const STAMP = /^\P{L}*(?:(?:draft|confidential)\P{L}*)?$/iu;
+export const STAMP: RegExp = /^\P{L}*(?:(?:draft|confidential)\P{L}*)?$/iu;
 const SUBTITLE = /^.{0,40}\b(?:minutes|meeting|protokoll|reunion)\b(?:[^.]{0,60}$|.{0,80}\bheld\b)/;
 
 export const namesMeeting = (text: string): boolean => MEETING_WORD.test(fold(text));
@@ -98,7 +98,7 @@ function titleInText(parts: readonly PagePart[], start: number): TitledPage | nu
     const text = textOf(line.nodes);
     const opening = OPENING.exec(text)?.[0];
     if (opening && /\.$|^.{121}/.test(text)) return { title: opening, titleLine: line.line, parts };
-    const isSentence = /[.,:;!]$/.test(text) && datesOf(text).first === null;
+    const isSentence = /(?<!e\. ?V|Inc|Ltd)[.,:;!]$/.test(text) && datesOf(text).first === null;
     const isOther = line.listed || labelOf(line) || isPlanned(text) || markerOf(text);
     if (text.length > 120 || isSentence || isOther || !isTitle(text)) return null;
     const nodes = joinLines(lines.filter((other) => other !== line));

@@ -141,7 +141,7 @@ export function labelOf({ nodes }: Pick<NodeLine, 'nodes'>): Label | null {
   const [head = '', name = ''] = ledBy
     ? [ledBy, ledBy.trim()]
     : (WITHOUT_COLON.exec(text) ??
-      /^([^:]{2,60}?(?::in(?:nen)?\b)?) ?(?::(?!\/\/|\d\d\b|in(?:nen)?\b)|$)/.exec(text) ??
+      /^([^:]{2,60}?(?::in(?:nen)?\b)?) ?(?::(?!\/\/|\d\d\b|in(?:nen)?\b)-?|$)/.exec(text) ??
       []);
   const zone = ledBy ? 'moderators' : zoneOf(name);
   if (zone === 'minutes' || zone === 'contents') return null;

@@ -79,7 +79,12 @@ export function splitSeries(
           : [];
       const opening = isAgenda ? [headingPart('Agenda', level + 1, part.line)] : [];
       const below = body.map((one) => (one.kind === 'heading' ? { ...one, level: one.level + 1 } : one));
-      return { title, series, parts: [headingPart(title, 1, part.line), ...shared, ...opening, ...below] };
+      return {
+        title,
+        series,
+        ...(page.corrected && { corrected: { ...page.corrected, title: '' } }),
+        parts: [headingPart(title, 1, part.line), ...shared, ...opening, ...below],
+      };
     });
 }
 

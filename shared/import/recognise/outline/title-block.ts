@@ -56,14 +56,18 @@ const levelOf = (part?: PagePart): number => (part?.kind === 'heading' ? part.le
 export function withPlainTitleBlock(parts: readonly PagePart[], end: number): PagePart[] {
   const [title] = parts
     .slice(0, end)
-    .filter(levelOf)
+    .filter((part, i) => levelOf(part) && (i === 0 || !zoneOf(partText(part))))
     .sort((a, b) => levelOf(a) - levelOf(b));
   const below = new Set(parts.slice(end).map(levelOf));
   return parts.map((part, i) => {
     if (part.kind !== 'heading' || i >= end) return part;
     const { line, nodes, text, level } = part;
     if (zoneOf(text) ? i === 0 || zoneOf(text) !== 'minutes' : part === title) return part;
-    const isEmpty = levelOf(parts[i + 1]) > 0 && levelOf(parts[i + 1]) <= level;
+    const next = parts[i + 1];
+    const isEmpty =
+      next?.kind === 'heading'
+        ? next.level <= level
+        : next?.kind === 'text' && labelOf(next)?.zone === 'date';
     return below.has(level) && !isEmpty && !isDated(text) && !SUBTITLE.test(text)
       ? part
       : { kind: 'text', line, nodes };

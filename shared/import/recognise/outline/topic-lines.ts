@@ -10,10 +10,11 @@ import { LABEL, USUAL_TOPIC } from '../doubt-words.ts';
 import { readMotionText } from '../outcomes/motion-text.ts';
 import { markerOf } from '../outcomes/text-markers.ts';
 import { verdictOf } from '../outcomes/verdicts.ts';
+import { looksLikeName } from '../people/names.ts';
 import { CLOSING, type Zone, zoneOf } from '../vocabulary.ts';
-import { isCode, LABELLED_TITLE } from './find-title.ts';
+import { isCode, LABELLED_TITLE, STAMP } from './find-title.ts';
 import { TOPIC } from './forms.ts';
-import { labelOf } from './label-lines.ts';
+import { labelOf, PEOPLE_ZONES } from './label-lines.ts';
 
 export interface Line extends NodeLine {
   readonly text: string;
@@ -83,6 +84,7 @@ function markedLines(lines: readonly Line[], start: number, repeats: readonly nu
   const entries = new Set<Line>();
   const listed = new Set<string>();
   let zone: Zone | null = null;
+  let inRoll = false;
   const opens = (line: Line, i: number, own: Zone | null): boolean => {
     const { text, nodes, lead } = line;
     if (line.kind !== 'paragraph' || text === '' || text.length > LONGEST_HEADING) return false;
@@ -101,6 +103,9 @@ function markedLines(lines: readonly Line[], start: number, repeats: readonly nu
     const { text } = firstLine(line.nodes).first;
     const own = zoneOf(text);
     if (opens(line, i, own)) titles.set(line, text);
+    inRoll &&= line.lead === '' && /^\d/.test(text) && looksLikeName(text.replace(/^\S+ /, ''));
+    if (inRoll) entries.add(line);
+    inRoll ||= own !== null && PEOPLE_ZONES.includes(own) && !NUMBER.test(text);
     const isRollCall = own === 'attendees' && line.kind === 'paragraph' && text !== text.toUpperCase();
     if (titles.has(line) || line.kind === 'heading' || isRollCall) zone = own;
     else if (zone === 'contents' || (zone === 'agenda' && (line.listed || !isPlanned(text))))
@@ -121,6 +126,7 @@ function mayBeTitle({ nodes, text }: Line): boolean {
   if (
     markerOf(text) ||
     isCode(text) ||
+    (STAMP.test(text) && !/\d/.test(text)) ||
     LABELLED_TITLE.test(text) ||
     (text.length < 50 && verdictOf(text, 'far'))
   )

@@ -125,7 +125,8 @@ export function isShortFor(short: string, full: string): boolean {
       .filter(Boolean),
   );
   if (words.length < 2 || parts.length === 0 || parts.length > words.length) return false;
-  if (parts.length === 1 && parts[0] === words.at(-1)) return true;
+  if (parts.length === 1 ? parts[0] === words.at(-1) : parts.every((part, i) => part === words[i]))
+    return true;
   return parts.every((part, i) => {
     const word = words.at(i === 0 ? 0 : i - parts.length) ?? '';
     const isClipped =

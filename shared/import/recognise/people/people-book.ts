@@ -34,7 +34,7 @@ export interface PeopleBook {
 /** Beyond this a page is no meeting of people, and comparing every name with every other would take minutes. */
 const MOST_COMPARISONS = 200_000;
 
-const HONORIFIC =
+export const HONORIFIC: RegExp =
   /^(?:(?:Cllr|Councill?or|Council ?(?:member|man|woman)|Mayor|Trustee|Director|Commissioner|Attorney|Mrs?|Ms|Miss|Dr|Herr|Frau|Mme|Sra?)\.? )+/;
 
 /** "Mr Lee" is not "Mrs Ann Lee". */

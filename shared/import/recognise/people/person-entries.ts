@@ -33,7 +33,7 @@ const OFFICE =
   /(?:chair|man|person|clerk|[eo]r(?:in)?|ère|idente?|idente?a|ary|aire|ari[oa]|wart(?:in)?|sitz(?:ende)?|dore) ?$/i;
 /** Also the facts that follow a list: "Meeting closed: 9pm". */
 const NO_NAME =
-  /^(?:https?|all|everyone|others|tb[acd]|etc|start|end|total)$|\b(?:meeting|minutes|quorum|adjourned|opened|closed|time|sitzung|séance|reunión)\b/i;
+  /^(?:https?|all|everyone|others|tb[acd]|etc|start|end|total)$| members$|\b(?:meeting|minutes|quorum|adjourned|opened|closed|time|sitzung|séance|reunión)\b/i;
 const COMES_OR_GOES = / (?:at|from|until|via|by|left|arrived|joined|ab|bis)(?: .*)?$/;
 const CHECKED = new RegExp(`^${CHECK}`, 'u');
 const AND = /(?:^| )(?:and|und|et|y|&) (?![^(]*\))/;

@@ -107,7 +107,12 @@ function add(entry: PersonEntry, isAway: boolean, more: PersonFields, line: numb
     report.find('leftover', line, remark, message('import.finding.noName'));
     return;
   }
-  const name = zone === 'note-taker' ? people.fullName(entry.name) : entry.name;
+  const name =
+    zone === 'note-taker'
+      ? people.fullName(entry.name)
+      : zone === 'apologies' && CODE.test(entry.name)
+        ? people.meant(entry.name)
+        : entry.name;
   if (people.isKnown(name)) report.read(line, entry.name, 'person');
   const fields = { email, ...more };
   // A note-taker's nickname is probably somebody who is listed already.

@@ -1,0 +1,60 @@
+// The date and the people, where the opening lines are untidy.
+
+import { expect, test } from 'vitest';
+import { summaryOf } from './documents.ts';
+import { importText } from './import-fixture.ts';
+
+const TITLE = '# Quay minutes / Date: 4 March 2026';
+const PRESENT = 'Present: Ann Lee, Bo Ek';
+
+function read(head: string, tail = '', name = 'a.md') {
+  const text = `${head} / ## Crane / It is rusty. / ## Rent / It was paid. / ${tail}`;
+  const result = importText(name, text.replaceAll(' / ', '\n\n'));
+  const warnings = result.report.findings.map(({ reason }) => reason.key.split('.')[2]);
+  return { ...summaryOf(result), warnings, everybody: result.record.people.map((one) => one.name) };
+}
+
+test.each([
+  `# Quay minutes / ## General / Date: 4 March 2026 / Called for: the crew / ${PRESENT}`,
+  `${TITLE} / PRESENT / 1\\. Ann Lee Chair / 2\\. Bo Ek Member / 3\\. Cy Orr Member`,
+])('%j has no topic', (head) => {
+  expect(read(head)).toMatchObject({ date: '2026-03-04', items: ['Crane', 'Rent'] });
+});
+
+test('a stamp is no topic, and does not hide the date', () => {
+  const text = `---\ntitle: Quay minutes\ndate: 2026-03-08\n---\n\n**DRAFT**\n\nMinutes of the meeting held on 4 March 2026\n\n${PRESENT}\n\n**Crane**\n\nRusty.`;
+  expect(summaryOf(importText('a.md', text))).toMatchObject({ date: '2026-03-04', items: ['Crane'] });
+});
+
+test.each([
+  ['otherDate', '# Quay minutes 8 March 2026 / The club conducted a meeting on 4 March 2026 in the hall.'],
+  ['oddName', `${TITLE} / ${PRESENT}, Liaison – Cy Orr, Di Fox`],
+  ['oddName', `${TITLE} / ${PRESENT}, VE7ABC`],
+  ['unreadNames', `${TITLE} / Directors: / - Cy Orr / ${PRESENT}`],
+  ['presentAndAbsent', `${TITLE} / ${PRESENT} / Apologies: AL`],
+])('%s is reported for %j', (key, head) => {
+  expect(read(head).warnings).toContain(key);
+});
+
+test.each(['quay_2026_01_11.md', 'quay-20260111.md'])('%s tells day from month', (name) => {
+  expect(read('# Quay minutes / Date: 01/11/26', '', name).date).toBe('2026-01-11');
+});
+
+test.each([
+  ['Present were:- / Ann Lee / Bo Ek', ''],
+  ['## In attendance / **Board Members** / - Ann Lee\n- Bo Ek', ''],
+  [PRESENT, 'Proposé par Ann Lee et appuyé par Bo Ek Adopté'],
+  [PRESENT, 'Amendments proposed, seconded and passed'],
+])('%j and %j name two people', (list, tail) => {
+  expect(read(`${TITLE} / ${list}`, tail).everybody).toEqual(['Ann Lee', 'Bo Ek']);
+});
+
+test.each(['ACTION (Mary Jo): oil it', 'Action: Mary Jo will oil it'])('%j names an attendee', (line) => {
+  expect(read(`${TITLE} / ${PRESENT}, Mary Jo Orr`, line).actions).toEqual([
+    'open Mary Jo Orr: oil it | null',
+  ]);
+});
+
+test('a vote below "Motion:" is not taken for its wording', () => {
+  expect(read(TITLE, 'Motion: / Majority Favour / Motion Passes').warnings).toContain('motionWording');
+});
