@@ -121,10 +121,12 @@ test('corrects one file by keyboard, and with it the rest of the archive, and ke
   await source.waitFor();
   await page.goBack();
   await button('Review Rowing club').waitFor();
+  await page.getByRole('textbox', { name: 'Series' }).fill('Boats');
   await page.goBack();
   await page.getByText(/^Your corrections to a.md are kept/).waitFor();
   await choose(files);
   await page.getByText(/^b.md · 2 items/).waitFor();
+  expect(await page.getByRole('textbox', { name: 'Series' }).inputValue()).toBe('Boats');
   await button('Import 2 meetings').click();
   await page.getByText('Imported 2 meetings', { exact: true }).waitFor();
   await button(/^Undo/).click();
@@ -157,6 +159,25 @@ test('names the files of a useless archive, and offers a later file the series o
   await page.getByRole('main').getByRole('link', { name: 'Rowing' }).waitFor();
   await button('Meeting details').click();
   await page.getByRole('region', { name: 'Other details' }).getByText('Tea was served.').waitFor();
+});
+
+test("next week's file starts a series with last week's, and closes its task", async () => {
+  const minutes = (day: number, state: string): string =>
+    `# Choir minutes\n\nDate: ${day} May 2025\n\nPresent: Ann Lee, Bo Ek\n\n## Hall\n\nAction: Bo to pay the rent${state}\n\nAction: Ann to sweep`;
+  await choose({ 'a.md': minutes(5, '') });
+  await button('Import this meeting').click();
+  await page.getByRole('textbox', { name: /Hall/ }).waitFor();
+  await goHome();
+  await choose({ 'b.md': minutes(12, ' - done') });
+  await page.getByRole('checkbox', { name: /^Start the series “Choir minutes”/ }).press('Space');
+  await button('Import this meeting').click();
+  await page.getByRole('textbox', { name: /Hall/ }).waitFor();
+  await page.getByRole('link', { name: 'Plan', exact: true }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Choir minutes' }).click();
+  await page.getByRole('heading', { level: 1, name: 'Choir minutes' }).waitFor();
+  await page.getByRole('link', { name: 'Monday 5 May' }).waitFor();
+  const open = page.getByRole('region', { name: 'Open tasks' }).getByRole('button', { name: /^Task:/ });
+  await expect.poll(() => open.allTextContents()).toEqual(['sweep']);
 });
 
 test('splits a transcript among the items, moves it by an offset, and finds its words', async () => {

@@ -3,6 +3,7 @@
 
 import { ArrowDownToLine } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { disputedTitles } from '../../../shared/domain/disputes.ts';
 import { canKeepSource } from '../../../shared/domain/files/import-source.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -12,6 +13,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import { type Finding, isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
+import { editStored } from '../../session/library/edit-stored.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
@@ -33,6 +35,8 @@ import type { ReadFile } from './use-reading.ts';
 export function ImportReview(props: {
   readonly source: OpenedFile;
   readonly opened: OpenedMeeting;
+  /** Meetings of the library that are to form a series with it. */
+  readonly siblings: readonly MeetingId[];
   /** With the skipped files of its archive. */
   readonly files: readonly ReadFile[];
   readonly homeHref: string;
@@ -59,6 +63,13 @@ export function ImportReview(props: {
 
   const importIt = () =>
     submit(async () => {
+      for (const id of props.siblings) {
+        const named = await editStored(services)(id, (doc) => {
+          editMeta(doc, { series: record.meta.series });
+          return true;
+        });
+        if (!named.ok) throw new Error(named.error);
+      }
       const isNewPage = opened.kind === 'page' && !duplicate;
       const [linked = record] = await linkRepeatedTasks(services, isNewPage ? [record] : []);
       props.onImported(

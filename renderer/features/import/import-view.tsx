@@ -91,10 +91,11 @@ function Steps(props: ImportViewProps & { readonly source: FileSelection }) {
   return (
     <MergeStep opened={result.value} name={source.name} homeHref={homeHref} onOpen={onImported}>
       <SeriesOffer opened={result.value}>
-        {(opened) => (
+        {(opened, siblings) => (
           <ImportReview
             source={first.source}
             opened={opened}
+            siblings={siblings}
             files={files}
             homeHref={homeHref}
             asking={asking}

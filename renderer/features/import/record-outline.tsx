@@ -160,7 +160,7 @@ function outcomesByItem(record: MeetingRecord, namesOf: NamesOf): ReadonlyMap<st
       who: namesOf(attrs.assignees),
       detail: [
         attrs.due && t('actions.dueOn', { date: formatDate(attrs.due, 'long') }),
-        attrs.status === 'done' && t('common.status.done'),
+        (attrs.status === 'done' || attrs.status === 'cancelled') && t(`common.status.${attrs.status}`),
       ]
         .filter(Boolean)
         .join(' · '),

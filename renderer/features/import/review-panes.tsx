@@ -51,7 +51,12 @@ export function ReviewPanes(props: ReviewPanesProps) {
   const shown = meetings[props.index ?? 0] ?? opened;
   const { record, report } = shown;
   const list = useRef<HTMLDivElement>(null);
-  const made = correctionsOf(answers, source);
+  const keys = useMemo(() => meetingKeys(meetings), [meetings]);
+  const meeting = keys[meetings.indexOf(shown)];
+  // What was typed for another meeting of the file is listed there.
+  const made = correctionsOf(answers, source).filter(
+    ({ correction: one }) => one.meeting === meeting || !keys.includes(one.meeting),
+  );
 
   const undo = (one: MadeCorrection): void => {
     onAnswers({ ...answers, corrections: answers.corrections.filter((other) => other !== one) });
@@ -86,10 +91,12 @@ export function ReviewPanes(props: ReviewPanesProps) {
     if (!isRepeat) add([one]);
     announce(`${describe(one)} ${elsewhere(one, others)}`.trim());
   };
-  const edit = (made: Edit, example: string): MadeCorrection => {
-    const meeting = meetingKeys(meetings)[meetings.indexOf(shown)];
-    return { correction: { ...made, meeting }, example, source, inAllFiles: false };
-  };
+  const edit = (made: Edit, example: string): MadeCorrection => ({
+    correction: { ...made, meeting },
+    example,
+    source,
+    inAllFiles: false,
+  });
   const dismiss = (finding: Finding): void => {
     const one = edit({ role: 'text', by: 'typed', values: [], dismissed: findingKey(finding) }, finding.text);
     add([one]);

@@ -12,6 +12,9 @@ const NONE: Answers = { dates: new Map(), corrections: [] };
 /** Of the reviews in this window that have corrections and were not imported. */
 const unfinished = new Map<FileSelection, Answers>();
 
+/** Of the last import, whose meeting the user may delete to try again. */
+let finished: readonly [FileSelection, Answers] | undefined;
+
 /** `forget` is for when the import is done, and returns the way back. */
 export function useAnswers(chosen: FileSelection): {
   answers: Answers;
@@ -20,7 +23,9 @@ export function useAnswers(chosen: FileSelection): {
 } {
   const { show, drop } = useToasts();
   const [source] = useState(() => [...unfinished.keys()].find((one) => isSame(one, chosen)) ?? chosen);
-  const [answers, setAnswers] = useState(unfinished.get(source) ?? NONE);
+  const [answers, setAnswers] = useState(
+    () => unfinished.get(source) ?? (finished && isSame(finished[0], source) ? finished[1] : NONE),
+  );
   const hasCorrections = answers.corrections.length > 0;
   // The window asks before it closes or reloads.
   useEffect(() => (hasCorrections ? holdDraft({}) : undefined), [hasCorrections]);
@@ -35,9 +40,11 @@ export function useAnswers(chosen: FileSelection): {
     onAnswers(next) {
       if (next.corrections.length > 0) unfinished.set(source, next);
       else unfinished.delete(source);
+      finished = undefined;
       setAnswers(next);
     },
     forget() {
+      finished = hasCorrections ? [source, answers] : undefined;
       const wasKept = unfinished.delete(source);
       return () => {
         if (!wasKept) return;

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { equalBytes } from '../../../shared/base/equal-bytes.ts';
 import { fail } from '../../../shared/base/result.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
@@ -34,6 +34,12 @@ export interface Answers {
   readonly order?: DateOrder;
   readonly dates: ReadonlyMap<OpenedFile, CalendarDate>;
   readonly corrections: readonly MadeCorrection[];
+  /** Choices in the list of several meetings. No file is read again for them. */
+  readonly list?: {
+    readonly series?: string;
+    readonly takesAll?: boolean;
+    readonly choices?: Readonly<Record<string, boolean>>;
+  };
 }
 
 export function correctionsOf({ corrections }: Answers, file: OpenedFile): readonly MadeCorrection[] {
@@ -55,7 +61,11 @@ export interface Reading {
 type ReadOne = (file: OpenedFile, answers: Answers) => Promise<ReadingAnswer>;
 
 /** Reads a file and those that came with it in a worker, which ends when the view is left. */
-export function useReading(source: FileSelection, answers: Answers): Reading {
+export function useReading(source: FileSelection, { order, dates, corrections }: Answers): Reading {
+  const answers = useMemo(
+    (): Answers => ({ ...(order && { order }), dates, corrections }),
+    [order, dates, corrections],
+  );
   const { now } = useServices();
   const [readOne, setReadOne] = useState<ReadOne>();
   const [read, setRead] = useState<{ files: readonly ReadFile[]; answers?: Answers } | null>(null);

@@ -22,7 +22,13 @@ import { useDuplicates } from '../use-duplicates.ts';
 import type { ReadFile } from '../use-reading.ts';
 import { ArchiveRow } from './archive-row.tsx';
 import { FileReview } from './file-review.tsx';
-import { archiveEntries, importArchive, suggestSeries, unrelatedEntries } from './import-archive.ts';
+import {
+  type ArchiveEntry,
+  archiveEntries,
+  importArchive,
+  suggestSeries,
+  unrelatedEntries,
+} from './import-archive.ts';
 
 export interface ArchiveReviewProps {
   readonly files: readonly ReadFile[];
@@ -32,20 +38,23 @@ export interface ArchiveReviewProps {
   readonly onImported: (series: string) => () => void;
 }
 
+/** With the name, since the same files may be chosen again in another order. */
+const choiceKey = ({ source, key }: ArchiveEntry): string => `${source.name}/${key}`;
+
 export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveReviewProps) {
   const services = useServices();
   const toasts = useToasts();
   const entries = useMemo(() => archiveEntries(files), [files]);
   const duplicates = useDuplicates(entries);
-  const [typedSeries, setSeries] = useState<string>();
+  const { answers, onAnswers } = asking;
+  const choose = (change: typeof answers.list): void =>
+    onAnswers({ ...answers, list: { ...answers.list, ...change } });
   const [suggested, others] = useMemo(
     () => [suggestSeries(entries), unrelatedEntries(entries)] as const,
     [entries],
   );
-  const series = typedSeries ?? suggested;
-  const [takesAll = typedSeries !== undefined, setTakesAll] = useState<boolean>();
+  const { series = suggested, takesAll = series !== suggested, choices = {} } = answers.list ?? {};
   const [timeZone, setZone] = useState<TimeZone | null>(null);
-  const [choices, setChoices] = useState<Readonly<Record<string, boolean>>>({});
   const [done, setDone] = useState<number | null>(null);
   const [problem, setProblem] = useState('');
   // A file's review is a step in the history, so that Back leads to the list.
@@ -57,7 +66,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   useEffect(() => () => running.current?.abort(), []);
 
   const chosen = entries.filter(
-    ({ key, isRepeat }, index) => choices[key] ?? !(isRepeat || duplicates?.[index]),
+    (entry, index) => choices[choiceKey(entry)] ?? !(entry.isRepeat || duplicates?.[index]),
   );
   const unrelated = others.filter((entry) => chosen.includes(entry));
   const undated = chosen.filter(({ opened }) => opened.report.findings.some(isDateQuestion));
@@ -117,7 +126,9 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   }
   const isReady = chosen.length > 0 && undated.length === 0 && duplicates !== null && !asking.isBusy;
   const skipUndated = (): void =>
-    setChoices({ ...choices, ...Object.fromEntries(undated.map(({ key }) => [key, false])) });
+    choose({
+      choices: { ...choices, ...Object.fromEntries(undated.map((entry) => [choiceKey(entry), false])) },
+    });
   return (
     <ImportPage
       homeHref={homeHref}
@@ -166,7 +177,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
                   isDuplicate={duplicates?.[index] !== undefined}
                   hasFocus={entry.key === lastViewed}
                   onReview={() => go(path, { state: { reviewed: entry.key } })}
-                  onChosen={(isChosen) => setChoices({ ...choices, [entry.key]: isChosen })}
+                  onChosen={(isChosen) => choose({ choices: { ...choices, [choiceKey(entry)]: isChosen } })}
                 />
               ))}
             </ul>
@@ -182,7 +193,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
               label={t('common.series')}
               description={t('import.seriesHint')}
               value={series}
-              onChange={setSeries}
+              onChange={(series) => choose({ series })}
             />
             {series.trim() !== '' && unrelated.length > 0 && (
               <Checkbox
@@ -191,7 +202,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
                   more: unrelated.length - 1,
                 })}
                 checked={takesAll}
-                onChange={setTakesAll}
+                onChange={(takesAll) => choose({ takesAll })}
               />
             )}
             <ZoneBox label={t('import.defaultZone')} value={timeZone} at={services.now()} onZone={setZone} />

@@ -1,11 +1,13 @@
 // A file that is imported alone may belong to a series that is in the library already. A title proves nothing, so it asks.
 
 import { type ReactNode, useMemo, useState } from 'react';
+import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../../shared/import/open-file.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
+import { isLoose } from '../../../session/series/adopt-meetings.ts';
 import { type ListedSeries, listSeries } from '../../../session/series/series-list.ts';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
@@ -24,18 +26,36 @@ export function likelySeries(all: readonly ListedSeries[], { meta, days }: Meeti
   return found && wanted !== '' && meta.series === '' && !isTaken ? found.name : '';
 }
 
-/** `children` gets the meeting with the series, once the user has chosen it. */
+/** Meetings in no series that have its title, on other days. Published minutes stay as they are. */
+export function looseSiblings(all: ListedSeries['meetings'], { meta, days }: MeetingRecord): MeetingId[] {
+  const wanted = seriesName(meta.title).toLowerCase();
+  const alike = all.filter((one) => one.deletedAt === null && seriesName(one.title).toLowerCase() === wanted);
+  const isTaken =
+    alike.some(({ firstDay }) => firstDay === days[0]?.date) ||
+    listSeries(all).some(({ name }) => name.toLowerCase() === wanted);
+  if (wanted === '' || meta.series !== '' || isTaken) return [];
+  return alike.flatMap((one) => (isLoose(one) && one.series === '' && one.minutes === 'draft' ? one.id : []));
+}
+
+/** Once the user has chosen it, `children` gets the meeting with the series, and the meetings that are to join too. */
 export function SeriesOffer(props: {
   readonly opened: OpenedMeeting;
-  readonly children: (opened: OpenedMeeting) => ReactNode;
+  readonly children: (opened: OpenedMeeting, siblings: readonly MeetingId[]) => ReactNode;
 }): ReactNode {
   const { opened } = props;
   const all = useKeptMeetings()?.all;
   const sharingOf = useSharingStates();
   const [chosen, setChosen] = useState('');
   // Meetings join by name, and a name never leads into somebody else's series.
-  const own = listSeries(all ?? []).filter(({ document }) => document && !sharingOf(document.id).room?.guest);
-  const name = opened.kind === 'page' ? likelySeries(own, opened.record) : '';
+  const own = listSeries(all ?? []).filter(({ document, meetings }) =>
+    (document ? [document] : meetings).every(({ id }) => !sharingOf(id).room?.guest),
+  );
+  const existing = opened.kind === 'page' ? likelySeries(own, opened.record) : '';
+  const siblings =
+    opened.kind === 'page' && !existing
+      ? looseSiblings(all ?? [], opened.record).filter((id) => !sharingOf(id).room)
+      : [];
+  const name = siblings.length > 0 ? seriesName(opened.record.meta.title) : existing;
   const series = chosen === name ? name : '';
   const joined = useMemo(() => {
     const { record } = opened;
@@ -45,12 +65,16 @@ export function SeriesOffer(props: {
     <section className={styles.offer} aria-label={t('common.series')}>
       <Strip>
         <Checkbox
-          label={t('library.addToSeries', { name })}
+          label={
+            existing
+              ? t('library.addToSeries', { name })
+              : t('import.startSeries', { name, count: siblings.length })
+          }
           checked={series !== ''}
           onChange={(isChosen) => setChosen(isChosen ? name : '')}
         />
       </Strip>
     </section>
   );
-  return <PageNotice value={offer}>{props.children(joined)}</PageNotice>;
+  return <PageNotice value={offer}>{props.children(joined, series ? siblings : [])}</PageNotice>;
 }

@@ -17,7 +17,7 @@ export interface Edit extends Correction {
   readonly dismissed?: string | undefined;
 }
 
-export const isForReader = ({ meeting, task, dismissed }: Edit): boolean => !(meeting || task || dismissed);
+export const isForReader = ({ task, dismissed }: Edit): boolean => !(task || dismissed);
 
 export const findingKey = ({ reason, line, text }: Finding): string => `${reason.key}/${line}/${text}`;
 
@@ -38,12 +38,18 @@ export function withEdits<T extends ImportResult>(result: T, edits: readonly Edi
   const [newest, ...earlier] = meetings.map((read, i) => {
     const missed = typed.filter(({ meeting }) => i === 0 && !keys.includes(meeting));
     const own = typed.filter(({ meeting }) => meeting === keys[i]);
-    const { record, report } = runsOf(own, ({ task }) => !!task).reduce<ImportedMeeting>((before, run) => {
-      const [{ task }] = run;
-      const after = task ? withTask(before, task, newId) : withTyped(before, run, newId);
-      if (!after) missed.push(...run);
-      return after ?? before;
-    }, read);
+    const { record, report } = runsOf(own, ({ task }) => !!task).reduce<ImportedMeeting>(
+      (before, run) => {
+        const [{ task }] = run;
+        const after = task ? withTask(before, task, newId) : withTyped(before, run, newId);
+        if (!after) missed.push(...run);
+        return after ?? before;
+      },
+      withoutStrays(
+        read,
+        typed.filter((one) => !own.includes(one)),
+      ),
+    );
     const dismissed = new Set(edits.map((one) => one.meeting === keys[i] && one.dismissed));
     const findings = [
       ...missed.map(({ task, values }) =>
@@ -56,4 +62,15 @@ export function withEdits<T extends ImportResult>(result: T, edits: readonly Edi
     return { record, report: { ...report, findings } };
   });
   return { ...result, ...newest, ...(result.earlier && { earlier }) };
+}
+
+/** The reader lists every typed name in each meeting of the file. */
+function withoutStrays({ record, report }: ImportedMeeting, others: readonly Edit[]): ImportedMeeting {
+  const names = new Set(others.flatMap(({ values }) => values));
+  const mentions = names.size > 0 ? JSON.stringify({ ...record, people: [] }) : '';
+  const people = record.people.filter(
+    ({ id, kind, name, role }) =>
+      kind !== 'named' || role || !names.has(name) || mentions.includes(JSON.stringify(id)),
+  );
+  return { record: { ...record, people }, report };
 }

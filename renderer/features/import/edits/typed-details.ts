@@ -5,6 +5,7 @@ import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts
 import type { Correction } from '../../../../shared/import/corrections/corrections.ts';
 import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
 import { countRecord } from '../../../../shared/import/report/count-record.ts';
+import { createFinding } from '../../../../shared/import/report/fidelity-report.ts';
 import { withTypedPeople } from './typed-people.ts';
 
 export interface Details {
@@ -78,5 +79,9 @@ export function withTyped<T extends ImportedMeeting>(
     const isUnlisted = kind === 'look-alike' || reason.key === 'import.finding.unlisted';
     return !isUnlisted || unlisted.has(text);
   });
+  const moved = typed.flatMap(({ role, values }) => (role === 'action' ? values : []));
+  for (const { kind, name } of read.people)
+    if (kind !== 'named' && unlisted.has(name) && !moved.includes(name))
+      findings.push(createFinding('person', null, name, { key: 'import.finding.stillNamed' }));
   return { ...meeting, record, report: { ...report, findings, counts: countRecord(record) } };
 }

@@ -7,6 +7,7 @@ import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { Correction } from '../../../../shared/import/corrections/corrections.ts';
 import { nameKey } from '../../../../shared/import/recognise/people/names.ts';
+import { HONORIFIC } from '../../../../shared/import/recognise/people/people-book.ts';
 import type { ActionItemNode } from '../../../../shared/text/rich-text.ts';
 
 const KINDS: Partial<Record<Correction['role'], Person['kind']>> = {
@@ -19,11 +20,13 @@ const NOTES = { presenters: 'presenterNote', requestedBy: 'requestNote', moderat
 
 const wordsOf = (text: string): string[] =>
   text.split(/[\s,;:()]+/).filter((word) => /[\p{L}\p{N}]/u.test(word));
-const holds = (a: string, b: string): boolean =>
+export const holds = (a: string, b: string): boolean =>
   ` ${nameKey(wordsOf(a).join(' '))} `.includes(` ${nameKey(wordsOf(b).join(' '))} `);
 /** "Anne Leigh" for "Ann Lee": word for word, they begin alike. */
 const isRespelt = (a: string, b: string): boolean => {
-  const [these, those] = [a, b].map((name) => wordsOf(name.toLowerCase()).map((word) => word.slice(0, 2)));
+  const [these, those] = [a, b].map((name) =>
+    wordsOf(name.replace(HONORIFIC, '').toLowerCase()).map((word) => word.slice(0, 2)),
+  );
   return !holds(a, b) && these?.join() === those?.join();
 };
 const joined = (...parts: unknown[]): string => parts.filter(Boolean).join(', ');

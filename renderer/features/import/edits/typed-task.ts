@@ -13,6 +13,7 @@ import { countRecord } from '../../../../shared/import/report/count-record.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { mapBlocks } from '../../../../shared/text/map-blocks.ts';
 import type { ActionItemNode, LineNode, RichDoc } from '../../../../shared/text/rich-text.ts';
+import { holds } from './typed-people.ts';
 
 export interface TypedTask {
   /** The words of the line that it is about, and its place among the lines that have them: ids do not outlast a reading. */
@@ -55,15 +56,12 @@ export function withTask(
   const alike = linesLike(record, task.line.words, task.isNew);
   const line = alike[task.line.index];
   if (!line || alike.length !== task.line.count) return null;
-  const chosen = task.assignees.map(
-    (name): Person =>
-      record.people.find((one) => nameKey(one.name) === nameKey(name)) ?? {
-        ...BLANK_PERSON,
-        id: newId() as PersonId,
-        kind: 'named',
-        name,
-      },
-  );
+  const chosen = task.assignees.map((name): Person => {
+    const [fuller, second] = record.people.filter((one) => holds(one.name, name));
+    const known =
+      record.people.find((one) => nameKey(one.name) === nameKey(name)) ?? (second ? undefined : fuller);
+    return known ?? { ...BLANK_PERSON, id: newId() as PersonId, kind: 'named', name };
+  });
   const old = line.type === 'actionItem' ? line : undefined;
   const node = taskNode(task, [...new Set(chosen.map(({ id }) => id))], old, newId);
   const change = (text: RichDoc): RichDoc =>

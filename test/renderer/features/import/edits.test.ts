@@ -105,3 +105,30 @@ test('names are typed for one meeting of rolling notes', async () => {
   const joined = await read(text, edit, { role: 'date', by: 'id', values: ['2'] });
   expect(warnings(joined, 'correctedGone')).toMatchObject([{ text: 'Cy Orr' }]);
 });
+
+test('an edited task follows a name that is completed later, and takes a first name', async () => {
+  const text = `${HEAD}Action: sweep up\n\nAction: Zoe will pay`;
+  const edit = change(await read(text), 0, { assignees: ['Zoe', 'Bo'] });
+  const result = await read(text, edit, typed('text', ['Zoe']), typed('action', ['Zoe Park']));
+  expect(summaryOf(result).actions[0]).toMatch(/^open Zoe Park\W+Bo Ek: sweep up/);
+});
+
+test('a name that is split in rolling notes gives its task to the right half', async () => {
+  const text =
+    '# Crew\n\n## 14 May 2024\n\nPresent: Ann Lee, Bo Ek Cy Orr\n\nAction: Bo to sweep\n\n## 9 April 2024\n\nPresent: Ann Lee';
+  const meeting = { meeting: '2024-05-14/0' };
+  const result = await read(
+    text,
+    typed('text', ['Bo Ek Cy Orr'], meeting),
+    typed('attendees', ['Bo Ek', 'Cy Orr'], meeting),
+  );
+  expect(summaryOf(result).actions).toEqual(['open Bo Ek: sweep | null']);
+  expect(result.earlier?.[0]?.record.people).toHaveLength(1);
+});
+
+test('a respelt councillor keeps their task, and a task of somebody taken off the list is reported', async () => {
+  const text = `${HEAD.replace('Bo Ek', 'Cllr Cy Dunn')}Action: Cy to sweep`;
+  const renamed = (name: string) => read(text, typed('text', ['Cllr Cy Dunn']), typed('attendees', [name]));
+  expect(summaryOf(await renamed('Cyril Dunn')).actions).toEqual(['open Cyril Dunn: sweep | null']);
+  expect(warnings(await renamed('Sid Marsh'), 'stillNamed')).toMatchObject([{ text: 'Cllr Cy Dunn' }]);
+});
