@@ -20,13 +20,17 @@ export function elsewhere({ correction, inAllFiles }: MadeCorrection, others: re
 }
 
 export function describe({
-  correction: { role, by, values, task, dismissed },
+  correction: { role, by, values, task, words: wording, dismissed },
   example,
   inAllFiles,
 }: MadeCorrection): string {
   const text = excerpt(example);
+  if (wording) return t('import.correction.reworded', { text });
   if (dismissed) return t('import.correction.dismissed', { text });
-  if (task) return t(task.isNew ? 'import.correction.taskAdded' : 'import.correction.taskEdited', { text });
+  if (task)
+    return t(task.place.kind !== 'action' ? 'import.correction.taskAdded' : 'import.correction.taskEdited', {
+      text,
+    });
   if (by === 'typed' && role === 'text') return t('import.correction.removed', { text });
   const words = t(`import.correction.${by}`, {
     role: t(`import.role.${by === 'typed' && role === 'action' ? 'others' : role}`),

@@ -1,9 +1,6 @@
-import { ListPlus, Pencil } from 'lucide-react';
-import { createContext, use } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
-import { IconButton } from '../../ui/controls/button.tsx';
 import { Chip } from '../../ui/display/chip.tsx';
-import { excerpt } from './correction-words.ts';
+import { EditButton } from './edits/edit-button.tsx';
 import styles from './import-view.module.css';
 
 export interface Outcome {
@@ -15,11 +12,7 @@ export interface Outcome {
   readonly detail: string;
 }
 
-/** Opens the form for an outcome's task. Missing where the file cannot be corrected. */
-export const EditTask = createContext<((id: string) => void) | undefined>(undefined);
-
 export function OutcomeLine({ id, kind, text, who, detail }: Outcome) {
-  const edit = use(EditTask);
   const isTask = kind === 'action';
   return (
     <p className={styles.outcome}>
@@ -29,14 +22,8 @@ export function OutcomeLine({ id, kind, text, who, detail }: Outcome) {
         {detail && <span className={styles.who}> · {detail}</span>}{' '}
         {who === '' && <Chip tone="warn">{t('import.unassigned')}</Chip>}
       </span>
-      {edit && kind !== 'motion' && (
-        <IconButton
-          size="sm"
-          label={`${t(isTask ? 'import.editTask' : 'import.addTask')}: ${t('import.quoted', { text: excerpt(text) })}`}
-          icon={isTask ? <Pencil /> : <ListPlus />}
-          onPress={() => edit(id)}
-        />
-      )}
+      {kind === 'decision' && <EditButton form="addTask" id={id} text={text} />}
+      <EditButton form={isTask ? 'editTask' : 'editWords'} id={id} text={text} />
     </p>
   );
 }

@@ -17,6 +17,7 @@ import { isCalendarDate } from '../../../shared/text/rich-text-attrs.ts';
 import { newId } from '../../platform/ids.ts';
 import { loadPdfJs, startPdf } from '../../ui/pdf/start-pdf.ts';
 import type { Edit } from './edits/edits.ts';
+import { PLACE_KINDS } from './edits/places.ts';
 import { type KnownPins, readCorrected } from './read-corrected.ts';
 
 export interface ReadingJob extends Pick<ImportOptions, 'now' | 'date' | 'dateOrder' | 'titles'> {
@@ -33,6 +34,10 @@ export type ReadingResult = Result<OpenedMeeting, ImportProblem>;
 /** A zip archive is answered with its documents, which the page then sends one by one. */
 export type ReadingAnswer = ReadingResult | Unpacked;
 
+const WORDS = {
+  place: v.object({ kind: v.picklist(PLACE_KINDS), words: v.string(), index: v.number(), count: v.number() }),
+  text: v.string(),
+};
 const CORRECTIONS = v.array(
   v.object({
     role: v.picklist(ROLES),
@@ -40,11 +45,10 @@ const CORRECTIONS = v.array(
     values: v.array(v.string()),
     meeting: v.optional(v.string()),
     dismissed: v.optional(v.string()),
+    words: v.optional(v.object(WORDS)),
     task: v.optional(
       v.object({
-        line: v.object({ words: v.string(), index: v.number(), count: v.number() }),
-        isNew: v.boolean(),
-        text: v.string(),
+        ...WORDS,
         assignees: v.array(v.string()),
         due: v.nullable(v.custom<CalendarDate>(isCalendarDate)),
       }),

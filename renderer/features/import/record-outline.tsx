@@ -12,6 +12,7 @@ import { shownTitle } from '../../../shared/i18n/display-names.ts';
 import { shownLanguage, t } from '../../../shared/i18n/translate.ts';
 import { cx } from '../../ui/cx.ts';
 import { Chip } from '../../ui/display/chip.tsx';
+import { EditButton } from './edits/edit-button.tsx';
 import styles from './import-view.module.css';
 import { type Outcome, OutcomeLine } from './outcome-line.tsx';
 
@@ -129,6 +130,7 @@ function ItemLine(props: {
       </span>
       <span className={styles.itemEnd}>
         {item.cancelled !== null && <Chip>{t('common.status.cancelled')}</Chip>}
+        <EditButton form="editWords" id={item.id} text={shownTitle(item)} />
       </span>
       {props.outcomes.get(item.id)?.map((outcome, i) => (
         <OutcomeLine key={i} {...outcome} />

@@ -13,13 +13,15 @@ import { announce } from '../../ui/overlays/live-region.tsx';
 import { describe, elsewhere } from './correction-words.ts';
 import type { Asking } from './date-questions.tsx';
 import { DetailsDialog } from './edits/details-dialog.tsx';
-import { type Edit, findingKey, meetingKeys } from './edits/edits.ts';
+import { type EditForm, OpenForm } from './edits/edit-button.tsx';
+import { type Edit, findingKey, meetingKeys, rewordedBy } from './edits/edits.ts';
+import { type Place, placeOf } from './edits/places.ts';
 import { TaskDialog } from './edits/task-dialog.tsx';
 import { detailsOf, typedCorrections } from './edits/typed-details.ts';
 import { type TypedTask, taskOf } from './edits/typed-task.ts';
+import { WordsDialog } from './edits/words-dialog.tsx';
 import type { SourceActions } from './findings-list.tsx';
 import styles from './import-view.module.css';
-import { EditTask } from './outcome-line.tsx';
 import { lineOfFinding } from './source/read-as.ts';
 import { NO_SELECTION, selectOnly } from './source/selection.ts';
 import { SourcePane } from './source/source-pane.tsx';
@@ -48,6 +50,7 @@ export function ReviewPanes(props: ReviewPanesProps) {
   const [pane, setPane] = useState<'result' | 'source'>('result');
   const [isEditing, setEditing] = useState(false);
   const [task, setTask] = useState<TypedTask>();
+  const [place, setPlace] = useState<Place>();
   const shown = meetings[props.index ?? 0] ?? opened;
   const { record, report } = shown;
   const list = useRef<HTMLDivElement>(null);
@@ -56,6 +59,10 @@ export function ReviewPanes(props: ReviewPanesProps) {
   // What was typed for another meeting of the file is listed there.
   const made = correctionsOf(answers, source).filter(
     ({ correction: one }) => one.meeting === meeting || !keys.includes(one.meeting),
+  );
+  const reworded = useMemo(
+    () => correctionsOf(answers, source).flatMap(({ correction }) => rewordedBy(correction)),
+    [answers, source],
   );
 
   const undo = (one: MadeCorrection): void => {
@@ -102,6 +109,8 @@ export function ReviewPanes(props: ReviewPanesProps) {
     add([one]);
     announce(describe(one));
   };
+  const openForm = (form: EditForm, id: string): void =>
+    form === 'editWords' ? setPlace(placeOf(record, id)) : setTask(taskOf(record, id));
   const details = detailsOf(record, !report.findings.some(isDateQuestion));
 
   return (
@@ -122,6 +131,7 @@ export function ReviewPanes(props: ReviewPanesProps) {
           <SourcePane
             lines={lines}
             meetings={meetings}
+            reworded={reworded}
             selection={selection}
             hasOtherFiles={others.length > 0}
             isMain={pane === 'source'}
@@ -146,7 +156,7 @@ export function ReviewPanes(props: ReviewPanesProps) {
               </Button>
             </div>
           )}
-          <EditTask value={lines && ((id) => setTask(taskOf(record, id)))}>{props.children}</EditTask>
+          <OpenForm value={lines && openForm}>{props.children}</OpenForm>
         </div>
         {isEditing && (
           <DetailsDialog
@@ -156,6 +166,13 @@ export function ReviewPanes(props: ReviewPanesProps) {
             onSave={(typed) =>
               add(typedCorrections(details, typed).map((one) => edit(one, one.values.join(', '))))
             }
+          />
+        )}
+        {place && (
+          <WordsDialog
+            place={place}
+            onClose={() => setPlace(undefined)}
+            onSave={(words) => add([edit({ role: 'text', by: 'typed', values: [], words }, words.text)])}
           />
         )}
         {task && (

@@ -32,7 +32,8 @@ export function sideEffects(before: ImportResult, after: ImportResult, correctio
   const [old, now] = [valuesOf(before), valuesOf(after)];
   const selected = selectLines(correction, before.lines);
   const [own, ownWords] = [new Set(selected), selected.map(({ text }) => keyOf(text)).join('\n')];
-  const isRevealing = without(now.topic, old.topic).length > Math.max(old.topic.length, 2);
+  const isRevealing =
+    selected.length < 3 && without(now.topic, old.topic).length > Math.max(old.topic.length, 2);
   const { mayLose, mayGain } = intentOf(correction.role, selected, was, isRevealing);
   const pins = new Map<string, Role>();
   for (const field of FIELDS) {

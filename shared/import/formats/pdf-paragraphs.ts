@@ -16,7 +16,8 @@ type Pages = readonly (readonly PdfLine[])[];
 
 const BULLET = /^(?:[•◦▪■●○‣·\uf000-\uf0ff]+\s*|[-–o]\s+)/;
 const LABEL = /^(?:\d+(?:\.\d+)+\.?|\(?(?:\d{1,3}|[a-z]|[ivx]+)[.)]|\p{Lu}\p{L}+(?: \p{L}+)? ?:)\s/u;
-const PAGE_NUMBER = /^(?:(?:page|seite|página) )?[-– ]*\d{1,3}(?: ?(?:of|von|sur|de|\/) ?\d+)?[-– ]*$/i;
+const PAGE_NUMBER =
+  /^(?:(?:page|seite|página) )?[-– ]*\d{1,3}(?: ?(?:of|von|sur|de|\/) ?\d+| ?\| ?p ?a ?g ?e)?[-– ]*$/i;
 
 const wordsOf = ({ runs }: PdfLine): string => runs.map(({ text }) => text).join('');
 const isBold = ({ runs }: PdfLine): boolean => runs.every((run) => run.isBold || !/\p{L}/u.test(run.text));

@@ -144,7 +144,11 @@ function doubtTitle({ page, title, titleLine }: PlacedPage, isMinutes: boolean, 
       reason.key === 'import.finding.headerFooter' && namesMeeting(text) && !text.includes(title),
   );
   const isCertain =
-    isDeclared || (namesMeeting(title) && !isHidden && !hasRival) || main.join('\n') === title || page.series;
+    isDeclared ||
+    (namesMeeting(title) && !isHidden && !hasRival) ||
+    (main.join('\n') === title &&
+      page.parts.filter((part) => part.line < titleLine && !('isMetadata' in part)).length < 2) ||
+    page.series;
   if (words.ODD_TITLE.test(title)) warn('import.finding.oddTitle', title);
   else if (!isMinutes) return;
   else if (titleLine === 0) warn('import.finding.noTitle');
@@ -196,6 +200,7 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
   const known = new Set(record.people.flatMap(({ name }) => [name, ...name.split(' ')]));
   const heads = new Set(topics.map(headOf));
   const same = groupBy(lines, ({ text }) => text);
+  const levels = new Set(lines.map(({ role, part }) => role === 'item' && 'level' in part && part.level));
   let [counted, inner] = [0, 0];
   let inItem = false;
   lines.forEach((current, i) => {
@@ -215,7 +220,11 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
       words.LABEL.test(text) && same.get(text)?.length === 1 && !zoneOf(text) && !columnOf(text);
     const column = part.kind === 'table' && inItem ? columnOf(text) : null;
     // A few topics may be mere frames, with the real ones as their subheadings or in a table.
-    const isHidden = topics.length < 4 && !isTopic && (role === 'inside' || column === 'topic');
+    const isPeer =
+      part.kind === 'heading'
+        ? levels.has(part.level) && !zoneOf(text)
+        : columnOf(lines[i + 1]?.text ?? '') === 'decisions';
+    const isHidden = (topics.length < 4 || isPeer) && !isTopic && (role === 'inside' || column === 'topic');
     const unread = column && UNREAD_COLUMNS[column];
     if (unread) warn(unread, text, line);
     const isList = words.MORE_PEOPLE.test(key) && lines[i + 1]?.zone !== 'attendees';

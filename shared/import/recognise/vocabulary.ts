@@ -20,7 +20,7 @@ const HEADINGS = [
   ['guests', /^guests?$|^visitors?$|^invited guests$/],
   [
     'apologies',
-    /^apologies(?: for absence)?$|^regrets$|^absentees$|^absences?$|^not (?:coming|available)$|^(?:cannot|unable to) attend$|^unavailable$/,
+    /^apologies(?: for absence)?$|^regrets$|^missing$|^absentees$|^absences?$|^not (?:coming|available)$|^(?:cannot|unable to) attend$|^unavailable$/,
   ],
   [
     'attendees',
@@ -49,7 +49,7 @@ const HEADINGS = [
   ],
   [
     'actions',
-    /^(?:action items?(?: summary)?|actions?(?: summary)?|task report|tasks|to ?dos?|to-dos?|new actions|summary of action items|follow[- ]?ups?|open actions)$/,
+    /^(?:action items?(?: summary)?|actions?(?: summary)?|actionables|task report|tasks|to ?dos?|to-dos?|new actions|summary of action items|follow[- ]?ups?|open actions)$/,
   ],
   [
     'decisions',

@@ -100,7 +100,7 @@ export function continues(draft: Draft, said: MotionText, sentence: string, { me
   return (
     !said.hasWording ||
     !draft.hasWording ||
-    (draft.distance === 1 && (!said.mover || (isSame && !draft.mover)))
+    (draft.distance === 1 && !(said.seconder && draft.seconder) && (!said.mover || (isSame && !draft.mover)))
   );
 }
 

@@ -77,6 +77,14 @@ test('Correcting an import', async () => {
   await byRole(page, 'button', 'common.save').click();
   await page.getByRole('main').getByText(own('Dora Marsh')).waitFor();
   await edit.and(page.locator(':focus')).waitFor();
+  await page
+    .getByRole('button', { name: t('import.editWords') })
+    .first()
+    .click();
+  await page.getByRole('dialog').getByRole('textbox').fill(own('Anchorage'));
+  await checkScreen(page, 'review-wording', NAMES);
+  await byRole(page, 'button', 'common.save').click();
+  await page.getByRole('main').getByText(own('Anchorage')).waitFor();
 
   await page.emulateMedia({ colorScheme: 'dark' });
   await line(page, 'Curlew').click();

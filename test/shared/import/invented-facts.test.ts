@@ -484,3 +484,29 @@ test('the line right below a numbered topic has its own number', () => {
   const { findings } = importText('quay.txt', text).report;
   expect(findings.find(({ reason }) => reason.key.endsWith('unreadAction'))?.line).toBe(4);
 });
+
+test.each([
+  '## Reports\n\n### Van\n\nSold.\n\n### Shed\n\nBuilt.\n\n## Late items\n\nThere was one.\n\n### Litter\n\nBad.',
+  '## Van\n\nSold.\n\n## Business\n\n| Item | Decision |\n|-|-|\n| Shed | Build it |',
+])('topics that stayed text are reported in %j', (body) => {
+  expect(doubts(HEAD + TOPICS + body)).toContain('unreadTopic');
+});
+
+test.each(['41 MINUTES – 29 JUNE 2015', '3 Minutes of the last meeting'])('%j has no length', (title) => {
+  expect(allItems(read(`${HEAD + TOPICS}## ${title}\n\nRead.`).record)[2]).toMatchObject({
+    title: title.replace(/\d+ /, ''),
+    duration: '',
+  });
+});
+
+test('a vote belongs to the last of two seconded motions', () => {
+  const body =
+    'Ann moved to sell it, Bo seconded.\n\nThe chair motioned to go home, Bo seconded.\n\nThe motion passed.';
+  expect(summary(HEAD + TOPICS + body).decisions).toEqual([expect.stringContaining('go home')]);
+});
+
+test('a label in a table is no mover, and a numbered label has an assignee', () => {
+  const text = `${HEAD + TOPICS}| Moved By | AL |\n|-|-|\n| Seconded By | BE |\n\nTODO1 for Ann: oil it`;
+  expect(everybody(text)).toEqual(['Ann Lee', 'Bo Ek']);
+  expect(summary(text).actions).toEqual(['open Ann Lee: oil it | null']);
+});

@@ -58,3 +58,11 @@ test.each(['ACTION (Mary Jo): oil it', 'Action: Mary Jo will oil it'])('%j names
 test('a vote below "Motion:" is not taken for its wording', () => {
   expect(read(TITLE, 'Motion: / Majority Favour / Motion Passes').warnings).toContain('motionWording');
 });
+
+test('a heading below other lines is not certainly the title', () => {
+  expect(read(`From: / the quay crew / # Oldport Shipping / ${PRESENT}`).warnings).toContain('guessedTitle');
+});
+
+test('somebody who is missing is absent', () => {
+  expect(read(`${TITLE} / ## Attendees / Ann Lee / Missing: Bo Ek (exam)`).absent).toEqual(['Bo Ek']);
+});

@@ -1,11 +1,9 @@
 import { useState } from 'react';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import { Button } from '../../../ui/controls/button.tsx';
 import { DateField } from '../../../ui/controls/date-field.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
-import { Dialog } from '../../../ui/overlays/dialog.tsx';
-import styles from './edits.module.css';
+import { EditDialog } from './edit-dialog.tsx';
 import type { Details } from './typed-details.ts';
 
 /** For what no line of the source holds, or holds wrongly. */
@@ -22,33 +20,19 @@ export function DetailsDialog(props: {
     value: details[key],
     onChange: (value: string | null) => setDetails({ ...details, [key]: value ?? '' }),
   });
-  const save = (): void => {
-    props.onSave(details);
-    props.onClose();
-  };
   return (
-    <Dialog
+    <EditDialog
       title={t(props.hasDate ? 'import.details' : 'import.names')}
-      size="sm"
+      onSave={() => props.onSave(details)}
       onClose={props.onClose}
-      footer={
-        <>
-          <Button onPress={props.onClose}>{t('common.cancel')}</Button>
-          <Button variant="primary" onPress={save}>
-            {t('common.save')}
-          </Button>
-        </>
-      }
     >
-      <div className={styles.fields}>
-        <TextField {...field('title')} autoFocus />
-        {props.hasDate && (
-          <DateField {...field('date')} value={(details.date || null) as CalendarDate | null} />
-        )}
-        <TextField {...field('attendees')} multiline rows={7} description={t('import.oneNameALine')} />
-        <TextField {...field('absent')} multiline />
-        <TextField {...field('others')} multiline description={t('import.othersHint')} />
-      </div>
-    </Dialog>
+      <TextField {...field('title')} autoFocus />
+      {props.hasDate && (
+        <DateField {...field('date')} value={(details.date || null) as CalendarDate | null} />
+      )}
+      <TextField {...field('attendees')} multiline rows={7} description={t('import.oneNameALine')} />
+      <TextField {...field('absent')} multiline />
+      <TextField {...field('others')} multiline description={t('import.othersHint')} />
+    </EditDialog>
   );
 }

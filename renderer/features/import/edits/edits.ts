@@ -1,4 +1,4 @@
-// Corrections that change the result after a file has been read: typed details, tasks and dismissed warnings. Pure.
+// Corrections that change the result after a file has been read: typed details, wording, tasks and dismissed warnings. Pure.
 
 import { groupBy } from '../../../../shared/base/group-by.ts';
 import type { NewId } from '../../../../shared/domain/ids.ts';
@@ -6,18 +6,21 @@ import type { Correction } from '../../../../shared/import/corrections/correctio
 import type { ImportedMeeting, ImportResult } from '../../../../shared/import/import-page.ts';
 import { createFinding, type Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { runsOf } from '../../../../shared/import/tree/hoist.ts';
+import type { Place } from './places.ts';
 import { withTyped } from './typed-details.ts';
 import { type TypedTask, withTask } from './typed-task.ts';
+import { type TypedWords, withWords } from './typed-words.ts';
 
 export interface Edit extends Correction {
   /** One of `meetingKeys`. */
   readonly meeting?: string | undefined;
   readonly task?: TypedTask | undefined;
+  readonly words?: TypedWords | undefined;
   /** The `findingKey` of a warning. */
   readonly dismissed?: string | undefined;
 }
 
-export const isForReader = ({ task, dismissed }: Edit): boolean => !(task || dismissed);
+export const isForReader = ({ task, words, dismissed }: Edit): boolean => !(task || words || dismissed);
 
 export const findingKey = ({ reason, line, text }: Finding): string => `${reason.key}/${line}/${text}`;
 
@@ -30,6 +33,12 @@ export function meetingKeys(meetings: readonly ImportedMeeting[]): (string | und
   );
 }
 
+/** The place whose words it replaces, if any. */
+export function rewordedBy({ task, words }: Edit): Place[] {
+  const typed = task?.place.kind === 'action' ? task : words;
+  return typed && typed.text !== typed.place.words ? [typed.place] : [];
+}
+
 /** In order, since each was made on the result of those before. One whose line or meeting is gone is reported. */
 export function withEdits<T extends ImportResult>(result: T, edits: readonly Edit[], newId: NewId): T {
   const meetings = [result, ...(result.earlier ?? [])];
@@ -38,10 +47,14 @@ export function withEdits<T extends ImportResult>(result: T, edits: readonly Edi
   const [newest, ...earlier] = meetings.map((read, i) => {
     const missed = typed.filter(({ meeting }) => i === 0 && !keys.includes(meeting));
     const own = typed.filter(({ meeting }) => meeting === keys[i]);
-    const { record, report } = runsOf(own, ({ task }) => !!task).reduce<ImportedMeeting>(
+    const { record, report } = runsOf(own, (one) => !isForReader(one)).reduce<ImportedMeeting>(
       (before, run) => {
-        const [{ task }] = run;
-        const after = task ? withTask(before, task, newId) : withTyped(before, run, newId);
+        const [{ task, words }] = run;
+        const after = task
+          ? withTask(before, task, newId)
+          : words
+            ? withWords(before, words)
+            : withTyped(before, run, newId);
         if (!after) missed.push(...run);
         return after ?? before;
       },
@@ -52,8 +65,8 @@ export function withEdits<T extends ImportResult>(result: T, edits: readonly Edi
     );
     const dismissed = new Set(edits.map((one) => one.meeting === keys[i] && one.dismissed));
     const findings = [
-      ...missed.map(({ task, values }) =>
-        createFinding('correction', null, task?.text ?? values.join(', '), {
+      ...missed.map(({ task, words, values }) =>
+        createFinding('correction', null, (task ?? words)?.text ?? values.join(', '), {
           key: 'import.finding.correctedGone',
         }),
       ),

@@ -3,11 +3,10 @@ import type { Person } from '../../../../shared/domain/meeting.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { nameKey } from '../../../../shared/import/recognise/people/names.ts';
 import { oneLine } from '../../../../shared/import/tree/html-text.ts';
-import { Button } from '../../../ui/controls/button.tsx';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { DateField } from '../../../ui/controls/date-field.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
-import { Dialog } from '../../../ui/overlays/dialog.tsx';
+import { EditDialog } from './edit-dialog.tsx';
 import styles from './edits.module.css';
 import { namesIn } from './typed-details.ts';
 import type { TypedTask } from './typed-task.ts';
@@ -21,66 +20,57 @@ export function TaskDialog(props: {
   const [task, setTask] = useState(props.task);
   const [others, setOthers] = useState('');
   const { assignees } = task;
+  const isNew = task.place.kind !== 'action';
   const save = (): void => {
     const names = new Map([...assignees, ...namesIn(others)].map((name) => [nameKey(name), name]));
     const typed = { ...task, text: oneLine(task.text), assignees: [...names.values()] };
-    if (task.isNew || JSON.stringify(typed) !== JSON.stringify(props.task)) props.onSave(typed);
-    props.onClose();
+    if (isNew || JSON.stringify(typed) !== JSON.stringify(props.task)) props.onSave(typed);
   };
   return (
-    <Dialog
-      title={t(task.isNew ? 'import.addTask' : 'import.editTask')}
-      size="sm"
+    <EditDialog
+      title={t(isNew ? 'import.addTask' : 'import.editTask')}
+      canSave={oneLine(task.text) !== ''}
+      onSave={save}
       onClose={props.onClose}
-      footer={
-        <>
-          <Button onPress={props.onClose}>{t('common.cancel')}</Button>
-          <Button variant="primary" isDisabled={oneLine(task.text) === ''} onPress={save}>
-            {t('common.save')}
-          </Button>
-        </>
-      }
     >
-      <div className={styles.fields}>
-        <TextField
-          label={t('import.role.action')}
-          value={task.text}
-          onChange={(text) => setTask({ ...task, text })}
-          multiline
-          autoFocus
-        />
-        {props.people.length > 0 && (
-          <fieldset className={styles.people}>
-            <legend>{t('actions.assignedTo')}</legend>
-            {props.people.map(({ name }) => (
-              <Checkbox
-                key={name}
-                label={name}
-                checked={assignees.includes(name)}
-                onChange={(on) =>
-                  setTask({
-                    ...task,
-                    assignees: on ? [...assignees, name] : assignees.filter((one) => one !== name),
-                  })
-                }
-              />
-            ))}
-          </fieldset>
-        )}
-        <TextField
-          label={t(props.people.length > 0 ? 'import.otherAssignees' : 'actions.assignedTo')}
-          description={t('import.oneNameALine')}
-          value={others}
-          onChange={setOthers}
-          multiline
-          rows={2}
-        />
-        <DateField
-          label={t('actions.dueDate')}
-          value={task.due}
-          onChange={(due) => setTask({ ...task, due })}
-        />
-      </div>
-    </Dialog>
+      <TextField
+        label={t('import.role.action')}
+        value={task.text}
+        onChange={(text) => setTask({ ...task, text })}
+        multiline
+        autoFocus
+      />
+      {props.people.length > 0 && (
+        <fieldset className={styles.people}>
+          <legend>{t('actions.assignedTo')}</legend>
+          {props.people.map(({ name }) => (
+            <Checkbox
+              key={name}
+              label={name}
+              checked={assignees.includes(name)}
+              onChange={(on) =>
+                setTask({
+                  ...task,
+                  assignees: on ? [...assignees, name] : assignees.filter((one) => one !== name),
+                })
+              }
+            />
+          ))}
+        </fieldset>
+      )}
+      <TextField
+        label={t(props.people.length > 0 ? 'import.otherAssignees' : 'actions.assignedTo')}
+        description={t('import.oneNameALine')}
+        value={others}
+        onChange={setOthers}
+        multiline
+        rows={2}
+      />
+      <DateField
+        label={t('actions.dueDate')}
+        value={task.due}
+        onChange={(due) => setTask({ ...task, due })}
+      />
+    </EditDialog>
   );
 }

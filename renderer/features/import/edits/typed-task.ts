@@ -3,8 +3,7 @@
 import type { ActionId, NewId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
 import { BLANK_PERSON } from '../../../../shared/domain/people/blank-person.ts';
-import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
-import { linesIn, plainText } from '../../../../shared/domain/registers/registers.ts';
+import { linesIn } from '../../../../shared/domain/registers/registers.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { mapItems } from '../../../../shared/domain/versions/said.ts';
 import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
@@ -12,36 +11,26 @@ import { nameKey } from '../../../../shared/import/recognise/people/names.ts';
 import { countRecord } from '../../../../shared/import/report/count-record.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { mapBlocks } from '../../../../shared/text/map-blocks.ts';
-import type { ActionItemNode, LineNode, RichDoc } from '../../../../shared/text/rich-text.ts';
+import type { ActionItemNode, RichDoc } from '../../../../shared/text/rich-text.ts';
+import { placeOf, targetAt } from './places.ts';
 import { holds } from './typed-people.ts';
+import type { TypedWords } from './typed-words.ts';
 
-export interface TypedTask {
-  /** The words of the line that it is about, and its place among the lines that have them: ids do not outlast a reading. */
-  readonly line: { readonly words: string; readonly index: number; readonly count: number };
-  /** That line is a decision or a motion, and the task is added to it. */
-  readonly isNew: boolean;
-  readonly text: string;
+/** Where its place is a decision, the task is added below that. */
+export interface TypedTask extends TypedWords {
   readonly assignees: readonly string[];
   readonly due: CalendarDate | null;
 }
 
-const linesOf = ({ days }: MeetingRecord): LineNode[] =>
-  agendaItems(days).flatMap(({ prep, minutes }) => [...linesIn(prep), ...linesIn(minutes)]);
-const wordsOf = (line: LineNode): string =>
-  plainText(line.type === 'actionItem' ? line.content.slice(0, 1) : [line]);
-const linesLike = (record: MeetingRecord, words: string, isNew: boolean): LineNode[] =>
-  linesOf(record).filter((line) => (line.type !== 'actionItem') === isNew && wordsOf(line) === words);
-
 /** What the form for the line with this id starts with. */
 export function taskOf(record: MeetingRecord, id: string): TypedTask | undefined {
-  const line = linesOf(record).find(({ attrs }) => attrs.id === id);
-  if (!line) return undefined;
-  const [words, task] = [wordsOf(line), line.type === 'actionItem' ? line.attrs : undefined];
-  const alike = linesLike(record, words, !task);
+  const place = placeOf(record, id);
+  if (!place) return undefined;
+  const line = targetAt(record, place)?.line;
+  const task = line?.type === 'actionItem' ? line.attrs : undefined;
   return {
-    line: { words, index: alike.indexOf(line), count: alike.length },
-    isNew: !task,
-    text: words,
+    place,
+    text: place.words,
     assignees: record.people.flatMap(({ id, name }) => (task?.assignees.includes(id) ? name : [])),
     due: task?.due ?? null,
   };
@@ -53,9 +42,8 @@ export function withTask(
   task: TypedTask,
   newId: NewId,
 ): ImportedMeeting | null {
-  const alike = linesLike(record, task.line.words, task.isNew);
-  const line = alike[task.line.index];
-  if (!line || alike.length !== task.line.count) return null;
+  const line = targetAt(record, task.place)?.line;
+  if (!line) return null;
   const chosen = task.assignees.map((name): Person => {
     const [fuller, second] = record.people.filter((one) => holds(one.name, name));
     const known =
@@ -97,7 +85,7 @@ export function withTask(
       report.findings
         .filter(
           ({ reason, text }) =>
-            old && reason.key === `import.finding.${name}` && text.includes(task.line.words),
+            old && reason.key === `import.finding.${name}` && text.includes(task.place.words),
         )
         .sort((a, b) => a.text.length - b.text.length)[0],
   );
@@ -108,7 +96,7 @@ export function withTask(
 
 /** Unchanged words keep their links and emphasis. */
 function taskNode(
-  { text, due }: TypedTask,
+  { place, text, due }: TypedTask,
   assignees: PersonId[],
   old: ActionItemNode | undefined,
   newId: NewId,
@@ -119,7 +107,7 @@ function taskNode(
     type: 'actionItem',
     attrs: { ...(old?.attrs ?? blank), assignees, helpers, due },
     content:
-      old && wordsOf(old) === text
+      old && place.words === text
         ? old.content
         : [{ type: 'paragraph', content: [{ type: 'text', text }] }, ...(old?.content.slice(1) ?? [])],
   };

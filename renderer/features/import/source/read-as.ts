@@ -10,6 +10,7 @@ import { findDates } from '../../../../shared/import/recognise/dates/dates.ts';
 import { datesOf } from '../../../../shared/import/recognise/dates/read-dates.ts';
 import { type Finding, isLeftOut } from '../../../../shared/import/report/fidelity-report.ts';
 import type { Role } from '../../../../shared/import/tree/corrected.ts';
+import type { Place } from '../edits/places.ts';
 
 export type LineKind = Role | 'heading' | 'skipped';
 
@@ -31,10 +32,11 @@ const LONGEST_PREFIX = 24;
 // i18n-ignore: kinds of readings
 const HEADINGS = ['section', 'label', 'column heading', 'day'];
 
-/** By the lines' ids. A line that is missing is plain text. */
+/** By the lines' ids. A line that is missing is plain text. `reworded` have words that the result no longer has. */
 export function readAs(
   lines: readonly CorrectedLine[],
   meetings: readonly ImportedMeeting[],
+  reworded: readonly Place[] = [],
 ): ReadonlyMap<string, readonly LineKind[]> {
   const kinds = new Map<string, readonly LineKind[]>(
     lines.flatMap(({ id, roles }) => (roles.length > 0 ? [[id, roles]] : [])),
@@ -75,6 +77,7 @@ export function readAs(
     add(best, kind);
   };
 
+  for (const { words, kind } of reworded) claim(words, kind);
   for (const { record, report } of meetings) {
     const { actions, decisions, motions } = collectRegisters(record);
     claim(record.meta.title, 'title');

@@ -17,6 +17,7 @@ import { Segmented } from '../../../ui/controls/segmented.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { shortcutKey } from '../../../ui/keyboard/bind-keys.ts';
+import type { Place } from '../edits/places.ts';
 import { findingText } from '../finding-text.ts';
 import { readAs } from './read-as.ts';
 import { piecesIn, type Scope, scopesOf, withPiece } from './scopes.ts';
@@ -27,6 +28,7 @@ import { SourceList } from './source-list.tsx';
 export interface SourcePaneProps {
   readonly lines: readonly CorrectedLine[];
   readonly meetings: readonly ImportedMeeting[];
+  readonly reworded: readonly Place[];
   readonly selection: Selection;
   readonly hasOtherFiles: boolean;
   /** A narrow window shows nothing else. */
@@ -38,9 +40,9 @@ export interface SourcePaneProps {
 }
 
 export function SourcePane(props: SourcePaneProps) {
-  const { lines, meetings, selection, onUndo } = props;
+  const { lines, meetings, reworded, selection, onUndo } = props;
   const hint = useId();
-  const kinds = useMemo(() => readAs(lines, meetings), [lines, meetings]);
+  const kinds = useMemo(() => readAs(lines, meetings, reworded), [lines, meetings, reworded]);
   const [choice, setChoice] = useState<{ of: Selection['ids']; scope: Scope } | null>(null);
   const [inAllFiles, setInAllFiles] = useState(false);
   const selected = lines.filter(({ id }) => selection.ids.has(Number(id)));

@@ -29,7 +29,7 @@ const [NAME_BEFORE, NAME_AFTER] = [
   new RegExp(`^${NAME}`, 'u'),
 ];
 const MOVER = [
-  /\b(?:moved|made|proposed|motion(?:ed)?(?: to [^,.;]{1,60}?)?|gestellt|proposée?|propuest[oa])(?: by:?| von| par| por) |\b(?:mover|moved|proposer|proposed): |\bon motion of /i,
+  /\b(?:moved|made|proposed|motion(?:ed)?(?: to [^,.;]{1,60}?)?|gestellt|proposée?|propuest[oa])(?: by:?| von| par| por) |\b(?:mover|moved|proposer|proposed): |\bon motion of |\ba propuesta de /i,
   /\b(?:move[ds]|propose[ds]|motion(?:ed|s)|(?:made|makes) (?:a|the) motion|stellt den antrag)\b/i,
 ] as const;
 const SECONDER = [
@@ -38,7 +38,7 @@ const SECONDER = [
 ] as const;
 const PAIR = new RegExp(`\\((${NAME}) ?/ ?(${NAME})\\)`, 'u');
 const FORMULA =
-  /\b(?:a|the|it|this|that|was|and|by|on|duly|made|motion\w*|move[drs]|propose[dsr]|second\w*|2nd|supported|carried|passed|unanimously|all in favou?r|gestellt|unterstützt|von|proposée|appuyée|par|propuesta|secundada|por)\b|\P{L}/giu;
+  /\b(?:a|the|it|this|that|was|and|by|on|duly|made|motion\w*|move[drs]|propose[dsr]|second\w*|2nd|supported|carried|passed|unanimously|all in favou?r|gestellt|unterstützt|von|proposée|appuyée|par|propuesta(?: de)?|secundada|por)\b|\P{L}/giu;
 
 /** What may be put to a vote without being a motion, or leave an office to another candidate. */
 export const PROPOSAL: RegExp =
@@ -88,7 +88,7 @@ function personAt(sentence: string, [passive, active]: readonly [RegExp, RegExp]
     / (?:second(?:e[dr])?|moved|motion|carried|passed|approved|adopt\w*|that|and|all|unanimous\w*)\b.*|(?<=\p{L}{2}|\d)\.$/iu,
     '',
   );
-  return /^(?:It|He|She|They|We|I|This|These|The|Both|All|Two|Motion|Amendments?|Minutes|TB[ACD])\b/.test(
+  return /^(?:It|He|She|They|We|I|This|These|The|Both|All|Two|By|Motion|Amendments?|Minutes|TB[ACD])\b/.test(
     bare ?? '',
   )
     ? undefined

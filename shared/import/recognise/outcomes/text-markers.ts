@@ -26,7 +26,7 @@ const DECORATED = /^([\u{1F3A0}-\u{1F44C}\u{1F450}-\u{1F52F}]\uFE0F? )(\p{L}.*)/
 const REMARK = new RegExp(`^\\[(${SIMPLE_KINDS.join('|')})\\] `);
 /** In capitals a label needs no colon: "ACTION on Ann to call", "DECISION to wait". */
 const LOUD_ACTION =
-  /^\s*(?:ACTION(?: ITEM)?(?: on| for| ?[–—-])? (?=.*\p{Ll})|(?:Action|TODO|Aufgabe) (?:on |for |für )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/.]+(?:(?:,| and| &)? \p{Lu}[\p{L}.]+){0,3}: ))/u;
+  /^\s*(?:ACTION(?: ITEM)?(?: on| for| ?[–—-])? (?=.*\p{Ll})|(?:Action|TODO\d*|Aufgabe) (?:on |for |für )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/.]+(?:(?:,| and| &)? \p{Lu}[\p{L}.]+){0,3}: ))/u;
 const LOUD_DECISION = /^\s*(?:DECISION|DECIDED|(?:FURTHER )?RESOLVED|AGREED)(?:,| -)? (?=.*\p{Ll})/u;
 /** Scribes' shorthand: capitals only, "d: " and "ai: " are words of running text. */
 const SHORT = /^\s*D\d{0,3}\s*:\s+/;

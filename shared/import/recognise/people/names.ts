@@ -33,7 +33,7 @@ export function looksLikeName(text: string, single = false): boolean {
   if (text.length > LONGEST_NAME || NOBODY.test(text)) return false;
   if (isUserName(text)) return true;
   const words = text.split(' ');
-  const capitals = words.filter((word) => /^["“(]?\p{Lu}[\p{L}\p{M}'’.-]*[)"”]?$/u.test(word));
+  const capitals = words.filter((word) => /^["“(]?\p{Lu}[\p{L}\p{M}'’.‐‑-]*[)"”]?$/u.test(word));
   const others = words.filter((word) => !capitals.includes(word));
   return (
     words.length <= 6 &&

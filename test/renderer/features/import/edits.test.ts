@@ -1,9 +1,17 @@
 import { expect, test } from 'vitest';
-import { type Edit, findingKey, meetingKeys } from '../../../../renderer/features/import/edits/edits.ts';
+import {
+  type Edit,
+  findingKey,
+  meetingKeys,
+  rewordedBy,
+} from '../../../../renderer/features/import/edits/edits.ts';
+import { placeOf } from '../../../../renderer/features/import/edits/places.ts';
 import { taskOf } from '../../../../renderer/features/import/edits/typed-task.ts';
 import { readCorrected } from '../../../../renderer/features/import/read-corrected.ts';
+import { readAs } from '../../../../renderer/features/import/source/read-as.ts';
 import { ok } from '../../../../shared/base/result.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
+import { changedFrom } from '../../../../shared/domain/voting/motions.ts';
 import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
 import { importDocument, summaryOf } from '../../../shared/import/documents.ts';
 import { countingIds } from '../../../shared/import/import-fixture.ts';
@@ -131,4 +139,31 @@ test('a respelt councillor keeps their task, and a task of somebody taken off th
   const renamed = (name: string) => read(text, typed('text', ['Cllr Cy Dunn']), typed('attendees', [name]));
   expect(summaryOf(await renamed('Cyril Dunn')).actions).toEqual(['open Cyril Dunn: sweep | null']);
   expect(warnings(await renamed('Sid Marsh'), 'stillNamed')).toMatchObject([{ text: 'Cllr Cy Dunn' }]);
+});
+
+test('a topic is renamed, and a reworded motion keeps its vote and its mover', async () => {
+  const text = `${HEAD}Proposed by Ann, seconded by Bo. Carried 5-2.`;
+  const first = await read(text);
+  const [old] = collectRegisters(first.record).motions;
+  const reword = (id = '', words = '') =>
+    typed('text', [], { words: { place: placeOf(first.record, id), text: words } });
+  const edits = [reword(old?.item, 'Tiles'), reword(old?.motion.attrs.id, 'Buy tiles')];
+  const result = await read(text, ...edits);
+  expect(readAs(result.lines ?? [], [result], edits.flatMap(rewordedBy))).toEqual(
+    readAs(first.lines ?? [], [first]),
+  );
+  expect(summaryOf(result)).toMatchObject({ items: ['Tiles'], decisions: ['Buy tiles'] });
+  const attrs = collectRegisters(result.record).motions[0]?.motion.attrs;
+  expect(attrs).toMatchObject({ mover: result.record.people[0]?.id, result: { count: { yes: 5, no: 2 } } });
+  expect(changedFrom(attrs?.result ?? null, 'Buy tiles')).toBe('');
+  expect([first, result].map((one) => warnings(one, 'motionWording').length)).toEqual([1, 0]);
+});
+
+test('turning several false topics into text brings out no others', async () => {
+  const bold = ['Rent', 'Heat', 'Light'].map((name) => `**${name}**`);
+  const leads = ['Oak', 'Elm', 'Ash', 'Yew'].map((name) => `**${name}:** it grows well.`);
+  const text = HEAD.replace('## Roof', [...bold, ...leads].join('\n\n'));
+  expect(summaryOf(await read(text, { role: 'text', by: 'id', values: ['4', '5', '6'] })).items).toEqual([
+    'Notes',
+  ]);
 });

@@ -1,0 +1,44 @@
+// The name of a topic, or the wording of a decision or a motion, as the user typed it in the review. Pure.
+
+import { mapItems } from '../../../../shared/domain/versions/said.ts';
+import { asVoted } from '../../../../shared/domain/voting/motions.ts';
+import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
+import { mapBlocks } from '../../../../shared/text/map-blocks.ts';
+import type { RichBlock } from '../../../../shared/text/rich-text.ts';
+import { type Place, targetAt } from './places.ts';
+
+export interface TypedWords {
+  readonly place: Place;
+  readonly text: string;
+}
+
+const ANSWERED = /\.(?:oddTopic|motionWording)$/;
+
+/** `null` where other corrections have changed its place. */
+export function withWords(
+  { record, report }: ImportedMeeting,
+  { place, text }: TypedWords,
+): ImportedMeeting | null {
+  const target = targetAt(record, place);
+  if (!target) return null;
+  const content = [{ type: 'text', text }] as const;
+  const reword = (block: RichBlock): RichBlock => {
+    if (block !== target.line) return block;
+    if (block.type !== 'motion') return block.type === 'decision' ? { ...block, content } : block;
+    // These are the words that were voted on, and no later change of them.
+    const result = block.attrs.result && { ...block.attrs.result, wording: asVoted(text) };
+    return { ...block, content, attrs: { ...block.attrs, result } };
+  };
+  const answered = report.findings.filter((one) => ANSWERED.test(one.reason.key) && one.text === place.words)[
+    place.index
+  ];
+  return {
+    record: mapItems(record, (item) => ({
+      ...item,
+      title: item.id === target.id ? text : item.title,
+      prep: mapBlocks(item.prep, reword),
+      minutes: mapBlocks(item.minutes, reword),
+    })),
+    report: { ...report, findings: report.findings.filter((one) => one !== answered) },
+  };
+}

@@ -1,0 +1,27 @@
+import { useState } from 'react';
+import { t } from '../../../../shared/i18n/translate.ts';
+import { oneLine } from '../../../../shared/import/tree/html-text.ts';
+import { TextField } from '../../../ui/controls/text-field.tsx';
+import { EditDialog } from './edit-dialog.tsx';
+import type { Place } from './places.ts';
+import type { TypedWords } from './typed-words.ts';
+
+export function WordsDialog(props: {
+  readonly place: Place;
+  readonly onSave: (words: TypedWords) => void;
+  readonly onClose: () => void;
+}) {
+  const { place } = props;
+  const [typed, setTyped] = useState(place.words);
+  const text = oneLine(typed);
+  return (
+    <EditDialog
+      title={t('import.editWords')}
+      canSave={text !== ''}
+      onSave={() => text !== place.words && props.onSave({ place, text })}
+      onClose={props.onClose}
+    >
+      <TextField label={t('import.role.text')} value={typed} onChange={setTyped} multiline autoFocus />
+    </EditDialog>
+  );
+}
