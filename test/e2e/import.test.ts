@@ -178,6 +178,10 @@ test("next week's file starts a series with last week's, and closes its task", a
   await page.getByRole('link', { name: 'Monday 5 May' }).waitFor();
   const open = page.getByRole('region', { name: 'Open tasks' }).getByRole('button', { name: /^Task:/ });
   await expect.poll(() => open.allTextContents()).toEqual(['sweep']);
+  await goHome();
+  await choose({ 'c.md': minutes(1, '') });
+  await page.getByRole('checkbox', { name: /^Add this meeting to the series/ }).press('Space');
+  await page.getByText(/^The series already has later meetings/).waitFor();
 });
 
 test('splits a transcript among the items, moves it by an offset, and finds its words', async () => {

@@ -19,6 +19,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { useSubmit } from '../../ui/use-submit.ts';
 import { suggestionOf } from './apply-suggestion.ts';
+import { EarlierNotice } from './archive/earlier-notice.tsx';
 import { linkRepeatedTasks } from './archive/link-tasks.ts';
 import { type Asking, DateOrderQuestion, DateQuestion } from './date-questions.tsx';
 import { FindingsList } from './findings-list.tsx';
@@ -136,6 +137,9 @@ export function ImportReview(props: {
           >
             {t('import.alreadyHave')}
           </Strip>
+        )}
+        {opened.kind === 'page' && (
+          <EarlierNotice series={record.meta.series} siblings={props.siblings} records={[record]} />
         )}
         {disputedTitles(record).length > 0 && (
           <Strip tone="warn" boxed role="status" className={styles.notice}>

@@ -49,7 +49,7 @@ const CORRECTIONS = v.array(
     task: v.optional(
       v.object({
         ...WORDS,
-        assignees: v.array(v.string()),
+        assignees: v.optional(v.array(v.string())),
         due: v.nullable(v.custom<CalendarDate>(isCalendarDate)),
       }),
     ),

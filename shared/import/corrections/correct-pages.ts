@@ -103,7 +103,10 @@ export function correctPages(
     const row = cells.filter((one) => held.get(one.id)?.[0]?.role !== 'text');
     const around = {
       assignee: row.find(isAssignee)?.text ?? '',
-      due: row.find(({ cell, column = '' }) => !cell?.isHead && columnOf(column) === 'due')?.text ?? '',
+      due:
+        row.find(
+          ({ cell, column = '' }) => !cell?.isHead && (columnOf(column) === 'due' || /^when$/i.test(column)),
+        )?.text ?? '',
       row: row.map((one) => one.text),
       above: above.slice(0, -1),
       commonWords,

@@ -72,7 +72,7 @@ test('Correcting an import', async () => {
   await checkScreen(page, 'review-corrected', NAMES);
   const edit = page.getByRole('button', { name: t('import.editTask') });
   await edit.press('Enter');
-  await page.getByRole('dialog').getByRole('textbox').nth(1).fill(own('Dora Marsh'));
+  await page.getByRole('dialog').getByRole('textbox').last().fill(own('Dora Marsh'));
   await checkScreen(page, 'review-task', NAMES);
   await byRole(page, 'button', 'common.save').click();
   await page.getByRole('main').getByText(own('Dora Marsh')).waitFor();

@@ -450,6 +450,11 @@ test.each([
   'correct the invoice dated 2 October 2025',
   'list those who joined after 1 May 2026',
   'postpone the AGM until 4 June',
+  'keep the shed closed until 4 June',
+  'list entries received by 1 March',
+  'chase the invoice that was due 1 March',
+  'confirm the AGM date: 2026-06-04',
+  'list those who joined before 1 March 2025',
   'move the AGM to 4 June 2026',
   'send the minutes of 4 February 2026',
 ])('the date in the task to %s is no due date', (words) => {
@@ -509,4 +514,23 @@ test('a label in a table is no mover, and a numbered label has an assignee', () 
   const text = `${HEAD + TOPICS}| Moved By | AL |\n|-|-|\n| Seconded By | BE |\n\nTODO1 for Ann: oil it`;
   expect(everybody(text)).toEqual(['Ann Lee', 'Bo Ek']);
   expect(summary(text).actions).toEqual(['open Ann Lee: oil it | null']);
+});
+
+test.each([
+  ['oil it by 3 March', 'oil it | 2026-03-03'],
+  ['oil it by 5 May or else by 12 May', 'oil it by 5 May or else by 12 May | 2026-05-12'],
+])('the task to %s', (words, task) => {
+  expect(summary(`${HEAD + TOPICS}Action: Bo to ${words}`).actions).toEqual([`open Bo Ek: ${task}`]);
+});
+
+test('a sheet of tasks gives no date for the meeting, and may cancel one', () => {
+  const result = importText('tasks.csv', 'Task,Owner,Due,Status\nOil it,Ann Lee,2026-11-20,Cancelled');
+  expect(result.report.findings.map(({ kind }) => kind)).toContain('no-date');
+  expect(summaryOf(result).actions).toEqual([expect.stringMatching(/^cancelled Ann Lee: Oil it/)]);
+});
+
+test('a section on another day is reported', () => {
+  const text =
+    '# Retreat\n\n## Board meeting, 8 March 2026\n\nPresent: Ann Lee\n\n### Van\n\n## Workshop, 9 March 2026\n\n### Oars';
+  expect(doubts(text)).toContain('otherDate');
 });

@@ -21,14 +21,9 @@ import { SkippedFiles } from '../skipped-files.tsx';
 import { useDuplicates } from '../use-duplicates.ts';
 import type { ReadFile } from '../use-reading.ts';
 import { ArchiveRow } from './archive-row.tsx';
+import { EarlierNotice } from './earlier-notice.tsx';
 import { FileReview } from './file-review.tsx';
-import {
-  type ArchiveEntry,
-  archiveEntries,
-  importArchive,
-  suggestSeries,
-  unrelatedEntries,
-} from './import-archive.ts';
+import { archiveEntries, importArchive, suggestSeries, unrelatedEntries } from './import-archive.ts';
 
 export interface ArchiveReviewProps {
   readonly files: readonly ReadFile[];
@@ -37,9 +32,6 @@ export interface ArchiveReviewProps {
   /** Returns what Undo calls. */
   readonly onImported: (series: string) => () => void;
 }
-
-/** With the name, since the same files may be chosen again in another order. */
-const choiceKey = ({ source, key }: ArchiveEntry): string => `${source.name}/${key}`;
 
 export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveReviewProps) {
   const services = useServices();
@@ -66,7 +58,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   useEffect(() => () => running.current?.abort(), []);
 
   const chosen = entries.filter(
-    (entry, index) => choices[choiceKey(entry)] ?? !(entry.isRepeat || duplicates?.[index]),
+    (entry, index) => choices[entry.label] ?? !(entry.isRepeat || duplicates?.[index]),
   );
   const unrelated = others.filter((entry) => chosen.includes(entry));
   const undated = chosen.filter(({ opened }) => opened.report.findings.some(isDateQuestion));
@@ -127,7 +119,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   const isReady = chosen.length > 0 && undated.length === 0 && duplicates !== null && !asking.isBusy;
   const skipUndated = (): void =>
     choose({
-      choices: { ...choices, ...Object.fromEntries(undated.map((entry) => [choiceKey(entry), false])) },
+      choices: { ...choices, ...Object.fromEntries(undated.map((entry) => [entry.label, false])) },
     });
   return (
     <ImportPage
@@ -152,6 +144,10 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
               {t('import.duplicatesSkipped')}{' '}
               {entries.some(({ sharesFile }) => sharesFile) && t('import.sharedOriginal')}
             </p>
+            <EarlierNotice
+              series={series.trim()}
+              records={chosen.flatMap(({ opened }) => (opened.kind === 'page' ? opened.record : []))}
+            />
             {undated.length > 0 && (
               <Strip
                 tone="warn"
@@ -177,7 +173,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
                   isDuplicate={duplicates?.[index] !== undefined}
                   hasFocus={entry.key === lastViewed}
                   onReview={() => go(path, { state: { reviewed: entry.key } })}
-                  onChosen={(isChosen) => choose({ choices: { ...choices, [choiceKey(entry)]: isChosen } })}
+                  onChosen={(isChosen) => choose({ choices: { ...choices, [entry.label]: isChosen } })}
                 />
               ))}
             </ul>

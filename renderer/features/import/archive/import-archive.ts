@@ -1,5 +1,6 @@
 // Many meetings imported as one step: all of them, or none.
 
+import { groupBy } from '../../../../shared/base/group-by.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
@@ -17,6 +18,8 @@ import { linkRepeatedTasks } from './link-tasks.ts';
 export interface ArchiveEntry extends Candidate {
   /** Stays the same when the files are read again. */
   readonly key: string;
+  /** Stays the same when they are chosen again in another order, too. */
+  readonly label: string;
   /** Its file also holds other meetings. The file is not attached then: sharing one meeting would share them all. */
   readonly sharesFile: boolean;
   /** An earlier entry has the same title, date and items. */
@@ -25,6 +28,7 @@ export interface ArchiveEntry extends Candidate {
 
 export function archiveEntries(files: readonly ReadFile[]): ArchiveEntry[] {
   const seen = new Set<string>();
+  const byName = groupBy(files, ({ source }) => source.name);
   return files.flatMap(({ source, result }, file) => {
     if (!result.ok) return [];
     const { earlier = [], ...newest } = result.value;
@@ -39,6 +43,7 @@ export function archiveEntries(files: readonly ReadFile[]): ArchiveEntry[] {
       seen.add(identity);
       return {
         key: `${file}/${index}`,
+        label: `${source.name}/${byName.get(source.name)?.findIndex((one) => one.source === source)}/${index}`,
         source,
         opened: { ...newest, ...meeting },
         sharesFile: earlier.length > 0,

@@ -10,25 +10,41 @@ import type { RichBlock } from '../../../../shared/text/rich-text.ts';
 import { readRegisters } from '../../../session/library/read-library.ts';
 import type { Services } from '../../../session/services.tsx';
 
-type OpenTasks = Map<string, { readonly id: ActionId; readonly date: string }>;
+/** The days on which a task was open. */
+interface Span {
+  readonly id: ActionId;
+  from: string;
+  until: string | null;
+  /** False where the meeting in which it arose was deleted. */
+  hasOrigin: boolean;
+}
+
+type Spans = Map<string, readonly Span[]>;
 
 /** In the order given. A line with the words and assignees of a task that its series left open becomes a copy of that task. */
 export async function linkRepeatedTasks(
   { library }: Pick<Services, 'library'>,
   records: readonly MeetingRecord[],
 ): Promise<readonly MeetingRecord[]> {
-  const open: OpenTasks = new Map();
+  const spans: Spans = new Map();
   const stored = records.some(({ meta }) => meta.series !== '')
     ? (await readRegisters(library)).registers
     : [];
-  for (const { id, text, assignees, status, of, origin } of tasksOf(stored))
-    if (!isClosed({ status }))
-      open.set(keyOf(origin.of.series, text, of.people, assignees), { id, date: origin.line.day });
+  for (const { id, text, assignees, status, day, of, origin } of tasksOf(stored)) {
+    const key = keyOf(origin.of.series, text, of.people, assignees);
+    const span = {
+      id,
+      from: origin.line.day,
+      until: isClosed({ status }) ? day : null,
+      hasOrigin: origin.line.carriedFrom === null,
+    };
+    spans.set(key, [...(spans.get(key) ?? []), span]);
+  }
   const linked = new Map(
     records
       .filter(({ meta }) => meta.series !== '')
       .toSorted((a, b) => dateOf(a).localeCompare(dateOf(b)))
-      .map((record) => [record, link(record, open)]),
+      .map((record) => [record, link(record, spans)]),
   );
   return records.map((record) => linked.get(record) ?? record);
 }
@@ -54,22 +70,30 @@ function dateOf({ days }: MeetingRecord): string {
   return days[0]?.date ?? '';
 }
 
-function link(record: MeetingRecord, open: OpenTasks): MeetingRecord {
+function link(record: MeetingRecord, spans: Spans): MeetingRecord {
   const seen = new Set<string>();
   const line = (block: RichBlock): RichBlock => {
     if (block.type !== 'actionItem') return block;
     const { attrs, content } = block;
     const words = plainText(content.slice(0, 1));
     const key = keyOf(record.meta.series, words, record.people, attrs.assignees);
-    const first = open.get(key);
-    // Older minutes say nothing of a task that arose later.
-    if (words.trim() === '' || seen.has(key) || (first && first.date > dateOf(record))) return block;
+    if (words.trim() === '' || seen.has(key)) return block;
     seen.add(key);
-    if (isClosed(attrs)) open.delete(key);
-    else if (!first) open.set(key, { id: attrs.id, date: dateOf(record) });
-    return first
-      ? { ...block, attrs: { ...attrs, id: first.id, carriedFrom: attrs.carriedFrom ?? first.date } }
-      : block;
+    const [date, known] = [dateOf(record), spans.get(key) ?? []];
+    const current = known.findLast(({ from, until }) => from <= date && (until === null || date < until));
+    if (current) {
+      if (isClosed(attrs)) current.until = date;
+      return {
+        ...block,
+        attrs: { ...attrs, id: current.id, carriedFrom: attrs.carriedFrom ?? current.from },
+      };
+    }
+    if (isClosed(attrs)) return block;
+    // Otherwise, older minutes say nothing of a task that arose later.
+    const orphan = known.find(({ from, hasOrigin }) => !hasOrigin && from > date);
+    if (orphan) [orphan.from, orphan.hasOrigin] = [date, true];
+    else spans.set(key, [...known, { id: attrs.id, from: date, until: null, hasOrigin: true }]);
+    return orphan ? { ...block, attrs: { ...attrs, id: orphan.id } } : block;
   };
   return mapItems(record, (item) => ({
     ...item,

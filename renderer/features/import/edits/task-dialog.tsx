@@ -19,12 +19,15 @@ export function TaskDialog(props: {
 }) {
   const [task, setTask] = useState(props.task);
   const [others, setOthers] = useState('');
-  const { assignees } = task;
+  const { assignees = [] } = task;
+  const wasAssigned = ({ name }: Person): number => Number(props.task.assignees?.includes(name));
   const isNew = task.place.kind !== 'action';
   const save = (): void => {
     const names = new Map([...assignees, ...namesIn(others)].map((name) => [nameKey(name), name]));
     const typed = { ...task, text: oneLine(task.text), assignees: [...names.values()] };
-    if (isNew || JSON.stringify(typed) !== JSON.stringify(props.task)) props.onSave(typed);
+    const isSame = typed.assignees.join('\n') === props.task.assignees?.join('\n');
+    if (isNew || JSON.stringify(typed) !== JSON.stringify(props.task))
+      props.onSave(isSame ? { ...typed, assignees: undefined } : typed);
   };
   return (
     <EditDialog
@@ -40,22 +43,29 @@ export function TaskDialog(props: {
         multiline
         autoFocus
       />
+      <DateField
+        label={t('actions.dueDate')}
+        value={task.due}
+        onChange={(due) => setTask({ ...task, due })}
+      />
       {props.people.length > 0 && (
         <fieldset className={styles.people}>
           <legend>{t('actions.assignedTo')}</legend>
-          {props.people.map(({ name }) => (
-            <Checkbox
-              key={name}
-              label={name}
-              checked={assignees.includes(name)}
-              onChange={(on) =>
-                setTask({
-                  ...task,
-                  assignees: on ? [...assignees, name] : assignees.filter((one) => one !== name),
-                })
-              }
-            />
-          ))}
+          {props.people
+            .toSorted((a, b) => wasAssigned(b) - wasAssigned(a))
+            .map(({ name }) => (
+              <Checkbox
+                key={name}
+                label={name}
+                checked={assignees.includes(name)}
+                onChange={(on) =>
+                  setTask({
+                    ...task,
+                    assignees: on ? [...assignees, name] : assignees.filter((one) => one !== name),
+                  })
+                }
+              />
+            ))}
         </fieldset>
       )}
       <TextField
@@ -65,11 +75,6 @@ export function TaskDialog(props: {
         onChange={setOthers}
         multiline
         rows={2}
-      />
-      <DateField
-        label={t('actions.dueDate')}
-        value={task.due}
-        onChange={(due) => setTask({ ...task, due })}
       />
     </EditDialog>
   );

@@ -18,7 +18,8 @@ import type { TypedWords } from './typed-words.ts';
 
 /** Where its place is a decision, the task is added below that. */
 export interface TypedTask extends TypedWords {
-  readonly assignees: readonly string[];
+  /** Missing where they stay as they are read. */
+  readonly assignees?: readonly string[] | undefined;
   readonly due: CalendarDate | null;
 }
 
@@ -44,7 +45,7 @@ export function withTask(
 ): ImportedMeeting | null {
   const line = targetAt(record, task.place)?.line;
   if (!line) return null;
-  const chosen = task.assignees.map((name): Person => {
+  const chosen = (task.assignees ?? taskOf(record, line.attrs.id)?.assignees ?? []).map((name): Person => {
     const [fuller, second] = record.people.filter((one) => holds(one.name, name));
     const known =
       record.people.find((one) => nameKey(one.name) === nameKey(name)) ?? (second ? undefined : fuller);

@@ -5,6 +5,7 @@ import { type MessageKey, message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import type { PagePart } from '../../tree/page.ts';
 import { numberedLines, partText } from '../../tree/sections.ts';
+import { findHeader } from '../columns.ts';
 import { markerOf } from '../outcomes/text-markers.ts';
 import type { Placed, PlacedPage } from '../placed-part.ts';
 import { calendarDate, findDates, type ResolveDate, withoutDates } from './dates.ts';
@@ -63,7 +64,9 @@ function firstLines(parts: readonly PagePart[]): { line: number; text: string }[
 
 /** Among the first lines, whatever they were read as: "Date: 4 May 2026", "Minutes of 4 May 2026", or a date alone. */
 function inHead({ page, resolve }: PlacedPage): Candidate[] {
-  return firstLines(page.parts.slice(0, 8)).flatMap(({ line, text }) => {
+  return firstLines(
+    page.parts.slice(0, 8).filter((part) => part.kind !== 'table' || !findHeader(part)?.includes('due')),
+  ).flatMap(({ line, text }) => {
     const date = (OWN_DATE.test(text) || isDateLine(text)) && datesOf(text, resolve).first;
     return date ? [{ date, line, text }] : [];
   });
@@ -130,7 +133,15 @@ export function reportOtherDates(
     (isStamp || parts.filter(({ part }) => part.line < dated.line).length > 10)
   )
     report.find('date', dated.line, partText(dated), message('import.finding.dateFromLine'));
-  for (const { date, line, text } of [...stated, ...others, ...loose.filter(({ doubt }) => !doubt)]) {
+  const sections = parts.flatMap((one) =>
+    'role' in one && one.role === 'block' ? inName(one.part.text) : [],
+  );
+  for (const { date, line, text } of [
+    ...stated,
+    ...sections,
+    ...others,
+    ...loose.filter(({ doubt }) => !doubt),
+  ]) {
     if (usedDate && !known.has(date))
       report.find('date', line, text, message('import.finding.otherDate', { otherDate: date, usedDate }));
     known.add(date);

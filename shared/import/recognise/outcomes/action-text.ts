@@ -1,6 +1,7 @@
 // The grammar of action items in running text: "Names — what is to be done. 16 Mar 2020 Update: how it went". Takes one line
 // apart into assignees, helpers, text, due date and remarks. Knows no people: who is known is asked of `isKnown`.
 
+import { addDays } from '../../../domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../domain/time.ts';
 import { oneLine } from '../../tree/html-text.ts';
 import { calendarDate, findDates, type ResolveDate, UNRESOLVED, type WrittenDate } from '../dates/dates.ts';
@@ -41,7 +42,7 @@ const GOES_ON = /^(?:, \p{Ll}| (?!Update\b)\p{L})/u;
 const NEEDS_MORE = / (?:is|are|was|were|be|on|for|before|around|the|ist|sind|am|est|sont|le|es|el) $/;
 /** The date says what the task is about. */
 const NOT_DUE =
-  / (?:of|to|from|since|after|and|or|dated|end(?:ing|ed)|starting|beginning|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off)\b.* until $/i;
+  / (?:of|to|from|since|after|and|or|dated|end(?:ing|ed)|starting|beginning|effective|vom|seit|ab|du|depuis|(?<!antes )del|desde) $|\b(?:postpone|defer|extend|delay|put off|keep|leave|hold)\b.* until $|\b(?:was due|were due|(?:received|joined) (?:by|before)|(?<!due |target )date:) $/i;
 
 export function readActionText(line: string, context: ActionContext, given?: Head): ActionText {
   if (line.length > LONGEST_LINE) return { ...UNREAD, to: line.length };
@@ -136,16 +137,17 @@ function dueAt(line: string, from: number, date: WrittenDate, meeting: CalendarD
   const isInSentence =
     !WORD.test(left) ||
     NEEDS_MORE.test(left) ||
+    (/ or /.test(left) && findDates(left).length > 0) ||
     (word !== null && GOES_ON.test(after) && !STATUS_WORDS.test(after.trimStart()));
   return { start, end, date: value, named: date.named, isInSentence };
 }
 
-/** "by 16 March" said in December is next year's. */
+/** "by 16 March" said in December is next year's. One of the last weeks is overdue. */
 function nextDate(date: WrittenDate, meeting: CalendarDate | null): CalendarDate | null {
   if (meeting === null) return null;
   const year = Number(meeting.slice(0, 4));
-  const same = calendarDate(date, year);
-  return same !== null && same >= meeting ? same : calendarDate(date, year + 1);
+  const dates = [year - 1, year, year + 1].map((one) => calendarDate(date, one));
+  return dates.find((one) => one !== null && one >= addDays(meeting, -60)) ?? null;
 }
 
 /** What follows the date, without the dash, label or parentheses around it. */

@@ -169,7 +169,7 @@ function rowNodes(row: PageRow, header: Columns | null, isAction: boolean, repor
   const owners = isAction && names.every(isPersonal) ? `@${names.join(', @')}` : cell(who);
   const hasMark =
     markerOf(cell(text)) !== null || row.cells[text]?.nodes.some((node) => isElement(node, 'input'));
-  return [
+  const nodes = [
     textNode(hasMark ? '' : isAction ? (isDone ? '☑ ' : MARKS.actions) : MARKS.decisions),
     textNode(cell(who) === '' ? '' : `${owners} — `),
     ...linesWithin(row.cells[text]?.nodes ?? [], row.line).flatMap(({ nodes }, i) =>
@@ -180,4 +180,5 @@ function rowNodes(row: PageRow, header: Columns | null, isAction: boolean, repor
       others.length === 0 ? '' : `${isAction ? '' : ' —'} ${others.map((one) => one.text).join('; ')}`,
     ),
   ].filter((node) => node.type === 'element' || node.text !== '');
+  return isAction && /^(?:cancell?ed|dropped)$/i.test(cell(state)) ? [element('s', nodes, row.line)] : nodes;
 }

@@ -167,3 +167,15 @@ test('turning several false topics into text brings out no others', async () => 
     'Notes',
   ]);
 });
+
+test('a task whose words were edited follows a name that is split later', async () => {
+  const text = `${HEAD.replace('Bo Ek', 'Bo Ek Cy Orr')}Action: Bo to sweep`;
+  const edit = change(await read(text), 0, { text: 'mop', assignees: undefined });
+  const result = await read(
+    text,
+    edit,
+    typed('text', ['Bo Ek Cy Orr']),
+    typed('attendees', ['Bo Ek', 'Cy Orr']),
+  );
+  expect(summaryOf(result).actions).toEqual(['open Bo Ek: mop | null']);
+});

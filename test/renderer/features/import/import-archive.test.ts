@@ -190,3 +190,38 @@ test('a meeting with another title stays out of the suggested series', async () 
   const records = await Promise.all(made.map((id) => services.library.read(id)));
   expect(records.map(({ meta }) => meta.series)).toEqual(['Choir', 'Choir', '']);
 });
+
+test('a week that is imported late, or again, repeats no task', async () => {
+  testPage();
+  const { services, tasks } = await startDesk('2027-03-26');
+  const newId = countingIds('week');
+  const add = async (day: number) => {
+    const text = `# Garden minutes, ${day} March 2027\n\n## Shed\n\n- [${day === 15 ? 'x' : ' '}] @Tom fix the gate`;
+    const source = { name: 'a.md', bytes: new TextEncoder().encode(text) };
+    const value = await importDocument(source.name, source.bytes, { newId });
+    const options = {
+      series: 'Garden',
+      timeZone: null,
+      signal: new AbortController().signal,
+      onProgress() {},
+    };
+    return (
+      await importArchive(
+        services as Services,
+        archiveEntries([{ source, result: { ok: true, value } }]),
+        options,
+      )
+    ).made;
+  };
+  const states = async () =>
+    (await tasks()).map(({ status, origin }) => `${origin.line.day} ${status}`).sort();
+  const first = await add(1);
+  await add(15);
+  await add(8);
+  expect(await states()).toEqual(['2027-03-01 done']);
+  await services.library.remove(...first);
+  await add(1);
+  expect(await states()).toEqual(['2027-03-01 done']);
+  await add(22);
+  expect(await states()).toEqual(['2027-03-01 done', '2027-03-22 open']);
+});
