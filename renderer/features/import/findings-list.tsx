@@ -60,6 +60,7 @@ export function FindingsList(props: FindingsListProps) {
           <CircleCheck /> {t('import.noIssues')}
         </p>
       )}
+      {props.source && <p className={styles.how}>{t('import.compareHint')}</p>}
       {groups.map((group) => (
         <section key={group.id} className={styles.group}>
           <h3>

@@ -78,9 +78,9 @@ export function correctPages(
     const last = pieces.filter(({ role, to }) => isOutcome(role) && to === first.text.length);
     const goesOn = joined.has(id) ? [] : [...outcomes, ...last.map(({ role }) => role)];
     const list = goesOn.length > 0 ? listOf(first, all, held) : [];
-    const more = (list.length > 0 || goesOn.length === 0 ? list : wrappedLines(first, all, held)).filter(
-      (one) => !parts.get(one.id)?.length,
-    );
+    const below = list.length > 0 || goesOn.length === 0 ? list : wrappedLines(first, all, held);
+    const stop = below.findIndex((one) => parts.get(one.id)?.length);
+    const more = stop < 0 ? below : below.slice(0, stop);
     for (const one of more) joined.set(one.id, goesOn);
     const nodes = [
       ...written,

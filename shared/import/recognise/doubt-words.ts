@@ -50,7 +50,7 @@ export const LABEL: RegExp =
 export const FORMALITY: RegExp =
   /order|open|welcome|agenda|adjourn|clos|other|aob|begru|sonstig|divers|varios/;
 export const DETAIL: RegExp =
-  /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|^(?:attendees|visitors|present)$|\bseconded\b|^meeting minutes\b.*\d{4}$/;
+  /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|^(?:attendees|visitors|present|meeting)$|\bseconded\b|^meeting minutes\b.*\d{4}$/;
 export const MORE_PEOPLE: RegExp =
   /^(?!to |.*: \d+$)(?:\S+ ){0,2}(?:attendees|(?:directors|trustees|observers)(?=$)|attendance|participants|rol[le] call|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
 /** Names alone, or several after any label. */

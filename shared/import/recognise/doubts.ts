@@ -229,7 +229,11 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
     if (unread) warn(unread, text, line);
     const isList = words.MORE_PEOPLE.test(key) && lines[i + 1]?.zone !== 'attendees';
     const isNames = isList ? !known.has(text.split(' ').at(-1) ?? '') : followsList && words.NAMES.test(text);
-    const isTitle = goesOn || (isLabel && zone === 'agenda') || words.USUAL_TOPIC.test(key);
+    const isTitle =
+      goesOn ||
+      /^\d\d?[.)] \p{Lu}{4,} \p{Lu}{2}/u.test(text) ||
+      (isLabel && zone === 'agenda') ||
+      words.USUAL_TOPIC.test(key);
     if (words.TASK_HEADING.test(key) && (isTopic || !hasTasks))
       warn('import.finding.unreadAction', text, line);
     else if (isNames && !known.has(text)) warn('import.finding.unreadNames', text, line);

@@ -39,6 +39,7 @@ export const NEAR = 3;
 /** "Bo moved to approve" has its wording elsewhere. */
 const BARE_APPROVAL =
   /\bto (?:approve|accept|adopt)(?: it| this)?(?:[,.;]| and |$)|\b(?:the|this) (?:\w+ )?(?:motion|resolution|above)\b/i;
+const VOTED = /\b(?:approved|adopted|carried|passed|elected|unanimous\w*)\b/i;
 
 interface Sentence {
   readonly from: number;
@@ -94,6 +95,8 @@ export function continues(draft: Draft, said: MotionText, sentence: string, { me
   // A decision is complete without a motion, so shared words are not enough there.
   const isAlike = draft.blocks.at(-1)?.type !== 'decision' && shareOf(sentence, draft) > 0.2;
   const isSame = !said.hasWording || BARE_APPROVAL.test(sentence) || isAlike;
+  const hasOwnVote = draft.isDecided && VOTED.test(plainText(draft.blocks.slice(-1)));
+  if (hasOwnVote && (said.hasWording || draft.distance > 1)) return false;
   if (draft.isMarked) return isSame && said.label === 0 && draft.distance <= NEAR;
   if (said.label > 0) return !draft.hasWording && draft.verdicts.length === 0;
   if (draft.verdicts.length > 0) return !said.hasWording && !draft.mover && draft.distance === 1;
@@ -107,6 +110,8 @@ export function continues(draft: Draft, said: MotionText, sentence: string, { me
 /** An amendment stays text, and its vote is not the motion's. Quorum's own amendments hold the whole new wording. */
 export function isAmendment(draft: Draft, sentence: string, said: MotionText | null): boolean {
   if (isSettled(draft) || /as amended|(?:main|original|amended) motion/i.test(sentence)) return false;
+  // What nobody moved cannot be amended: "Motion to amend the rules" is a motion of its own.
+  if (draft.blocks.at(-1)?.type === 'decision' && said && !draft.mover && !draft.seconder) return false;
   const isMoved = AMENDMENT.test(sentence) || (said !== null && /\bamend/i.test(sentence));
   if (/\b(?:instead|stattdessen)\b/i.test(sentence)) draft.amendment ??= 'closed';
   if (!isMoved && draft.amendment !== 'open') return false;

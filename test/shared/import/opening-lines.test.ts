@@ -66,3 +66,17 @@ test('a heading below other lines is not certainly the title', () => {
 test('somebody who is missing is absent', () => {
   expect(read(`${TITLE} / ## Attendees / Ann Lee / Missing: Bo Ek (exam)`).absent).toEqual(['Bo Ek']);
 });
+
+test.each([
+  ['Present: Ann Lee, Bo Ek Absent: Cy Orr; Di Fox', ['Cy Orr', 'Di Fox']],
+  ['Present: Ann Lee-Moderator, Bo Ek-Clerk', []],
+])('those present and absent in %j', (list, absent) => {
+  expect(read(`${TITLE} / ${list}`)).toMatchObject({ people: ['Ann Lee', 'Bo Ek'], absent });
+});
+
+test.each([
+  ['oddTopic', '## Meeting / Start: 5:00 PM'],
+  ['unreadTopic', '3\\. ADOPTION OF THE ACCOUNTS - for the spring.'],
+])('%s is reported for %j among the topics', (key, tail) => {
+  expect(read(`${TITLE} / ${PRESENT}`, tail).warnings).toContain(key);
+});

@@ -16,7 +16,7 @@ const SENTENCE_END =
 const LABEL =
   /^(?:\(?\d{1,2}[.)] )?(?:motion|antrag|moción)(?: #?[\d./-]{1,12})? ?(?:[:–—] ?|- |$|M\d+[b-z]* )/i;
 const MOTION =
-  /^motion (?:to|that|by)\b|\bmotion (?:was |is )?(?:duly )?(?:made|moved)\b|\b(?:made|makes|offered) (?:a|the) motion|\bon (?:a )?motion (?:by|of|from|duly)|\bmotioned\b|^(?:it was )?moved(?: by|:| that)|^that .{3,200} be \w+ed\b|stellt den antrag/i;
+  /^motion (?:to|that|by)\b|\bmotion (?:was |is )?(?:duly )?(?:made|moved)\b|\b(?:made|makes|offered|introduced) (?:a|the) motion|\bon (?:a )?motion (?:by|of|from|duly)|\bmotioned\b|^(?:it was )?moved(?: by|:| that)|^that .{3,200} be \w+ed\b|stellt den antrag/i;
 /** These are motions only where a known person moves, or somebody seconds. */
 const MOVES = /\b(?:move[ds]|motions) (?:that|to (?!the |an? |another |new |next )(?=\p{Ll}))/u;
 const BARE_MOVER = /^(?:move[dr]:?|proposer:|proposed:)(?: \S+){1,3}$|^\S+(?: \S+)? moved$/i;
@@ -30,7 +30,7 @@ const [NAME_BEFORE, NAME_AFTER] = [
 ];
 const MOVER = [
   /\b(?:moved|made|proposed|motion(?:ed)?(?: to [^,.;]{1,60}?)?|gestellt|proposée?|propuest[oa])(?: by:?| von| par| por) |\b(?:mover|moved|proposer|proposed): |\bon motion of |\ba propuesta de /i,
-  /\b(?:move[ds]|propose[ds]|motion(?:ed|s)|(?:made|makes) (?:a|the) motion|stellt den antrag)\b/i,
+  /\b(?:move[ds]|propose[ds]|motion(?:ed|s)|(?:made|makes|introduced) (?:a|the) motion|stellt den antrag)\b/i,
 ] as const;
 const SECONDER = [
   /\b(?:second(?:ed|er)?|2nd|supported|unterstützt|appuyée?|secundad[oa])(?: by:?|:| von| par| por) /i,
@@ -88,7 +88,7 @@ function personAt(sentence: string, [passive, active]: readonly [RegExp, RegExp]
     / (?:second(?:e[dr])?|moved|motion|carried|passed|approved|adopt\w*|that|and|all|unanimous\w*)\b.*|(?<=\p{L}{2}|\d)\.$/iu,
     '',
   );
-  return /^(?:It|He|She|They|We|I|This|These|The|Both|All|Two|By|Motion|Amendments?|Minutes|TB[ACD])\b/.test(
+  return /^(?:It|He|She|They|We|I|This|These|The|Both|All|Two|By|Already|Duly|Motion|Amendments?|Minutes|TB[ACD])\b/.test(
     bare ?? '',
   )
     ? undefined

@@ -4,7 +4,7 @@ import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { firstLine } from '../../tree/first-line.ts';
 import { isBlank, isList, textOf } from '../../tree/html-text.ts';
 import { element, type HtmlNode } from '../../tree/html-tree.ts';
-import { joinLines, linesWithin, type NodeLine, withoutHead } from '../../tree/lines.ts';
+import { joinLines, linesWithin, type NodeLine, splitHead, withoutHead } from '../../tree/lines.ts';
 import type { PageRow, PageTable } from '../../tree/page.ts';
 import { type BodyPart, bodyLines } from '../../tree/sections.ts';
 import { textNode } from '../agenda/agenda-draft.ts';
@@ -41,7 +41,7 @@ interface Label {
 /** A label alone in its line covers the lines after it for as long as they fit. Parts without labels stay whole. */
 export function placeLabelled(body: readonly BodyPart[], context: LabelContext): Placed[] {
   const { zone, under, report } = context;
-  const split = body.map((part) => bodyLines([part]));
+  const split = body.map((part) => bodyLines([part]).flatMap(splitAtAbsent));
   let open: { readonly label: Label; last?: NodeLine } | null = null;
   const seen = new Set<Zone>();
   let gap = 0;
@@ -102,6 +102,15 @@ export function placeLabelled(body: readonly BodyPart[], context: LabelContext):
       }),
     );
   });
+}
+
+/** "Present: Ann Lee Absent: Bo Ek" is two lists. */
+function splitAtAbsent(line: NodeLine): NodeLine[] {
+  const head = /^[^:]{1,40}: .{1,2000}? (?=(?:Absent|Apologies|Excused|Regrets): )/i.exec(
+    textOf(line.nodes),
+  )?.[0];
+  const isTwo = head && !line.listed && labelOf(line)?.zone === 'attendees';
+  return isTwo ? splitHead(line.nodes, head).map((nodes) => ({ ...line, nodes })) : [line];
 }
 
 function applies(label: Label, line: NodeLine, next: NodeLine | undefined, around: Zone): boolean {

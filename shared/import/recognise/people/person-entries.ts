@@ -39,7 +39,8 @@ const CHECKED = new RegExp(`^${CHECK}`, 'u');
 const AND = /(?:^| )(?:and|und|et|y|&) (?![^(]*\))/;
 /** As in "Ann Lee (chair) Bo Ek". */
 const AND_OR_NO_COMMA = new RegExp(`${AND.source}|(?<=\\)) (?=\\p{Lu}\\S* \\p{Lu})`, 'u');
-const AFTER_NAME = /\s-|-+\s|\s@|[(,;:–—<[|/]/;
+const AFTER_NAME =
+  /\s-|-+\s|-(?=Chair|Clerk|Moderator|President|Secretary|Treasurer|Member)|\s@|[(,;:–—<[|/]/;
 
 /** True for a line of names, and for one that says there are none. */
 export function listsPeople(line: NodeLine): boolean {

@@ -115,3 +115,22 @@ test('earlier corrections are not worked through again', async () => {
   await corrected(LIST, steps.slice(0, 2), known);
   expect(await corrected(LIST, steps, known)).toEqual({ ...whole, reads: 2 });
 });
+
+test('a wrapped decision does not jump over a line with a marked sentence', async () => {
+  const text = `${HEAD}## Roof\n\nWe offer $750, but it is too\n\nlate for us. Ann will reply proposing\n\nthis deal.`;
+  const { decisions } = await corrected(text, [
+    { role: 'action', by: 'part', values: ['6:13-37'] },
+    ['decision', 'We offer'],
+  ]);
+  expect(decisions).toEqual(['We offer $750, but it is too']);
+});
+
+test.each([
+  'Ann Lee introduced a motion to buy tiles. The motion was seconded by Bo and passed unanimously.',
+  'A motion to approve the tiles was made. The motion was seconded by Bo and passed unanimously.',
+  'Motion to amend rule 2. Moved by Ann, seconded by Bo. Carried.',
+  'Ann moved the above motion on tiles, seconded by Bo. Carried.',
+])('a marked decision with its own vote leaves the next motion alone: %s', async (motion) => {
+  const text = `${HEAD}## Roof\n\nThe nominees were approved unanimously.\n\n${motion}`;
+  expect((await corrected(text, [['decision', 'The nominees']])).decisions).toHaveLength(2);
+});
