@@ -20,7 +20,7 @@ export interface Draft {
   hasWording: boolean;
   /** The user gave its wording. */
   isMarked?: boolean;
-  /** The user marked it as a decision. */
+  /** The user marked it as a decision; false where they marked it as a motion. */
   isDecided?: boolean;
   /** Something else has been proposed since, so a verdict has to name the motion. */
   hasRival?: boolean;
@@ -72,7 +72,8 @@ export function isSettled({ verdicts }: Draft): boolean {
 /** After a bare vote, a resolution states its result. After "Carried" it is another matter, unless it repeats the motion. */
 export function isResolutionOf(draft: Draft, block: RichBlock, label: string): boolean {
   const motion = draft.blocks.at(-1);
-  if (motion?.type === 'decision' || draft.isMarked || (draft.isDecided && draft.hasWording)) return false;
+  if (motion?.type === 'decision' || draft.isMarked || (draft.isDecided !== undefined && draft.hasWording))
+    return false;
   const isFormal = /^\W*(?:it was |be it )?(?:res|rés|beschl)/i.test(label);
   if (isFormal && !(draft.hasWording && isSettled(draft))) return true;
   if (draft.verdicts.some(({ outcome }) => outcome && outcome !== 'carried')) return false;

@@ -59,7 +59,7 @@ export function createMotionReader(context: TextContext): MotionReader {
     const wording = end === 0 ? [] : [worded(isPlain ? line : sliceInline(line, 0, end), at, isPlain)];
     const rest = isPlain || end === undefined ? [] : read(sliceInline(line, end), at);
     const own = drafts.length > count ? drafts.slice(count) : [before];
-    for (const draft of own) if (draft && isDecision) draft.isDecided = true;
+    for (const draft of own) if (draft) draft.isDecided ||= isDecision;
     return [...wording, ...asBlocks(rest)];
   }
 
