@@ -34,7 +34,9 @@ export function looseSiblings(all: ListedSeries['meetings'], { meta, days }: Mee
     alike.some(({ firstDay }) => firstDay === days[0]?.date) ||
     listSeries(all).some(({ name }) => name.toLowerCase() === wanted);
   if (wanted === '' || meta.series !== '' || isTaken) return [];
-  return alike.flatMap((one) => (isLoose(one) && one.series === '' && one.minutes === 'draft' ? one.id : []));
+  return alike.flatMap((one) =>
+    isLoose(one) && one.series === '' && ['none', 'draft'].includes(one.minutes) ? one.id : [],
+  );
 }
 
 /** Once the user has chosen it, `children` gets the meeting with the series, and the meetings that are to join too. */

@@ -6,7 +6,7 @@ import {
   suggestSeries,
   unrelatedEntries,
 } from '../../../../renderer/features/import/archive/import-archive.ts';
-import { likelySeries } from '../../../../renderer/features/import/archive/series-offer.tsx';
+import { likelySeries, looseSiblings } from '../../../../renderer/features/import/archive/series-offer.tsx';
 import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
 import { rescueTasks } from '../../../../renderer/session/series/rescue-tasks.ts';
@@ -224,4 +224,19 @@ test('a week that is imported late, or again, repeats no task', async () => {
   expect(await states()).toEqual(['2027-03-01 done']);
   await add(22);
   expect(await states()).toEqual(['2027-03-01 done', '2027-03-22 open']);
+});
+
+test('a new series takes meetings with or without minutes, unless they are published', async () => {
+  const { add, library } = await clubDesk();
+  await add(5);
+  const all = await listMeetings(library);
+  const next = weekly('2025-05-07', { title: 'Rowing club, 7 May 2025' });
+  const counts = (['none', 'draft', 'published'] as const).map(
+    (minutes) =>
+      looseSiblings(
+        all.map((one) => ({ ...one, series: '', minutes })),
+        next,
+      ).length,
+  );
+  expect(counts).toEqual([1, 1, 0]);
 });
