@@ -162,7 +162,7 @@ function outcomesByItem(record: MeetingRecord, namesOf: NamesOf): ReadonlyMap<st
       who: namesOf(attrs.assignees),
       detail: [
         attrs.due && t('actions.dueOn', { date: formatDate(attrs.due, 'long') }),
-        (attrs.status === 'done' || attrs.status === 'cancelled') && t(`common.status.${attrs.status}`),
+        attrs.status !== 'open' && t(`common.status.${attrs.status}`),
       ]
         .filter(Boolean)
         .join(' · '),

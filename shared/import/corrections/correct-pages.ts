@@ -6,6 +6,7 @@ import type { MessageKey } from '../../i18n/message.ts';
 import { isConfidentialCopy, splitMarkedRows } from '../confidential-copy.ts';
 import { textNode } from '../recognise/agenda/agenda-draft.ts';
 import { datesOf } from '../recognise/dates/read-dates.ts';
+import { NO_OUTCOME } from '../recognise/outcomes/text-markers.ts';
 import { labelOf } from '../recognise/outline/label-lines.ts';
 import { personEntries } from '../recognise/people/person-entries.ts';
 import { columnOf } from '../recognise/vocabulary.ts';
@@ -170,7 +171,9 @@ function markOf({ role, by, values }: Correction, source: SourceLine, nodes: rea
   if (!isPeople(role)) {
     const typed = values.find((value) => by === 'text' && value.endsWith(':') && text.startsWith(value));
     const label = typed ?? /^[-–—•*]+ ?(?=\p{L})/u.exec(text)?.[0] ?? '';
-    return isLeadIn(text) ? { ...mark, role: 'text' } : { ...mark, label };
+    return isLeadIn(text) || (by !== 'id' && NO_OUTCOME.test(text))
+      ? { ...mark, role: 'text' }
+      : { ...mark, label };
   }
   const label = labelOf({ nodes })?.text ?? '';
   const value = [marked(withoutHead(nodes, label), line, mark)];

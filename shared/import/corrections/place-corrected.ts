@@ -3,11 +3,13 @@
 import { contentOf } from '../recognise/agenda/part-content.ts';
 import { headerOf } from '../recognise/columns.ts';
 import { markTable } from '../recognise/outcomes/read-outcomes.ts';
+import { markerOf } from '../recognise/outcomes/text-markers.ts';
 import { findTitle, type TitledPage } from '../recognise/outline/find-title.ts';
 import { type Placed, placedText } from '../recognise/placed-part.ts';
+import { columnOf } from '../recognise/vocabulary.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { isElement, textOf } from '../tree/html-text.ts';
-import { element } from '../tree/html-tree.ts';
+import { element, type HtmlNode } from '../tree/html-tree.ts';
 import { joinLines, withoutHead } from '../tree/lines.ts';
 import type { Page, PagePart, PageTable } from '../tree/page.ts';
 import { partText, textPart } from '../tree/sections.ts';
@@ -72,8 +74,9 @@ export function placeCorrected(
     const isFact = isPeople(role) || role === 'date';
     const words =
       content.kind === 'table' && isOutcome(role)
-        ? markTable(withoutUnknownHead(content, report), role === 'action', report).map((row) => {
+        ? markRows(content, role === 'action', report).map((row) => {
             const nodes = isElement(row) ? row.children : [];
+            if (nodes.length === 1 && !markerOf(textOf(nodes))) return row;
             // After its tick, a row begins with "Ann — " if it has an assignee.
             const assignee = /^(.+) —$/.exec(textOf(nodes.slice(1, 2)))?.[1] ?? '';
             return marked(nodes, line, { ...corrected, assignee });
@@ -91,10 +94,11 @@ export function placeCorrected(
   });
 }
 
-/** Known headings are needed to read the rows. */
-function withoutUnknownHead(table: PageTable, report: ReportDraft): PageTable {
+/** One known heading is enough to tell its column. */
+function markRows(table: PageTable, isAction: boolean, report: ReportDraft): HtmlNode[] {
   const top = headRow(table);
-  if (!top || headerOf(top)) return table;
+  if (!top || headerOf(top)) return markTable(table, isAction, report);
   for (const { text } of top.cells) report.read(top.line, text, 'column heading');
-  return { ...table, rows: table.rows.slice(1) };
+  const columns = top.cells.map(({ text }) => columnOf(text)).map((one) => (one === 'notes' ? null : one));
+  return markTable({ ...table, rows: table.rows.slice(1) }, isAction, report, columns);
 }

@@ -84,6 +84,7 @@ export function zoneOfTable(table: PageTable, around: Zone | null): Zone | 'labe
   if (has('file') && (has('modified', 'author') || around === 'attachments')) return 'attachments';
   if (has('topic')) {
     if (has('requester') || around === 'proposals') return 'proposals';
+    if (header && !isOutcomes && hasTasksOfTopics(header)) return 'agenda';
     if (has('due', 'assignee') && !has('time')) return 'actions';
     if (isOutcomes) return around;
     if (has('time', 'duration', 'end', 'minutes') || around === 'agenda') return 'agenda';
@@ -99,6 +100,11 @@ export function zoneOfTable(table: PageTable, around: Zone | null): Zone | 'labe
   if (startsWithNumbers(table) && (around === 'other' || (titled.length > 2 && !isOutcomes))) return 'agenda';
   if (around === null || around === 'other') return startsWithTimes(table) ? 'agenda' : around;
   return around;
+}
+
+/** In minutes, what was said comes before what is to be done. In a list of tasks, comments follow them. */
+export function hasTasksOfTopics(columns: Columns): boolean {
+  return /topic,.*(?:notes|minutes|decisions),.*action/.test(columns.join());
 }
 
 function isLabelTable(table: PageTable): boolean {

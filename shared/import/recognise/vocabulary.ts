@@ -108,7 +108,7 @@ const COLUMNS = [
   ['action', /^(?:action|tasks?|what needs to be done)$/],
   [
     'assignee',
-    /^(?:assignees?|(?:task )?assigned(?: to)?|(?:who is|person) responsible|responsible person|responsibility|by whom|action by|action owner|persona asignada)$/,
+    /^(?:assignees?|(?:task )?assigned(?: to)?|(?:who is|person) responsible|responsible person|responsibility|by whom|actions? (?:to be taken |required )?by|action owner|persona asignada)$/,
   ],
   ['due', /^(?:due(?: (?:date|by))?|deadlines?|by when)$/],
   ['state', /^(?:state|status|decision|done\??|disposition)$/],

@@ -112,7 +112,8 @@ function statusOf(
 export function notedStatus(notes: readonly (readonly RichInline[])[]): Status {
   const remarks = notes.map(inlineText);
   const to = remarks.map(deferral).find((target) => target !== null);
-  if (to) return { status: 'deferred', deferredTo: to };
+  if (to || remarks.some((remark) => /^(?:deferred|postponed|on hold|vertagt|reporté|aplazad)/i.test(remark)))
+    return { status: 'deferred', deferredTo: to ?? null };
   const started = remarks.some((remark) => /^(?:in progress|started|ongoing|under ?way)\b/i.test(remark));
   return { status: started ? 'in-progress' : 'open', deferredTo: null };
 }

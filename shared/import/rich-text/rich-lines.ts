@@ -6,7 +6,7 @@ import { message } from '../../i18n/message.ts';
 import { simpleLine } from '../../text/line-nodes.ts';
 import type { RichBlock, RichInline } from '../../text/rich-text.ts';
 import { sentenceStarts } from '../recognise/outcomes/motion-text.ts';
-import { IMPLIED_DECISION, markerOf } from '../recognise/outcomes/text-markers.ts';
+import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from '../recognise/outcomes/text-markers.ts';
 import { CODE } from '../recognise/people/names.ts';
 import { actionNode, type TextContext } from './action-node.ts';
 import { sourceOf } from './doubtful-decisions.ts';
@@ -17,7 +17,8 @@ export interface LineContext extends TextContext {
   readonly motions: MotionReader;
 }
 
-const NOTHING = /^(?:(?:none(?: required| taken)?|nil|n\/a|keiner?|aucune?|ningun[oa])\.?)?$/i;
+/** After a check box of a form: "Yes ☐ No", "Regular ☒ Special". */
+const CHOICE = /^(?:yes|no|ja|nein|oui|non|sí|carried|passed|defeated|failed)\.?$|^(?:\S+ ){1,2}[☐☑☒□]/iu;
 const ACTION_MENTION =
   /\bACTIONS?\b(?! ITEMS)|\b(?:[Aa]ction(?: item| point)?|TODO|AP)\s?:|[([]action\b|\btook (?:an|the) action/;
 
@@ -64,7 +65,8 @@ export function lineBlocks(
       names.every(
         (name) => (!isBox && CODE.test(name)) || context.people.isKnown(context.people.meant(name)),
       );
-    if (!marker || (isBox && context.isQuoted) || isOwner || NOTHING.test(text.slice(marker.length))) {
+    const isForm = isBox && (context.isQuoted || CHOICE.test(text.slice(marker?.length)));
+    if (!marker || isForm || isOwner || NO_OUTCOME.test(text.slice(marker.length))) {
       if (isOwner || (!marker && ACTION_MENTION.test(text)))
         context.report.find('action', at, text, message('import.finding.unreadAction'));
       for (const piece of context.motions.read(line, at)) {

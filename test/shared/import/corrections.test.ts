@@ -135,14 +135,14 @@ describe('actions and decisions', () => {
   test('are not the bold first row of a table', async () => {
     const text = `${HEAD}## Roof\n\n<table>${row('<b>Job</b>', '<b>Paint</b>')}${row('Buy tiles', 'red')}</table>`;
     expect(summaryOf(await corrected(text, ['action', 'table', 'Buy'])).actions).toEqual([
-      'open : Buy tiles red | null',
+      'open : Buy tiles | null | red',
     ]);
   });
 
   test('are the rows of a table', async () => {
     const text = `${HEAD}## Roof\n\n<table>${row('Buy tiles', 'red')}${row('Hire a ladder', '')}</table>`;
     expect(summaryOf(await corrected(text, ['action', 'table', 'Buy'])).actions).toEqual([
-      'open : Buy tiles red | null',
+      'open : Buy tiles | null | red',
       'open : Hire a ladder | null',
     ]);
   });

@@ -3,7 +3,15 @@
 import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { filledCells, type PageCell, type PageRow, type PageTable, rowWords } from '../../tree/page.ts';
-import { type Columns, findHeader, guessColumns, headerOf, withLengths, withNumbers } from '../columns.ts';
+import {
+  type Columns,
+  findHeader,
+  guessColumns,
+  hasTasksOfTopics,
+  headerOf,
+  withLengths,
+  withNumbers,
+} from '../columns.ts';
 import { type DayLabel, readDayLabel } from '../dates/day-label.ts';
 import { readTime } from '../dates/times.ts';
 import { namesOf } from '../people/names.ts';
@@ -35,7 +43,7 @@ export function createTableReader(
     let last: ItemDraft | null = null;
     for (const row of table.rows) {
       if (last && continuesItem(row, columns))
-        (last.minutes.length > 0 ? last.minutes : last.notes).push(...rowText(row, columns));
+        (last.minutes.length > 0 ? last.minutes : last.notes).push(...rowText(row, columns, report));
       else last = readRow(row, table) ?? last;
     }
   }
@@ -86,10 +94,11 @@ function headsBlock({ span, head, text }: PageCell, at: number, columns: Columns
   return isAcross && itemKind(text) === 'topic' && readTime(text) === null;
 }
 
-/** In minutes, a row without a number, or with one like "3.1", goes on with the text of the item above it. */
+/** In minutes, a row without a topic, without a number, or with one like "3.1", goes on with the text of the item above it. */
 function continuesItem({ cells }: PageRow, columns: Columns): boolean {
-  if (columns[0] !== 'number' || columns.includes('time') || columns.includes('duration')) return false;
+  if (columns.includes('time') || columns.includes('duration')) return false;
   const topic = cells[columns.indexOf('topic')]?.text ?? '';
+  if (columns[0] !== 'number') return hasTasksOfTopics(columns) && topic === '' && cells[0]?.text === '';
   return /^$|^\d+\.[1-9]\d?\.?$|^\(?[a-z][.)]$/.test(cells[0]?.text ?? '') && /^$|[.!?]$|^.{60}/.test(topic);
 }
 

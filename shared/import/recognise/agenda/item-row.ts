@@ -13,7 +13,8 @@ import { filledCells, type PageCell, type PageRow } from '../../tree/page.ts';
 import type { Columns } from '../columns.ts';
 import { readDayLabel } from '../dates/day-label.ts';
 import { readTime, type WrittenTime } from '../dates/times.ts';
-import { IMPLIED_DECISION, markerOf } from '../outcomes/text-markers.ts';
+import { withTasks } from '../outcomes/outcome-row.ts';
+import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from '../outcomes/text-markers.ts';
 import { namesOf } from '../people/names.ts';
 import { type Column, itemKind } from '../vocabulary.ts';
 import { type ItemDraft, paragraphNode, textNode } from './agenda-draft.ts';
@@ -38,8 +39,9 @@ export interface ItemRow {
   readonly moderators: readonly string[];
 }
 
-export function readItemRow(row: PageRow, context: RowContext): ItemRow {
+export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   const { report } = context;
+  const row = withTasks(given, context.columns, report);
   const cellOf = (column: Column): PageCell | undefined => row.cells[context.columns.indexOf(column)];
   const texts: Pick<ItemDraft, 'notes' | 'prep' | 'minutes'> = { notes: [], prep: [], minutes: [] };
   // "Closed" as a state or an outcome does not close the meeting.
@@ -108,8 +110,10 @@ export function readItemRow(row: PageRow, context: RowContext): ItemRow {
 }
 
 /** A row that is no item of its own. */
-export function rowText(row: PageRow, columns: Columns): HtmlNode[] {
-  return row.cells.flatMap((cell, i) => (cell.text === '' ? [] : cellText(cell, columns[i])));
+export function rowText(row: PageRow, columns: Columns, report: ReportDraft): HtmlNode[] {
+  return withTasks(row, columns, report).cells.flatMap((cell, i) =>
+    cell.text === '' ? [] : cellText(cell, columns[i]),
+  );
 }
 
 /** The time in a cell, which may follow a date. */
@@ -158,7 +162,10 @@ function cellText(cell: PageCell, role: Column | null | undefined): HtmlNode[] {
   if (label === '')
     return cell.nodes.some(hasBlock) ? [...cell.nodes] : [paragraphNode(cell.nodes, cell.line)];
   return linesWithin(cell.nodes, cell.line).map(({ nodes }) =>
-    paragraphNode(markerOf(textOf(nodes)) ? nodes : [textNode(label), ...nodes], cell.line),
+    paragraphNode(
+      markerOf(textOf(nodes)) || NO_OUTCOME.test(textOf(nodes)) ? nodes : [textNode(label), ...nodes],
+      cell.line,
+    ),
   );
 }
 

@@ -31,6 +31,8 @@ export interface ActionText {
 /** A longer line is no action item that anybody wrote, and not worth the time of the patterns below. */
 const LONGEST_LINE = 5000;
 const UNREAD = { assignees: [], helpers: [], from: 0, due: null, notes: [], carriedFrom: null, read: [] };
+/** Divides the words of an action from what is said about it. */
+export const REMARKS = ' — Update: ';
 const WORD = /[\p{L}\p{N}]/u;
 const SENTENCE_END = /(?<![.\s])[.!?)]\s+/g;
 const STATUS_WORDS =
@@ -46,6 +48,12 @@ const NOT_DUE =
 
 export function readActionText(line: string, context: ActionContext, given?: Head): ActionText {
   if (line.length > LONGEST_LINE) return { ...UNREAD, to: line.length };
+  const end = line.indexOf(REMARKS);
+  if (end > (given?.end ?? 0)) {
+    const own = readActionText(line.slice(0, end), context, given);
+    const notes = [...own.notes, { from: end + REMARKS.length, to: line.length }];
+    return { ...own, notes, read: [...own.read, REMARKS] };
+  }
   const head = given ?? readHead(line, context) ?? bracketedHead(line, context);
   // Names alone are the text too.
   const from = WORD.test(line.slice(head.end)) ? head.end : 0;

@@ -15,18 +15,17 @@ import { cleanText } from '../../rich-text/clean-text.ts';
 import { richBlocks } from '../../rich-text/rich-blocks.ts';
 import { cleanNodes, OPEN_MARK } from '../../tree/clean-nodes.ts';
 import { firstLine } from '../../tree/first-line.ts';
-import { isElement, isList, textOf } from '../../tree/html-text.ts';
+import { isList, textOf } from '../../tree/html-text.ts';
 import { element, type HtmlNode } from '../../tree/html-tree.ts';
-import { joinLines, linesWithin, type NodeLine } from '../../tree/lines.ts';
-import type { PageRow, PageTable } from '../../tree/page.ts';
+import { joinLines, type NodeLine } from '../../tree/lines.ts';
+import type { PageTable } from '../../tree/page.ts';
 import { type BodyPart, bodyLines, numberedLines, partText } from '../../tree/sections.ts';
 import { paragraphNode, textNode } from '../agenda/agenda-draft.ts';
 import { type Columns, dataRows, findHeader, zoneOfTable } from '../columns.ts';
-import { isPersonal } from '../people/names.ts';
 import type { Placed } from '../placed-part.ts';
 import { titleKey } from '../title-key.ts';
-import { CLOSING, type Column, zoneOf } from '../vocabulary.ts';
-import { namesIn } from './action-assignees.ts';
+import { CLOSING, zoneOf } from '../vocabulary.ts';
+import { outcomeRow } from './outcome-row.ts';
 import { IMPLIED_DECISION, isDecisionLabel, markerOf } from './text-markers.ts';
 
 const MARKS = { actions: `${OPEN_MARK} `, decisions: IMPLIED_DECISION } as const;
@@ -140,45 +139,15 @@ export function markOutcomes(body: readonly BodyPart[], heading: string, report:
   });
 }
 
-/** Each row as an action item, or as a decision. */
-export function markTable(table: PageTable, isAction: boolean, report: ReportDraft): HtmlNode[] {
-  const header = findHeader(table);
+/** Each row as an action item, or as a decision. `columns` are for a table without known headings. */
+export function markTable(
+  table: PageTable,
+  isAction: boolean,
+  report: ReportDraft,
+  columns: Columns = [],
+): HtmlNode[] {
+  const header = findHeader(table) ?? columns;
   return dataRows(table, report).map((row) =>
-    paragraphNode(rowNodes(row, header, isAction, report), row.line),
+    paragraphNode(outcomeRow(row, header, isAction, report), row.line),
   );
-}
-
-/** A row as the line it would be in a text: tick, names, text, date, remarks. */
-function rowNodes(row: PageRow, header: Columns | null, isAction: boolean, report: ReportDraft): HtmlNode[] {
-  /** The first of these columns that the table has. */
-  const at = (...columns: Column[]): number =>
-    columns.map((column) => header?.indexOf(column) ?? -1).find((index) => index >= 0) ?? -1;
-  const named = at('action', 'actions', 'topic', 'notes');
-  const text = named >= 0 ? named : Number(at('number') === 0);
-  const [who, due, state] = [at('assignee', 'presenter', 'name'), at('due', 'date'), at('state')];
-  const cell = (i: number): string => row.cells[i]?.text ?? '';
-  const isDone = /^(?:done|complete[d]?|closed|finished|yes|x|[✓✔☑])/i.test(cell(state));
-  // Any other state says more than a check box can, and that of a decision may be its verdict.
-  const isTick = isAction && (isDone || /^(?:open|to.?do|no|-?)$/i.test(cell(state)));
-  if (state >= 0 && isTick) report.read(row.line, cell(state), 'state');
-  if (at('number') >= 0) report.read(row.line, cell(at('number')), 'number');
-  const used = [text, who, due, isTick ? state : -1, at('number')];
-  const others = row.cells.filter((one, i) => !used.includes(i) && one.text !== '');
-  // The column says that these are people, whether or not they are on a list.
-  const names = namesIn(cell(who));
-  const owners = isAction && names.every(isPersonal) ? `@${names.join(', @')}` : cell(who);
-  const hasMark =
-    markerOf(cell(text)) !== null || row.cells[text]?.nodes.some((node) => isElement(node, 'input'));
-  const nodes = [
-    textNode(hasMark ? '' : isAction ? (isDone ? '☑ ' : MARKS.actions) : MARKS.decisions),
-    textNode(cell(who) === '' ? '' : `${owners} — `),
-    ...linesWithin(row.cells[text]?.nodes ?? [], row.line).flatMap(({ nodes }, i) =>
-      i === 0 ? nodes : [textNode(' '), ...nodes],
-    ),
-    textNode(cell(due) === '' ? '' : ` (due ${cell(due)})`),
-    textNode(
-      others.length === 0 ? '' : `${isAction ? '' : ' —'} ${others.map((one) => one.text).join('; ')}`,
-    ),
-  ].filter((node) => node.type === 'element' || node.text !== '');
-  return isAction && /^(?:cancell?ed|dropped)$/i.test(cell(state)) ? [element('s', nodes, row.line)] : nodes;
 }

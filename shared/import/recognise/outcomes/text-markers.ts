@@ -13,6 +13,10 @@ export const IMPLIED_DECISION = '[decision] ';
 /** Alone, these emoji only decorate a line. They are ticks in a list of tasks or of people. */
 export const CHECK = '[✔✅]\\uFE0F?';
 
+/** What a form or a cell holds where there is no action or decision. */
+export const NO_OUTCOME: RegExp =
+  /^(?:(?:none(?: required| taken)?|no (?:further )?(?:actions?|decisions?)(?: required| needed)?|nil|n\/?a|keiner?|aucune?|ningun[oa])\.?|[-–—]*)$/i;
+
 const TICK = new RegExp(
   `^\\s*(?:(?<done>[${DONE_MARK}✓🗹]\\uFE0F?|${OPEN_MARK} ${CHECK}|\\[[xX]\\])|(?<open>[${OPEN_MARK}□▢⬜]|\\[ ?\\]))\\s*`,
   'u',

@@ -1,5 +1,6 @@
 // Rolling notes: one document with a dated heading per meeting.
 
+import { groupBy } from '../../../base/group-by.ts';
 import { addDays } from '../../../domain/calendar/zones.ts';
 import type { CalendarDate } from '../../../domain/time.ts';
 import { message } from '../../../i18n/message.ts';
@@ -7,6 +8,7 @@ import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { TooComplex } from '../../tree/html-tree.ts';
 import type { Page, PagePart } from '../../tree/page.ts';
 import { headingPart, numberedLines, partText, textPart } from '../../tree/sections.ts';
+import { headerOf, zoneOfTable } from '../columns.ts';
 import { type ResolveDate, withoutDates } from '../dates/dates.ts';
 import { readDayLabel } from '../dates/day-label.ts';
 import { datesOf, isDateLine } from '../dates/read-dates.ts';
@@ -27,7 +29,7 @@ export function splitSeries(
   untitled: string,
   report: ReportDraft,
 ): Page[] | null {
-  const { parts } = page;
+  const parts = withDatedRows(page.parts, resolve);
   const dated = parts.flatMap((part, index) => {
     const date = announcesNext(parts[index - 1], part) ? null : meetingDate(part, resolve);
     return date === null ? [] : [{ index, date, part, level: part.kind === 'heading' ? part.level : 9 }];
@@ -86,6 +88,36 @@ export function splitSeries(
         parts: [headingPart(title, 1, part.line), ...shared, ...opening, ...below],
       };
     });
+}
+
+/** A log that is one table, with a column of dates, gets a heading for each date. */
+function withDatedRows(parts: readonly PagePart[], resolve: ResolveDate): readonly PagePart[] {
+  const table = parts.at(-1);
+  const above = parts.slice(0, -1).filter((part) => zoneOf(partText(part)) !== 'agenda');
+  if (table?.kind !== 'table' || above.length > 2 || zoneOfTable(table, 'agenda') !== 'agenda') return parts;
+  const [top, ...rows] = table.rows;
+  const columns = (top && headerOf(top)) ?? [];
+  // A timetable may have its days far apart.
+  if (!columns.includes('topic') || columns.includes('time') || columns.includes('duration')) return parts;
+  const at = columns.indexOf('date');
+  let last = '';
+  const days = groupBy(rows, ({ cells }) => {
+    last = datesOf(cells[at]?.text ?? '', resolve).first ?? last;
+    return last;
+  });
+  if (!top || days.has('')) return parts;
+  return above.concat(
+    [...days]
+      .sort(([a], [b]) => a.localeCompare(b))
+      .flatMap(([date, own]) => {
+        const line = own[0]?.line ?? 1;
+        return [
+          headingPart(date, 2, line),
+          headingPart('Agenda', 3, line),
+          { ...table, line, rows: [top, ...own] },
+        ];
+      }),
+  );
 }
 
 /** A date in the line below "Next meeting" is that meeting's, and no beginning of its notes. */

@@ -1,0 +1,81 @@
+// A row of a table as the line that it would be in a text: tick, names, words, due date, remarks.
+
+import type { ReportDraft } from '../../report/fidelity-report.ts';
+import { DONE_MARK, OPEN_MARK } from '../../tree/clean-nodes.ts';
+import { isElement } from '../../tree/html-text.ts';
+import { element, type HtmlNode } from '../../tree/html-tree.ts';
+import { linesWithin } from '../../tree/lines.ts';
+import { type PageRow, pageCell, rowWords } from '../../tree/page.ts';
+import { textNode } from '../agenda/agenda-draft.ts';
+import type { Columns } from '../columns.ts';
+import { isPersonal } from '../people/names.ts';
+import type { Column } from '../vocabulary.ts';
+import { namesIn } from './action-assignees.ts';
+import { REMARKS } from './action-text.ts';
+import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from './text-markers.ts';
+
+const DONE =
+  /^(?:done|completed?|closed|finished|erledigt|fait|terminé|hecho|yes|x|[✓✔☑✅])(?!\p{L}| (?:by|when|once))/iu;
+
+export function outcomeRow(
+  row: PageRow,
+  columns: Columns,
+  isAction: boolean,
+  report: ReportDraft,
+): HtmlNode[] {
+  /** The first of these columns that the table has. */
+  const at = (...wanted: Column[]): number =>
+    wanted.map((one) => columns.indexOf(one)).find((i) => i >= 0) ?? -1;
+  const cell = (i: number): string => row.cells[i]?.text ?? '';
+  const [who, due, state] = [at('assignee', 'presenter', 'name'), at('due', 'date'), at('state')];
+  const named = at('action', 'actions', 'topic', 'notes');
+  const text =
+    named >= 0
+      ? named
+      : Math.max(
+          row.cells.findIndex((_, i) => ![at('number'), who, due].includes(i)),
+          0,
+        );
+  if (NO_OUTCOME.test(cell(text)) && (named >= 0 || cell(text) !== '')) return [textNode(rowWords(row))];
+  const isDone = DONE.test(cell(state));
+  // Any other state says more than a check box can, and that of a decision may be its verdict.
+  const isTick = isAction && (isDone ? /^\S+$/ : /^(?:open|to.?do|no|-?)$/i).test(cell(state));
+  if (isTick) report.read(row.line, cell(state), 'state');
+  report.read(row.line, cell(at('number')), 'number');
+  const others = row.cells.flatMap((one, i) =>
+    [text, who, due, state, at('number')].includes(i) ? [] : one.text,
+  );
+  const remarks = [isTick ? '' : cell(state), ...others].filter(Boolean).join('; ');
+  // The column says that these are people, whether or not they are on a list.
+  const names = namesIn(cell(who));
+  const owners = isAction && names.every(isPersonal) ? `@${names.join(', @')}` : cell(who);
+  const words = row.cells[text]?.nodes ?? [];
+  const hasMark = markerOf(cell(text)) !== null || words.some((node) => isElement(node, 'input'));
+  const nodes = [
+    textNode(hasMark ? '' : isAction ? `${isDone ? DONE_MARK : OPEN_MARK} ` : IMPLIED_DECISION),
+    textNode(cell(who) && `${owners} — `),
+    ...linesWithin(words, row.line).flatMap(({ nodes }, i) => (i === 0 ? nodes : [textNode(' '), ...nodes])),
+    textNode(cell(due) && ` (due ${cell(due)})`),
+    textNode(remarks && (cell(text) && (isAction ? REMARKS : ' — ')) + remarks),
+  ].filter((node) => node.type === 'element' || node.text !== '');
+  return isAction && /^(?:cancell?ed|dropped)$/i.test(cell(state)) ? [element('s', nodes, row.line)] : nodes;
+}
+
+/** In a topic's row, the owner, due date and status after the actions are those of the actions. */
+export function withTasks(row: PageRow, columns: Columns, report: ReportDraft): PageRow {
+  const at = columns.findIndex((one) => one === 'action' || one === 'actions');
+  const own = columns.map((one, i) => i > at && /assignee|presenter|due|state/.test(one ?? ''));
+  const tasks = row.cells[at];
+  if (!tasks || NO_OUTCOME.test(tasks.text) || !own.includes(true)) return row;
+  const cell = (nodes: readonly HtmlNode[] = []) => pageCell(nodes, row.line, false);
+  const lines = linesWithin(tasks.nodes, row.line).map(({ nodes }, index, { length }) => {
+    const cells = row.cells.map((one, i) => {
+      // As many owners as actions: one each.
+      const values = linesWithin(one.nodes, row.line);
+      return cell(i === at ? nodes : !own[i] ? [] : (values.length === length ? values[index] : one)?.nodes);
+    });
+    const named = columns.map((one, i) => (own[i] || i === at ? one : null));
+    return element('p', outcomeRow({ ...row, cells }, named, true, report), row.line);
+  });
+  return { ...row, cells: row.cells.map((one, i) => (i === at ? cell(lines) : own[i] ? cell() : one)) };
+}

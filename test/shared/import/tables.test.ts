@@ -1,0 +1,89 @@
+// Minutes and tasks that are kept in tables and sheets.
+
+import { expect, test } from 'vitest';
+import { importDocument, summaryOf } from './documents.ts';
+
+const HEAD = '# Club minutes\n\nDate: 5 May 2025\n\nPresent: Ann Lee, Bo Ek\n\n## Roof\n\n';
+const sheet = async (...rows: string[]) => summaryOf(await importDocument('a.csv', rows.join('\n')));
+
+test.each([
+  ['Open', 'open', ''],
+  ['Done', 'done', ''],
+  ['Erledigt', 'done', ''],
+  ['Not done', 'open', ' | Not done'],
+  ['Xmas', 'open', ' | Xmas'],
+  ['Complete by June', 'open', ' | Complete by June'],
+  ['In progress', 'in-progress', ' | In progress'],
+  ['Deferred', 'deferred', ' | Deferred'],
+  ['On hold', 'deferred', ' | On hold'],
+  ['Cancelled', 'cancelled', ' | Cancelled'],
+])('a task whose status is "%s" is %s, with or without a due date', async (state, status, note) => {
+  const { actions } = await sheet(
+    'Task,Owner,Due,Status',
+    `Paint,Bo Ek,,${state}`,
+    `Mow,Bo Ek,2025-06-01,${state}`,
+  );
+  expect(actions).toEqual([
+    `${status} Bo Ek: Paint | null${note}`,
+    `${status} Bo Ek: Mow | 2025-06-01${note}`,
+  ]);
+});
+
+test('other cells are a note, and their dates are not due dates', async () => {
+  const { actions } = await sheet(
+    'Task;Owner;Due;Comment;Status',
+    'Paint;Ann Lee;;Asked on 3 May 2025;Deferred',
+    'Mow;Bo Ek;2025-06-01;Asked on 3 May 2025;',
+  );
+  expect(actions).toEqual([
+    'deferred Ann Lee: Paint | null | Deferred; Asked on 3 May 2025',
+    'open Bo Ek: Mow | 2025-06-01 | Asked on 3 May 2025',
+  ]);
+});
+
+test('minutes in a sheet keep their topics, and each task has the owner and date of its row', async () => {
+  expect(
+    await sheet(
+      'Topic,Notes,Action,Owner,Due,Status',
+      'Roof,Leaks,Call the roofer,Ann Lee,2025-06-01,Done',
+      ',,Buy tiles,Bo Ek,,',
+      'Pond,Green,n/a,,,',
+      'Gate,Fine,-,,,',
+    ),
+  ).toMatchObject({
+    items: ['Roof', 'Pond', 'Gate'],
+    actions: ['done Ann Lee: Call the roofer | 2025-06-01', 'open Bo Ek: Buy tiles | null'],
+  });
+});
+
+test.each([
+  [
+    '2025-06-05',
+    [
+      ['2025-06-05', 'Gate'],
+      ['2025-05-05', 'Roof', 'Pond'],
+    ],
+  ],
+  ['2025-05-06', [['2025-05-05', 'Roof', 'Pond', 'Gate']]],
+])('rows of distant dates are separate meetings: %s', async (date, meetings) => {
+  const rows = `Date,Topic,Notes\n2025-05-05,Roof,Leaks\n,Pond,Green\n${date},Gate,Fine`;
+  const read = await importDocument('Club.csv', rows);
+  const all = [read, ...(read.earlier ?? [])].map(summaryOf);
+  expect(all.map(({ date, items }) => [date, ...items])).toEqual(meetings);
+});
+
+test('a table of dates in minutes does not split them', async () => {
+  const table = '|Date|Topic|Speaker|\n|-|-|-|\n|2025-06-05|Bees|Bo Ek|\n|2025-07-05|Ants|Bo Ek|';
+  expect((await importDocument('a.md', HEAD + table)).earlier).toBeUndefined();
+});
+
+test.each([
+  ['column', 'Job'],
+  ['table', 'Job | Actions to be taken by'],
+] as const)('a marked %s has no task in a cell that says there is none', async (by, value) => {
+  const table = '|Job|Actions to be taken by|\n|-|-|\n|Paint|Cy Orr|\n|n/a||\n|None|-|';
+  const read = await importDocument('a.md', HEAD + table, {
+    corrections: [{ role: 'action', by, values: [value] }],
+  });
+  expect(summaryOf(read).actions).toEqual(['open Cy Orr: Paint | null']);
+});
