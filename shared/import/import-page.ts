@@ -41,6 +41,7 @@ import { followed } from './rich-text/corrected-line.ts';
 import { isTooComplex, MAX_NODES } from './tree/html-tree.ts';
 import type { Page } from './tree/page.ts';
 import { partText } from './tree/sections.ts';
+import { unwrapLines } from './tree/unwrap.ts';
 
 export interface PageSource {
   /** File name; its ending says how to read the text where the text itself does not. */
@@ -85,9 +86,9 @@ export function importPage(source: PageSource, options: ImportOptions): Imported
 export function importPages(pages: readonly Page[], name: string, options: ImportOptions): Imported {
   return withinLimits(() => {
     if (pages.some(({ parts }) => parts.length > MOST_PARTS)) return fail(TOO_COMPLEX);
-    const filled = pages.filter(
-      ({ title, parts }) => title !== '' || parts.some((part) => partText(part).trim() !== ''),
-    );
+    const filled = pages
+      .map(unwrapLines)
+      .filter(({ title, parts }) => title !== '' || parts.some((part) => partText(part).trim() !== ''));
     const lifted = new Set<string | undefined>();
     for (;;) {
       const { corrections } = options;

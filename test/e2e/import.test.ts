@@ -164,9 +164,14 @@ test('names the files of a useless archive, and offers a later file the series o
 test("next week's file starts a series with last week's, and closes its task", async () => {
   const minutes = (day: number, state: string): string =>
     `# Choir minutes\n\nDate: ${day} May 2025\n\nPresent: Ann Lee, Bo Ek\n\n## Hall\n\nAction: Bo to pay the rent${state}\n\nAction: Ann to sweep`;
-  await choose({ 'a.md': minutes(5, '') });
+  const first = { 'a.md': minutes(5, '').replace('Ann to', 'Anne Lee will') };
+  await choose(first);
+  await button('Merge with Ann Lee').click();
   await button('Import this meeting').click();
   await page.getByRole('textbox', { name: /Hall/ }).waitFor();
+  await goHome();
+  await choose(first);
+  await button(/^Undo.*Merge with Ann Lee/).waitFor();
   await goHome();
   await choose({ 'b.md': minutes(12, ' - done') });
   await page.getByRole('checkbox', { name: /^Start the series “Choir minutes”/ }).press('Space');

@@ -1,5 +1,6 @@
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { selectLines } from '../../../shared/import/corrections/corrections.ts';
+import type { Suggested } from './edits/apply-suggestion.ts';
 import type { MadeCorrection, ReadFile } from './use-reading.ts';
 
 const LONGEST_EXAMPLE = 40;
@@ -20,12 +21,13 @@ export function elsewhere({ correction, inAllFiles }: MadeCorrection, others: re
 }
 
 export function describe({
-  correction: { role, by, values, task, words: wording, dismissed },
+  correction: { role, by, values, task, words: wording, accepted, dismissed },
   example,
   inAllFiles,
 }: MadeCorrection): string {
   const text = excerpt(example);
   if (wording) return t('import.correction.reworded', { text });
+  if (accepted) return `${suggestionLabel(accepted)}: ${t('import.quoted', { text })}`;
   if (dismissed) return t('import.correction.dismissed', { text });
   if (task)
     return t(task.place.kind !== 'action' ? 'import.correction.taskAdded' : 'import.correction.taskEdited', {
@@ -38,6 +40,11 @@ export function describe({
     more: values.length - 1,
   });
   return inAllFiles ? t('import.correctionInAllFiles', { correction: words }) : words;
+}
+
+export function suggestionLabel({ kind, suggestion = '' }: Suggested): string {
+  if (kind === 'look-alike') return t('import.mergePerson', { name: suggestion });
+  return t(suggestion === 'minutes' ? 'import.moveTo.minutes' : 'import.moveTo.preparation');
 }
 
 export function excerpt(text: string): string {

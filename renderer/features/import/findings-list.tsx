@@ -9,8 +9,8 @@ import type { CorrectedLine } from '../../../shared/import/corrections/correct-p
 import type { Correction } from '../../../shared/import/corrections/corrections.ts';
 import { type Finding, isLeftOut } from '../../../shared/import/report/fidelity-report.ts';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
-import { suggestionOf } from './apply-suggestion.ts';
-import { excerpt } from './correction-words.ts';
+import { excerpt, suggestionLabel } from './correction-words.ts';
+import { suggestionOf } from './edits/apply-suggestion.ts';
 import styles from './import-view.module.css';
 import { type SortedFindings, sameMessage } from './sort-findings.ts';
 import { suggestedMark } from './source/suggested-marks.ts';
@@ -28,16 +28,14 @@ export interface SourceActions {
 
 export interface FindingsListProps {
   readonly sorted: SortedFindings;
-  /** As it was read, without the suggestions that are `applied`. */
   readonly record: MeetingRecord;
   readonly zone?: TimeZone | null;
   /** Questions that come before all else, and how many of them are open. */
   readonly children: ReactNode;
   readonly questions: number;
-  readonly applied?: readonly Finding[];
   /** Given where the time zone is to be asked for. */
   readonly onZone?: ((zone: TimeZone | null) => void) | undefined;
-  readonly onApply?: (finding: Finding) => void;
+  readonly onApply: (finding: Finding) => void;
   readonly source: SourceActions | undefined;
 }
 
@@ -114,8 +112,6 @@ function Findings(props: FindingsListProps & { readonly findings: readonly Findi
 function FindingLine(props: FindingsListProps & { readonly finding: Finding }) {
   const { finding, record, onApply, source } = props;
   const { kind, text, line } = finding;
-  const isApplied = props.applied?.some((one) => one.kind === kind && one.text === text);
-  const suggestion = suggestionOf(finding, record);
   const time = kind === 'time' ? parseClock(finding.suggestion ?? '') : null;
   const place = line === null ? kind === 'structure' && t('common.show') : t('import.line', { line });
   return (
@@ -129,9 +125,15 @@ function FindingLine(props: FindingsListProps & { readonly finding: Finding }) {
         )}
         {line !== null && !source && <span className={styles.line}>{place}</span>}
         {source && <MarkButton findings={[finding]} source={source} />}
-        {!isApplied && suggestion && onApply && (
-          <Button size="sm" onPress={() => onApply(finding)}>
-            {suggestion.label}
+        {suggestionOf(finding, record) && (
+          <Button
+            size="sm"
+            onPress={({ target }) => {
+              focusNext(target);
+              onApply(finding);
+            }}
+          >
+            {suggestionLabel(finding)}
           </Button>
         )}
         {source && kind !== 'correction' && !isLeftOut(finding) && (
@@ -146,11 +148,6 @@ function FindingLine(props: FindingsListProps & { readonly finding: Finding }) {
           />
         )}
       </span>
-      {isApplied && (
-        <span className={styles.message} role="status">
-          {suggestion?.done}
-        </span>
-      )}
       {time !== null && (
         <span className={styles.message}>{t('import.didYouMean', { time: formatClock(time) })}</span>
       )}

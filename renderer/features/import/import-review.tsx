@@ -3,7 +3,6 @@
 
 import { ArrowDownToLine } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { editMeta } from '../../../shared/doc/commands/meeting.ts';
 import { disputedTitles } from '../../../shared/domain/disputes.ts';
 import { canKeepSource } from '../../../shared/domain/files/import-source.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
@@ -11,21 +10,18 @@ import type { MeetingRecord } from '../../../shared/domain/meeting.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
-import { type Finding, isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
+import { isDateQuestion } from '../../../shared/import/report/fidelity-report.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
-import { editStored } from '../../session/library/edit-stored.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { useSubmit } from '../../ui/use-submit.ts';
-import { suggestionOf } from './apply-suggestion.ts';
 import { EarlierNotice } from './archive/earlier-notice.tsx';
-import { linkRepeatedTasks } from './archive/link-tasks.ts';
+import { importArchive } from './archive/import-archive.ts';
 import { type Asking, DateOrderQuestion, DateQuestion } from './date-questions.tsx';
 import { FindingsList } from './findings-list.tsx';
 import { ImportPage } from './import-page.tsx';
 import styles from './import-view.module.css';
-import { makeMeeting } from './make-meeting.ts';
 import { MeetingPreview } from './meeting-preview.tsx';
 import { ReviewPanes } from './review-panes.tsx';
 import { SkippedFiles } from './skipped-files.tsx';
@@ -46,12 +42,8 @@ export function ImportReview(props: {
 }) {
   const { source, opened, asking } = props;
   const services = useServices();
-  const [applied, setApplied] = useState<readonly Finding[]>([]);
   const [timeZone, setZone] = useState<TimeZone | null>(null);
-  const base = applied.reduce(
-    (before, one) => suggestionOf(one, before)?.apply(before) ?? before,
-    opened.record,
-  );
+  const base = opened.record;
   const record: MeetingRecord = { ...base, meta: { ...base.meta, timeZone: base.meta.timeZone ?? timeZone } };
   const duplicates = useDuplicates(useMemo(() => [{ source, opened }], [source, opened]));
   // A file with a history was asked about in the merge step.
@@ -64,18 +56,16 @@ export function ImportReview(props: {
 
   const importIt = () =>
     submit(async () => {
-      for (const id of props.siblings) {
-        const named = await editStored(services)(id, (doc) => {
-          editMeta(doc, { series: record.meta.series });
-          return true;
-        });
-        if (!named.ok) throw new Error(named.error);
-      }
-      const isNewPage = opened.kind === 'page' && !duplicate;
-      const [linked = record] = await linkRepeatedTasks(services, isNewPage ? [record] : []);
-      props.onImported(
-        await makeMeeting(services, { ...opened, record: linked }, source, duplicate !== undefined),
-      );
+      const entry = {
+        key: '',
+        label: '',
+        source,
+        opened: { ...opened, record },
+        sharesFile: false,
+        isRepeat: duplicate !== undefined,
+      };
+      const options = { series: record.meta.series, timeZone: null, joining: props.siblings };
+      for (const id of (await importArchive(services, [entry], options)).made) props.onImported(id);
     });
 
   return (
@@ -97,7 +87,7 @@ export function ImportReview(props: {
         source={source}
         opened={opened}
         asking={asking}
-        findings={(actions) => (
+        findings={(actions, apply) => (
           <FindingsList
             sorted={sorted}
             record={opened.record}
@@ -107,8 +97,7 @@ export function ImportReview(props: {
                 ? setZone
                 : undefined
             }
-            applied={applied}
-            onApply={(finding) => setApplied([...applied, finding])}
+            onApply={apply}
             source={actions}
             questions={questions}
           >

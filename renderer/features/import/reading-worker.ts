@@ -45,6 +45,7 @@ const CORRECTIONS = v.array(
     values: v.array(v.string()),
     meeting: v.optional(v.string()),
     dismissed: v.optional(v.string()),
+    accepted: v.optional(v.object({ kind: v.string(), text: v.string(), suggestion: v.string() })),
     words: v.optional(v.object(WORDS)),
     task: v.optional(
       v.object({

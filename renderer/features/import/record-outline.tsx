@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../shared/base/group-by.ts';
 import { formatClock, formatClockRange, formatDate } from '../../../shared/domain/calendar/display.ts';
+import { instantOf, zoneLabel } from '../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
 import { type DayPlan, planDay } from '../../../shared/domain/plan/plan-times.ts';
@@ -75,6 +76,12 @@ function DayOutline(props: {
       <h3>
         {props.isDated ? formatDate(day.date, 'shortWithYear') : t('import.dateUnconfirmed')}
         {day.title && `, ${day.title}`}
+        {props.zone && (
+          <span className={styles.who}>
+            {' '}
+            · {zoneLabel(props.zone, instantOf(day.date, 12 * 60, props.zone))}
+          </span>
+        )}
       </h3>
       {day.blocks.map((block, i) => (
         <div key={i}>

@@ -38,7 +38,7 @@ export interface ReviewPanesProps {
   readonly others?: readonly ReadFile[];
   readonly children: ReactNode;
   /** `source` is missing where the file has none to show. */
-  readonly findings: (source: SourceActions | undefined) => ReactNode;
+  readonly findings: (source: SourceActions | undefined, apply: (finding: Finding) => void) => ReactNode;
 }
 
 export function ReviewPanes(props: ReviewPanesProps) {
@@ -104,11 +104,13 @@ export function ReviewPanes(props: ReviewPanesProps) {
     source,
     inAllFiles: false,
   });
-  const dismiss = (finding: Finding): void => {
-    const one = edit({ role: 'text', by: 'typed', values: [], dismissed: findingKey(finding) }, finding.text);
+  const answer = (finding: Finding, how: Partial<Edit>): void => {
+    const one = edit({ role: 'text', by: 'typed', values: [], ...how }, finding.text);
     add([one]);
     announce(describe(one));
   };
+  const dismiss = (finding: Finding): void => answer(finding, { dismissed: findingKey(finding) });
+  const apply = (finding: Finding): void => answer(finding, { accepted: finding });
   const openForm = (form: EditForm, id: string): void =>
     form === 'editWords' ? setPlace(placeOf(record, id)) : setTask(taskOf(record, id));
   const details = detailsOf(record, !report.findings.some(isDateQuestion));
@@ -209,7 +211,7 @@ export function ReviewPanes(props: ReviewPanesProps) {
             </ul>
           </section>
         )}
-        {props.findings(lines && { lines, show, correct, dismiss, isBusy: asking.isBusy })}
+        {props.findings(lines && { lines, show, correct, dismiss, isBusy: asking.isBusy }, apply)}
       </aside>
     </div>
   );

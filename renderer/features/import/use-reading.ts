@@ -38,6 +38,7 @@ export interface Answers {
   readonly list?: {
     readonly series?: string;
     readonly takesAll?: boolean;
+    readonly joinsKnown?: boolean;
     readonly choices?: Readonly<Record<string, boolean>>;
   };
 }

@@ -1,7 +1,9 @@
-import { parseHtmlDocument, type TreeBudget } from '../tree/html-tree.ts';
+import { contains, isElement, textOf } from '../tree/html-text.ts';
+import { charactersOf, parseHtmlDocument, type TreeBudget } from '../tree/html-tree.ts';
 import { type Page, partsOf } from '../tree/page.ts';
 import { fromStorage, isConfluenceStorage, storageAsHtml } from './confluence.ts';
 import { readFrontMatter } from './front-matter.ts';
+import { readMarkdownPage } from './markdown-page.ts';
 import { classStyles, withSemanticTags } from './styled-html.ts';
 
 /** An HTML file or a copied piece of one. */
@@ -13,10 +15,23 @@ export function readHtmlPage(text: string, budget: TreeBudget): Page {
     '\n'.repeat(Math.max(front.start - 1, 0)) + text.slice(head.slice(0, front.start).join('\n').length);
   const isStorage = isConfluenceStorage(html);
   const { title, body } = parseHtmlDocument(isStorage ? storageAsHtml(html) : html, budget);
+  const most = textOf(body).length * 0.8;
   return {
     title: front.title || title,
     parts: front.parts.concat(
-      partsOf(withSemanticTags(isStorage ? body.flatMap(fromStorage) : body, classStyles(html)), 1),
+      partsOf(withSemanticTags(isStorage ? body.flatMap(fromStorage) : body, classStyles(html)), 1).flatMap(
+        (part) => {
+          // A page that is hardly more than one preformatted block is plain text.
+          const [block] = part.kind === 'text' ? part.nodes : [];
+          if (
+            !isElement(block, 'pre') ||
+            textOf([block]).length < most ||
+            contains(block, ({ tag }) => /^(?:a|code)$/.test(tag))
+          )
+            return part;
+          return readMarkdownPage('\n'.repeat(block.line - 1) + charactersOf(block), budget, true).parts;
+        },
+      ),
     ),
   };
 }

@@ -59,8 +59,6 @@ export const NAMES: RegExp =
 /** "(Oslo) Bo Ek", "chair. Guests - Bo Ek" */
 export const NAME_IN_REMARK: RegExp =
   /(?:\)\.?|\p{Ll}{3}\.) (?:[^.()]{1,30}[:–-] )?\p{Lu}\p{Ll}+ \p{Lu}\p{Ll}/u;
-export const ORGANISATION: RegExp =
-  / (?:Inc|LL[CP]|Ltd|Limited|Corp\w*|Company|GmbH|Associat\w+|Partners|University|College|Society|Foundation|Police|District|Engineering|Consulting)\b/;
 /** An office or a group in a name, or two names in one. */
 export const ODD_NAME: RegExp =
   /\b(?:Cllrs|Councill?ors?|Chair\w*|President|Secretary|Treasurer|Members?|Present|Guests?|MEMBERS|ABSENT|OBSERVERS|GUESTS|and|und)\b|\p{Ll}{2} \p{Lu}\. \p{Lu}(?<=^\p{Lu}\. .*)|(?:\S+ ){4}|:|\p{Ll} \S*\p{Ll} (?![IV]+$)\p{Lu}{2,}$/u;
@@ -68,4 +66,4 @@ export const ODD_NAME: RegExp =
 export const ANY_MINUTES: RegExp =
   /^(?:\P{L}|\b(?:meeting|minutes|notes|log|of|for|from|the|on|protokoll|sitzung|vom|compte|rendu|reunion|du|de|acta)\b)*$/u;
 export const ODD_TITLE: RegExp =
-  /\.(?:docx?|odt|rtf|pdf|txt|html?|md)$|^[%#=*]+ |^[<{`]|:$| (?:of|the|de|der)$| (?:was|were) |\btemplate\b|^\w+ = |^(?:untitled|page \d|microsoft word)|^(?:chair\w*|secretary|present|date|time|location|vorsitz|datum|lieu|fecha|lugar) ?:/i;
+  /\.(?:docx?|odt|rtf|pdf|txt|html?|md)$|^[%#=*]+ |^[<{`]|:$| (?:of|the|de|der)$| (?:was|were) |\btemplate\b|minutes,? (?:approved|adopted)|^\w+ = |^(?:untitled|page \d|microsoft word)|^(?:chair\w*|secretary|present|date|time|location|vorsitz|datum|lieu|fecha|lugar) ?:/i;

@@ -8,21 +8,25 @@ import type { MessageKey } from '../../i18n/message.ts';
 import type { DefaultTitles } from '../default-titles.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { firstLine } from '../tree/first-line.ts';
-import { contains, textOf } from '../tree/html-text.ts';
+import { contains, isList, textOf } from '../tree/html-text.ts';
 import type { NodeLine } from '../tree/lines.ts';
 import { bodyLines } from '../tree/sections.ts';
 import { topicKey } from './agenda/item-line.ts';
+import { doubtAttendees } from './doubt-people.ts';
 import { doubtTitle, type Warn } from './doubt-title.ts';
 import * as words from './doubt-words.ts';
 import { fold } from './label-key.ts';
 import { namesMeeting } from './outline/find-title.ts';
 import { labelOf, PEOPLE_ZONES } from './outline/label-lines.ts';
-import { BODY, looksLikeName } from './people/names.ts';
 import type { AgendaRole, Placed, PlacedPage } from './placed-part.ts';
 import { type Column, columnOf, zoneOf } from './vocabulary.ts';
 
 type Line = Placed &
-  Pick<NodeLine, 'line' | 'nodes' | 'label'> & { readonly text: string; readonly role?: AgendaRole };
+  Pick<NodeLine, 'line' | 'nodes' | 'label'> & {
+    readonly text: string;
+    readonly role?: AgendaRole;
+    readonly hasList?: boolean;
+  };
 
 /** An item with less text than this, in characters, is unlikely to hide other topics. */
 const LONG_ITEM = 1200;
@@ -53,7 +57,7 @@ const numberOf = ({ label, text }: Line): number =>
 export function reportDoubts(
   record: MeetingRecord,
   placed: PlacedPage,
-  { titles, isMinutes }: { readonly titles: DefaultTitles; readonly isMinutes: boolean },
+  { titles, isMinutes, isPast }: { readonly titles: DefaultTitles } & Record<'isMinutes' | 'isPast', boolean>,
   report: ReportDraft,
 ): void {
   const { page, parts } = placed;
@@ -70,9 +74,9 @@ export function reportDoubts(
   const sizes = items.map(({ prep, minutes }) => plainText(prep).length + plainText(minutes).length);
   const [most, total] = [sizes.reduce((a, b) => Math.max(a, b), 0), sizes.reduce((a, b) => a + b, 0)];
   const isLopsided = most > LONG_ITEM && (most > total * LARGEST_SHARE || (most > 3000 && topics.length < 4));
-  const isList = parts.some(({ zone }) => ['actions', 'decisions', 'proposals'].includes(zone));
+  const isRegister = parts.some(({ zone }) => ['actions', 'decisions', 'proposals'].includes(zone));
 
-  if (topics.length === 0 && (items.length > 0 || isMinutes || !isList)) warn('import.finding.noTopics');
+  if (topics.length === 0 && (items.length > 0 || isMinutes || !isRegister)) warn('import.finding.noTopics');
   else if (isLopsided || items.some(({ title }, i) => title === titles.notes && (sizes[i] ?? 0) > MUCH_TEXT))
     warn('import.finding.longTopic', items[isLopsided ? sizes.indexOf(most) : 0]?.title);
   else if (isMinutes && topics.length === 1) warn('import.finding.oneTopic', topics[0]);
@@ -84,9 +88,26 @@ export function reportDoubts(
   const repeated = lists.find((line, i) => i > 0 && labelOf(line)?.name === labelOf(lists[0] ?? line)?.name);
   if (repeated && record.days.length === 1)
     warn('import.finding.secondList', textOf(repeated.nodes), repeated.line);
+  const lines = parts.flatMap(linesOf);
+  // Without a heading, a number or a column's name, nothing in the document says that a line is a topic.
+  const isDeclared = lines.some(
+    (one) =>
+      one.role === 'item' ||
+      one.role === 'listing' ||
+      (one.zone === 'agenda' &&
+        (numberOf(one) ||
+          /^\d\d?\.?$/.test(one.text) ||
+          columnOf(one.text) === 'topic' ||
+          ('under' in one && zoneOf(String(one.under)) === 'agenda'))),
+  );
+  if (
+    (isMinutes || (isPast && !/agenda/i.test(placed.title + placed.fileName))) &&
+    topics.length > 1 &&
+    !isDeclared
+  )
+    warn('import.finding.listedTopics', topics[0]);
   if (!isMinutes) return;
 
-  const lines = parts.flatMap(linesOf);
   const named = new Map(lines.map((line) => [keyOf(line.text), line]));
   const bare = new Set(items.flatMap(({ kind, title }, i) => (kind === 'topic' && !sizes[i] ? title : [])));
   // The only topic above the attendees is more likely a subtitle.
@@ -144,32 +165,6 @@ function doubtNumbering(lines: readonly Line[], topics: readonly string[], warn:
       warn('import.finding.skippedTopic', line.text, line.line);
 }
 
-function doubtAttendees({ people }: MeetingRecord, lines: readonly Line[], warn: Warn): void {
-  const names = people.flatMap(({ kind, name }) => (kind === 'attendee' ? name : []));
-  if (names.length < 2) warn(names[0] ? 'import.finding.oneAttendee' : 'import.finding.noAttendees');
-  for (const { kind, name, apology } of people)
-    if (kind === 'attendee' && apology !== null) warn('import.finding.presentAndAbsent', name);
-  const isShort = names.map((name) => !name.includes(' '));
-  const hasSurnames = isShort.filter(Boolean).length * 2 < names.length;
-  const isJoined = (name: string): boolean =>
-    /^(?:\p{Lu}\p{Ll}+ ){3}\p{Lu}/u.test(name) && names.some((one) => /^\S+ \S+$/.test(one));
-  const isOffice = (name: string): boolean =>
-    /\d\p{Lu}/u.test(name) || people.some((one) => one.name === name && looksLikeName(one.remark));
-  const lineOf = (name: string) => lines.find(({ text }) => text.includes(name))?.line;
-  for (const [i, name] of names.slice(0, 200).entries())
-    if (
-      words.ODD_NAME.test(name) ||
-      isJoined(name) ||
-      (hasSurnames && isShort[i] && (isShort[i + 1] || isOffice(name)))
-    )
-      warn('import.finding.oddName', name, lineOf(name));
-  for (const { name, remark } of people.filter(({ kind }) => kind !== 'named').slice(0, 200)) {
-    if (words.ORGANISATION.test(name) || BODY.test(name)) warn('import.finding.oddName', name, lineOf(name));
-    // After a missing comma, the next person is part of a remark.
-    if (words.NAME_IN_REMARK.test(remark)) warn('import.finding.unreadNames', remark, lineOf(name));
-  }
-}
-
 function reportLines(lines: Line[], record: MeetingRecord, topics: string[], hasTasks: boolean, warn: Warn) {
   const known = new Set(record.people.flatMap(({ name }) => [name, ...name.split(' ')]));
   const heads = new Set(topics.map(headOf));
@@ -193,16 +188,19 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
     const isLabel =
       words.LABEL.test(text) && same.get(text)?.length === 1 && !zoneOf(text) && !columnOf(text);
     const column = part.kind === 'table' && inItem ? columnOf(text) : null;
-    // A few topics may be mere frames, with the real ones as their subheadings or in a table.
+    // A few topics may be mere frames, with the real ones as their subheadings, in a list or in a table.
     const isPeer =
       part.kind === 'heading'
         ? levels.has(part.level) && !zoneOf(text)
         : columnOf(lines[i + 1]?.text ?? '') === 'decisions';
-    const isHidden = (topics.length < 4 || isPeer) && !isTopic && (role === 'inside' || column === 'topic');
+    const isParent =
+      inItem && isText && current.hasList && /^(?:\S+ ){0,4}\S*[^.\s]$/.test(text) && !zoneOf(text);
+    const isHidden =
+      (topics.length < 4 || isPeer) && !isTopic && (role === 'inside' || column === 'topic' || isParent);
     const unread = column && UNREAD_COLUMNS[column];
     if (unread) warn(unread, text, line);
-    const isList = words.MORE_PEOPLE.test(key) && lines[i + 1]?.zone !== 'attendees';
-    const isNames = isList ? !known.has(text.split(' ').at(-1) ?? '') : followsList && words.NAMES.test(text);
+    const isRoll = words.MORE_PEOPLE.test(key) && lines[i + 1]?.zone !== 'attendees';
+    const isNames = isRoll ? !known.has(text.split(' ').at(-1) ?? '') : followsList && words.NAMES.test(text);
     const isTitle =
       goesOn ||
       /^\d\d?[.)] \p{Lu}{4,} \p{Lu}{2}/u.test(text) ||
@@ -221,7 +219,12 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
 function linesOf(placed: Placed): Line[] {
   const { part } = placed;
   if (part.kind === 'text')
-    return bodyLines([part]).map((one) => ({ ...placed, ...one, ...firstLine(one.nodes).first }));
+    return bodyLines([part]).map((one) => ({
+      ...placed,
+      ...one,
+      ...firstLine(one.nodes).first,
+      hasList: one.nodes.some(isList),
+    }));
   const lines = part.kind === 'table' ? part.rows.flatMap(({ cells }) => cells) : [part];
   return lines.map((one) => ({ ...placed, ...one }));
 }

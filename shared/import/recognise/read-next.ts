@@ -2,6 +2,7 @@
 
 import type { NewId, NextMeetingId } from '../../domain/ids.ts';
 import type { NextMeeting } from '../../domain/meeting.ts';
+import type { CalendarDate } from '../../domain/time.ts';
 import { message } from '../../i18n/message.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { firstLine } from '../tree/first-line.ts';
@@ -11,6 +12,7 @@ import { linesWithin } from '../tree/lines.ts';
 import type { PagePart } from '../tree/page.ts';
 import { type DayDraft, paragraphNode, textNode } from './agenda/agenda-draft.ts';
 import { findDates, WEEKDAY, withoutDates } from './dates/dates.ts';
+import { datesOf } from './dates/read-dates.ts';
 import type { Placed } from './placed-part.ts';
 import { zoneOf } from './vocabulary.ts';
 
@@ -22,6 +24,7 @@ export function readNextMeetings(
   agenda: readonly DayDraft[],
   newId: NewId,
   report: ReportDraft,
+  own: CalendarDate | null,
 ): NextMeeting[] {
   const lines = parts.flatMap(({ zone, part }) => (zone === 'next' ? linesOfPart(part) : []));
   const listed = lines.flatMap(({ nodes, line }) => {
@@ -36,7 +39,7 @@ export function readNextMeetings(
     const own = linesWithin([paragraphNode([textNode(value)], 1), ...notes, ...minutes], 1);
     return own.flatMap(({ nodes }) => meetingOf(nodes, newId) ?? []).slice(0, 1);
   });
-  return [...listed, ...within];
+  return [...listed, ...within.filter(({ dates }) => !own || datesOf(dates).first !== own)];
 }
 
 function linesOfPart(part: PagePart): { nodes: readonly HtmlNode[]; line: number }[] {

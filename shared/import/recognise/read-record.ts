@@ -11,14 +11,14 @@ import type { Correction } from '../corrections/corrections.ts';
 import { type DefaultTitles, ENGLISH_TITLES } from '../default-titles.ts';
 import { readAgendaLines } from '../paste/paste-lines.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
-import type { Page } from '../tree/page.ts';
+import type { Page, PageTable } from '../tree/page.ts';
 import type { DayDraft } from './agenda/agenda-draft.ts';
 import { readAgenda } from './agenda/agenda-reader.ts';
 import { buildDays } from './agenda/build-agenda.ts';
 import { knownItems } from './agenda/finish-proposal.ts';
 import { readProposals } from './agenda/read-proposals.ts';
 import { spanAgenda } from './agenda/span-agenda.ts';
-import { startsWithNumbers } from './columns.ts';
+import { findHeader, hasTasksOfTopics, startsWithNumbers } from './columns.ts';
 import { fallbackDate, reportOtherDates, statedDates } from './dates/date-candidates.ts';
 import type { DateOrder } from './dates/date-order.ts';
 import { calendarDate } from './dates/dates.ts';
@@ -102,7 +102,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const proposals = readProposals(parts, knownItems(items), text);
   const attachments = readAttachments(parts, newId, report);
   const logistics = readLogistics(parts, newId, report);
-  const next = readNextMeetings(parts, agenda, newId, report);
+  const next = readNextMeetings(parts, agenda, newId, report, firstDay);
   logistics.push(
     ...restAsDetails(
       parts,
@@ -131,7 +131,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     next: next.map((meeting) => ({ ...meeting, title: meeting.title || titles.nextMeeting })),
     publications: [],
   };
-  reportDoubts(record, placed, { titles, isMinutes: text.isMinutes }, report);
+  reportDoubts(record, placed, { titles, isMinutes: text.isMinutes, isPast: from < today }, report);
   return record;
 }
 
@@ -150,9 +150,16 @@ function isMinutes({ title, fileName, page, parts, lines }: PlacedPage, isPast: 
     zone === 'agenda' && part.kind !== 'heading' ? [part] : [],
   );
   const hasTable = agenda.some(
-    (part) => part.kind === 'table' && holdsTimetable([part]) && !startsWithNumbers(part),
+    (part) => part.kind === 'table' && holdsTimetable([part]) && !startsWithNumbers(part) && !isLog(part),
   );
   return isPast && !hasTable && (parts.some(({ zone }) => zone === 'attendees') || !isTimeboxed(agenda));
+}
+
+/** Rows of sentences without headings, or with a column of what came of them. */
+function isLog(table: PageTable): boolean {
+  const header = findHeader(table);
+  const told = table.rows.filter(({ cells }) => cells[1]?.text.endsWith('.'));
+  return header ? hasTasksOfTopics(header) && !header.includes('time') : told.length * 2 > table.rows.length;
 }
 
 /** The date of the first dated day; a year that it leaves out may stand in the title. */

@@ -200,3 +200,21 @@ test('the command line says each warning once, with its lines', () => {
     '',
   ]);
 });
+
+test.each([
+  ['listedTopics', `${HEAD}6:06\tBo opens\n6:07\tThe cheque came\n6:10\tAnn closes`],
+  [
+    'unreadAction',
+    `${PRESENT}6:06\tBo ties his shoes.\n6:07\tThe cheque came. Ann will bank it.\n6:10\tAnn closes.`,
+  ],
+  ['listedTopics', '- 5:30 News\n  - Fair\n- Media\n  - Chat\n- 6:30 Dismissed'],
+  [
+    'unreadTopic',
+    `${HEAD}## What we went over\n\n- Poster\n  - printed\n- Key\n  - lost\n\n## Plans\n\nNone.`,
+  ],
+  ['oddName', `${TITLE + DATE}Present: Ann & Cy Lee, Bo Ek\n\n${TOPICS}`],
+  ['oddName', `${TITLE + DATE}Present:\n\nVice-chair: Ann Lee, Oakby Links\n\nBo Ek\n\n${TOPICS}`],
+  ['oddTitle', `# Minutes approved 9 March 2026\n\n${DATE + PRESENT + TOPICS}`],
+])('%s is among the warnings for %j', (key, text) => {
+  expect(doubts(text, '2020-03-04.md')).toContain(key);
+});

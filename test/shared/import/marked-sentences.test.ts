@@ -363,3 +363,14 @@ test('a motion that is marked as a decision keeps its wording before a resolutio
   const { decisions } = await marked(`${moved}\n\nRESOLVED that dues rise.`, ['decision', 'Bo moved']);
   expect(decisions).toContain(moved);
 });
+
+test('a count of three figures needs no word beside it', async () => {
+  const { motions } = await marked(
+    'Ann moves to buy tiles. Bo seconds.\n\n10-1-0 the tiles have been approved.',
+  );
+  expect(motions).toEqual(['Ann moves to buy tiles. | Ann Lee | 10-1']);
+});
+
+test('the boxes of a form are no tasks', async () => {
+  expect((await marked('☐ Regular ☒ Special\n\n☐ Yes\n\n☐ Paint')).actions).toEqual(['open : Paint | null']);
+});

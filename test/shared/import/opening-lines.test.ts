@@ -1,7 +1,7 @@
 // The date and the people, where the opening lines are untidy.
 
 import { expect, test } from 'vitest';
-import { summaryOf } from './documents.ts';
+import { importDocument, summaryOf } from './documents.ts';
 import { importText } from './import-fixture.ts';
 
 const TITLE = '# Quay minutes / Date: 4 March 2026';
@@ -79,4 +79,25 @@ test.each([
   ['unreadTopic', '3\\. ADOPTION OF THE ACCOUNTS - for the spring.'],
 ])('%s is reported for %j among the topics', (key, tail) => {
   expect(read(`${TITLE} / ${PRESENT}`, tail).warnings).toContain(key);
+});
+
+test.each(['Date: ', ''])('a numbered day has the date below it, after %j', async (label) => {
+  const day = (n: number, date: string) => `## Day ${n}\n\n${label + date}\n\n### Talk ${n}\n\nFine.\n\n`;
+  const { record } = await importDocument(
+    'a.md',
+    `# Retreat\n\n${day(1, '5 May 2025')}${day(2, '8 May 2025')}`,
+  );
+  expect(record.days.map(({ date }) => date)).toEqual(['2025-05-05', '2025-05-08']);
+});
+
+test('a club after a name is a remark', async () => {
+  const text =
+    '# Zone minutes\n\nPresent:\n\nChairperson: Ann Lee, Oakby Golf Club\n\nBo Ek\n\n## Cup\n\nWon.';
+  const { record } = await importDocument('a.md', text);
+  expect(record.people.map(({ name }) => name).sort()).toEqual(['Ann Lee', 'Bo Ek']);
+});
+
+test('a meeting is not its own next meeting', async () => {
+  const text = '# Club, 5 May 2025\n\n## Plans\n\nUpcoming meetings\n\n- 5 May 2025\n- 2 June 2025';
+  expect((await importDocument('a.md', text)).record.next.map(({ dates }) => dates)).toEqual(['2 June 2025']);
 });

@@ -24,6 +24,7 @@ import { ArchiveRow } from './archive-row.tsx';
 import { EarlierNotice } from './earlier-notice.tsx';
 import { FileReview } from './file-review.tsx';
 import { archiveEntries, importArchive, suggestSeries, unrelatedEntries } from './import-archive.ts';
+import { useJoinable } from './join-series.ts';
 
 export interface ArchiveReviewProps {
   readonly files: readonly ReadFile[];
@@ -45,7 +46,12 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
     () => [suggestSeries(entries), unrelatedEntries(entries)] as const,
     [entries],
   );
-  const { series = suggested, takesAll = series !== suggested, choices = {} } = answers.list ?? {};
+  const {
+    series = suggested,
+    takesAll = series !== suggested,
+    joinsKnown = true,
+    choices = {},
+  } = answers.list ?? {};
   const [timeZone, setZone] = useState<TimeZone | null>(null);
   const [done, setDone] = useState<number | null>(null);
   const [problem, setProblem] = useState('');
@@ -61,6 +67,11 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
     (entry, index) => choices[entry.label] ?? !(entry.isRepeat || duplicates?.[index]),
   );
   const unrelated = others.filter((entry) => chosen.includes(entry));
+  const joinable = useJoinable(
+    entries.flatMap((entry, i) =>
+      series.trim() !== '' && (takesAll || !others.includes(entry)) ? [duplicates?.[i]] : [],
+    ),
+  );
   const undated = chosen.filter(({ opened }) => opened.report.findings.some(isDateQuestion));
   const name =
     files.length === 1 ? (files[0]?.source.name ?? '') : t('import.fileCount', { count: files.length });
@@ -75,6 +86,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
         unrelated: takesAll ? [] : unrelated,
         timeZone,
         known: entries.filter((_, index) => duplicates?.[index]),
+        joining: joinsKnown ? joinable : [],
         signal,
         onProgress: setDone,
       });
@@ -146,6 +158,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
             </p>
             <EarlierNotice
               series={series.trim()}
+              siblings={joinsKnown ? joinable : []}
               records={chosen.flatMap(({ opened }) => (opened.kind === 'page' ? opened.record : []))}
             />
             {undated.length > 0 && (
@@ -199,6 +212,13 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
                 })}
                 checked={takesAll}
                 onChange={(takesAll) => choose({ takesAll })}
+              />
+            )}
+            {joinable.length > 0 && chosen.length > 0 && (
+              <Checkbox
+                label={t('import.joinKnown', { count: joinable.length })}
+                checked={joinsKnown}
+                onChange={(joinsKnown) => choose({ joinsKnown })}
               />
             )}
             <ZoneBox label={t('import.defaultZone')} value={timeZone} at={services.now()} onZone={setZone} />

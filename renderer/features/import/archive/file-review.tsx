@@ -40,12 +40,13 @@ export function FileReview(props: {
     >
       <ReviewPanes
         {...props}
-        findings={(actions) => (
+        findings={(actions, apply) => (
           <FindingsList
             sorted={sortFindings(findings)}
             record={record}
             questions={questions}
             source={actions}
+            onApply={apply}
           >
             <DateQuestion asking={asking} source={source} findings={findings} />
             <DateOrderQuestion asking={asking} findings={findings} />

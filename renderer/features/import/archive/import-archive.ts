@@ -13,6 +13,7 @@ import type { Services } from '../../../session/services.tsx';
 import { makeMeeting } from '../make-meeting.ts';
 import type { Candidate } from '../use-duplicates.ts';
 import type { ReadFile } from '../use-reading.ts';
+import { joinSeries } from './join-series.ts';
 import { linkRepeatedTasks } from './link-tasks.ts';
 
 export interface ArchiveEntry extends Candidate {
@@ -86,8 +87,10 @@ export interface ArchiveOptions {
   readonly timeZone: TimeZone | null;
   /** Entries that the library has already. Their second copies stay out of the series. */
   readonly known?: readonly ArchiveEntry[];
-  readonly signal: AbortSignal;
-  readonly onProgress: (done: number) => void;
+  /** Meetings of the library that join the series too. */
+  readonly joining?: readonly MeetingId[];
+  readonly signal?: AbortSignal;
+  readonly onProgress?: (done: number) => void;
 }
 
 /** Lists, registers and the search follow a batch of meetings at about the cost of a single one. */
@@ -123,15 +126,19 @@ export async function importArchive(
   const pages = entries.flatMap(
     (entry, index) => (entry.opened.kind === 'page' && !isCopy(entry) && named[index]) || [],
   );
+  const { joining = [], series } = options;
+  const first = entries.findIndex((entry, i) => !isCopy(entry) && named[i]?.meta.series === series);
   const linked = new Map(
-    (await linkRepeatedTasks(services, pages)).map((record, index) => [pages[index], record]),
+    (await linkRepeatedTasks(services, pages, new Map(joining.map((id) => [id, series])))).map(
+      (record, index) => [pages[index], record],
+    ),
   );
   let done = 0;
   const store = async (entry: ArchiveEntry, index: number): Promise<MeetingId> => {
     const { opened, source, sharesFile } = entry;
     const record = linked.get(named[index]) ?? named[index] ?? opened.record;
     const id = await makeMeeting(services, { ...opened, record }, sharesFile ? null : source, isCopy(entry));
-    options.onProgress(++done);
+    options.onProgress?.(++done);
     return id;
   };
   // A file with a history is compared with the meetings that are there before it.
@@ -143,9 +150,14 @@ export async function importArchive(
       );
       made.push(...stored.flatMap((one) => (one.status === 'fulfilled' ? one.value : [])));
       for (const one of stored) if (one.status === 'rejected') throw one.reason;
-      options.signal.throwIfAborted();
+      options.signal?.throwIfAborted();
     }
-    return { made, remove: async () => library.remove(...made, ...(await formed())) };
+    const leave = joining.length > 0 && made[first] ? await joinSeries(services, made[first], joining) : null;
+    const remove = async (): Promise<void> => {
+      await leave?.();
+      await library.remove(...made, ...(await formed()));
+    };
+    return { made, remove };
   } catch (error) {
     for (const id of made) await library.purge(id);
     for (const id of await formed()) await library.purge(id);

@@ -1,6 +1,6 @@
 // Rolling notes list an open task again every week. Linked, its lines read as one task (shared/domain/registers/tasks.ts).
 
-import type { ActionId, PersonId } from '../../../../shared/domain/ids.ts';
+import type { ActionId, MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
 import { isClosed, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
@@ -25,13 +25,15 @@ type Spans = Map<string, readonly Span[]>;
 export async function linkRepeatedTasks(
   { library }: Pick<Services, 'library'>,
   records: readonly MeetingRecord[],
+  /** The series that stored meetings are about to join. */
+  joining: ReadonlyMap<MeetingId, string>,
 ): Promise<readonly MeetingRecord[]> {
   const spans: Spans = new Map();
   const stored = records.some(({ meta }) => meta.series !== '')
     ? (await readRegisters(library)).registers
     : [];
   for (const { id, text, assignees, status, day, of, origin } of tasksOf(stored)) {
-    const key = keyOf(origin.of.series, text, of.people, assignees);
+    const key = keyOf(joining.get(origin.of.meeting) ?? origin.of.series, text, of.people, assignees);
     const span = {
       id,
       from: origin.line.day,

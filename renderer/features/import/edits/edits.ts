@@ -6,6 +6,7 @@ import type { Correction } from '../../../../shared/import/corrections/correctio
 import type { ImportedMeeting, ImportResult } from '../../../../shared/import/import-page.ts';
 import { createFinding, type Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { runsOf } from '../../../../shared/import/tree/hoist.ts';
+import { type Suggested, withSuggested } from './apply-suggestion.ts';
 import type { Place } from './places.ts';
 import { withTyped } from './typed-details.ts';
 import { type TypedTask, withTask } from './typed-task.ts';
@@ -16,11 +17,13 @@ export interface Edit extends Correction {
   readonly meeting?: string | undefined;
   readonly task?: TypedTask | undefined;
   readonly words?: TypedWords | undefined;
+  readonly accepted?: Suggested | undefined;
   /** The `findingKey` of a warning. */
   readonly dismissed?: string | undefined;
 }
 
-export const isForReader = ({ task, words, dismissed }: Edit): boolean => !(task || words || dismissed);
+export const isForReader = ({ task, words, accepted, dismissed }: Edit): boolean =>
+  !(task || accepted || words || dismissed);
 
 export const findingKey = ({ reason, line, text }: Finding): string => `${reason.key}/${line}/${text}`;
 
@@ -49,12 +52,7 @@ export function withEdits<T extends ImportResult>(result: T, edits: readonly Edi
     const own = typed.filter(({ meeting }) => meeting === keys[i]);
     const { record, report } = runsOf(own, (one) => !isForReader(one)).reduce<ImportedMeeting>(
       (before, run) => {
-        const [{ task, words }] = run;
-        const after = task
-          ? withTask(before, task, newId)
-          : words
-            ? withWords(before, words)
-            : withTyped(before, run, newId);
+        const after = withRun(before, run, newId);
         if (!after) missed.push(...run);
         return after ?? before;
       },
@@ -65,8 +63,8 @@ export function withEdits<T extends ImportResult>(result: T, edits: readonly Edi
     );
     const dismissed = new Set(edits.map((one) => one.meeting === keys[i] && one.dismissed));
     const findings = [
-      ...missed.map(({ task, words, values }) =>
-        createFinding('correction', null, (task ?? words)?.text ?? values.join(', '), {
+      ...missed.map(({ task, words, accepted, values }) =>
+        createFinding('correction', null, (task ?? words ?? accepted)?.text ?? values.join(', '), {
           key: 'import.finding.correctedGone',
         }),
       ),
@@ -75,6 +73,17 @@ export function withEdits<T extends ImportResult>(result: T, edits: readonly Edi
     return { record, report: { ...report, findings } };
   });
   return { ...result, ...newest, ...(result.earlier && { earlier }) };
+}
+
+function withRun(
+  before: ImportedMeeting,
+  run: readonly Edit[],
+  newId: NewId,
+): ImportedMeeting | null | undefined {
+  const { task, words, accepted } = run[0] ?? {};
+  if (task) return withTask(before, task, newId);
+  if (words) return withWords(before, words);
+  return accepted ? withSuggested(before, accepted) : withTyped(before, run, newId);
 }
 
 /** The reader lists every typed name in each meeting of the file. */

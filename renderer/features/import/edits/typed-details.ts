@@ -2,10 +2,10 @@
 
 import type { NewId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
-import type { Correction } from '../../../../shared/import/corrections/corrections.ts';
+import { type Correction, isPeople } from '../../../../shared/import/corrections/corrections.ts';
 import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
 import { countRecord } from '../../../../shared/import/report/count-record.ts';
-import { createFinding } from '../../../../shared/import/report/fidelity-report.ts';
+import { createFinding, type Finding } from '../../../../shared/import/report/fidelity-report.ts';
 import { withTypedPeople } from './typed-people.ts';
 
 export interface Details {
@@ -82,6 +82,18 @@ export function withTyped<T extends ImportedMeeting>(
   const moved = typed.flatMap(({ role, values }) => (role === 'action' ? values : []));
   for (const { kind, name } of read.people)
     if (kind !== 'named' && unlisted.has(name) && !moved.includes(name))
-      findings.push(createFinding('person', null, name, { key: 'import.finding.stillNamed' }));
+      findings.push({
+        ...createFinding('person', null, name, { key: 'import.finding.stillNamed' }),
+        ...typedFor(name, typed),
+      });
   return { ...meeting, record, report: { ...report, findings, counts: countRecord(record) } };
+}
+
+/** A name that was typed in the place of another may be the same person, or somebody else. */
+function typedFor(name: string, typed: readonly Correction[]): Partial<Finding> {
+  const at = typed.findLastIndex(({ role, values }) => role === 'text' && values.includes(name));
+  const removed = typed[at]?.values ?? [];
+  const added = typed.slice(at + 1).find(({ role }) => isPeople(role))?.values ?? [];
+  const suggestion = added.length === removed.length && added[removed.indexOf(name)];
+  return suggestion ? { kind: 'look-alike', suggestion } : {};
 }

@@ -64,7 +64,9 @@ export function readAs(
       if (taken.has(at) && (fit > 0.8 || kinds.get(String(at + 1))?.includes(kind))) return 0;
       if (roles.some((role) => role !== 'date')) return roles.some((role) => role === kind) ? 3 : 0;
       if (kind === 'title' || kind === 'heading') return fit > 0.5 ? fit : 0;
-      if (kind !== 'topic') return fit;
+      // Of lines with the same words, the one that had a label or a check box.
+      if (kind !== 'topic')
+        return fit + Number(readings.get(lines[at]?.line ?? 0)?.some(({ as }) => as === kind) ?? 0);
       const before = keys[at]?.slice(0, keys[at].indexOf(key)) ?? '';
       const isMarked = heading || lead || /\w/.test(bullet ?? '') || NUMBER.test(own);
       if (before.length > LONGEST_PREFIX || /\p{L}{6}/u.test(before)) return 0;

@@ -31,7 +31,10 @@ export function createAgendaBuilder(report: ReportDraft): AgendaBuilder {
     report.read(line, label?.read ?? '', 'day');
     // What stands above the first dated heading belongs to that day, and two sessions on one date are one day.
     const last = days.at(-1);
-    const both = last?.label?.date && label?.date ? mergeLabels(last.label, label) : null;
+    const both =
+      last?.label && (last.label.date || last.blocks.length === 0) && label?.date
+        ? mergeLabels(last.label, label)
+        : null;
     if (last && (last.label === null ? (label?.number ?? 1) === 1 : both)) {
       last.label = both ? { ...both, read: label?.read ?? '' } : label;
       return last;

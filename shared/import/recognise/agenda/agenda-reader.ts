@@ -9,7 +9,7 @@ import { isBlank, isElement, textOf } from '../../tree/html-text.ts';
 import { element, type HtmlNode } from '../../tree/html-tree.ts';
 import { joinLines, linesWithin, type NodeLine, withoutHead } from '../../tree/lines.ts';
 import type { PageHeading } from '../../tree/page.ts';
-import type { BodyPart } from '../../tree/sections.ts';
+import { type BodyPart, partText } from '../../tree/sections.ts';
 import { zoneOfTable } from '../columns.ts';
 import { readDayLabel } from '../dates/day-label.ts';
 import { markerOf } from '../outcomes/text-markers.ts';
@@ -66,6 +66,10 @@ export function readAgenda(
     ).length > 2;
 
   for (const placed of parts) {
+    // "Date: 8 May" below "Day 2".
+    const day = builder.days.at(-1);
+    if (placed.zone === 'date' && day?.label?.date === null && day.blocks.length === 0)
+      day.label = { ...day.label, date: readDayLabel(partText(placed.part))?.date ?? null };
     if (placed.zone !== 'agenda') continue;
     if ('role' in placed) heading(placed.part, placed.role);
     else body(placed.part);

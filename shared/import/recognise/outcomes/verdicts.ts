@@ -136,7 +136,7 @@ export function verdictOf(sentence: string, place: 'own' | 'near' | 'far'): Verd
     const isCount = COUNTS.flat().some((side) =>
       side.test(clause.length < 40 ? clause : clause.slice(0, 16)),
     );
-    if (/^majority (?:in )?favou?rs?$/i.test(clause)) return null;
+    if (/^majority (?:in )?favou?rs?$|^\d\d?-\d\d?-\d(?: |$)/i.test(clause)) return null;
     if (isFree && ABSTAINS.test(clause) && clause.length < 60) return null;
     return (isCount && (isFree || index > 0)) || (VOTE.test(clause) && SCORE.test(clause)) ? null : undefined;
   });

@@ -64,6 +64,11 @@ export function placeLabelled(body: readonly BodyPart[], context: LabelContext):
     lines.forEach((line, i) => {
       const label = labelOf(line);
       const next = lines[i + 1] ?? split[index + 1]?.[0];
+      // "Chair: Ann Lee" at the top of the attendees does not end their list.
+      const roll: typeof open =
+        open?.label.zone === 'attendees' && !open.last && /moderators|note-taker/.test(label?.zone ?? '')
+          ? open
+          : null;
       const isEntry =
         line.listed &&
         open !== null &&
@@ -82,6 +87,8 @@ export function placeLabelled(body: readonly BodyPart[], context: LabelContext):
         if (label.text === '') put(null, line);
         open = isBlank(label.value) && textOf(label.value) === '' ? { label } : null;
         if (!open) for (const inner of linesWithin(label.value, line.line)) put(label, inner);
+        if (!open && roll && label.zone === 'moderators') put(roll.label, line);
+        open ??= roll;
         // A list of names that wraps onto the next line.
         if (/[,;]$/.test(textOf(label.value))) open = { label };
       } else if (open && continues(open.label.zone, line, open.last)) {

@@ -7,7 +7,7 @@ import type { HtmlNode } from '../../tree/html-tree.ts';
 import { linesWithin, type NodeLine } from '../../tree/lines.ts';
 import { CHECK, markerOf } from '../outcomes/text-markers.ts';
 import { zoneOf } from '../vocabulary.ts';
-import { CODE, looksLikeName, namesOf } from './names.ts';
+import { CODE, looksLikeName, namesOf, ORGANISATION } from './names.ts';
 
 export interface PersonEntry {
   /** '' where the words are no name; they are the remark then. */
@@ -146,7 +146,8 @@ function piecesOf(text: string, listed: boolean): string[] {
       CODE.test(piece) &&
       /\p{Ll}/u.test(last) &&
       (last.includes(' ') || codes * 2 >= Math.max(all.length, 3));
-    if ((isCode || ROLE.test(piece)) && last !== '') pieces.push(`${pieces.pop()}, ${piece}`);
+    if ((isCode || ROLE.test(piece) || (all.length === 2 && ORGANISATION.test(piece))) && last !== '')
+      pieces.push(`${pieces.pop()}, ${piece}`);
     else if (piece !== '') pieces.push(piece);
   }
   const named = pieces.map((piece) => entryOf(piece)).filter(({ name }) => name !== '');

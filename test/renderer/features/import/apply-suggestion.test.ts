@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { suggestionOf } from '../../../../renderer/features/import/apply-suggestion.ts';
+import { suggestionOf } from '../../../../renderer/features/import/edits/apply-suggestion.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import type { Finding, FindingKind } from '../../../../shared/import/report/fidelity-report.ts';
 import { EMPTY_RICH_DOC } from '../../../../shared/text/rich-text.ts';

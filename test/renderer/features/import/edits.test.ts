@@ -179,3 +179,13 @@ test('a task whose words were edited follows a name that is split later', async 
   );
   expect(summaryOf(result).actions).toEqual(['open Bo Ek: mop | null']);
 });
+
+test('a name that replaces another can take over its tasks', async () => {
+  const text = `${HEAD}Action: Bo Ek to buy tiles`;
+  const renamed = [typed('text', ['Bo Ek']), typed('attendees', ['Robert Oakes'])];
+  const [accepted] = warnings(await read(text, ...renamed), 'stillNamed');
+  const result = await read(text, ...renamed, typed('text', [], { accepted }));
+  expect(summaryOf(result).actions).toEqual(['open Robert Oakes: buy tiles | null']);
+  expect(warnings(result, 'stillNamed')).toEqual([]);
+  expect(warnings(await read(text, typed('text', [], { accepted })), 'correctedGone')).toHaveLength(1);
+});

@@ -240,3 +240,41 @@ test('a new series takes meetings with or without minutes, unless they are publi
   );
   expect(counts).toEqual([1, 1, 0]);
 });
+
+test.each([[[8]], [[8, 15]]])(
+  'a stored meeting joins the series of days %j until Undo, and not if that fails',
+  async (days) => {
+    testPage();
+    const { services, library, tasks } = await startDesk('2027-03-26');
+    const newId = countingIds('week');
+    const add = async (on: number[], options = {}) => {
+      const files = on.map(async (day) => {
+        const source = {
+          name: `${day}.md`,
+          bytes: new TextEncoder().encode(
+            `# Garden, ${day} March 2027\n\n## Shed\n\n- [ ] @Tom fix the gate`,
+          ),
+        };
+        return {
+          source,
+          result: { ok: true as const, value: await importDocument(source.name, source.bytes, { newId }) },
+        };
+      });
+      return importArchive(services as Services, archiveEntries(await Promise.all(files)), {
+        series: '',
+        timeZone: null,
+        ...options,
+      });
+    };
+    const options = { series: 'Garden', joining: (await add([1])).made };
+    const sizes = async () => listSeries(await listMeetings(library)).map(({ meetings }) => meetings.length);
+    await expect(add(days, { ...options, signal: AbortSignal.abort() })).rejects.toThrow(/abort/);
+    expect(await sizes()).toEqual([]);
+    const { remove } = await add(days, options);
+    expect(await sizes()).toEqual([days.length + 1]);
+    expect(await tasks()).toHaveLength(1);
+    await remove();
+    expect(await sizes()).toEqual([]);
+    expect(await tasks()).toHaveLength(1);
+  },
+);

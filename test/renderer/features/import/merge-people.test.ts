@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { countWords } from '../../../../renderer/features/import/count-words.ts';
-import { mergePeople } from '../../../../renderer/features/import/merge-people.ts';
+import { mergePeople } from '../../../../renderer/features/import/edits/merge-people.ts';
 import { sortFindings } from '../../../../renderer/features/import/sort-findings.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';

@@ -98,3 +98,11 @@ test('ticked sentences that are neighbours are one part', async () => {
   expect(tick(3, 0, 1)).toEqual(['9:0-4', '4:0-33', '4:59-72']);
   expect(withPiece(tick(0, 1, 2), line, 1, false)).toEqual(['9:0-4', '4:0-9', '4:34-58']);
 });
+
+test('of two lines with the same words, labels the one that is the action', async () => {
+  const read = await importDocument('a.md', '# Club\n\n## Roof\n\nBuy tiles\n\nAction: Buy tiles', {
+    corrections: [],
+  });
+  const kinds = readAs(read.lines ?? [], [read]);
+  expect([kinds.get('3'), kinds.get('4')]).toEqual([undefined, ['action']]);
+});

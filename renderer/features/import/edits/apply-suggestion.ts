@@ -1,0 +1,67 @@
+// What a finding suggests, as a change of the record that is about to be imported. Pure.
+
+import type { MeetingRecord, RecordItem } from '../../../../shared/domain/meeting.ts';
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
+import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
+import { EMPTY_RICH_DOC } from '../../../../shared/text/rich-text.ts';
+import { mergePeople } from './merge-people.ts';
+
+/** What of a finding says how to answer it. */
+export interface Suggested {
+  readonly kind: string;
+  readonly text: string;
+  readonly suggestion?: string | undefined;
+}
+
+/** The change a finding suggests, or `null` where it is only a hint. */
+export function suggestionOf(
+  { kind, text, suggestion }: Suggested,
+  record: MeetingRecord,
+): { apply(record: MeetingRecord): MeetingRecord } | null {
+  if (kind === 'look-alike') {
+    const [from, to] = [text, suggestion].map((one) => record.people.find(({ name }) => name === one));
+    return from && to && from !== to ? { apply: (before) => mergePeople(before, from.id, to.id) } : null;
+  }
+  const isThere =
+    kind === 'preparation' &&
+    agendaItems(record.days)
+      .flatMap((item) => [item, ...item.slots])
+      .some(({ title }) => title === text);
+  return isThere && (suggestion === 'minutes' || suggestion === 'preparation')
+    ? { apply: (before) => moveText(before, text, suggestion) }
+    : null;
+}
+
+export function withSuggested(
+  { record, report }: ImportedMeeting,
+  one: Suggested,
+): ImportedMeeting | undefined {
+  const changed = suggestionOf(one, record)?.apply(record);
+  const findings = report.findings.filter(({ kind, text }) => kind !== one.kind || text !== one.text);
+  return changed && { record: changed, report: { ...report, findings } };
+}
+
+/** Takes the text of an item, all of it, for minutes or for preparation. */
+function moveText(record: MeetingRecord, title: string, to: 'minutes' | 'preparation'): MeetingRecord {
+  const move = (item: RecordItem): RecordItem => {
+    const slots = item.slots.map(move);
+    if (item.title !== title) return { ...item, slots };
+    const content = [...withText(item.prep), ...withText(item.minutes)];
+    const whole = content.length > 0 ? { type: 'doc' as const, content } : EMPTY_RICH_DOC;
+    return to === 'minutes'
+      ? { ...item, slots, prep: EMPTY_RICH_DOC, minutes: whole }
+      : { ...item, slots, prep: whole, minutes: EMPTY_RICH_DOC };
+  };
+  const days = record.days.map((day) => ({
+    ...day,
+    blocks: day.blocks.map((block) => ({ ...block, items: block.items.map(move) })),
+  }));
+  return { ...record, days };
+}
+
+/** The blocks of a text; an empty one has none. */
+function withText({ content }: RecordItem['prep']): RecordItem['prep']['content'] {
+  const [first, ...rest] = content;
+  const isEmpty = rest.length === 0 && first?.type === 'paragraph' && !first.content?.length;
+  return isEmpty ? [] : content;
+}
