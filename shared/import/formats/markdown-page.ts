@@ -34,7 +34,7 @@ export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = fal
   let prose: string[] = [];
   const flush = (end: number): void => {
     const first = end - prose.length + 1;
-    const html = markdown.render(prose.join('\n'), { offset: first - 1 });
+    const html = markdown.render(outdentLists(prose).join('\n'), { offset: first - 1 });
     for (const part of partsOf(parseHtmlFragment(html, first, budget), first)) parts.push(part);
     prose = [];
   };
@@ -87,6 +87,18 @@ function tidyLine(line: string, above: string, isPlain: boolean): string {
     .replace(/^(#{2,6}(?=\p{Lu})|#(?=\p{Lu}\p{Ll}+(?: |$)))/u, '$1 ')
     .replace(/^(\s*)[•◦▪●]\s+/, '$1- ');
   return isPlain ? tidy.replace(/^([\p{L} ]{2,30}:)\t+(?!.*\t)/u, '$1 ') : tidy;
+}
+
+/** Markdown takes a list that is indented with tabs for code, or for more of the paragraph above. */
+function outdentLists(lines: readonly string[]): string[] {
+  let [indent, inList, inFence] = ['', false, false];
+  return lines.map((line) => {
+    const lead = /^\s*(?=(?:[-*+]|\d+[.)])\s)/.exec(line.slice(0, 40))?.[0];
+    if (/^(?:```|~~~)/.test(line)) inFence = !inFence;
+    if (!inList || /^\S/.test(line))
+      [indent, inList] = [/^\t*/.exec(lead ?? '')?.[0] ?? '', lead !== undefined];
+    return !inFence && line.startsWith(indent) ? line.slice(indent.length) : line;
+  });
 }
 
 /** A tab behind a word, or any tab in the middle of a table, makes a row; a tab behind a list mark is indentation. */

@@ -87,3 +87,9 @@ test.each([
   });
   expect(summaryOf(read).actions).toEqual(['open Cy Orr: Paint | null']);
 });
+
+test('the stamp of an export is not the title', async () => {
+  expect((await sheet('Exported by Ann', 'Ops meeting', 'Time,Topic', '09:00,Roof')).title).toBe(
+    'Ops meeting',
+  );
+});

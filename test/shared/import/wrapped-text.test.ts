@@ -37,3 +37,11 @@ test.each(['b) Paint it.', 'todo: Paint it.', 'paint the gate', 'www.example.org
     expect(lines?.at(-1)?.text).toBe(next);
   },
 );
+
+test.each(['a.md', 'a.txt'])('bullets indented with tabs are a list in %s', async (name) => {
+  const read = await importDocument(
+    name,
+    '# Club\n\n## Roof\n\nJobs\n\t- Action: paint\n\t\t- in blue\n\t- Action: mow',
+  );
+  expect(summaryOf(read).actions).toEqual(['open : paint | null | in blue', 'open : mow | null']);
+});

@@ -29,7 +29,8 @@ const MEETING_WORD =
   /meeting|minutes|agenda|notes|committee|\bwg\b|board|sitzung|protokoll|versammlung|treffen|reunion|assemblee|proces.verbal|compte.rendu|\bacta\b/;
 /** Of a sentence that goes on with when and where. */
 const OPENING = /^Minutes of .{5,100}?(?=,? held )/i;
-export const STAMP: RegExp = /^\P{L}*(?:(?:draft|confidential)\P{L}*)?$/iu;
+export const STAMP: RegExp =
+  /^\P{L}*(?:(?:draft|confidential)\P{L}*)?$|^(?:exported|generated|printed) (?:by|on|from) /iu;
 const SUBTITLE = /^.{0,40}\b(?:minutes|meeting|protokoll|reunion)\b(?:[^.]{0,60}$|.{0,80}\bheld\b)/;
 
 export const namesMeeting = (text: string): boolean => MEETING_WORD.test(fold(text));
