@@ -12,7 +12,7 @@ const NAMES = `(?:${NAME}(?:,? (?:and|und|et|y) |, | ?[&/+] ?)){0,5}${NAME}`;
 const WILL =
   'will|shall|needs? to|(?:is|are) (?:going )?to|(?:agree|offer|volunteer|undert)\\w* to|(?:is|are|was|were) (?:tasked|asked)|(?:said|told|noted|stated)[^.]{0,40} s?he (?:will|would)';
 const SUBJECT = new RegExp(
-  `^(?:[Tt]he |(?:Mrs?|Ms|Dr)\\. )?(${NAMES}) (?:\\([^()]*\\) )?(?:(${WILL})|to) (?!be\\b(?! \\w+ing\\b)|not\\b)(?=\\p{Ll})`,
+  `^(?:[Tt]he |Action |(?:Mrs?|Ms|Dr)\\. )?(${NAMES}) (?:\\([^()]*\\) )?(?:(${WILL})|to) (?!be\\b(?! \\w+ing\\b)|not\\b)(?=\\p{Ll})`,
   'u',
 );
 const CLAUSE = /^\P{L}+|[:;–—\]\p{So}] | - |(?<= \p{Ll}+)-| and |, (?<! with (?:\p{Lu}\p{L}*,? ){1,8})/gu;
@@ -25,7 +25,7 @@ const INSIDE = new RegExp(
 const BEFORE_LIST = new RegExp(`(${NAMES}) (?:${WILL}|to)\\b[^.]{0,30}:$`, 'u');
 const EVERYBODY = /^(?:All|Every(?:one|body)|Members)$/;
 /** "[Ann] Send flyers", "Ann – send flyers" */
-const LEADING = new RegExp(`^\\[(${NAMES})\\]:? |^(${NAMES}) [–—-] (?=\\p{Ll})`, 'u');
+const LEADING = new RegExp(`^[[(](${NAMES})[\\])]:? |^(?:\\d\\d?[.)] )?(${NAMES}) [–—-] (?=\\p{Ll})`, 'u');
 /** "Send flyers (Ann)", "Send flyers – Ann", and with attendees "Send flyers. AL". */
 const SIGNED = new RegExp(`[([](${NAMES})(?: ongoing)?[)\\]] ?(?=[.,;?>]|http|$)|[.:–—-] (${NAMES})$`, 'gu');
 const OFFICE = /^(?:(?:Vice[- ])?(?:Chair\w*|President)|Clerk|Secretary|Treasurer)$/;
@@ -59,7 +59,9 @@ export function markedAssignees(text: string, people: PeopleBook, mark: Correcte
   );
   // What everybody is to do is not the task of the one who follows it up.
   if (found.some(([, list = '']) => EVERYBODY.test(list))) return to([]);
-  const [first = [], ...later] = found.map(([, list, will]) => all(list, will ? isName : isLikely));
+  const [first = [], ...later] = found.map(([, list, will]) =>
+    all(list, will || namesIn(list).some(isListed) ? isName : isLikely),
+  );
   // "In spring Ann will", "We decided that Ann will"
   const inside = [...text.matchAll(INSIDE)].flatMap(([, list]) => all(list, isListed));
   const [subjects, lead = ''] = [

@@ -27,14 +27,14 @@ export function doubtAttendees({ people }: MeetingRecord, lines: readonly Line[]
   const lineOf = (name: string) => lines.find(({ text }) => text.includes(name))?.line;
   for (const [i, name] of names.slice(0, 200).entries())
     if (
-      words.ODD_NAME.test(name) ||
       isJoined(name) ||
       (hasSurnames && unsure.includes(name)) ||
       (hasSurnames && isShort[i] && (isShort[i + 1] || isOffice(name)))
     )
       warn('import.finding.oddName', name, lineOf(name));
   for (const { name, remark } of people.filter(({ kind }) => kind !== 'named').slice(0, 200)) {
-    if (ORGANISATION.test(name) || BODY.test(name)) warn('import.finding.oddName', name, lineOf(name));
+    if ([words.ODD_NAME, ORGANISATION, BODY].some((odd) => odd.test(name)))
+      warn('import.finding.oddName', name, lineOf(name));
     // After a missing comma, the next person is part of a remark.
     if (words.NAME_IN_REMARK.test(remark)) warn('import.finding.unreadNames', remark, lineOf(name));
   }

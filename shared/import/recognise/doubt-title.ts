@@ -8,6 +8,9 @@ import type { PlacedPage } from './placed-part.ts';
 
 export type Warn = (key: MessageKey, text?: string, line?: number) => void;
 
+/** A longer one may be several lines of a letterhead. */
+const LONGEST_TITLE = 100;
+
 /** Certain is a title that names a meeting, the only main heading, one in front matter, and a line that names a body. */
 export function doubtTitle({ page, title, titleLine }: PlacedPage, isMinutes: boolean, warn: Warn): void {
   const main = page.parts.filter((part) => part.kind === 'heading' && part.level === 1).map(partText);
@@ -30,5 +33,5 @@ export function doubtTitle({ page, title, titleLine }: PlacedPage, isMinutes: bo
   else if (titleLine === 0) warn('import.finding.noTitle');
   else if (words.ANY_MINUTES.test(fold(withoutDates(title))))
     warn('import.finding.vagueTitle', title, titleLine);
-  else if (!isCertain) warn('import.finding.guessedTitle', title, titleLine);
+  else if (!isCertain || title.length > LONGEST_TITLE) warn('import.finding.guessedTitle', title, titleLine);
 }

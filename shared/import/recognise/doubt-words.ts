@@ -50,7 +50,7 @@ export const LABEL: RegExp =
 export const FORMALITY: RegExp =
   /order|open|welcome|agenda|adjourn|clos|other|aob|begru|sonstig|divers|varios/;
 export const DETAIL: RegExp =
-  /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|^(?:attendees|visitors|present|meeting)$|\bseconded\b|^meeting minutes\b.*\d{4}$/;
+  /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|^(?:attendees|visitors|present|meeting)(?: \(.*\))?$|\bseconded\b|^meeting minutes\b.*\d{4}$/;
 export const MORE_PEOPLE: RegExp =
   /^(?!to |.*: \d+$)(?:\S+ ){0,2}(?:attendees|(?:directors|trustees|observers)(?=$)|attendance|participants|rol[le] call|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
 /** Names alone, or several after any label. */
@@ -61,7 +61,7 @@ export const NAME_IN_REMARK: RegExp =
   /(?:\)\.?|\p{Ll}{3}\.) (?:[^.()]{1,30}[:–-] )?\p{Lu}\p{Ll}+ \p{Lu}\p{Ll}/u;
 /** An office or a group in a name, or two names in one. */
 export const ODD_NAME: RegExp =
-  /\b(?:Cllrs|Councill?ors?|Chair\w*|President|Secretary|Treasurer|Members?|Present|Guests?|MEMBERS|ABSENT|OBSERVERS|GUESTS|and|und)\b|\p{Ll}{2} \p{Lu}\. \p{Lu}(?<=^\p{Lu}\. .*)|(?:\S+ ){4}|:|\p{Ll} \S*\p{Ll} (?![IV]+$)\p{Lu}{2,}$/u;
+  /\b(?:Cllrs|Councill?ors?|Chair\w*|President|Secretary|Treasurer|(?:Director|Manager|Officer|Student)$|Members?|Present|Guests?|MEMBERS|ABSENT|OBSERVERS|GUESTS|and|und)\b|\p{Ll}{2} \p{Lu}\. \p{Lu}(?<=^\p{Lu}\. .*)|(?:\S+ ){4}|:|\p{Ll} \S*\p{Ll} (?![IV]+$)\p{Lu}{2,}$/u;
 /** A title that any minutes could have. */
 export const ANY_MINUTES: RegExp =
   /^(?:\P{L}|\b(?:meeting|minutes|notes|log|of|for|from|the|on|protokoll|sitzung|vom|compte|rendu|reunion|du|de|acta)\b)*$/u;

@@ -65,7 +65,8 @@ export function reportDoubts(
   const said = new Set(report.finish().findings.map(({ reason, line }) => reason.key + line));
   const warn: Warn = (key, text = '', line) => {
     const kind = /Action|Decision/.test(key) ? 'action' : 'structure';
-    if (!said.has(key + line)) report.find(kind, line ?? null, text, { key });
+    if (!said.has(key + line) && !said.has(key + line + text)) report.find(kind, line ?? null, text, { key });
+    said.add(key + line + text);
   };
   const items = agendaItems(record.days).filter(
     ({ title }) => ![titles.actions, titles.decisions].includes(title),

@@ -98,7 +98,7 @@ export function continues(draft: Draft, said: MotionText, sentence: string, { me
   const isSame = !said.hasWording || BARE_APPROVAL.test(sentence) || isAlike;
   const hasOwnVote = draft.isDecided && VOTED.test(plainText(draft.blocks.slice(-1)));
   if (hasOwnVote && (said.hasWording || draft.distance > 1)) return false;
-  if (draft.isMarked) return isSame && said.label === 0 && draft.distance <= NEAR;
+  if (draft.isMarked) return isSame && !draft.hasRival && said.label === 0 && draft.distance <= NEAR;
   if (said.label > 0) return !draft.hasWording && draft.verdicts.length === 0;
   if (draft.verdicts.length > 0) return !said.hasWording && !draft.mover && draft.distance === 1;
   return (

@@ -10,6 +10,8 @@ const SPACE: HtmlNode = { type: 'text', text: ' ' };
 /** A full line that stops mid-sentence, and one that goes on to a full stop. Jotted notes have none. */
 function isWrapped(line: readonly HtmlNode[], next: readonly HtmlNode[]): boolean {
   const [before, after] = [textOf(line), textOf(next)];
+  // The clauses of one motion.
+  if (/^AND (?:FURTHER )?THAT /i.test(after) && /[,;]$/.test(before)) return true;
   return (
     /^.{55,130}[\p{L}\d,]$/u.test(before) &&
     /^(?:a|\p{Ll}{2,})(?:,? |(?<![ivx])\.(?: |$))/u.test(after) &&

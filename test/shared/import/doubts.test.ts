@@ -207,6 +207,9 @@ test.each([
     'unreadAction',
     `${PRESENT}6:06\tBo ties his shoes.\n6:07\tThe cheque came. Ann will bank it.\n6:10\tAnn closes.`,
   ],
+  ['oddTopic', `${TITLE + DATE}## Attendees (number)\n\n10\n\n${TOPICS}`],
+  ['oddName', `${HEAD}Guests: Cy Oh, Investments Director, Di Um\n\n${TOPICS}`],
+  ['guessedTitle', `# ${'Quay Committee '.repeat(7)}\n\n${DATE + PRESENT + TOPICS}`],
   ['listedTopics', '- 5:30 News\n  - Fair\n- Media\n  - Chat\n- 6:30 Dismissed'],
   [
     'unreadTopic',

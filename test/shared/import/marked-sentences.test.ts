@@ -374,3 +374,45 @@ test('a count of three figures needs no word beside it', async () => {
 test('the boxes of a form are no tasks', async () => {
   expect((await marked('☐ Regular ☒ Special\n\n☐ Yes\n\n☐ Paint')).actions).toEqual(['open : Paint | null']);
 });
+
+test.each([
+  ['Proposed by AL Seconded BE to get quotes.', 'Ann Lee', 'Bo Ek'],
+  ['Proposed AL Seconded BE that we meet.', 'Ann Lee', 'Bo Ek'],
+  ['Proposed Ann Lee\n\nSeconded Bo Ek', 'Ann Lee', 'Bo Ek'],
+  ['Ann Lee moved to accept the changes proposed by Bo Ek.', 'Ann Lee', undefined],
+  ['Member Lee moved to pay. Member Ek seconded.', 'Ann Lee', 'Bo Ek'],
+  ['Motion: to pay.\n\nMOVED BY:\n\nSECONDED BY:', undefined, undefined],
+  ['Motion: to pay.\n\nMOVED BY: Ann Lee\n\nSECONDED BY: I. Orr', 'Ann Lee', 'I. Orr'],
+])('who moves and seconds in %j', async (text, ...names) => {
+  const { record } = await importDocument('a.md', `${HEAD + text}\n\nMotion carried.`);
+  const { mover, seconder } = collectRegisters(record).motions[0]?.motion.attrs ?? {};
+  expect([mover, seconder].map((one) => record.people.find(({ id }) => id === one)?.name)).toEqual(names);
+});
+
+test.each([
+  ['Ann and Faizal to draft it, Bo to assist', 'Ann Lee, Faizal, Bo Ek'],
+  ['Action AL, BE to meet', 'Ann Lee, Bo Ek'],
+  ['(Ann) Run ads', 'Ann Lee'],
+  ['1\\. Ann - print posters', 'Ann Lee'],
+])('the marked action %j is for %s', async (text, names) => {
+  const { actions } = await marked(text, ['action', text.slice(0, 3).replace('\\', '')]);
+  expect(actions.map((one) => one.split(':')[0])).toEqual([`open ${names}`]);
+});
+
+test('a motion has all of its clauses', async () => {
+  const { decisions } = await marked('MOTION: THAT we pay,\n\nAND THAT we borrow.\n\nMOTION CARRIED.');
+  expect(decisions).toEqual(['THAT we pay, AND THAT we borrow.']);
+});
+
+test('a marked decision does not take over the next election', async () => {
+  const text = 'Cy wins.\n\nNominated Di for Treasurer. Ann moves Bo Ek second.\n\nUnanimous.';
+  const { decisions, refused } = await marked(text, ['decision', 'Cy wins']);
+  expect([decisions.length, refused]).toEqual([2, []]);
+});
+
+test('a motion that is marked together with its outcome is one decision', async () => {
+  const text = 'Motion to accept the budget.\n\nSecond and voted- passed';
+  expect((await marked(text, ['decision', 'Motion', 'Second'])).decisions).toEqual([
+    'Motion to accept the budget.',
+  ]);
+});

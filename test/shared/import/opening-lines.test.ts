@@ -101,3 +101,33 @@ test('a meeting is not its own next meeting', async () => {
   const text = '# Club, 5 May 2025\n\n## Plans\n\nUpcoming meetings\n\n- 5 May 2025\n- 2 June 2025';
   expect((await importDocument('a.md', text)).record.next.map(({ dates }) => dates)).toEqual(['2 June 2025']);
 });
+
+test('the day of approval is neither the title nor the date', async () => {
+  const text =
+    'Approved by the Board on 18 September 2014\n\nBoard minutes\n\nThursday, June 19, 2014 – 7 p.m. – Library\n\n## Roof';
+  const { record } = await importDocument('a.md', text);
+  expect([record.meta.title, record.days[0]?.date]).toEqual(['Board minutes', '2014-06-19']);
+});
+
+test.each([
+  ['November 6th', 'Start time: November 6th, 2pm\n\n## Roof'],
+  ['26 June 2025', 'Date: 5 May 2025\n\nDate: 26 June 2025\n\n## Roof'],
+  ['Date: 6 May 2025', 'Outings\n\nDate: 6 May 2025'],
+  ['50/50 Raffle', '## 50/50 Raffle'],
+])('keeps the words %j', async (words, text) => {
+  const corrections = [{ role: 'topic', by: 'text', values: ['Outings'] }] as const;
+  expect(
+    JSON.stringify((await importDocument('a.md', `# Club\n\n${text}`, { corrections })).record),
+  ).toContain(words);
+});
+
+test('an office in a list of attendees is no heading', async () => {
+  const { record } = await importDocument(
+    'a.md',
+    '# Club\n\n## Present\n\n1. ann (9)\n2. chairperson (5)\n3. bo (1)',
+  );
+  expect(record.people.filter(({ kind }) => kind === 'attendee').map(({ name }) => name)).toEqual([
+    'ann',
+    'bo',
+  ]);
+});

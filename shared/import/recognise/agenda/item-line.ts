@@ -15,7 +15,7 @@ export interface ItemLine extends Omit<ItemDraft, 'line' | 'kind' | 'notes' | 'p
 }
 
 const NUMBER =
-  /^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,3}(?:\.| ?\)|(?= M(?:inutes|INUTES) (?:of |OF |from |[–-] \d)))|(?!20\d\d\/\d\d )[A-Z]{0,4}\d{2,4}\/\d{2,4}[.:]?(?= [A-Z])|(?:[A-Z]|[IVX]{2,4})\.|(?:TOP|Top|Item|Point|Punto) ?\d{1,2}(?:\.\d)?(?: ?[.:)–-])?|(?:Topic|TOPIC|Subtopic|Agenda [Ii]tem)(?: #?\d+)? ?:)\s+/;
+  /^(?:\d{1,2}(?:\.\d{1,2})+\.?|\d{1,3}(?:\.| ?\)|(?= M(?:inutes|INUTES) (?:of |OF |from |[–-] \d)))|(?!20\d\d\/\d\d |\d0\/\d0 )[A-Z]{0,4}\d{2,4}\/\d{2,4}[.:]?(?= [A-Z])|(?:[A-Z]|[IVX]{2,4})\.|(?:TOP|Top|Item|Point|Punto) ?\d{1,2}(?:\.\d)?(?: ?[.:)–-])?|(?:Topic|TOPIC|Subtopic|Agenda [Ii]tem)(?: #?\d+)? ?:)\s+/;
 const CANCELLED_LABEL =
   /^\s*(?:cancell?ed|dropped|withdrawn)\s*[:–—-]\s*|\s*[([]\s*(?:cancell?ed|dropped|withdrawn)\s*[)\]]\s*$/i;
 const TAIL = /\s*[([]([^()[\]]{1,120})[)\]]\s*$/;

@@ -21,7 +21,8 @@ interface Candidate {
 
 const HELD =
   /\b(?:held|met|meeting on|took place|convened|call(?:ed)? to order|meeting (?:was )?opened)\b|sitzung (?:vom|am)|\bfand am|\btenue\b|\bréunie?s?\b|celebrad[ao]/i;
-const OWN_DATE = /^(?:date|datum|fecha|(?:meeting )?minutes|protokoll|compte.rendu|acta)\b.{0,50}$/i;
+const OWN_DATE =
+  /^(?:\w{3,6}day(?=, .{6,20}\d{4} [–—-] \d)|date|datum|fecha|(?:meeting )?minutes|protokoll|compte.rendu|acta)\b.{0,60}$/i;
 const NEXT_HEADING = /^.{0,30}\b(?:next meeting|nächste[rs]? \S+|prochaine réunion|próxima reunión):?$/i;
 export const OTHER_MEETING: RegExp =
   /\b(?:next|last|previous|prior|due|by \d|approv|adopt|confirm|true record|nächste|letzte|prochaine|précédente|próxima|anterior)/i;

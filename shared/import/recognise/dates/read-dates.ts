@@ -1,6 +1,6 @@
 // What a page says of the meeting's date, opening time and zone outside its agenda.
 
-import { isTimeZone } from '../../../domain/calendar/zones.ts';
+import { daysBetween, isTimeZone } from '../../../domain/calendar/zones.ts';
 import type { CalendarDate, TimeOfDay, TimeZone } from '../../../domain/time.ts';
 import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
@@ -23,6 +23,8 @@ export interface PageDates {
   readonly zone: TimeZone | null;
 }
 
+/** Dates in rising order within this many days are the days of one meeting. */
+export const LONGEST_MEETING = 6;
 const LONGEST_LINE = 2000;
 const FILLER = new RegExp(
   `\\b${WEEKDAY}|\\b(?:to|from|at|until|and|on|through|um|von|bis|uhr|den|le|de|a las)\\b|à|[^\\p{L}\\p{N}]+`,
@@ -57,7 +59,13 @@ export function readPageDates(
       report.find('leftover', line, written, message('import.finding.notADate'));
       continue;
     }
-    const first = opening.time && dates.opening === null ? [{ ...opening.time, line, title: text }] : [];
+    // A date without a year, or that of another event.
+    const isFar =
+      dates.first && found.first && Math.abs(daysBetween(dates.first, found.first)) > LONGEST_MEETING;
+    if (isFar || (found.first === null && findDates(text).length > 0))
+      report.find('leftover', line, written, message('import.finding.besideDate'));
+    const first =
+      !isFar && opening.time && dates.opening === null ? [{ ...opening.time, line, title: text }] : [];
     dates = {
       first: dates.first ?? found.first,
       last: found.last ?? dates.last,

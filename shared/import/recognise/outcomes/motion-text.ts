@@ -20,6 +20,7 @@ const MOTION =
 /** These are motions only where a known person moves, or somebody seconds. */
 const MOVES = /\b(?:move[ds]|motions) (?:that|to (?!the |an? |another |new |next )(?=\p{Ll}))/u;
 const BARE_MOVER = /^(?:move[dr]:?|proposer:|proposed:)(?: \S+){1,3}$|^\S+(?: \S+)? moved$/i;
+const PROPOSER = /^Proposed (?:by )?\p{Lu}\S*(?: \p{Lu}\S*){0,2}$/u;
 const PROPOSES = /\b(?:move[ds]|mover|motions?|propose[dsr]|nominated|proposée?|propuest[oa])(?!\p{L})/iu;
 const SECONDS =
   /\b(?<!\b(?:no|not|a|[Nn]obody|one) )seconde[dr]\b(?! to\b)|\b(?:second|2nd)(?: by\b|:|\.?$)|\bseconds\.?$|\b(?:moved|proposed|motion) by .{1,40}\bsupported by|appuyée? par|secundad[oa] por|, unterstützt von/i;
@@ -36,6 +37,8 @@ const SECONDER = [
   /\b(?:second(?:ed|er)?|2nd|supported|unterstützt|appuyée?|secundad[oa])(?: by:?|:| von| par| por) /i,
   /\bsecond(?:ed|s)?\b/i,
 ] as const;
+const NO_PERSON =
+  /^(?:It|He|She|They|We|I(?!\.)|This|These|The|Both|All|Two|B[yY]|Already|Duly|Motion|Amendments?|Minutes|TB[ACD])\b/;
 const PAIR = new RegExp(`\\((${NAME}) ?/ ?(${NAME})\\)`, 'u');
 const FORMULA =
   /\b(?:a|the|it|this|that|was|and|by|on|duly|made|motion\w*|move[drs]|propose[dsr]|second\w*|2nd|supported|carried|passed|unanimously|all in favou?r|gestellt|unterstützt|von|proposée|appuyée|par|propuesta(?: de)?|secundada|por)\b|\P{L}/giu;
@@ -64,7 +67,7 @@ export function readMotionText(
   const pair = PAIR.exec(sentence);
   const mover = personAt(sentence.slice(label), MOVER) ?? pair?.[1];
   const seconder = personAt(sentence.slice(label), SECONDER) ?? pair?.[2];
-  const isByMember = mover !== undefined && MOVES.test(sentence) && isKnown(mover);
+  const isByMember = mover !== undefined && (MOVES.test(sentence) || PROPOSER.test(line)) && isKnown(mover);
   const isBeforeSecond = mover !== undefined && /\bseconded\b/i.test(line);
   const isMoved = MOTION.test(sentence) || isByMember || isBeforeSecond || (mover && BARE_MOVER.test(line));
   if (label === 0 && !isSeconded && !isMoved) return null;
@@ -81,16 +84,17 @@ function personAt(sentence: string, [passive, active]: readonly [RegExp, RegExp]
   const [by, verb] = [passive.exec(sentence), active.exec(sentence)];
   const after = (match: RegExpExecArray | null): string | undefined =>
     match ? NAME_AFTER.exec(sentence.slice(match.index + match[0].length).trimStart())?.[0] : undefined;
-  const name = by
-    ? after(by)
-    : (NAME_BEFORE.exec(sentence.slice(0, verb?.index ?? 0).slice(-80))?.[1] ?? after(verb));
+  const lead = sentence.slice(0, verb?.index ?? 0).slice(-80);
+  const before = NAME_BEFORE.exec(lead)?.[1];
+  // In "Proposed by Ann Seconded Bo", each name follows its verb.
+  const follows = /\b(?:proposed|moved)\b[^,.;]*$/i.test(lead) && after(verb);
+  // "Ann moved to accept the changes proposed by Bo"
+  const isActive =
+    !by || (before && verb && verb.index + verb[0].length < by.index && !NO_PERSON.test(before));
+  const name = isActive ? follows || (before ?? after(verb)) : after(by);
   const bare = name?.replace(
     / (?:second(?:e[dr])?|moved|motion|carried|passed|approved|adopt\w*|that|and|all|unanimous\w*)\b.*|(?<=\p{L}{2}|\d)\.$/iu,
     '',
   );
-  return /^(?:It|He|She|They|We|I|This|These|The|Both|All|Two|By|Already|Duly|Motion|Amendments?|Minutes|TB[ACD])\b/.test(
-    bare ?? '',
-  )
-    ? undefined
-    : bare;
+  return NO_PERSON.test(bare ?? '') ? undefined : bare;
 }

@@ -92,7 +92,7 @@ export const UNANIMOUS: RegExp = words(
 /** With these, a vote was not unanimous after all. */
 export const EXCEPTION: RegExp = /except|apart from|other than|save for|all (?:the )?other|abst|enthalt/i;
 const BARE_YES = new RegExp(
-  `^\\P{L}*(?:(?:and|it|this|all|was|motion|vote|result|outcome|ergebnis|duly|unanimously|einstimmig|mehrheitlich):? )*(?:(?:${YES})${HOW}|(?:the (?:\\S+ )?(?:council|board|committee) w\\S+ )?(?:${UNANIMOUS.source})\\P{L}*$)|^it was (?:\\p{L}+ly )?resolved`,
+  `^\\P{L}*(?:(?:and|it|this|all|was|motion|voted?|result|outcome|ergebnis|duly|unanimously|einstimmig|mehrheitlich)[:-]? )*(?:(?:${YES})${HOW}|(?:the (?:\\S+ )?(?:council|board|committee) w\\S+ )?(?:${UNANIMOUS.source})\\P{L}*$)|^it was (?:\\p{L}+ly )?resolved`,
   'iu',
 );
 const MOTION_CARRIED = words(

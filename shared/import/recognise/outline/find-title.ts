@@ -30,7 +30,7 @@ const MEETING_WORD =
 /** Of a sentence that goes on with when and where. */
 const OPENING = /^Minutes of .{5,100}?(?=,? held )/i;
 export const STAMP: RegExp =
-  /^\P{L}*(?:(?:draft|confidential)\P{L}*)?$|^(?:exported|generated|printed) (?:by|on|from) /iu;
+  /^\P{L}*(?:(?:draft|confidential)\P{L}*)?$|^(?:exported|generated|printed) (?:by|on|from) |^(?:approved|adopted) (?:by|on|at) /iu;
 const SUBTITLE = /^.{0,40}\b(?:minutes|meeting|protokoll|reunion)\b(?:[^.]{0,60}$|.{0,80}\bheld\b)/;
 
 export const namesMeeting = (text: string): boolean => MEETING_WORD.test(fold(text));
@@ -111,7 +111,13 @@ function titleInText(parts: readonly PagePart[], start: number): TitledPage | nu
 
 function isTitle(text: string): boolean {
   const day = readDayLabel(text);
-  return zoneOf(text) === null && readTime(text) === null && !isDateLine(text) && day?.number == null;
+  return (
+    !(/\p{L}/u.test(text) && STAMP.test(text)) &&
+    zoneOf(text) === null &&
+    readTime(text) === null &&
+    !isDateLine(text) &&
+    day?.number == null
+  );
 }
 
 /** Pasted text gets its name from the app (renderer/app/drop-import.tsx). */

@@ -49,6 +49,7 @@ export function placeLabelled(body: readonly BodyPart[], context: LabelContext):
   const isLate = (own: Zone): boolean =>
     gap > LONGEST_GAP && (HEAD_ZONES.includes(own) || (own === 'apologies' && seen.has(own)));
   return body.flatMap((part, index): Placed[] => {
+    if (part.corrected?.role === 'topic') gap = Number.POSITIVE_INFINITY;
     if (part.kind === 'table') {
       const around = open && !open.last ? open.label.zone : zone;
       open = null;
@@ -124,7 +125,8 @@ function applies(label: Label, line: NodeLine, next: NodeLine | undefined, aroun
   const value = textOf(label.value);
   if (value === '') {
     // "Apologies" and "Next steps" are also items of an agenda.
-    if (PEOPLE_ZONES.includes(around) && PEOPLE_ZONES.includes(label.zone)) return true;
+    if (PEOPLE_ZONES.includes(around) && PEOPLE_ZONES.includes(label.zone))
+      return !(line.listed && label.zone === 'moderators');
     if (line.listed || (around === 'agenda' && label.text === label.name && !next?.listed)) return false;
     return !next || continues(label.zone, next) || (around !== 'agenda' && labelOf(next) !== null);
   }

@@ -11,14 +11,12 @@ import { headingPart, numberedLines, partText, textPart } from '../../tree/secti
 import { headerOf, zoneOfTable } from '../columns.ts';
 import { type ResolveDate, withoutDates } from '../dates/dates.ts';
 import { readDayLabel } from '../dates/day-label.ts';
-import { datesOf, isDateLine } from '../dates/read-dates.ts';
+import { datesOf, isDateLine, LONGEST_MEETING } from '../dates/read-dates.ts';
 import { titleKey } from '../title-key.ts';
 import { zoneOf } from '../vocabulary.ts';
 import { findTitle } from './find-title.ts';
 import { labelOf } from './label-lines.ts';
 
-/** Dates in rising order within this many days are the days of one meeting. */
-const LONGEST_MEETING = 6;
 const MOST_MEETINGS = 2000;
 
 /** Newest first; `null` for a document about one meeting. Text above the first date goes with the newest. */

@@ -35,7 +35,7 @@ export interface PeopleBook {
 const MOST_COMPARISONS = 200_000;
 
 export const HONORIFIC: RegExp =
-  /^(?:(?:Cllr|Councill?or|Council ?(?:member|man|woman)|Mayor|Trustee|Director|Commissioner|Attorney|Mrs?|Ms|Miss|Dr|Herr|Frau|Mme|Sra?)\.? )+/;
+  /^(?:(?:Cllr|Councill?or|Council ?(?:member|man|woman)|(?:Board )?Member|Mayor|Trustee|Director|Commissioner|Attorney|Mrs?|Ms|Miss|Dr|Herr|Frau|Mme|Sra?)\.? )+/;
 
 /** "Mr Lee" is not "Mrs Ann Lee". */
 const titlesDiffer = (...names: string[]): boolean =>
