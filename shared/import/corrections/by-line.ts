@@ -1,15 +1,13 @@
 // Which corrections hold for each line, and which lines are one sentence.
 
 import { datesOf, isDateLine } from '../recognise/dates/read-dates.ts';
+import { UNFINISHED } from '../tree/unwrap.ts';
 import { type Correction, isLeadIn, isOutcome, selectLines, takesList } from './corrections.ts';
 import { type MarkedPart, partsMeant, withPart } from './line-parts.ts';
 import { NUMBER, type SourceLine } from './source-lines.ts';
 import { nameOf } from './topic-name.ts';
 
 type Held = ReadonlyMap<string, readonly Correction[]>;
-
-const UNFINISHED =
-  /(?:,| (?:the|an?|of|to|for|from|with|by|at|and|or|that|is|are|will|der|die|das|den|dem|vo[mn]|zu[mr]|für|und|les?|la|des?|du|et|el|los|del|que))$/;
 
 const TYPED_ENTRY = /^(?:[-–—•*]|\(\w{1,3}\)|\w\)) /;
 const NEW_ENTRY = /^[-–—•*[]|^[^.]{1,30}: /;

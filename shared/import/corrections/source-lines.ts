@@ -10,7 +10,7 @@ import { hoist, runsOf } from '../tree/hoist.ts';
 import { hasBlock, isBlank, isElement, isList, textOf } from '../tree/html-text.ts';
 import type { HtmlNode } from '../tree/html-tree.ts';
 import { leadOf } from '../tree/lead.ts';
-import { joinLines, linesWithin } from '../tree/lines.ts';
+import { joinLines, linesEnded, linesWithin } from '../tree/lines.ts';
 import { type Page, type PagePart, type PageRow, type PageTable, pageCell } from '../tree/page.ts';
 
 export interface SourceLine {
@@ -64,7 +64,7 @@ export function mapLines(
         return [{ ...first, children: mapNodes(first.children, { ...place, depth }) }];
       }
       const [text, at] = [textOf(run), line];
-      line += run.filter((node) => isElement(node, 'br') && 'data-source-break' in node.attrs).length;
+      for (const node of run) line += linesEnded(node);
       if (text === '') return run;
       const own = {
         ...place,

@@ -1,12 +1,17 @@
 // Excel workbooks, through read-excel-file. Every sheet is read; a finding's line is the number of its row.
 
-import { strFromU8 } from 'fflate';
+import { strFromU8, strToU8 } from 'fflate';
 import readWorkbook from 'read-excel-file/universal';
+import { daysBetween } from '../../domain/calendar/zones.ts';
 import { MINUTE } from '../../domain/time.ts';
+import { zoneOfTable } from '../recognise/columns.ts';
+import { datesOf, LONGEST_MEETING } from '../recognise/dates/read-dates.ts';
+import { createFinding } from '../report/fidelity-report.ts';
 import { TooComplex } from '../tree/html-tree.ts';
 import type { Page, PagePart } from '../tree/page.ts';
-import { headingPart } from '../tree/sections.ts';
-import { packXml, unpackXml } from './office-package.ts';
+import { headingPart, partText } from '../tree/sections.ts';
+import { showUnits } from './excel-units.ts';
+import { packXml, textOfHtml, unpackXml } from './office-package.ts';
 import { sheetParts } from './sheet-page.ts';
 
 /** The library fills the whole rectangle up to the last cell. */
@@ -16,23 +21,60 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
   const parts = unpackXml(bytes);
   const cells = [...parts.values()].reduce((sum, xml) => sum + gridSize(strFromU8(xml)), 0);
   if (cells > LARGEST_GRID) throw new TooComplex('too many cells');
-  const sheets = (await readWorkbook(packXml(parts))).filter(({ data }) => data.length > 0);
-  const read = sheets
-    .map(({ sheet, data }) => ({
-      sheet,
-      own: sheetParts(data.map((row, i) => ({ line: i + 1, cells: row.map(cellText) }))),
-    }))
+  const withUnits = showUnits(strFromU8(parts.get('xl/styles.xml') ?? new Uint8Array()));
+  for (const [name, xml] of parts)
+    if (name.includes('/worksheets/')) parts.set(name, strToU8(withUnits(strFromU8(xml))));
+  const findings = [...parts]
+    .flatMap(([name, xml]) => (name.startsWith('xl/comments') ? strFromU8(xml).split('<text>').slice(1) : []))
+    .map((xml) =>
+      createFinding('leftover', null, textOfHtml(xml.replace(/<[^<>]*>/g, '')), {
+        key: 'import.finding.comment',
+      }),
+    );
+  const sheets = (await readWorkbook(packXml(parts)))
+    .filter(({ data }) => data.length > 0)
+    .map(({ sheet, data }) => {
+      const own = sheetParts(data.map((row, i) => ({ line: i + 1, cells: row.map(cellText) })));
+      const head = own
+        .filter(({ kind }) => kind === 'text')
+        .slice(0, 4)
+        .map(partText);
+      return { sheet, own, date: [...head, sheet].map((text) => datesOf(text).first).find(Boolean) };
+    });
+  // A sheet for each meeting. Any other sheet goes with the newest.
+  const dated = sheets
+    .filter(({ date }) => date)
+    .sort((a, b) => String(b.date).localeCompare(String(a.date)));
+  const isSeries = dated.every(({ date, own }, i) => {
+    const later = dated[i - 1]?.date;
+    return (
+      !later || (date && daysBetween(date, later) > LONGEST_MEETING && isAlike(own, dated[0]?.own ?? []))
+    );
+  });
+  const earlier = isSeries ? dated.slice(1) : [];
+  const newest = sheets.filter((one) => !earlier.includes(one));
+  const titleOf = ({ sheet = '' } = {}): string => (earlier.length > 0 && datesOf(sheet).first ? sheet : '');
+  const read = newest
     .sort((a, b) => Number(hasHeader(b.own)) - Number(hasHeader(a.own)))
     .flatMap(({ sheet, own }, index) => {
-      if (sheets.length === 1) return own;
+      if (newest.length === 1) return own;
       // The title and the facts above the first table are those of the whole meeting.
       return own.toSpliced(index === 0 ? -1 : 0, 0, headingPart(sheet, 2, 1));
     });
-  return [{ title: '', parts: read }];
+  return [
+    { title: titleOf(dated[0]), parts: read, findings },
+    ...earlier.map((one) => ({ title: titleOf(one), parts: one.own })),
+  ];
 }
 
 function hasHeader(parts: readonly PagePart[]): boolean {
   return parts.some((part) => part.kind === 'table' && part.rows[0]?.cells[0]?.head);
+}
+
+/** A dated list of tasks beside the minutes is no meeting. */
+function isAlike(...sheets: (readonly PagePart[])[]): boolean {
+  const tables = sheets.map((parts) => parts.find((part) => part.kind === 'table'));
+  return new Set(tables.map((table) => table && zoneOfTable(table, 'agenda'))).size === 1;
 }
 
 function gridSize(xml: string): number {

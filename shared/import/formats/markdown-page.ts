@@ -5,6 +5,7 @@ import createMarkdownIt, { type MarkdownIt } from 'markdown-it';
 import { html as html5 } from 'parse5';
 import { parseHtmlFragment, TooComplex, type TreeBudget } from '../tree/html-tree.ts';
 import { type Page, type PageRow, pageCell, partsOf } from '../tree/page.ts';
+import { fullLines } from '../tree/unwrap.ts';
 import { readFrontMatter } from './front-matter.ts';
 import { keepFigures } from './markdown-figures.ts';
 import { isDelimiterRow, isPipeRow, splitPipeRow } from './pipe-rows.ts';
@@ -30,7 +31,7 @@ export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = fal
     .split(/\r\n|\r|\n/);
   const { title, parts, start } = readFrontMatter(written);
   const lines = written.map((line, index) => tidyLine(line, written[index - 1] ?? '', isPlain));
-  const markdown = createMarkdown(isPlain);
+  const markdown = createMarkdown(isPlain, fullLines(lines));
   let prose: string[] = [];
   const flush = (end: number): void => {
     const first = end - prose.length + 1;
@@ -110,7 +111,7 @@ function isRow(line: string, insideTable: boolean): boolean {
 }
 
 /** Each block element carries its line of the page; links of every kind pass, safe-href.ts decides about them later. */
-function createMarkdown(isPlain: boolean): MarkdownIt {
+function createMarkdown(isPlain: boolean, isFull: readonly boolean[]): MarkdownIt {
   const markdown = createMarkdownIt({ html: !isPlain, linkify: false, typographer: false });
   // What is nested deeper markdown-it leaves out without a word. This is more than a page may have (html-tree.ts).
   markdown.set({ maxNesting: 300 });
@@ -130,6 +131,13 @@ function createMarkdown(isPlain: boolean): MarkdownIt {
     const offset = Number(state.env.offset ?? 0);
     for (const token of state.tokens) {
       if (token.map && token.nesting >= 0) token.attrSet('data-line', String(token.map[0] + 1 + offset));
+      let [at, count] = [(token.map?.[0] ?? 0) + offset, 0];
+      for (const child of token.children?.filter(({ type }) => type.endsWith('break')) ?? []) {
+        count += 1;
+        // The next break counts the lines that were joined.
+        if (isFull[at++] && child.type === 'softbreak') [child.type, child.content] = ['text', ' '];
+        else [child.info, count] = [String(count), 0];
+      }
     }
   });
   let work = 0;
@@ -153,10 +161,10 @@ function createMarkdown(isPlain: boolean): MarkdownIt {
       .slice(index + 1, index + 7)
       .map((token) => (token.type === 'softbreak' ? '\n' : token.content))
       .join('');
-    return OPENS_LINE.test(next) || (isPlain && !/^\p{Ll}/u.test(next))
-      ? BREAK
-      : '<br data-soft="1" data-source-break>';
+    const isHard =
+      tokens[index]?.type === 'hardbreak' || OPENS_LINE.test(next) || (isPlain && !/^\p{Ll}/u.test(next));
+    return `<br ${isHard ? '' : 'data-soft '}data-source-break="${tokens[index]?.info}">`;
   };
-  markdown.renderer.rules.hardbreak = () => BREAK;
+  markdown.renderer.rules.hardbreak = markdown.renderer.rules.softbreak;
   return markdown;
 }

@@ -3,13 +3,16 @@
 import { strFromU8, zipSync } from 'fflate';
 import { message } from '../../i18n/message.ts';
 import { Refusal } from '../import-problem.ts';
-import { TooComplex } from '../tree/html-tree.ts';
+import { textOf } from '../tree/html-text.ts';
+import { MAX_NODES, parseHtmlFragment, TooComplex } from '../tree/html-tree.ts';
 import { totalSize, zipDirectory } from './unzip.ts';
 
 const MAX_XML_MB = 20;
 /** A parsed tag or attribute takes up to a kilobyte. */
 const MOST_MARKUP = 400_000;
 const MOST_PARAGRAPHS = 30_000;
+
+export const textOfHtml = (html: string): string => textOf(parseHtmlFragment(html, 1, { nodes: MAX_NODES }));
 
 /** The parts as an uncompressed archive, for a library to read. */
 export function packXml(parts: ReadonlyMap<string, Uint8Array>): ArrayBuffer {

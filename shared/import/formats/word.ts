@@ -5,12 +5,11 @@ import mammoth from 'mammoth';
 import { saysConfidential } from '../confidential-copy.ts';
 import type { ImportOptions } from '../recognise/read-record.ts';
 import { createFinding } from '../report/fidelity-report.ts';
-import { textOf } from '../tree/html-text.ts';
-import { MAX_NODES, parseHtmlFragment } from '../tree/html-tree.ts';
+import { MAX_NODES } from '../tree/html-tree.ts';
 import type { Page } from '../tree/page.ts';
 import { readHtmlPage } from './html-page.ts';
 import { marginFindings } from './margins.ts';
-import { packXml, unpackXml } from './office-package.ts';
+import { packXml, textOfHtml, unpackXml } from './office-package.ts';
 import { collectPictures } from './pictures.ts';
 import { isOwnExport, OWN_STYLES, withoutRepeats } from './quorum/own-word.ts';
 import { zipDirectory } from './unzip.ts';
@@ -32,8 +31,6 @@ const MARGIN_LINE = /<footer>.*?<\/footer>/gs;
 
 /** mammoth lists the comments below the text, where they would read as part of its last section. */
 const COMMENT = /<dt id="comment-.*?<\/dd>/gs;
-
-const textOfHtml = (html: string): string => textOf(parseHtmlFragment(html, 1, { nodes: MAX_NODES }));
 
 export async function readPages(bytes: Uint8Array, { newId }: ImportOptions): Promise<Page[]> {
   const { pictures, take } = collectPictures(bytes, newId);

@@ -134,6 +134,8 @@ export function reportDoubts(
   doubtNumbering(lines, topics, warn);
   doubtAttendees(record, lines, warn);
   const { actions, decisions } = collectRegisters(record);
+  for (const { text } of [...decisions, ...actions.filter(({ action }) => action.content.length === 1)])
+    if (/:$| (?:the|an?|of|and|or|that)$/.test(text)) warn('import.finding.cutShort', text);
   reportLines(lines, record, topics, actions.length > 0, warn);
 
   const content = lines.filter(

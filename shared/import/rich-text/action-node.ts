@@ -48,6 +48,10 @@ export function actionNode(
   const isKnown = (name: string): boolean => people.isKnown(people.meant(name));
   const parts = readActionText(text, { isKnown, from: context.from, resolve: context.resolve }, head);
   for (const words of parts.read) report.read(at, words, 'action item');
+  // "Lee, Ann" may be one person.
+  const pair = /^@(\S+), @(\S+) — /.exec(text)?.slice(1);
+  if (pair && !pair.some(isKnown))
+    report.find('person', at, pair.join(', '), message('import.finding.oddName'));
   const name =
     (as: MentionRole) =>
     (person: string): PersonId =>

@@ -46,7 +46,10 @@ export function createMotionReader(context: TextContext): MotionReader {
   return { read, decision, marked, beforeTask, finish, close };
 
   function marked(line: readonly RichInline[], at: number, isDecision: boolean): RichBlock[] {
-    const sentences = sentencesOf(inlineText(line), isPerson);
+    // "Resolved that the roof be mended" is only worded like a motion.
+    const sentences = sentencesOf(inlineText(line), isPerson).map((one) =>
+      isDecision && one.sentence.startsWith('that ') && !one.said?.mover ? { ...one, said: null } : one,
+    );
     const awaits = open?.blocks.at(-1)?.type === 'motion' && open.distance <= NEAR && !isSettled(open);
     // The marked words are the wording, up to where they tell who moved it or how the vote went.
     const isMoved = sentences.some(({ said }) => said?.hasWording);

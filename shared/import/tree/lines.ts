@@ -15,6 +15,12 @@ export interface NodeLine {
   readonly label?: string | undefined;
 }
 
+/** How many lines of a Markdown source lie between this break and the one before. */
+export function linesEnded(node?: HtmlNode): number {
+  const count = isElement(node, 'br') ? node.attrs['data-source-break'] : undefined;
+  return count === undefined ? 0 : Number(/^\d{1,6}$/.exec(count) ?? 1);
+}
+
 /** One entry a line: paragraphs and items are lines, `<br>` ends one; lists nested in an item stay with it. */
 export function linesWithin(nodes: readonly HtmlNode[], line: number): NodeLine[] {
   const lines: NodeLine[] = [];
@@ -28,7 +34,7 @@ export function linesWithin(nodes: readonly HtmlNode[], line: number): NodeLine[
     if (isElement(node) && run.length === 0) at = Math.max(at, node.line);
     if (isElement(node, 'br')) {
       flush();
-      at = 'data-source-break' in node.attrs ? at + 1 : Math.max(at, node.line);
+      at = linesEnded(node) > 0 ? at + linesEnded(node) : Math.max(at, node.line);
     } else if (isElement(node, 'pre')) {
       flush();
       for (const [index, text] of charactersOf(node).split('\n').entries()) {

@@ -5,6 +5,13 @@ import type { HtmlNode } from './html-tree.ts';
 import { leadOf } from './lead.ts';
 import type { Page, PagePart } from './page.ts';
 
+/** No sentence ends like this. */
+export const UNFINISHED: RegExp =
+  /(?:,| (?:the|an?|of|to|for|from|with|by|at|and|or|that|is|are|will|der|die|das|den|dem|vo[mn]|zu[mr]|für|und|les?|la|des?|du|et|el|los|del|que))$/;
+
+/** A bullet, a number, a label or a speaker. */
+const NEW_LINE =
+  /^\s*(?:[-–—•*+>#=<[☐☑…]|\.{3}|\(?(?:\d{1,3}|\p{L}|[ivxIVX]+)[.)] |\d+[.:]\d|\p{Lu}[^.:,]{0,30}:(?: |$)|\p{Lu}{4})/u;
 const SPACE: HtmlNode = { type: 'text', text: ' ' };
 
 /** A full line that stops mid-sentence, and one that goes on to a full stop. Jotted notes have none. */
@@ -46,4 +53,24 @@ export function unwrapLines(page: Page): Page {
     return goesOn ? [] : [{ ...part, nodes: [{ ...paragraph, children: open }] }];
   });
   return { ...page, parts };
+}
+
+/** In text with a fixed width, whether each line ends only because the next word had no room. */
+export function fullLines(written: readonly string[]): boolean[] {
+  const lines = written.map((line) => (/\S\t|\||https?:/.test(line) ? '' : line.trimEnd()));
+  const cut = lines.filter(
+    (line, i) =>
+      /^.{45,100}$/.test(line) &&
+      /\S/.test(lines[i + 1] ?? '') &&
+      (UNFINISHED.test(line) ||
+        (/\p{L}$/u.test(line) && /^\s*\p{Ll}+[,.]?(?: |$)/u.test(lines[i + 1] ?? ''))),
+  );
+  const width = cut.reduce((most, { length }) => Math.max(most, length), 0);
+  const isFixed = cut.length > lines.filter(({ length }) => length > width + 10).length * 3;
+  return lines.map((line, i) => {
+    const next = lines[i + 1]?.trimStart() ?? '';
+    const isFull = line.length + `${next} `.indexOf(' ') >= width - 2 && line.length <= width + 10;
+    const isSpeaker = /^\S+: /.test(next) && !/ (?:no|any|the|an?|further)$/.test(line);
+    return isFixed && isFull && !line.endsWith(':') && !NEW_LINE.test(next) && !isSpeaker && next !== '';
+  });
 }

@@ -210,6 +210,8 @@ test.each([
   ['oddTopic', `${TITLE + DATE}## Attendees (number)\n\n10\n\n${TOPICS}`],
   ['oddName', `${HEAD}Guests: Cy Oh, Investments Director, Di Um\n\n${TOPICS}`],
   ['guessedTitle', `# ${'Quay Committee '.repeat(7)}\n\n${DATE + PRESENT + TOPICS}`],
+  ['cutShort', `${HEAD + TOPICS}Motion: to appoint the following:\n\nCy Oh\n\nCarried.`],
+  ['oddName', `${HEAD + TOPICS}|Task|Owner|\n|-|-|\n|Paint|Orr, Cy|`],
   ['listedTopics', '- 5:30 News\n  - Fair\n- Media\n  - Chat\n- 6:30 Dismissed'],
   [
     'unreadTopic',

@@ -416,3 +416,10 @@ test('a motion that is marked together with its outcome is one decision', async 
     'Motion to accept the budget.',
   ]);
 });
+
+test('a resolution that is marked as a decision does not become a motion', async () => {
+  expect(await marked('RESOLVED that the roof be mended.', ['decision', 'RES'])).toMatchObject({
+    motions: [],
+    decisions: ['that the roof be mended.'],
+  });
+});

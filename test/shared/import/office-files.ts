@@ -38,3 +38,28 @@ export function pdfFile(pages: readonly (string | readonly [string, string])[], 
   const end = `trailer\n<</Size ${objects.length + 1}/Root 1 0 R${trailer}>>\nstartxref\n${file.length}\n%%EOF`;
   return Buffer.from(file + table + end, 'latin1');
 }
+
+/** A number is given with its style: 1 for percent, 2 for pounds. */
+export function excelFile(
+  sheets: (string | [number, number])[][][],
+  others: Record<string, string> = {},
+): Uint8Array {
+  const each = <T>(all: T[], xml: (one: T, n: number) => string) =>
+    all.map((one, i) => xml(one, i + 1)).join('');
+  const cell = (value: string | [number, number]) =>
+    typeof value === 'string'
+      ? `t="inlineStr"><is><t>${value}</t></is>`
+      : `s="${value[1]}"><v>${value[0]}</v>`;
+  const types = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
+  const parts: Record<string, string> = {
+    'xl/workbook.xml': `<workbook xmlns:r="${types}"><sheets>${each(sheets, (_, n) => `<sheet name="S${n}" sheetId="${n}" r:id="s${n}"/>`)}</sheets></workbook>`,
+    'xl/_rels/workbook.xml.rels': `<Relationships>${each(sheets, (_, n) => `<Relationship Id="s${n}" Type="${types}/worksheet" Target="worksheets/sheet${n}.xml"/>`)}<Relationship Id="st" Type="${types}/styles" Target="styles.xml"/></Relationships>`,
+    'xl/styles.xml':
+      '<styleSheet><numFmts><numFmt numFmtId="165" formatCode="&quot;£&quot;#,##0.00"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="9"/><xf numFmtId="165"/></cellXfs></styleSheet>',
+    ...others,
+  };
+  for (const [i, rows] of sheets.entries())
+    parts[`xl/worksheets/sheet${i + 1}.xml`] =
+      `<worksheet><sheetData>${each(rows, (row, y) => `<row r="${y}">${each(row, (value, x) => `<c r="${' ABCDEFG'[x]}${y}" ${cell(value)}</c>`)}</row>`)}</sheetData></worksheet>`;
+  return zipSync(Object.fromEntries(Object.entries(parts).map(([name, xml]) => [name, strToU8(xml)])));
+}

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { importDocument, summaryOf } from './documents.ts';
+import { excelFile } from './office-files.ts';
 
 const HEAD = '# Club minutes\n\nDate: 5 May 2025\n\nPresent: Ann Lee, Bo Ek\n\n## Roof\n\n';
 const sheet = async (...rows: string[]) => summaryOf(await importDocument('a.csv', rows.join('\n')));
@@ -9,6 +10,9 @@ const sheet = async (...rows: string[]) => summaryOf(await importDocument('a.csv
 test.each([
   ['Open', 'open', ''],
   ['Done', 'done', ''],
+  ['TRUE', 'done', ''],
+  ['FALSE', 'open', ''],
+  ['100%', 'done', ''],
   ['Erledigt', 'done', ''],
   ['Not done', 'open', ' | Not done'],
   ['Xmas', 'open', ' | Xmas'],
@@ -92,4 +96,36 @@ test('the stamp of an export is not the title', async () => {
   expect((await sheet('Exported by Ann', 'Ops meeting', 'Time,Topic', '09:00,Roof')).title).toBe(
     'Ops meeting',
   );
+});
+
+test('a workbook keeps the units of its numbers, and its comments', async () => {
+  const file = excelFile(
+    [
+      [
+        ['Topic', 'Notes'],
+        ['Fees', [0.05, 1]],
+        ['Roof', [1250.5, 2]],
+      ],
+    ],
+    {
+      'xl/comments1.xml':
+        '<comments><commentList><comment ref="B3"><text><t>Tiles &amp; nails</t></text></comment></commentList></comments>',
+    },
+  );
+  const json = JSON.stringify((await importDocument('a.xlsx', file)).record);
+  for (const words of ['"5%"', '£1,250.50', 'Tiles & nails']) expect(json).toContain(words);
+});
+
+test.each([
+  ['2025-06-05', 1],
+  ['2025-05-06', 0],
+])('sheets with distant dates are separate meetings: %s', async (date, earlier) => {
+  const sheets = ['2025-05-05', date].map((day) => [
+    ['Choir'],
+    ['Date', day],
+    ['Topic', 'Notes'],
+    ['Hall', 'Cold'],
+  ]);
+  const read = await importDocument('a.xlsx', excelFile(sheets));
+  expect((read.earlier ?? []).map((one) => summaryOf(one).date)).toEqual(['2025-05-05'].slice(0, earlier));
 });

@@ -1,5 +1,6 @@
 // A sentence is one line of the review, however its file breaks it.
 
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { importDocument, summaryOf } from './documents.ts';
 
@@ -44,4 +45,37 @@ test.each(['a.md', 'a.txt'])('bullets indented with tabs are a list in %s', asyn
     '# Club\n\n## Roof\n\nJobs\n\t- Action: paint\n\t\t- in blue\n\t- Action: mow',
   );
   expect(summaryOf(read).actions).toEqual(['open : paint | null | in blue', 'open : mow | null']);
+});
+
+const MINUTES = [
+  'Rowing Club minutes',
+  'Present: Ann Lee, Bob Marsh, Cara Diaz, Jonathan Smith, Mary Jones, Peter Pan, Zoe Young',
+  '1. Boats',
+  'The fleet was counted, and two of the boats are beyond repair. The committee took no action: the insurer has yet to reply, and nobody knows when it might. It was a long and windy season for all of the crews on the river.',
+  'Action: Ann Lee to write to the harbour master and to Mr. Brown about the moorings in North Street by 30 November 2026.',
+  '2. Proposal to rebuild the boathouse and the slipway before the summer season',
+  'Decision: The club will pay the entry fees for all juniors. This applies only if the grant is renewed.',
+  'RESOLVED that the Treasurer be authorised to spend up to £5,000 on the rebuilding of the slipway.',
+].join('\n\n');
+const wrap = (text: string, width: number) =>
+  text.replace(new RegExp(`(?=.{${width + 1}})(.{1,${width}}) `, 'g'), '$1\n');
+
+test('minutes read the same at any width', () =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.integer({ min: 56, max: 90 }),
+      fc.constantFrom('a.txt', 'a.md'),
+      async (width, name) => {
+        expect(summaryOf(await importDocument(name, wrap(MINUTES, width)))).toEqual(
+          summaryOf(await importDocument(name, MINUTES)),
+        );
+      },
+    ),
+    { seed: 1, numRuns: 100 },
+  ));
+
+test('a line below joined ones keeps its number', async () => {
+  const text = `${wrap(MINUTES, 60)}\nAction: sweep`;
+  const { report } = await importDocument('a.txt', text);
+  expect(report.findings.find((one) => one.text === 'sweep')?.line).toBe(text.split('\n').length);
 });

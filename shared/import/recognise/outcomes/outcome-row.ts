@@ -15,7 +15,7 @@ import { REMARKS } from './action-text.ts';
 import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from './text-markers.ts';
 
 const DONE =
-  /^(?:done|completed?|closed|finished|erledigt|fait|terminé|hecho|yes|x|[✓✔☑✅])(?!\p{L}| (?:by|when|once))/iu;
+  /^(?:done|completed?|closed|finished|erledigt|fait|terminé|hecho|yes|true|wahr|vrai|100 ?%|x|[✓✔☑✅])(?!\p{L}| (?:by|when|once))/iu;
 
 export function outcomeRow(
   row: PageRow,
@@ -39,7 +39,8 @@ export function outcomeRow(
   if (NO_OUTCOME.test(cell(text)) && (named >= 0 || cell(text) !== '')) return [textNode(rowWords(row))];
   const isDone = DONE.test(cell(state));
   // Any other state says more than a check box can, and that of a decision may be its verdict.
-  const isTick = isAction && (isDone ? /^\S+$/ : /^(?:open|to.?do|no|-?)$/i).test(cell(state));
+  const isTick =
+    isAction && (isDone ? /^\S+$/ : /^(?:open|to.?do|no|false|falsch|faux|0 ?%|-?)$/i).test(cell(state));
   if (isTick) report.read(row.line, cell(state), 'state');
   report.read(row.line, cell(at('number')), 'number');
   const others = row.cells.flatMap((one, i) =>
