@@ -173,6 +173,9 @@ test("next week's file starts a series with last week's, and closes its task", a
   await choose(first);
   await button(/^Undo.*Merge with Ann Lee/).waitFor();
   await goHome();
+  await choose({ 'b.md': minutes(12, ''), 'c.md': minutes(19, '') });
+  await page.getByRole('checkbox', { name: 'Add the meeting you already have to the series' }).waitFor();
+  await goHome();
   await choose({ 'b.md': minutes(12, ' - done') });
   await page.getByRole('checkbox', { name: /^Start the series “Choir minutes”/ }).press('Space');
   await button('Import this meeting').click();

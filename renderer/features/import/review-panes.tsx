@@ -66,7 +66,12 @@ export function ReviewPanes(props: ReviewPanesProps) {
   );
 
   const undo = (one: MadeCorrection): void => {
-    onAnswers({ ...answers, corrections: answers.corrections.filter((other) => other !== one) });
+    onAnswers({
+      ...answers,
+      corrections: answers.corrections.filter(
+        (other) => other !== one && !(one.step && other.step === one.step),
+      ),
+    });
     announce(t('common.undone'));
     // The button goes with its correction.
     list.current?.focus();
@@ -166,7 +171,12 @@ export function ReviewPanes(props: ReviewPanesProps) {
             hasDate={!opened.earlier}
             onClose={() => setEditing(false)}
             onSave={(typed) =>
-              add(typedCorrections(details, typed).map((one) => edit(one, one.values.join(', '))))
+              add(
+                typedCorrections(details, typed).map((one) => ({
+                  ...edit(one, one.accepted?.text ?? one.values.join(', ')),
+                  step: /title|date/.test(one.role) ? undefined : typed,
+                })),
+              )
             }
           />
         )}

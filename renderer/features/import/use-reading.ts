@@ -27,6 +27,8 @@ export interface MadeCorrection {
   readonly example: string;
   readonly source: OpenedFile;
   readonly inAllFiles: boolean;
+  /** The same for those that are undone together: a rename removes one name and adds another. */
+  readonly step?: object | undefined;
 }
 
 /** What the user said about the documents. */

@@ -23,7 +23,13 @@ import type { ReadFile } from '../use-reading.ts';
 import { ArchiveRow } from './archive-row.tsx';
 import { EarlierNotice } from './earlier-notice.tsx';
 import { FileReview } from './file-review.tsx';
-import { archiveEntries, importArchive, suggestSeries, unrelatedEntries } from './import-archive.ts';
+import {
+  archiveEntries,
+  importArchive,
+  seriesName,
+  suggestSeries,
+  unrelatedEntries,
+} from './import-archive.ts';
 import { useJoinable } from './join-series.ts';
 
 export interface ArchiveReviewProps {
@@ -68,9 +74,10 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   );
   const unrelated = others.filter((entry) => chosen.includes(entry));
   const joinable = useJoinable(
-    entries.flatMap((entry, i) =>
-      series.trim() !== '' && (takesAll || !others.includes(entry)) ? [duplicates?.[i]] : [],
-    ),
+    series.trim(),
+    ({ id, title }) =>
+      (suggested !== '' && seriesName(title) === suggested) ||
+      entries.some((entry, i) => duplicates?.[i] === id && (takesAll || !others.includes(entry))),
   );
   const undated = chosen.filter(({ opened }) => opened.report.findings.some(isDateQuestion));
   const name =

@@ -7,14 +7,22 @@ import { useSharingStates } from '../../../session/library/rooms/use-sharing-sta
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
 import { adoptMeetings, isLoose } from '../../../session/series/adopt-meetings.ts';
 import { createSeries } from '../../../session/series/create-series.ts';
+import type { ListedSeries } from '../../../session/series/series-list.ts';
 import { editDocument, type SeriesServices, todayIn } from '../../../session/series/series-services.ts';
 
-/** Those of `ids` that are in no series and are not shared. */
-export function useJoinable(ids: readonly (MeetingId | undefined)[]): MeetingId[] {
+/** Fitting meetings that are in no series and are not shared, on days on which `series` has none. */
+export function useJoinable(
+  series: string,
+  fits: (meeting: ListedSeries['meetings'][number]) => boolean,
+): MeetingId[] {
   const sharingOf = useSharingStates();
-  return (useKeptMeetings()?.all ?? []).flatMap((one) =>
-    ids.includes(one.id) && isLoose(one) && one.series === '' && !sharingOf(one.id).room ? one.id : [],
+  const all = (useKeptMeetings()?.all ?? []).filter(({ deletedAt, kind }) => deletedAt === null && !kind);
+  const days = new Set(all.flatMap((one) => (one.series === series ? one.firstDay : [])));
+  const free = all.filter(
+    (one) =>
+      isLoose(one) && one.series === '' && !sharingOf(one.id).room && !days.has(one.firstDay) && fits(one),
   );
+  return [...new Map(free.map(({ firstDay, id }) => [firstDay, id])).values()];
 }
 
 /** Resolves with the way back. */

@@ -37,7 +37,9 @@ export function withSuggested(
   one: Suggested,
 ): ImportedMeeting | undefined {
   const changed = suggestionOf(one, record)?.apply(record);
-  const findings = report.findings.filter(({ kind, text }) => kind !== one.kind || text !== one.text);
+  const findings = report.findings.filter(
+    ({ kind, text }) => ![one.kind, 'person'].includes(kind) || text !== one.text,
+  );
   return changed && { record: changed, report: { ...report, findings } };
 }
 

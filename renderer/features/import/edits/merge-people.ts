@@ -3,7 +3,25 @@ import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 
 /** Takes two people of a record for one: every mention of `from` becomes `to`, and `from` leaves the list. */
 export function mergePeople(record: MeetingRecord, from: PersonId, to: PersonId): MeetingRecord {
-  const people = record.people.filter(({ id }) => id !== from);
+  const old = record.people.find(({ id }) => id === from);
+  const people = record.people
+    .filter((one) => one !== old)
+    .map((one) => {
+      if (one.id !== to || !old) return one;
+      // What was said of either is kept, and so is a place on a list.
+      const both = (key: 'role' | 'organisation' | 'email' | 'remark') =>
+        [...new Set([one[key], old[key]])].filter(Boolean).join('; ');
+      const { kind, apology } = one.kind === 'named' ? old : one;
+      return {
+        ...one,
+        kind,
+        apology,
+        role: both('role'),
+        organisation: both('organisation'),
+        email: both('email'),
+        remark: both('remark'),
+      };
+    });
   return replaceIn({ ...record, people }, from, to);
 }
 

@@ -6,6 +6,7 @@ import { type Correction, isPeople } from '../../../../shared/import/corrections
 import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
 import { countRecord } from '../../../../shared/import/report/count-record.ts';
 import { createFinding, type Finding } from '../../../../shared/import/report/fidelity-report.ts';
+import type { Suggested } from './apply-suggestion.ts';
 import { withTypedPeople } from './typed-people.ts';
 
 export interface Details {
@@ -36,20 +37,46 @@ export function detailsOf({ meta, days, people }: MeetingRecord, isDated: boolea
 }
 
 /** Only what differs, so that lines which are marked later still add their names. */
-export function typedCorrections(before: Details, after: Details): Correction[] {
+export function typedCorrections(before: Details, after: Details): (Correction & { accepted?: Suggested })[] {
   const added = (now: string, old: string): string[] => {
     const known = new Set(namesIn(old));
     return namesIn(now).filter((name) => !known.has(name));
   };
   const everyone = ({ attendees, absent, others }: Details): string => [attendees, absent, others].join('\n');
+  const removed = added(everyone(before), everyone(after));
+  const typed = everyone(after)
+    .split('\n')
+    .map((name) => name.trim());
+  const isTwice = (name = ''): boolean =>
+    name !== '' &&
+    typed.indexOf(name) !== typed.lastIndexOf(name) &&
+    namesIn(everyone(before)).includes(name);
+  // A name that was typed over with that of somebody else.
+  const merges = (['attendees', 'absent', 'others'] as const).flatMap((list) => {
+    const [old, now] = [namesIn(before[list]), after[list].trim().split(/\s*\n\s*/)];
+    return old.flatMap((text, i) => {
+      const suggestion = removed.length === 1 ? typed.find(isTwice) : old.length === now.length ? now[i] : '';
+      return removed.includes(text) && isTwice(suggestion) ? { kind: 'look-alike', text, suggestion } : [];
+    });
+  });
+  const merged = merges.flatMap(({ text, suggestion }) => [text, suggestion]);
   const all: Correction[] = [
-    { role: 'text', by: 'typed', values: added(everyone(before), everyone(after)) },
+    { role: 'text', by: 'typed', values: removed },
     ...(['title', 'date', 'attendees', 'absent'] as const).map(
       (role): Correction => ({ role, by: 'typed', values: added(after[role], before[role]) }),
     ),
-    { role: 'action', by: 'typed', values: added(after.others, before.others) },
+    {
+      role: 'action',
+      by: 'typed',
+      values: added(after.others, before.others).filter((name) => !isTwice(name)),
+    },
   ];
-  return all.filter(({ values }) => values.length > 0);
+  return [
+    ...merges.map((accepted) => ({ role: 'text', by: 'typed', values: [], accepted }) as const),
+    ...all
+      .map((one) => ({ ...one, values: one.values.filter((name) => !merged.includes(name)) }))
+      .filter(({ values }) => values.length > 0),
+  ];
 }
 
 /** The reader itself follows a typed date, since due dates depend on it. */

@@ -14,7 +14,7 @@ import { mapBlocks } from '../../../../shared/text/map-blocks.ts';
 import type { ActionItemNode, RichDoc } from '../../../../shared/text/rich-text.ts';
 import { placeOf, targetAt } from './places.ts';
 import { holds } from './typed-people.ts';
-import type { TypedWords } from './typed-words.ts';
+import { reworded, type TypedWords } from './typed-words.ts';
 
 /** Where its place is a decision, the task is added below that. */
 export interface TypedTask extends TypedWords {
@@ -81,6 +81,7 @@ export function withTask(
   const own = [
     chosen[0] && !old?.attrs.assignees[0] && 'noAssignee',
     task.due && !old?.attrs.due && 'noDueDate',
+    task.text !== task.place.words && 'cutShort',
   ].map(
     (name) =>
       report.findings
@@ -110,6 +111,9 @@ function taskNode(
     content:
       old && place.words === text
         ? old.content
-        : [{ type: 'paragraph', content: [{ type: 'text', text }] }, ...(old?.content.slice(1) ?? [])],
+        : [
+            { type: 'paragraph', content: reworded(old?.content[0]?.content, text) },
+            ...(old?.content.slice(1) ?? []),
+          ],
   };
 }

@@ -4,7 +4,7 @@ import { mapItems } from '../../../../shared/domain/versions/said.ts';
 import { asVoted } from '../../../../shared/domain/voting/motions.ts';
 import type { ImportedMeeting } from '../../../../shared/import/import-page.ts';
 import { mapBlocks } from '../../../../shared/text/map-blocks.ts';
-import type { RichBlock } from '../../../../shared/text/rich-text.ts';
+import type { RichBlock, RichInline } from '../../../../shared/text/rich-text.ts';
 import { type Place, targetAt } from './places.ts';
 
 export interface TypedWords {
@@ -12,7 +12,7 @@ export interface TypedWords {
   readonly text: string;
 }
 
-const ANSWERED = /\.(?:oddTopic|motionWording)$/;
+const ANSWERED = /\.(?:oddTopic|motionWording|cutShort)$/;
 
 /** `null` where other corrections have changed its place. */
 export function withWords(
@@ -21,9 +21,9 @@ export function withWords(
 ): ImportedMeeting | null {
   const target = targetAt(record, place);
   if (!target) return null;
-  const content = [{ type: 'text', text }] as const;
   const reword = (block: RichBlock): RichBlock => {
-    if (block !== target.line) return block;
+    if (block !== target.line || block.type === 'actionItem') return block;
+    const content = reworded(block.content, text);
     if (block.type !== 'motion') return block.type === 'decision' ? { ...block, content } : block;
     // These are the words that were voted on, and no later change of them.
     const result = block.attrs.result && { ...block.attrs.result, wording: asVoted(text) };
@@ -41,4 +41,21 @@ export function withWords(
     })),
     report: { ...report, findings: report.findings.filter((one) => one !== answered) },
   };
+}
+
+/** Words that stay keep their links and emphasis. */
+export function reworded(old: readonly RichInline[] | undefined, text: string): RichInline[] {
+  let pieces: RichInline[] = [{ type: 'text', text }];
+  for (const node of old ?? []) {
+    if (node.type !== 'text' || !node.marks?.length) continue;
+    const at = pieces.findIndex((one) => one.type === 'text' && !one.marks && one.text.includes(node.text));
+    pieces = pieces.flatMap((one, i) => {
+      if (i !== at || one.type !== 'text') return one;
+      const [before = '', ...after] = one.text.split(node.text);
+      return [{ ...one, text: before }, node, { ...one, text: after.join(node.text) }].filter(
+        (piece) => piece.text !== '',
+      );
+    });
+  }
+  return pieces;
 }

@@ -14,14 +14,22 @@ export function WordsDialog(props: {
   const { place } = props;
   const [typed, setTyped] = useState(place.words);
   const text = oneLine(typed);
+  const save = () => text !== place.words && props.onSave({ place, text });
   return (
-    <EditDialog
-      title={t('import.editWords')}
-      canSave={text !== ''}
-      onSave={() => text !== place.words && props.onSave({ place, text })}
-      onClose={props.onClose}
-    >
-      <TextField label={t('import.role.text')} value={typed} onChange={setTyped} multiline autoFocus />
+    <EditDialog title={t('import.editWords')} canSave={text !== ''} onSave={save} onClose={props.onClose}>
+      <TextField
+        label={t('import.role.text')}
+        value={typed}
+        onChange={setTyped}
+        multiline
+        autoFocus
+        onKeyDown={(event) => {
+          if (event.key !== 'Enter' || event.nativeEvent.isComposing || text === '') return;
+          event.preventDefault();
+          save();
+          props.onClose();
+        }}
+      />
     </EditDialog>
   );
 }

@@ -83,7 +83,7 @@ export function readAs(
   for (const { record, report } of meetings) {
     const { actions, decisions, motions } = collectRegisters(record);
     claim(record.meta.title, 'title');
-    for (const { text } of actions) claim(text, 'action');
+    for (const { text } of actions) claim(text.replace(/^.{1,60} — | \(due .*\)$/g, ''), 'action');
     for (const { text, decision } of decisions) if (decision.type === 'decision') claim(text, 'decision');
     for (const { text } of motions) claim(text, 'motion');
     for (const { title } of agendaItems(record.days)) claim(title, 'topic');

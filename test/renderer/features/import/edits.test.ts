@@ -6,6 +6,7 @@ import {
   rewordedBy,
 } from '../../../../renderer/features/import/edits/edits.ts';
 import { placeOf } from '../../../../renderer/features/import/edits/places.ts';
+import { detailsOf, typedCorrections } from '../../../../renderer/features/import/edits/typed-details.ts';
 import { taskOf } from '../../../../renderer/features/import/edits/typed-task.ts';
 import { readCorrected } from '../../../../renderer/features/import/read-corrected.ts';
 import { readAs } from '../../../../renderer/features/import/source/read-as.ts';
@@ -188,4 +189,33 @@ test('a name that replaces another can take over its tasks', async () => {
   expect(summaryOf(result).actions).toEqual(['open Robert Oakes: buy tiles | null']);
   expect(warnings(result, 'stillNamed')).toEqual([]);
   expect(warnings(await read(text, typed('text', [], { accepted })), 'correctedGone')).toHaveLength(1);
+});
+
+test.each([
+  ['Bo Ek', { attendees: 'Ann Lee\nAnn Lee' }],
+  ['Cy Orr', { others: 'Ann Lee' }],
+])('typing a listed name over %s merges the two', async (name, fields) => {
+  const text = `${HEAD}Action: ${name} will buy tiles`;
+  const before = detailsOf((await read(text)).record, true);
+  const { people, actions } = summaryOf(
+    await read(text, ...typedCorrections(before, { ...before, ...fields })),
+  );
+  expect(people).toEqual(['Ann Lee', 'Bo Ek'].filter((one) => one !== name));
+  expect(actions).toEqual(['open Ann Lee: buy tiles | null']);
+});
+
+test('new wording keeps the links of words that stay', async () => {
+  const text = `${HEAD}Decision: Pay [Acme](https://example.org/d) 300\n\nAction: Ring [Acme](https://example.org/a)`;
+  const before = await read(text);
+  const place = placeOf(before.record, collectRegisters(before.record).decisions[0]?.decision.attrs.id ?? '');
+  const result = await read(
+    text,
+    typed('text', [], { words: { place, text: 'Offer Acme 350' } }),
+    change(before, 0, { text: 'Visit Acme' }),
+  );
+  expect(summaryOf(result)).toMatchObject({
+    decisions: ['Offer Acme 350'],
+    actions: ['open : Visit Acme | null'],
+  });
+  expect(JSON.stringify(result.record).match(/example.org\/./g)).toEqual(['example.org/d', 'example.org/a']);
 });
