@@ -84,7 +84,12 @@ export function zoneOfTable(table: PageTable, around: Zone | null): Zone | 'labe
   if (has('file') && (has('modified', 'author') || around === 'attachments')) return 'attachments';
   if (has('topic')) {
     if (has('requester') || around === 'proposals') return 'proposals';
-    if (header && !isOutcomes && hasTasksOfTopics(header)) return 'agenda';
+    // A list of tasks has no topic without one.
+    const cellOf = ({ cells }: PageRow, column: Column) => cells[header?.indexOf(column) ?? -1]?.text;
+    const hasBare = table.rows.some(
+      (row) => cellOf(row, 'topic') && cellOf(row, 'notes') && cellOf(row, 'action') === '',
+    );
+    if (header && !isOutcomes && (hasBare || hasTasksOfTopics(header))) return 'agenda';
     if (has('due', 'assignee') && !has('time')) return 'actions';
     if (isOutcomes) return around;
     if (has('time', 'duration', 'end', 'minutes') || around === 'agenda') return 'agenda';

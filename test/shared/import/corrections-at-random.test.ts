@@ -138,9 +138,13 @@ test('any corrections keep every word, leave no entry empty, are obeyed, and can
             const moved = wordsIn(/[Mm]oved[^.]*/.exec(text)?.[0] ?? '');
             expect(wordsIn(holders.motion), `${role}: ${text}`).toEqual(expect.arrayContaining(moved));
           }
-          // What runs on after the colon is the topic's text.
+          // What runs on after the colon is the topic's text, unless several topics share that label.
           else if (role === 'topic' && text.startsWith('Present:'))
-            expect(holders.topic).toContain('Present');
+            expect(holders.topic).toContainEqual(
+              marks.filter((one) => one.text.startsWith('Present:')).length > 1
+                ? expect.stringMatching(/^Present/)
+                : 'Present',
+            );
           // A topic keeps its name, and what runs on is the action or decision.
           else if (
             role !== 'text' &&

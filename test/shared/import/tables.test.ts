@@ -129,3 +129,12 @@ test.each([
   const read = await importDocument('a.xlsx', excelFile(sheets));
   expect((read.earlier ?? []).map((one) => summaryOf(one).date)).toEqual(['2025-05-05'].slice(0, earlier));
 });
+
+test('a topic without a task shows that a sheet is minutes, in any order of columns', async () => {
+  expect(
+    await sheet('Due,Owner,Action,Notes,Topic', '2025-06-01,Bo Ek,Paint,Rusty,Gate', ',,,Green,Pond'),
+  ).toMatchObject({
+    items: ['Gate', 'Pond'],
+    actions: ['open Bo Ek: Paint | 2025-06-01'],
+  });
+});

@@ -62,10 +62,15 @@ export function outcomeRow(
   return isAction && /^(?:cancell?ed|dropped)$/i.test(cell(state)) ? [element('s', nodes, row.line)] : nodes;
 }
 
-/** In a topic's row, the owner, due date and status after the actions are those of the actions. */
+/** In a topic's row, the owner, due date and status after the actions, or beside a due date, are those of the actions. */
 export function withTasks(row: PageRow, columns: Columns, report: ReportDraft): PageRow {
   const at = columns.findIndex((one) => one === 'action' || one === 'actions');
-  const own = columns.map((one, i) => i > at && /assignee|presenter|due|state/.test(one ?? ''));
+  const own = columns.map(
+    (one, i) =>
+      (i > at || columns.includes('due')) &&
+      /assignee|presenter|due|state/.test(one ?? '') &&
+      !(one === 'presenter' && columns.includes('assignee')),
+  );
   const tasks = row.cells[at];
   if (!tasks || NO_OUTCOME.test(tasks.text) || !own.includes(true)) return row;
   const cell = (nodes: readonly HtmlNode[] = []) => pageCell(nodes, row.line, false);
