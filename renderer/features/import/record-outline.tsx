@@ -149,7 +149,10 @@ function ItemLine(props: {
 function outcomesByItem(record: MeetingRecord, namesOf: NamesOf): ReadonlyMap<string, readonly Outcome[]> {
   const { actions, decisions, motions } = collectRegisters(record);
   const results = new Map<string, string>(
-    motions.map(({ motion: { attrs } }) => [attrs.id, motionWords(attrs, shownLanguage(), () => '').result]),
+    motions.map(({ motion: { attrs } }) => {
+      const { result, movers } = motionWords(attrs, shownLanguage(), (id) => namesOf([id]));
+      return [attrs.id, [result, movers].filter(Boolean).join(' · ')];
+    }),
   );
   const all = [
     ...decisions.map(({ item, text, decision }) => ({

@@ -129,11 +129,18 @@ function eventPage(
       'Link',
       text(component, name),
     ]),
+    ...component
+      .getAllProperties('attach')
+      .map((file) => ['Attached file', file.type === 'uri' ? String(file.getFirstValue()) : '']),
     ['Ends', end],
     ['Repeats', text(ruled, 'rrule')],
     ...next.map((time) => ['Next meeting', show(time)]),
   ];
-  const description = text(component, 'description');
+  // Outlook adds how to join below a rule.
+  const description = text(component, 'description').replace(
+    /^_{10,}\s{1,6}(?=Microsoft Teams)/m,
+    '\n## Logistics\n',
+  );
   // Google Calendar puts HTML there.
   const body = /<(?:br|p|ul|ol|b|a href)\b[^<>]*>/i.test(description)
     ? readHtmlPage(description.replaceAll('\n', '<br>'), budget)

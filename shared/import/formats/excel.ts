@@ -10,8 +10,8 @@ import { createFinding } from '../report/fidelity-report.ts';
 import { TooComplex } from '../tree/html-tree.ts';
 import type { Page, PagePart } from '../tree/page.ts';
 import { headingPart, partText } from '../tree/sections.ts';
-import { showUnits } from './excel-units.ts';
-import { packXml, textOfHtml, unpackXml } from './office-package.ts';
+import { columnNumber, readComments, showUnits } from './excel-xml.ts';
+import { packXml, unpackXml } from './office-package.ts';
 import { sheetParts } from './sheet-page.ts';
 
 /** The library fills the whole rectangle up to the last cell. */
@@ -24,13 +24,7 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
   const withUnits = showUnits(strFromU8(parts.get('xl/styles.xml') ?? new Uint8Array()));
   for (const [name, xml] of parts)
     if (name.includes('/worksheets/')) parts.set(name, strToU8(withUnits(strFromU8(xml))));
-  const findings = [...parts]
-    .flatMap(([name, xml]) => (name.startsWith('xl/comments') ? strFromU8(xml).split('<text>').slice(1) : []))
-    .map((xml) =>
-      createFinding('leftover', null, textOfHtml(xml.replace(/<[^<>]*>/g, '')), {
-        key: 'import.finding.comment',
-      }),
-    );
+  const comments = readComments(parts);
   const sheets = (await readWorkbook(packXml(parts)))
     .filter(({ data }) => data.length > 0)
     .map(({ sheet, data }) => {
@@ -39,7 +33,18 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
         .filter(({ kind }) => kind === 'text')
         .slice(0, 4)
         .map(partText);
-      return { sheet, own, date: [...head, sheet].map((text) => datesOf(text).first).find(Boolean) };
+      const findings = (comments.get(sheet) ?? []).map(({ row, column, text }) => {
+        const about = cellText(data[row - 1]?.[column - 1]).replace(/(?<=^.{40}).+/su, '…');
+        return createFinding('leftover', row, about ? `${about}: ${text}` : text, {
+          key: 'import.finding.comment',
+        });
+      });
+      return {
+        sheet,
+        own,
+        findings,
+        date: [...head, sheet].map((text) => datesOf(text).first).find(Boolean),
+      };
     });
   // A sheet for each meeting. Any other sheet goes with the newest.
   const dated = sheets
@@ -62,8 +67,8 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
       return own.toSpliced(index === 0 ? -1 : 0, 0, headingPart(sheet, 2, 1));
     });
   return [
-    { title: titleOf(dated[0]), parts: read, findings },
-    ...earlier.map((one) => ({ title: titleOf(one), parts: one.own })),
+    { title: titleOf(dated[0]), parts: read, findings: newest.flatMap(({ findings }) => findings) },
+    ...earlier.map((one) => ({ title: titleOf(one), parts: one.own, findings: one.findings })),
   ];
 }
 
@@ -80,10 +85,7 @@ function isAlike(...sheets: (readonly PagePart[])[]): boolean {
 function gridSize(xml: string): number {
   let [columns, rows] = [1, 0];
   for (const [, letters = '', row] of xml.matchAll(/\sr\s*=\s*["']([A-Z]*)(\d+)["']/g)) {
-    columns = Math.max(
-      columns,
-      [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0),
-    );
+    columns = Math.max(columns, columnNumber(letters));
     rows = Math.max(rows, Number(row));
   }
   return columns * rows;

@@ -5,7 +5,7 @@ import createMarkdownIt, { type MarkdownIt } from 'markdown-it';
 import { html as html5 } from 'parse5';
 import { parseHtmlFragment, TooComplex, type TreeBudget } from '../tree/html-tree.ts';
 import { type Page, type PageRow, pageCell, partsOf } from '../tree/page.ts';
-import { fullLines } from '../tree/unwrap.ts';
+import { endsSentence, fullLines, UNFINISHED } from '../tree/unwrap.ts';
 import { readFrontMatter } from './front-matter.ts';
 import { keepFigures } from './markdown-figures.ts';
 import { isDelimiterRow, isPipeRow, splitPipeRow } from './pipe-rows.ts';
@@ -161,8 +161,9 @@ function createMarkdown(isPlain: boolean, isFull: readonly boolean[]): MarkdownI
       .slice(index + 1, index + 7)
       .map((token) => (token.type === 'softbreak' ? '\n' : token.content))
       .join('');
-    const isHard =
-      tokens[index]?.type === 'hardbreak' || OPENS_LINE.test(next) || (isPlain && !/^\p{Ll}/u.test(next));
+    const goesOn =
+      endsSentence(next) || (/^\p{Ll}/u.test(next) && UNFINISHED.test(tokens[index - 1]?.content ?? ''));
+    const isHard = tokens[index]?.type === 'hardbreak' || OPENS_LINE.test(next) || (isPlain && !goesOn);
     return `<br ${isHard ? '' : 'data-soft '}data-source-break="${tokens[index]?.info}">`;
   };
   markdown.renderer.rules.hardbreak = markdown.renderer.rules.softbreak;

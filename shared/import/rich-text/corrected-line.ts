@@ -2,7 +2,7 @@ import type { RichBlock, RichInline } from '../../text/rich-text.ts';
 import { markedAssignees } from '../corrections/marked-assignees.ts';
 import { findDates } from '../recognise/dates/dates.ts';
 import { AND } from '../recognise/outcomes/action-assignees.ts';
-import { IMPLIED_DECISION, markerOf } from '../recognise/outcomes/text-markers.ts';
+import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from '../recognise/outcomes/text-markers.ts';
 import type { Corrected } from '../tree/corrected.ts';
 import { textOf } from '../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../tree/html-tree.ts';
@@ -47,6 +47,8 @@ export function correctedLine(
       mark.label && text.startsWith(mark.label) ? mark.label : (mark.isPart && AND.exec(text)?.[0]) || '';
     const isOwn = marker?.kind === role || (marker?.kind === 'decision' && role === 'motion');
     const label = isOwn ? marker.label : given;
+    if (label && label !== text && NO_OUTCOME.test(text.slice(label.length).trim()))
+      return [{ type: 'paragraph', content: all }];
     // "Ann:" names the assignee.
     const isKept = label === text || context.people.isKnown(context.people.fullName(label.slice(0, -1)));
     const content = isKept ? all : sliceInline(all, label.length);

@@ -81,6 +81,9 @@ export function lineBlocks(
     flush();
     const words = sliceInline(line, marker.length);
     context.report.read(at, marker.label, marker.kind);
+    // Without full stops, a wrapped line looks like two notes.
+    if (/^.{45,}\p{L}$/u.test(text) && /^\p{Ll}+(?: |$)/u.test(inlineText(lines[i + 1] ?? [])))
+      context.report.find('structure', at, inlineText(words), message('import.finding.cutShort'));
     if (marker.kind === 'action') blocks.push(actionNode(words, marker.done, at, context));
     else if (marker.kind !== 'decision') blocks.push(simpleLine(marker.kind, context.newId(), words));
     else {

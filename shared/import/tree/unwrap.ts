@@ -55,6 +55,10 @@ export function unwrapLines(page: Page): Page {
   return { ...page, parts };
 }
 
+/** Whether lines begin mid-sentence and go on to a full stop. */
+export const endsSentence = (lines: string): boolean =>
+  /^[ \t]*\p{Ll}(?!\S*:)(?:.*\n *\p{Ll}){0,2}.*[.!?](?:\s|$)/u.test(lines.slice(0, 400));
+
 /** In text with a fixed width, whether each line ends only because the next word had no room. */
 export function fullLines(written: readonly string[]): boolean[] {
   const lines = written.map((line) => (/\S\t|\||https?:/.test(line) ? '' : line.trimEnd()));
@@ -62,8 +66,7 @@ export function fullLines(written: readonly string[]): boolean[] {
     (line, i) =>
       /^.{45,100}$/.test(line) &&
       /\S/.test(lines[i + 1] ?? '') &&
-      (UNFINISHED.test(line) ||
-        (/\p{L}$/u.test(line) && /^\s*\p{Ll}+[,.]?(?: |$)/u.test(lines[i + 1] ?? ''))),
+      (UNFINISHED.test(line) || (/\p{L}$/u.test(line) && endsSentence(lines.slice(i + 1, i + 4).join('\n')))),
   );
   const width = cut.reduce((most, { length }) => Math.max(most, length), 0);
   const isFixed = cut.length > lines.filter(({ length }) => length > width + 10).length * 3;
@@ -71,6 +74,13 @@ export function fullLines(written: readonly string[]): boolean[] {
     const next = lines[i + 1]?.trimStart() ?? '';
     const isFull = line.length + `${next} `.indexOf(' ') >= width - 2 && line.length <= width + 10;
     const isSpeaker = /^\S+: /.test(next) && !/ (?:no|any|the|an?|further)$/.test(line);
-    return isFixed && isFull && !line.endsWith(':') && !NEW_LINE.test(next) && !isSpeaker && next !== '';
+    const hangs = /^ *(?:[-*]|\d+\.) /.test(line) && /^ {2,}\p{Ll}/u.test(lines[i + 1] ?? '');
+    return (
+      (hangs || (isFixed && isFull)) &&
+      !line.endsWith(':') &&
+      !NEW_LINE.test(next) &&
+      !isSpeaker &&
+      next !== ''
+    );
   });
 }

@@ -128,6 +128,17 @@ describe('an invitation', () => {
     expect(await timesOf(...lines)).toEqual([[14 * 60 + 30, '45']]);
   });
 
+  test('keeps its attachments and the way to join in its details', async () => {
+    const text =
+      'DESCRIPTION:Agenda\\n1. Costs\\n2. AOB\\n\\n____________\\nMicrosoft Teams meeting\\nPasscode: abc';
+    const { record } = await importDocument(
+      'a.ics',
+      event(START, text, 'ATTACH:https://example.org/costs.xlsx'),
+    );
+    expect(JSON.stringify(record.days)).not.toContain('Passcode');
+    for (const words of ['abc', 'costs.xlsx']) expect(JSON.stringify(record.logistics)).toContain(words);
+  });
+
   test.each([
     ['"(UTC-05:00) Eastern Time (US & Canada)"', 'America/New_York'],
     ['(UTC-05:00) Eastern Time', 'America/New_York'],

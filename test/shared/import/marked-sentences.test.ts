@@ -380,6 +380,9 @@ test.each([
   ['Proposed AL Seconded BE that we meet.', 'Ann Lee', 'Bo Ek'],
   ['Proposed Ann Lee\n\nSeconded Bo Ek', 'Ann Lee', 'Bo Ek'],
   ['Ann Lee moved to accept the changes proposed by Bo Ek.', 'Ann Lee', undefined],
+  ['Motion: Mend it (Lee/van Dijk).', 'Ann Lee', 'van Dijk'],
+  ['On a motion by the Treasurer, seconded by Bo Ek, we pay.', 'Treasurer', 'Bo Ek'],
+  ["Bo Ek seconded Ann Lee's motion to pay.", 'Ann Lee', 'Bo Ek'],
   ['Member Lee moved to pay. Member Ek seconded.', 'Ann Lee', 'Bo Ek'],
   ['Motion: to pay.\n\nMOVED BY:\n\nSECONDED BY:', undefined, undefined],
   ['Motion: to pay.\n\nMOVED BY: Ann Lee\n\nSECONDED BY: I. Orr', 'Ann Lee', 'I. Orr'],
@@ -422,4 +425,10 @@ test('a resolution that is marked as a decision does not become a motion', async
     motions: [],
     decisions: ['that the roof be mended.'],
   });
+});
+
+test('a marked label before "none" is no task', async () => {
+  expect((await marked('Chase-up: none\n\nFine. Chase-up: none.', ['action', '*Chase-up:'])).actions).toEqual(
+    [],
+  );
 });

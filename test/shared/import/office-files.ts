@@ -39,7 +39,7 @@ export function pdfFile(pages: readonly (string | readonly [string, string])[], 
   return Buffer.from(file + table + end, 'latin1');
 }
 
-/** A number is given with its style: 1 for percent, 2 for pounds. */
+/** A number is given with its style: 1 for percent, 2 for pounds, 3 for hours, 4 for four digits. */
 export function excelFile(
   sheets: (string | [number, number])[][][],
   others: Record<string, string> = {},
@@ -55,7 +55,7 @@ export function excelFile(
     'xl/workbook.xml': `<workbook xmlns:r="${types}"><sheets>${each(sheets, (_, n) => `<sheet name="S${n}" sheetId="${n}" r:id="s${n}"/>`)}</sheets></workbook>`,
     'xl/_rels/workbook.xml.rels': `<Relationships>${each(sheets, (_, n) => `<Relationship Id="s${n}" Type="${types}/worksheet" Target="worksheets/sheet${n}.xml"/>`)}<Relationship Id="st" Type="${types}/styles" Target="styles.xml"/></Relationships>`,
     'xl/styles.xml':
-      '<styleSheet><numFmts><numFmt numFmtId="165" formatCode="&quot;£&quot;#,##0.00"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="9"/><xf numFmtId="165"/></cellXfs></styleSheet>',
+      '<styleSheet><numFmts><numFmt numFmtId="165" formatCode="&quot;£&quot;#,##0.00"/><numFmt numFmtId="166" formatCode="0000"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="9"/><xf numFmtId="165"/><xf numFmtId="46"/><xf numFmtId="166"/></cellXfs></styleSheet>',
     ...others,
   };
   for (const [i, rows] of sheets.entries())

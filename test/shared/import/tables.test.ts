@@ -13,6 +13,7 @@ test.each([
   ['TRUE', 'done', ''],
   ['FALSE', 'open', ''],
   ['100%', 'done', ''],
+  ["Won't do", 'cancelled', " | Won't do"],
   ['Erledigt', 'done', ''],
   ['Not done', 'open', ' | Not done'],
   ['Xmas', 'open', ' | Xmas'],
@@ -98,22 +99,29 @@ test('the stamp of an export is not the title', async () => {
   );
 });
 
-test('a workbook keeps the units of its numbers, and its comments', async () => {
-  const file = excelFile(
-    [
-      [
-        ['Topic', 'Notes'],
-        ['Fees', [0.05, 1]],
-        ['Roof', [1250.5, 2]],
-      ],
-    ],
-    {
-      'xl/comments1.xml':
-        '<comments><commentList><comment ref="B3"><text><t>Tiles &amp; nails</t></text></comment></commentList></comments>',
-    },
+test('a workbook keeps its numbers as they are shown', async () => {
+  const rows = [0.05, 1250.5, 1.5, 42].map((value, i) => ['Roof', [value, i + 1] as [number, number]]);
+  const json = JSON.stringify(
+    (await importDocument('a.xlsx', excelFile([[['Topic', 'Notes'], ...rows]]))).record,
   );
-  const json = JSON.stringify((await importDocument('a.xlsx', file)).record);
-  for (const words of ['"5%"', '£1,250.50', 'Tiles & nails']) expect(json).toContain(words);
+  for (const words of ['"5%"', '£1,250.50', '36:00', '0042']) expect(json).toContain(words);
+});
+
+test('a comment stays with the meeting of its sheet', async () => {
+  const sheets = ['2025-05-05', '2025-06-05'].map((day) => [
+    ['Date', day],
+    ['Topic', 'Notes'],
+    ['Hall', 'Cold'],
+  ]);
+  const file = excelFile(sheets, {
+    'xl/worksheets/_rels/sheet1.xml.rels':
+      '<Relationships><Relationship Id="c" Target="../comments7.xml"/></Relationships>',
+    'xl/comments7.xml':
+      '<comments><comment ref="B3"><text><t>Coal &amp; wood</t></text></comment></comments>',
+  });
+  const { record, earlier } = await importDocument('a.xlsx', file);
+  expect(JSON.stringify(record)).not.toContain('Coal');
+  expect(JSON.stringify(earlier?.[0]?.record)).toContain('Cold: Coal & wood');
 });
 
 test.each([

@@ -79,3 +79,28 @@ test('a line below joined ones keeps its number', async () => {
   const { report } = await importDocument('a.txt', text);
   expect(report.findings.find((one) => one.text === 'sweep')?.line).toBe(text.split('\n').length);
 });
+
+test('jotted lines without full stops stay apart, however long', async () => {
+  const notes = [
+    'Action: ring the supplier about the Friday deliveries',
+    'sales were up',
+    'Decision: close at four',
+    'new till next week',
+  ];
+  expect(summaryOf(await importDocument('a.txt', `Cafe\n\n1. Shop\n${notes.join('\n')}`))).toMatchObject({
+    actions: ['open : ring the supplier about the Friday deliveries | null'],
+    decisions: ['close at four'],
+  });
+});
+
+test('a task without a full stop goes on under its bullet, and otherwise gets a warning', async () => {
+  const task = 'ring the supplier about all of the late';
+  const read = await importDocument(
+    'a.txt',
+    `Cafe\n\n## Shop\n\n- Action: ${task}\n  parcels\n\nAction: ${task}\nletters`,
+  );
+  expect(summaryOf(read).actions).toEqual([`open : ${task} parcels | null`, `open : ${task} | null`]);
+  expect(read.report.findings.filter(({ reason }) => reason.key.endsWith('cutShort'))).toMatchObject([
+    { line: 8 },
+  ]);
+});

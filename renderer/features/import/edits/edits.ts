@@ -54,7 +54,7 @@ export function withEdits<T extends ImportResult>(result: T, edits: readonly Edi
       (before, run) => {
         const after = withRun(before, run, newId);
         if (!after) missed.push(...run);
-        return after ?? before;
+        return after ? withDroppedLinks(before, after) : before;
       },
       withoutStrays(
         read,
@@ -73,6 +73,16 @@ export function withEdits<T extends ImportResult>(result: T, edits: readonly Edi
     return { record, report: { ...report, findings } };
   });
   return { ...result, ...newest, ...(result.earlier && { earlier }) };
+}
+
+/** The forms show no links, so the user cannot see which words carry one. */
+function withDroppedLinks(before: ImportedMeeting, { record, report }: ImportedMeeting): ImportedMeeting {
+  const linksIn = (value: unknown) => new Set(JSON.stringify(value).match(/(?<="href":")[^"]+/g));
+  const kept = linksIn(record.days);
+  const dropped = [...linksIn(before.record.days)]
+    .filter((href) => !kept.has(href))
+    .map((href) => createFinding('link', null, href, { key: 'import.finding.linkDropped' }));
+  return { record, report: { ...report, findings: [...dropped, ...report.findings] } };
 }
 
 function withRun(

@@ -24,7 +24,7 @@ const PROPOSER = /^Proposed (?:by )?\p{Lu}\S*(?: \p{Lu}\S*){0,2}$/u;
 const PROPOSES = /\b(?:move[ds]|mover|motions?|propose[dsr]|nominated|proposée?|propuest[oa])(?!\p{L})/iu;
 const SECONDS =
   /\b(?<!\b(?:no|not|a|[Nn]obody|one) )seconde[dr]\b(?! to\b)|\b(?:second|2nd)(?: by\b|:|\.?$)|\bseconds\.?$|\b(?:moved|proposed|motion) by .{1,40}\bsupported by|appuyée? par|secundad[oa] por|, unterstützt von/i;
-const NAME = "\\p{Lu}[\\p{L}\\d'’.-]*(?: (?:\\p{Lu}[\\p{L}\\d'’.-]*|van|von|de)){0,3}";
+const NAME = "(?:\\bvan )?\\p{Lu}[\\p{L}\\d'’.-]*(?: (?:\\p{Lu}[\\p{L}\\d'’.-]*|van|von|de)){0,3}";
 const [NAME_BEFORE, NAME_AFTER] = [
   new RegExp(`(${NAME})(?: \\([^()]*\\))? $`, 'u'),
   new RegExp(`^${NAME}`, 'u'),
@@ -39,6 +39,7 @@ const SECONDER = [
 ] as const;
 const NO_PERSON =
   /^(?:It|He|She|They|We|I(?!\.)|This|These|The|Both|All|Two|B[yY]|Already|Duly|Motion|Amendments?|Minutes|TB[ACD])\b/;
+const WHOSE = new RegExp(`seconded (${NAME})['’]s motion`, 'u');
 const PAIR = new RegExp(`\\((${NAME}) ?/ ?(${NAME})\\)`, 'u');
 const FORMULA =
   /\b(?:a|the|it|this|that|was|and|by|on|duly|made|motion\w*|move[drs]|propose[dsr]|second\w*|2nd|supported|carried|passed|unanimously|all in favou?r|gestellt|unterstützt|von|proposée|appuyée|par|propuesta(?: de)?|secundada|por)\b|\P{L}/giu;
@@ -65,7 +66,7 @@ export function readMotionText(
     SECONDS.test(sentence) && /seconde[dr]|move|motion|propos|propuest|gestellt|^second/i.test(line);
   if (label === 0 && !isSeconded && !PROPOSES.test(sentence) && !MOTION.test(sentence)) return null;
   const pair = PAIR.exec(sentence);
-  const mover = personAt(sentence.slice(label), MOVER) ?? pair?.[1];
+  const mover = personAt(sentence.slice(label), MOVER) ?? pair?.[1] ?? WHOSE.exec(sentence)?.[1];
   const seconder = personAt(sentence.slice(label), SECONDER) ?? pair?.[2];
   const isByMember = mover !== undefined && (MOVES.test(sentence) || PROPOSER.test(line)) && isKnown(mover);
   const isBeforeSecond = mover !== undefined && /\bseconded\b/i.test(line);
@@ -83,7 +84,13 @@ export function readMotionText(
 function personAt(sentence: string, [passive, active]: readonly [RegExp, RegExp]): string | undefined {
   const [by, verb] = [passive.exec(sentence), active.exec(sentence)];
   const after = (match: RegExpExecArray | null): string | undefined =>
-    match ? NAME_AFTER.exec(sentence.slice(match.index + match[0].length).trimStart())?.[0] : undefined;
+    match
+      ? NAME_AFTER.exec(
+          sentence
+            .slice(match.index + match[0].length)
+            .replace(/^\s*(?:the (?=Chair|President|Secretary|Treasurer))?/, ''),
+        )?.[0]
+      : undefined;
   const lead = sentence.slice(0, verb?.index ?? 0).slice(-80);
   const before = NAME_BEFORE.exec(lead)?.[1];
   // In "Proposed by Ann Seconded Bo", each name follows its verb.

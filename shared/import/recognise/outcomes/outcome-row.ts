@@ -59,7 +59,12 @@ export function outcomeRow(
     textNode(cell(due) && ` (due ${cell(due)})`),
     textNode(remarks && (cell(text) && (isAction ? REMARKS : ' — ')) + remarks),
   ].filter((node) => node.type === 'element' || node.text !== '');
-  return isAction && /^(?:cancell?ed|dropped)$/i.test(cell(state)) ? [element('s', nodes, row.line)] : nodes;
+  return isAction &&
+    /^(?:cancell?ed|dropped|abandoned|withdrawn|obsolete|won['’]?t (?:do|fix)|no(?:t| longer) (?:needed|required))$/i.test(
+      cell(state),
+    )
+    ? [element('s', nodes, row.line)]
+    : nodes;
 }
 
 /** In a topic's row, the owner, due date and status after the actions, or beside a due date, are those of the actions. */

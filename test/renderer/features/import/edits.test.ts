@@ -219,3 +219,9 @@ test('new wording keeps the links of words that stay', async () => {
   });
   expect(JSON.stringify(result.record).match(/example.org\/./g)).toEqual(['example.org/d', 'example.org/a']);
 });
+
+test('says when new wording has dropped a link', async () => {
+  const text = `${HEAD}Action: Ring [Acme](https://example.org/a)`;
+  const result = await read(text, change(await read(text), 0, { text: 'Ring the shop' }));
+  expect(warnings(result, 'linkDropped').map((one) => one.text)).toEqual(['https://example.org/a']);
+});
