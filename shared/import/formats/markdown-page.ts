@@ -31,7 +31,7 @@ export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = fal
     .split(/\r\n|\r|\n/);
   const { title, parts, start } = readFrontMatter(written);
   const lines = written.map((line, index) => tidyLine(line, written[index - 1] ?? '', isPlain));
-  const markdown = createMarkdown(isPlain, fullLines(lines));
+  const markdown = createMarkdown(isPlain, lines);
   let prose: string[] = [];
   const flush = (end: number): void => {
     const first = end - prose.length + 1;
@@ -111,7 +111,8 @@ function isRow(line: string, insideTable: boolean): boolean {
 }
 
 /** Each block element carries its line of the page; links of every kind pass, safe-href.ts decides about them later. */
-function createMarkdown(isPlain: boolean, isFull: readonly boolean[]): MarkdownIt {
+function createMarkdown(isPlain: boolean, lines: readonly string[]): MarkdownIt {
+  const isFull = fullLines(lines);
   const markdown = createMarkdownIt({ html: !isPlain, linkify: false, typographer: false });
   // What is nested deeper markdown-it leaves out without a word. This is more than a page may have (html-tree.ts).
   markdown.set({ maxNesting: 300 });
@@ -134,8 +135,11 @@ function createMarkdown(isPlain: boolean, isFull: readonly boolean[]): MarkdownI
       let [at, count] = [(token.map?.[0] ?? 0) + offset, 0];
       for (const child of token.children?.filter(({ type }) => type.endsWith('break')) ?? []) {
         count += 1;
+        const isHyphenated =
+          /\p{L}-$/u.test(lines[at] ?? '') && !/^\s*(?:and|or|und|oder) /.test(lines[at + 1] ?? '');
         // The next break counts the lines that were joined.
-        if (isFull[at++] && child.type === 'softbreak') [child.type, child.content] = ['text', ' '];
+        if (isFull[at++] && child.type === 'softbreak')
+          [child.type, child.content] = ['text', isHyphenated ? '' : ' '];
         else [child.info, count] = [String(count), 0];
       }
     }

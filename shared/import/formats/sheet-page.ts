@@ -11,8 +11,11 @@ import { headingPart, textPart } from '../tree/sections.ts';
 const SEPARATORS = ['\t', ';', ',', '|'];
 
 export function readCsvPage(written: string): Page {
-  // Excel's "sep=;" line keeps its place, so that lines keep their numbers.
-  const text = written.replace(/\r\n?/g, '\n').replace(/^"?sep=."?$/im, '');
+  // Excel's "sep=;" line and a code fence keep their places, so that lines keep their numbers.
+  const text = written
+    .replace(/\r\n?/g, '\n')
+    .replace(/^"?sep=."?$/im, '')
+    .replace(/^```\w*(\n.*\n)```\n?$/s, '$1');
   const score = (separator: string): number => {
     const rows = readCells(text.slice(0, 20_000), separator).filter(
       ({ cells }) => cells.length > 1 && cells.length <= 200,

@@ -146,3 +146,8 @@ test('a topic without a task shows that a sheet is minutes, in any order of colu
     actions: ['open Bo Ek: Paint | 2025-06-01'],
   });
 });
+
+test('a code fence around the rows is no part of them', async () => {
+  const rows = ['Ops meeting', 'Time,Topic', '09:00,Roof'];
+  expect(await sheet('```csv', ...rows, '```')).toEqual(await sheet(...rows));
+});

@@ -104,3 +104,8 @@ test('a task without a full stop goes on under its bullet, and otherwise gets a 
     { line: 8 },
   ]);
 });
+
+test('a word that is broken at its hyphen stays one word', async () => {
+  const text = `${wrap(MINUTES, 60)}\n\nDecision: The rent of the boathouse is to be paid half-\nyearly.`;
+  expect(summaryOf(await importDocument('a.txt', text)).decisions.at(-1)).toMatch(/half-yearly/);
+});
