@@ -213,3 +213,19 @@ test('splits a transcript among the items, moves it by an offset, and finds its 
   await page.getByRole('searchbox').fill('diesel');
   await page.getByRole('link').filter({ hasText: 'Diesel is dear.' }).filter({ hasText: 'Fuel' }).waitFor();
 });
+
+test('leaving while the imported minutes open is not undone by them', async () => {
+  await choose({
+    'a.md': '# Choir minutes, 5 May 2025\n\nPresent: Ann Lee, Bo Ek\n\n## Hall\n\nIt is cold.',
+  });
+  // Leaves as the notes are drawn, before the router has heard of it.
+  await page.evaluate(() => {
+    const create = document.createElement.bind(document);
+    document.createElement = (tag: string) => {
+      if (tag === 'article') location.assign('#/settings');
+      return create(tag) as never;
+    };
+  });
+  await button('Import this meeting').click();
+  await page.getByRole('heading', { level: 1, name: 'Settings' }).waitFor();
+});

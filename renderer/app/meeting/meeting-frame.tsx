@@ -36,6 +36,7 @@ import { whenIdle } from '../../session/when-idle.ts';
 import { BarSlotProvider } from '../../ui/bar-slot.tsx';
 import { DraftHistoryContext } from '../../ui/editing/use-draft.ts';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import { useRedirect } from '../../ui/use-redirect.ts';
 import styles from '../app.module.css';
 import { useMeetingKeys } from '../commands/use-meeting-keys.ts';
 import { ErrorBoundary } from '../errors/error-boundary.tsx';
@@ -107,7 +108,7 @@ function Entrance(props: MeetingFrameProps) {
   const { ofDay = false } = props.place;
   const { id, meeting, sync } = useOpenMeeting();
   const { now, ownZone } = useServices();
-  const [, go] = useLocation();
+  const redirect = useRedirect(`/m/${id}`);
   const isWaiting = useAccess().kind === 'waiting';
   const [hasWaited, setHasWaited] = useState(isWaiting);
   // Before anything is painted: the view that the address had would only be made to be thrown away (100 ms at 40 items).
@@ -115,9 +116,9 @@ function Entrance(props: MeetingFrameProps) {
     if (isWaiting) setHasWaited(true);
     else if (hasWaited || ofDay) {
       setHasWaited(false);
-      go(openingPath(id, viewOfDay(meeting.getState(), now(), ownZone)), { replace: true });
+      redirect(openingPath(id, viewOfDay(meeting.getState(), now(), ownZone)));
     }
-  }, [isWaiting, hasWaited, ofDay, id, meeting, now, ownZone, go]);
+  }, [isWaiting, hasWaited, ofDay, id, meeting, now, ownZone, redirect]);
   if (!isWaiting && !hasWaited) {
     return ofDay ? null : (
       <FollowProvider>

@@ -15,6 +15,7 @@ import { useRunTicker } from '../../session/meeting/run/use-run-ticker.ts';
 import { TickerContext } from '../../session/meeting/run/use-tick.ts';
 import { useServices } from '../../session/services.tsx';
 import { createRequiredContext } from '../../stores/required-context.ts';
+import { useRedirect } from '../../ui/use-redirect.ts';
 import { useStable } from '../../ui/use-stable.ts';
 import { type RunControls, type RunQuestion, useRunControls } from './controls/use-run-controls.ts';
 import { type FocusMinutes, useTypingFocus } from './controls/use-typing-focus.ts';
@@ -77,10 +78,11 @@ export function RunProvider(props: { readonly item: ItemId | undefined; readonly
   // Still the same when the address has come to hold it: nothing is rendered again.
   const shown = useMemo(() => findItem(days, shownId), [days, shownId]);
   const show = useMemo(() => (item: ItemId) => navigate(`/m/${id}/run/${item}`), [id, navigate]);
+  const redirect = useRedirect(`/m/${id}/run`);
   // The address holds the item: when somebody else moves the clock on, only an idle reader's view follows.
   useEffect(() => {
-    if (shown && shown.item.id !== props.item) navigate(`/m/${id}/run/${shown.item.id}`, { replace: true });
-  }, [id, shown, props.item, navigate]);
+    if (shown && shown.item.id !== props.item) redirect(`/m/${id}/run/${shown.item.id}`);
+  }, [id, shown, props.item, redirect]);
   useFollowLive(state.item, shownId, show);
   const focusMinutes = useTypingFocus();
   const controls = useRunControls({ facts, previous, show, ask, focusMinutes });

@@ -56,6 +56,8 @@ declare global {
 }
 window.run = () => open.meeting.getState().run;
 window.others = others;
+// As in the app, the view is drawn at its own address.
+location.hash = `/m/${id}/run`;
 
 function Page() {
   const [path] = useHashLocation();
