@@ -142,7 +142,7 @@ test('any corrections keep every word, leave no entry empty, are obeyed, and can
           else if (role === 'topic' && text.startsWith('Present:'))
             expect(holders.topic).toContainEqual(
               marks.filter((one) => one.text.startsWith('Present:')).length > 1
-                ? expect.stringMatching(/^Present/)
+                ? expect.toBeOneOf(['Present', text.trim()])
                 : 'Present',
             );
           // A topic keeps its name, and what runs on is the action or decision.
