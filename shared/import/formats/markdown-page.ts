@@ -3,6 +3,8 @@
 
 import createMarkdownIt, { type MarkdownIt } from 'markdown-it';
 import { html as html5 } from 'parse5';
+import { markerOf } from '../recognise/outcomes/text-markers.ts';
+import { createFinding, type Finding } from '../report/fidelity-report.ts';
 import { parseHtmlFragment, TooComplex, type TreeBudget } from '../tree/html-tree.ts';
 import { type Page, type PageRow, pageCell, partsOf } from '../tree/page.ts';
 import { endsSentence, fullLines, UNFINISHED } from '../tree/unwrap.ts';
@@ -31,7 +33,8 @@ export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = fal
     .split(/\r\n|\r|\n/);
   const { title, parts, start } = readFrontMatter(written);
   const lines = written.map((line, index) => tidyLine(line, written[index - 1] ?? '', isPlain));
-  const markdown = createMarkdown(isPlain, lines);
+  const isFull = fullLines(lines);
+  const markdown = createMarkdown(isPlain, lines, isFull);
   let prose: string[] = [];
   const flush = (end: number): void => {
     const first = end - prose.length + 1;
@@ -69,7 +72,19 @@ export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = fal
     rows.push({ line: index + 1, cells });
   }
   flush(lines.length);
-  return { title, parts };
+  return { title, parts, findings: isPlain ? doubtfulJoins(lines, isFull) : [] };
+}
+
+/** After a task or decision without a full stop, a capital may begin a name or a new sentence. */
+function doubtfulJoins(lines: readonly string[], isFull: readonly boolean[]): Finding[] {
+  let isOutcome = false;
+  return lines.flatMap((line, i) => {
+    if (!isFull[i - 1]) isOutcome = markerOf(line.replace(/^\s*[-*] /, '')) !== null;
+    const [own, next = ''] = [line.trimEnd(), lines[i + 1]?.trim()];
+    const isOpen =
+      isOutcome && isFull[i] && /[\p{L}\d]$/u.test(own) && !UNFINISHED.test(own) && /^\p{Lu}/u.test(next);
+    return isOpen ? createFinding('structure', i + 2, next, { key: 'import.finding.joinedLine' }) : [];
+  });
 }
 
 /** markdown-it makes all its tokens before anything can count them. */
@@ -111,8 +126,7 @@ function isRow(line: string, insideTable: boolean): boolean {
 }
 
 /** Each block element carries its line of the page; links of every kind pass, safe-href.ts decides about them later. */
-function createMarkdown(isPlain: boolean, lines: readonly string[]): MarkdownIt {
-  const isFull = fullLines(lines);
+function createMarkdown(isPlain: boolean, lines: readonly string[], isFull: readonly boolean[]): MarkdownIt {
   const markdown = createMarkdownIt({ html: !isPlain, linkify: false, typographer: false });
   // What is nested deeper markdown-it leaves out without a word. This is more than a page may have (html-tree.ts).
   markdown.set({ maxNesting: 300 });

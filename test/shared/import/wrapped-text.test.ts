@@ -109,3 +109,16 @@ test('a word that is broken at its hyphen stays one word', async () => {
   const text = `${wrap(MINUTES, 60)}\n\nDecision: The rent of the boathouse is to be paid half-\nyearly.`;
   expect(summaryOf(await importDocument('a.txt', text)).decisions.at(-1)).toMatch(/half-yearly/);
 });
+
+test('warns where a full line of a task may have been its last', async () => {
+  const doubts = async (text: string) => {
+    const { report } = await importDocument('a.txt', `${wrap(MINUTES, 60)}\n\n${text}`);
+    return report.findings.filter(({ reason }) => reason.key.endsWith('joinedLine')).map((one) => one.text);
+  };
+  expect(
+    await doubts('Action: Ann Lee to print notices for both of the big gates\nCara left at eight.'),
+  ).toContain('Cara left at eight.');
+  expect(
+    await doubts('Action: Ann Lee to print the notices and then hand them to\nCara at eight.'),
+  ).not.toContain('Cara at eight.');
+});
