@@ -1,8 +1,8 @@
 // Which corrections hold for each line, and which lines are one sentence.
 
 import { datesOf, isDateLine } from '../recognise/dates/read-dates.ts';
-import { UNFINISHED } from '../tree/unwrap.ts';
-import { type Correction, isLeadIn, isOutcome, selectLines, takesList } from './corrections.ts';
+import { continuesMarked } from '../tree/line-ends.ts';
+import { type Correction, isLeadIn, isOutcome, selectLines, takesList, typedLabel } from './corrections.ts';
 import { type MarkedPart, partsMeant, withPart } from './line-parts.ts';
 import { NUMBER, type SourceLine } from './source-lines.ts';
 import { nameOf } from './topic-name.ts';
@@ -10,7 +10,6 @@ import { nameOf } from './topic-name.ts';
 type Held = ReadonlyMap<string, readonly Correction[]>;
 
 const TYPED_ENTRY = /^(?:[-–—•*]|\(\w{1,3}\)|\w\)) /;
-const NEW_ENTRY = /^[-–—•*[]|^[^.]{1,30}: /;
 
 /** `dates` are the ids of the lines marked as the date, which may be something else too. */
 export function correctionsByLine(
@@ -42,7 +41,9 @@ export function correctionsByLine(
         const topic = old.filter((one) => one.role === 'topic' && meant.every(runsOn));
         const from = topic.length > 0 ? nameOf(line).length : 0;
         const whole = old.flatMap((one) =>
-          isOutcome(one.role) || one.role === 'text' ? { role: one.role, from, to: text.length } : [],
+          isOutcome(one.role) || one.role === 'text'
+            ? { role: one.role, from, to: text.length, label: typedLabel(one, text) }
+            : [],
         );
         parts.set(id, meant.reduce(withPart, [...whole, ...(parts.get(id) ?? [])].reduce(withPart, [])));
         held.set(id, topic);
@@ -87,19 +88,15 @@ export function listOf(first: SourceLine, lines: readonly SourceLine[], held: He
 export function wrappedLines(first: SourceLine, lines: readonly SourceLine[], held: Held): SourceLine[] {
   const own = held.get(first.id) ?? [];
   if (first.heading || own.some(({ by }) => by === 'table')) return [];
-  const isCapital = !/^\p{Ll}/u.test(first.text.replace(NUMBER, ''));
+  const opening = first.text.replace(NUMBER, '');
   const continues = ({ text, cell }: SourceLine, next: SourceLine): boolean => {
     const marks = held.get(next.id) ?? [];
     const isApart =
       cell?.row !== next.cell?.row ||
       cell?.column !== next.cell?.column ||
       marks.some((one) => !own.includes(one));
-    const isNew = next.heading || next.bullet || NUMBER.test(next.text) || NEW_ENTRY.test(next.text);
-    if (isApart || isNew || /[.:;!?]["”)]?$/.test(text)) return false;
-    // A full line is sign enough within a paragraph, or where both were selected.
-    const isFull =
-      text.length > 55 && (next.follows || marks[0]?.by === 'id') && /[.!?](?: |$)/.test(next.text);
-    return isFull || UNFINISHED.test(text) || (isCapital && /^\p{Ll}/u.test(next.text));
+    if (isApart || next.heading || next.bullet || NUMBER.test(next.text)) return false;
+    return continuesMarked(opening, text, next.text, next.follows || marks[0]?.by === 'id');
   };
   let end = Number(first.id);
   while (end < lines.length && continues(lines[end - 1] as SourceLine, lines[end] as SourceLine)) end += 1;

@@ -17,7 +17,7 @@ import type { HtmlNode } from '../tree/html-tree.ts';
 import { withoutHead } from '../tree/lines.ts';
 import type { Page } from '../tree/page.ts';
 import { correctionsByLine, listOf, wrappedLines } from './by-line.ts';
-import { type Correction, isLeadIn, isOutcome, isPeople, selectLines } from './corrections.ts';
+import { type Correction, isLeadIn, isOutcome, isPeople, selectLines, typedLabel } from './corrections.ts';
 import { liftLines, marked } from './lift-lines.ts';
 import { type MarkedPart, markParts } from './line-parts.ts';
 import { mapLines, type SourceLine } from './source-lines.ts';
@@ -121,8 +121,8 @@ export function correctPages(
       return marked(words, line, inPlace);
     };
     const ranges = pieces.map((one) => (last.includes(one) ? { ...one, to: text.length } : one));
-    const withParts = markParts(nodes, text, ranges, ({ role, from, label = '' }, words) =>
-      placed(words, { role, id: `${id}:${from}`, label, isPart: true }),
+    const withParts = markParts(nodes, text, ranges, ({ role, from, label = '', isByWords = false }, words) =>
+      placed(words, { role, id: `${id}:${from}`, label, isByWords, isPart: true }),
     );
     if (!mark) return withParts;
     // Where a marked part follows the shared label, that label is all the name there is.
@@ -169,11 +169,10 @@ function markOf({ role, by, values }: Correction, source: SourceLine, nodes: rea
   // A table of names without headings has names in any cell; other tables are read by rows.
   if (by === 'table' && !(isPeople(role) && table?.startsWith('#'))) return { ...mark, inPlace: true };
   if (!isPeople(role)) {
-    const typed = values.find((value) => by === 'text' && value.endsWith(':') && text.startsWith(value));
-    const label = typed ?? /^[-–—•*]+ ?(?=\p{L})/u.exec(text)?.[0] ?? '';
+    const label = typedLabel({ by, values }, text) ?? /^[-–—•*]+ ?(?=\p{L})/u.exec(text)?.[0] ?? '';
     return isLeadIn(text) || (by !== 'id' && NO_OUTCOME.test(text))
       ? { ...mark, role: 'text' }
-      : { ...mark, label };
+      : { ...mark, label, isByWords: by === 'text' };
   }
   const label = labelOf({ nodes })?.text ?? '';
   const value = [marked(withoutHead(nodes, label), line, mark)];

@@ -69,3 +69,8 @@ function withList(line: SourceLine, lines: readonly SourceLine[], role: Role): S
   for (let one = lines[Number(next.id)]; one && goesOn(one); one = lines[Number(one.id)]) below.push(one);
   return [line, ...below.filter(({ depth }) => depth === next.depth)];
 }
+
+/** The words that a correction looks for, if they are a label at the start of `text`. */
+export function typedLabel({ by, values }: Omit<Correction, 'role'>, text: string): string | undefined {
+  return values.find((value) => by === 'text' && value.endsWith(':') && text.startsWith(value));
+}

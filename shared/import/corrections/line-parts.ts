@@ -19,6 +19,7 @@ export interface MarkedPart extends Range {
   readonly role: Role;
   /** Words at its start that only say what it is. */
   readonly label?: string | undefined;
+  readonly isByWords?: boolean;
 }
 
 /** What a correction by `part` has among its values. */
@@ -62,7 +63,7 @@ export function partsMeant({ role, by, values }: Correction, line: SourceLine): 
   const isByWords = by === 'text' && role !== 'text';
   const parts = by === 'part' ? rangesIn(values, line) : isByWords ? sentencesWith(values, line.text) : [];
   const isWhole = parts.length === 0 || parts.some(({ from, to }) => from === 0 && to === line.text.length);
-  return isWhole ? null : parts.map((part) => ({ ...part, role }));
+  return isWhole ? null : parts.map((part) => ({ ...part, role, ...(isByWords && { isByWords }) }));
 }
 
 /** After a label such as "Follow-up:" or "RESOLVED", the sentences up to the next one count too. */

@@ -10,6 +10,7 @@ import { hoist, runsOf } from '../tree/hoist.ts';
 import { hasBlock, isBlank, isElement, isList, textOf } from '../tree/html-text.ts';
 import type { HtmlNode } from '../tree/html-tree.ts';
 import { leadOf } from '../tree/lead.ts';
+import { continues } from '../tree/line-ends.ts';
 import { joinLines, linesEnded, linesWithin } from '../tree/lines.ts';
 import { type Page, type PagePart, type PageRow, type PageTable, pageCell } from '../tree/page.ts';
 
@@ -132,7 +133,7 @@ function isBreak(nodes: readonly HtmlNode[], at: number): boolean {
   const node = nodes[at];
   if (!isElement(node, 'br')) return false;
   const [before, after] = [textOf(nodes.slice(Math.max(at - 1, 0), at)), textOf(nodes.slice(at + 1, at + 2))];
-  return !('data-soft' in node.attrs && (/^\p{Ll}/u.test(after) || /^.{55,}[\p{L},]$/u.test(before)));
+  return !('data-soft' in node.attrs && continues(before, after, 'soft'));
 }
 
 /** Such as "1.1 bold" or "h2". The opening line and labelled facts are set apart, though often as bold as the topics. */

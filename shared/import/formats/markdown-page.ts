@@ -6,8 +6,8 @@ import { html as html5 } from 'parse5';
 import { markerOf } from '../recognise/outcomes/text-markers.ts';
 import { createFinding, type Finding } from '../report/fidelity-report.ts';
 import { parseHtmlFragment, TooComplex, type TreeBudget } from '../tree/html-tree.ts';
+import { continues, fullLines, mayBeApart } from '../tree/line-ends.ts';
 import { type Page, type PageRow, pageCell, partsOf } from '../tree/page.ts';
-import { endsSentence, fullLines, UNFINISHED } from '../tree/unwrap.ts';
 import { readFrontMatter } from './front-matter.ts';
 import { keepFigures } from './markdown-figures.ts';
 import { isDelimiterRow, isPipeRow, splitPipeRow } from './pipe-rows.ts';
@@ -75,14 +75,13 @@ export function readMarkdownPage(text: string, budget: TreeBudget, isPlain = fal
   return { title, parts, findings: isPlain ? doubtfulJoins(lines, isFull) : [] };
 }
 
-/** After a task or decision without a full stop, a capital may begin a name or a new sentence. */
+/** Lines that a task or decision may have taken by mistake. */
 function doubtfulJoins(lines: readonly string[], isFull: readonly boolean[]): Finding[] {
   let isOutcome = false;
   return lines.flatMap((line, i) => {
     if (!isFull[i - 1]) isOutcome = markerOf(line.replace(/^\s*[-*] /, '')) !== null;
     const [own, next = ''] = [line.trimEnd(), lines[i + 1]?.trim()];
-    const isOpen =
-      isOutcome && isFull[i] && /[\p{L}\d]$/u.test(own) && !UNFINISHED.test(own) && /^\p{Lu}/u.test(next);
+    const isOpen = isOutcome && isFull[i] && mayBeApart(own, next);
     return isOpen ? createFinding('structure', i + 2, next, { key: 'import.finding.joinedLine' }) : [];
   });
 }
@@ -179,8 +178,7 @@ function createMarkdown(isPlain: boolean, lines: readonly string[], isFull: read
       .slice(index + 1, index + 7)
       .map((token) => (token.type === 'softbreak' ? '\n' : token.content))
       .join('');
-    const goesOn =
-      endsSentence(next) || (/^\p{Ll}/u.test(next) && UNFINISHED.test(tokens[index - 1]?.content ?? ''));
+    const goesOn = continues(tokens[index - 1]?.content ?? '', next, 'line');
     const isHard = tokens[index]?.type === 'hardbreak' || OPENS_LINE.test(next) || (isPlain && !goesOn);
     return `<br ${isHard ? '' : 'data-soft '}data-source-break="${tokens[index]?.info}">`;
   };

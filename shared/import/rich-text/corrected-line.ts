@@ -8,7 +8,7 @@ import { textOf } from '../tree/html-text.ts';
 import type { HtmlElement, HtmlNode } from '../tree/html-tree.ts';
 import { actionNode } from './action-node.ts';
 import { inlineLines, inlineText, sliceInline } from './rich-inline.ts';
-import { type LineContext, lineBlocks, splitAtLabels } from './rich-lines.ts';
+import { doubtEnd, type LineContext, lineBlocks, splitAtLabels } from './rich-lines.ts';
 
 /** The marks whose words reached the text of an item. */
 export const followed: WeakSet<Corrected> = new WeakSet();
@@ -53,6 +53,7 @@ export function correctedLine(
     const isKept = label === text || context.people.isKnown(context.people.fullName(label.slice(0, -1)));
     const content = isKept ? all : sliceInline(all, label.length);
     if (!isKept) context.report.read(line, label, role);
+    if (mark.isByWords) doubtEnd(content, line, context);
     if (role !== 'action') return context.motions.marked(content, line, role === 'decision');
     const { motion, task: words } = context.motions.beforeTask(content, line);
     const isDue = mark.due && findDates(mark.due).length > 0 && findDates(text).length === 0;

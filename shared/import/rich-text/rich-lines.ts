@@ -8,6 +8,7 @@ import type { RichBlock, RichInline } from '../../text/rich-text.ts';
 import { sentenceStarts } from '../recognise/outcomes/motion-text.ts';
 import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from '../recognise/outcomes/text-markers.ts';
 import { CODE } from '../recognise/people/names.ts';
+import { mayContinue } from '../tree/line-ends.ts';
 import { actionNode, type TextContext } from './action-node.ts';
 import { sourceOf } from './doubtful-decisions.ts';
 import type { MotionReader } from './motion-reader.ts';
@@ -38,6 +39,12 @@ function isLabelled(text: string): boolean {
   const marker = markerOf(text);
   if (marker) return /\p{L}{3}/u.test(marker.label) && /\S+ \S+ \S/.test(text.slice(marker.length));
   return /^(?:Proposed|Moved)\b.{0,60}[Ss]econded/.test(text);
+}
+
+/** A label in running text says where an outcome begins, but not where it ends. */
+export function doubtEnd(words: readonly RichInline[], line: number, { report }: TextContext): void {
+  const text = inlineText(words).trim();
+  if (sentenceStarts(text).length > 1) report.find('structure', line, text, message('import.finding.runsOn'));
 }
 
 /** `numbers` are those of the lines in the source, or else that of the first. */
@@ -81,9 +88,9 @@ export function lineBlocks(
     flush();
     const words = sliceInline(line, marker.length);
     context.report.read(at, marker.label, marker.kind);
-    // Without full stops, a wrapped line looks like two notes.
-    if (/^.{45,}\p{L}$/u.test(text) && /^\p{Ll}+(?: |$)/u.test(inlineText(lines[i + 1] ?? [])))
+    if (mayContinue(text, inlineText(lines[i + 1] ?? [])))
       context.report.find('structure', at, inlineText(words), message('import.finding.cutShort'));
+    if (!inlineText(lines[i] ?? []).startsWith(text)) doubtEnd(words, at, context);
     if (marker.kind === 'action') blocks.push(actionNode(words, marker.done, at, context));
     else if (marker.kind !== 'decision') blocks.push(simpleLine(marker.kind, context.newId(), words));
     else {

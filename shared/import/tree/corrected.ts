@@ -33,6 +33,8 @@ export interface Corrected {
   readonly above?: readonly string[];
   /** Only some words of its line. */
   readonly isPart?: boolean;
+  /** Found by its words, so the user has not seen where it ends. */
+  readonly isByWords?: boolean;
   /** What the document has in lower case, and so does not mean as a name. */
   readonly commonWords?: ReadonlySet<string>;
   readonly isHeading?: boolean;

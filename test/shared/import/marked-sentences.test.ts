@@ -36,7 +36,8 @@ async function marked(body: string, ...steps: [Role, ...string[]][]) {
     return [text, mover, declared, votes].filter(Boolean).join(' | ');
   });
   const refused = report.findings.filter(({ kind }) => kind === 'correction').map(({ text }) => text);
-  return { ...summaryOf(result.value), motions, refused, json: JSON.stringify(record) };
+  const runOn = report.findings.filter(({ reason }) => reason.key.endsWith('runsOn')).map(({ text }) => text);
+  return { ...summaryOf(result.value), runOn, motions, refused, json: JSON.stringify(record) };
 }
 
 test.each([
@@ -432,3 +433,21 @@ test('a marked label before "none" is no task', async () => {
     [],
   );
 });
+
+test.each([
+  ['It leaks. Chase-up: ', [['action', '*Chase-up:']]],
+  ['Chase-up: ', [['action', '*Chase-up:']]],
+  ['It leaks. Action: ', []],
+] as [string, [Role, string][]][])(
+  'a task after "%s" warns of the sentences that it takes, until they are text',
+  async (head, steps) => {
+    const task = `${head}Bo to buy red tiles.`;
+    expect((await marked(task, ...steps)).runOn).toEqual([]);
+    const body = `${task} Tea was served.`;
+    expect((await marked(body, ...steps)).runOn).toEqual(['Bo to buy red tiles. Tea was served.']);
+    expect(await marked(body, ...steps, ['text', '«Tea was served.»'])).toMatchObject({
+      runOn: [],
+      actions: (await marked(task, ...steps)).actions,
+    });
+  },
+);

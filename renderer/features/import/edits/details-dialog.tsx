@@ -20,13 +20,19 @@ export function DetailsDialog(props: {
     value: details[key],
     onChange: (value: string | null) => setDetails({ ...details, [key]: value ?? '' }),
   });
+  const { title } = props.details;
+  const isReplaced = details.title.trim() !== '' && !details.title.includes(title);
   return (
     <EditDialog
       title={t(props.hasDate ? 'import.details' : 'import.names')}
       onSave={() => props.onSave(details)}
       onClose={props.onClose}
     >
-      <TextField {...field('title')} autoFocus />
+      <TextField
+        {...field('title')}
+        autoFocus
+        description={isReplaced ? t('import.titleReplaces', { title }) : undefined}
+      />
       {props.hasDate && (
         <DateField {...field('date')} value={(details.date || null) as CalendarDate | null} />
       )}

@@ -82,6 +82,7 @@ export function withTask(
     chosen[0] && !old?.attrs.assignees[0] && 'noAssignee',
     task.due && !old?.attrs.due && 'noDueDate',
     task.text !== task.place.words && 'cutShort',
+    task.text !== task.place.words && 'runsOn',
   ].map(
     (name) =>
       report.findings

@@ -12,7 +12,7 @@ export interface TypedWords {
   readonly text: string;
 }
 
-const ANSWERED = /\.(?:oddTopic|motionWording|cutShort)$/;
+const ANSWERED = /\.(?:oddTopic|motionWording|cutShort|runsOn)$/;
 
 /** `null` where other corrections have changed its place. */
 export function withWords(

@@ -40,11 +40,13 @@ export function scopesOf(
   return values.length > selected.length ? [...scopes, { name: 'guess', by: 'id', values }] : scopes;
 }
 
-/** "Follow-up:", "RESOLVED" anywhere in the line, else its first two words. */
+/** "Follow-up:" at the start of a sentence, "RESOLVED" anywhere in the line, else its first two words. */
 function labelOf({ text }: CorrectedLine): string {
   const words = text.slice(0, 1000).replace(NUMBER, '');
   const label =
-    /^\p{L}[\p{L} /'’-]{0,39}:/u.exec(words) ?? /\b\p{Lu}{6,}\b/u.exec(words) ?? /^\S+(?: \S+)?/.exec(words);
+    /^\p{L}[\p{L} /'’-]{0,39}:|(?<=[.!?] )\p{Lu}[\p{L} /'’-]{0,24}:/u.exec(words) ??
+    /\b\p{Lu}{6,}\b/u.exec(words) ??
+    /^\S+(?: \S+)?/.exec(words);
   return label?.[0] ?? '';
 }
 
