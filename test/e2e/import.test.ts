@@ -113,6 +113,7 @@ test('corrects one file by keyboard, and with it the rest of the archive, and ke
   await page.getByRole('main').getByText('Dues', { exact: true }).waitFor();
   await button(/^Edit title/).click();
   await page.getByRole('textbox', { name: 'Title' }).fill('Rowing club');
+  await page.getByText(/^This replaces “Club 5”/).waitFor();
   await page.getByRole('textbox', { name: 'Attendees' }).fill('Ann Lee\nBo Ek');
   await button('Save').click();
   await page.getByRole('main').getByText('Ann Lee, Bo Ek').waitFor();
@@ -134,6 +135,19 @@ test('corrects one file by keyboard, and with it the rest of the archive, and ke
   await goHome();
   await choose(files);
   await button('Review Rowing club').waitFor();
+  await button('Import 2 meetings').click();
+  await page.getByRole('heading', { level: 1, name: 'Boats' }).waitFor();
+  await goHome();
+  await choose({ 'renamed.md': files['a.md'] });
+  await button('Import a second copy').waitFor();
+  await goHome();
+  await page.getByRole('link', { name: 'Deleted meetings' }).click();
+  await page.getByText(/^You seem to have 2 of its meetings already/).waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+  await button('Restore Boats').click();
+  await page.getByText('Restored Boats. You now seem to have 2 meetings twice.').first().waitFor();
+  await page.evaluate(() => location.assign('#/meetings'));
+  await expect.poll(() => page.getByText('Imported more than once').count()).toBe(4);
 });
 
 test('names the files of a useless archive, and offers a later file the series of its siblings', async () => {

@@ -45,12 +45,15 @@ export function ImportReview(props: {
   const [timeZone, setZone] = useState<TimeZone | null>(null);
   const base = opened.record;
   const record: MeetingRecord = { ...base, meta: { ...base.meta, timeZone: base.meta.timeZone ?? timeZone } };
-  const duplicates = useDuplicates(useMemo(() => [{ source, opened }], [source, opened]));
+  const { busy, problem, submit } = useSubmit();
+  const duplicates = useDuplicates(
+    useMemo(() => [{ source, opened }], [source, opened]),
+    busy,
+  );
   // A file with a history was asked about in the merge step.
   const duplicate = opened.history ? undefined : duplicates?.[0];
   const { findings } = opened.report;
   const questions = findings.filter(isDateQuestion).length;
-  const { busy, problem, submit } = useSubmit();
   const sorted = sortFindings(opened.report.findings);
   const lines = sorted.groups.reduce((sum, group) => sum + group.findings.length, 0);
 

@@ -3,10 +3,13 @@ import { formatDate } from '../../../shared/domain/calendar/display.ts';
 import { wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { Instant } from '../../../shared/domain/time.ts';
 import { t } from '../../../shared/i18n/translate.ts';
-import { keptUntil } from '../../session/library/use-meetings.ts';
+import { restorable } from '../../session/library/delete-meeting.ts';
+import { countDuplicates } from '../../session/library/duplicates.ts';
+import { keptUntil, useKeptMeetings } from '../../session/library/use-meetings.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
+import { Strip } from '../../ui/display/strip.tsx';
 import lists from './meeting-list.module.css';
 import type { MeetingSummary } from './meeting-summary.ts';
 import styles from './template-lists.module.css';
@@ -18,6 +21,7 @@ export function DeletedMeetings(props: {
   readonly acts: LibraryActs;
 }) {
   const { ownZone } = useServices();
+  const all = useKeptMeetings()?.all ?? [];
   if (props.deleted.length === 0) {
     return (
       <Empty
@@ -27,11 +31,13 @@ export function DeletedMeetings(props: {
       />
     );
   }
+  const parts = restorable(all);
   const dateOf = (at: Instant) => formatDate(wallTime(at, ownZone).date, 'short');
   return (
     <section aria-label={t('library.deleted.title')} className={lists.section}>
       <ul className={lists.list}>
-        {props.deleted.map(({ id, title, series, template, kind, deletedAt }) => {
+        {props.deleted.map(({ id, title, series, template, kind, firstDay, deletedAt }) => {
+          const count = countDuplicates(all, parts.get(id) ?? []);
           const name =
             (kind && series) ||
             title ||
@@ -40,6 +46,9 @@ export function DeletedMeetings(props: {
             <li key={id} className={styles.row}>
               <div className={lists.text}>
                 <span className={lists.title}>{name}</span>
+                {!template && firstDay && (
+                  <div className={lists.second}>{formatDate(firstDay, 'shortWithYear')}</div>
+                )}
                 <div className={lists.second}>
                   {template && `${t(kind ? 'common.series' : 'library.template')} · `}
                   {deletedAt !== null &&
@@ -48,6 +57,11 @@ export function DeletedMeetings(props: {
                       until: dateOf(keptUntil(deletedAt)),
                     })}
                 </div>
+                {count > 0 && (
+                  <Strip tone="warn" boxed className={styles.notice}>
+                    {kind ? t('library.deleted.seriesTwice', { count }) : t('library.deleted.twice')}
+                  </Strip>
+                )}
               </div>
               <Button
                 size="sm"

@@ -2,6 +2,7 @@ import { CalendarOff, Copy, LayoutTemplate, Trash } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { canExtendSeries } from '../../session/access/series-link.ts';
+import { importedTwice } from '../../session/library/duplicates.ts';
 import { dateMark, otherYear, whenOf } from '../../session/library/meeting-times.ts';
 import { isReadOnly, type RoomMemory } from '../../session/library/rooms/room-memory.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
@@ -34,6 +35,7 @@ export function MeetingList(props: MeetingListProps) {
   const isWaiting = ({ follows }: RoomMemory): boolean =>
     follows !== undefined && canExtendSeries(sharingOf(follows).room);
   if (props.meetings.length === 0) return null;
+  const twice = importedTwice(props.meetings);
   return (
     <section aria-labelledby={id} className={styles.section}>
       <div className={styles.head}>
@@ -47,6 +49,7 @@ export function MeetingList(props: MeetingListProps) {
             meeting={meeting}
             past={props.past}
             state={stateOf(meeting, props.past, props.meetings)}
+            isDuplicate={twice.has(meeting)}
             sharing={sharingOf(meeting.id)}
             isWaiting={!meeting.isUntouched && isWaiting(sharingOf(meeting.id))}
             acts={props.acts}
@@ -69,6 +72,7 @@ function MeetingLine(props: {
   readonly state: StateWords | null;
   readonly acts: LibraryActs;
   readonly sharing: RoomMemory;
+  readonly isDuplicate: boolean;
   readonly isWaiting: boolean;
   readonly href: string | null;
 }) {
@@ -98,7 +102,8 @@ function MeetingLine(props: {
         )}
         <div className={styles.second}>
           {when && `${when} · `}
-          {contentsOf(meeting, past)}
+          {contentsOf(meeting, past)}{' '}
+          {props.isDuplicate && <Chip tone="warn">{t('library.importedTwice')}</Chip>}
         </div>
       </div>
       <div className={styles.state}>

@@ -163,8 +163,16 @@ export function useLibraryActs(deps: LibraryActsDeps): LibraryActs {
       remove,
       restore: (id, title) =>
         told(async () => {
-          await restoreMeeting(services, id);
-          show({ text: t('library.toast.restored', { title }), tone: 'ok' });
+          const { duplicates: count, undo } = await restoreMeeting(services, id);
+          show(
+            count > 0
+              ? {
+                  text: t('library.toast.restoredTwice', { title, count }),
+                  tone: 'warn',
+                  undo: told(undo, t('library.failed.delete')),
+                }
+              : { text: t('library.toast.restored', { title }), tone: 'ok' },
+          );
         }, t('library.failed.restore'))(),
     };
   }, [services, show, onMade, onStarted, onAsk, onTemplates, onImport, onJoin]);

@@ -1,7 +1,9 @@
+import { groupBy } from '../../../shared/base/group-by.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { resolveMembership } from '../../../shared/domain/series/membership.ts';
 import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import type { Services } from '../services.tsx';
+import { countDuplicates } from './duplicates.ts';
 import { listMeetings } from './read-library.ts';
 import { unsentIn } from './rooms/room-memory.ts';
 import { readMemory } from './rooms/shared-meetings.ts';
@@ -28,10 +30,25 @@ export function deletedWith(all: readonly MeetingSummary[]): ReadonlyMap<Meeting
   );
 }
 
-/** A series comes back with what was deleted with it, but not with the meetings that were deleted before. */
-export async function restoreMeeting({ library }: Pick<Services, 'library'>, id: MeetingId): Promise<void> {
-  const parts = [...deletedWith(await listMeetings(library))].flatMap(([part, series]) =>
-    series === id ? part : [],
+/** By deleted meeting or series, what comes back with it. Meetings that were deleted before their series do not. */
+export function restorable(
+  all: readonly MeetingSummary[],
+): ReadonlyMap<MeetingId, readonly MeetingSummary[]> {
+  const series = deletedWith(all);
+  return groupBy(
+    all.filter(({ deletedAt }) => deletedAt !== null),
+    ({ id }) => series.get(id) ?? id,
   );
-  await library.restore(id, ...parts);
+}
+
+/** Resolves with the number of meetings that are now there twice, and the way back. */
+export async function restoreMeeting(
+  { library }: Pick<Services, 'library'>,
+  id: MeetingId,
+): Promise<{ readonly duplicates: number; readonly undo: () => Promise<void> }> {
+  const all = await listMeetings(library);
+  const parts = restorable(all).get(id) ?? [];
+  const ids = new Set([id, ...parts.map((one) => one.id)]);
+  await library.restore(...ids);
+  return { duplicates: countDuplicates(all, parts), undo: () => library.remove(...ids) };
 }

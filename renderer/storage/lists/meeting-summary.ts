@@ -1,5 +1,6 @@
 // What lists show of a meeting, derived from the meeting alone: the cache of it can be thrown away at any time.
 
+import { isImportSource } from '../../../shared/domain/files/import-source.ts';
 import type { ItemId, MeetingId } from '../../../shared/domain/ids.ts';
 import type { AgendaItem, Day, ItemKind, MeetingRecord } from '../../../shared/domain/meeting.ts';
 import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts';
@@ -17,6 +18,8 @@ export interface MeetingSummary extends SeriesFacts {
   readonly series: string;
   /** The rule of a meeting that has no series document yet. */
   readonly repeat?: string;
+  /** The SHA-256 of the file that it was imported from. */
+  readonly original?: string;
   /** A pattern to make meetings from: listed apart, and never live. */
   readonly template: boolean;
   readonly timeZone: TimeZone | null;
@@ -76,11 +79,13 @@ export function buildFacts(id: MeetingId, record: MeetingRecord, updatedAt: Inst
   const { actions, decisions } = collectRegisters(record);
   const items = days.flatMap((day) => day.blocks.flatMap((block) => block.items));
   const run = deriveRun(record.run);
+  const original = record.attachments.find(isImportSource)?.sha256;
   return {
     id,
     title: meta.title,
     series: meta.series,
     ...(meta.repeat && { repeat: meta.repeat }),
+    ...(original && { original }),
     template: meta.template,
     timeZone: meta.timeZone,
     firstDay: first?.date ?? null,

@@ -26,7 +26,7 @@ import { FileReview } from './file-review.tsx';
 import {
   archiveEntries,
   importArchive,
-  seriesName,
+  isSameSeries,
   suggestSeries,
   unrelatedEntries,
 } from './import-archive.ts';
@@ -44,7 +44,6 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   const services = useServices();
   const toasts = useToasts();
   const entries = useMemo(() => archiveEntries(files), [files]);
-  const duplicates = useDuplicates(entries);
   const { answers, onAnswers } = asking;
   const choose = (change: typeof answers.list): void =>
     onAnswers({ ...answers, list: { ...answers.list, ...change } });
@@ -60,6 +59,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   } = answers.list ?? {};
   const [timeZone, setZone] = useState<TimeZone | null>(null);
   const [done, setDone] = useState<number | null>(null);
+  const duplicates = useDuplicates(entries, done !== null);
   const [problem, setProblem] = useState('');
   // A file's review is a step in the history, so that Back leads to the list.
   const [path, go] = useLocation();
@@ -76,7 +76,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
   const joinable = useJoinable(
     series.trim(),
     ({ id, title }) =>
-      (suggested !== '' && seriesName(title) === suggested) ||
+      (suggested !== '' && isSameSeries(title, suggested)) ||
       entries.some((entry, i) => duplicates?.[i] === id && (takesAll || !others.includes(entry))),
   );
   const undated = chosen.filter(({ opened }) => opened.report.findings.some(isDateQuestion));

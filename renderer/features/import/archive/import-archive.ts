@@ -58,6 +58,10 @@ export function seriesName(title: string): string {
   return undatedName(withoutDates(title));
 }
 
+export function isSameSeries(a: string, b: string): boolean {
+  return seriesName(a).toLowerCase() === seriesName(b).toLowerCase();
+}
+
 const seriesOf = ({ opened: { record } }: ArchiveEntry): string =>
   record.meta.series || seriesName(record.meta.title);
 

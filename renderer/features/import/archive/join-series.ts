@@ -10,19 +10,27 @@ import { createSeries } from '../../../session/series/create-series.ts';
 import type { ListedSeries } from '../../../session/series/series-list.ts';
 import { editDocument, type SeriesServices, todayIn } from '../../../session/series/series-services.ts';
 
-/** Fitting meetings that are in no series and are not shared, on days on which `series` has none. */
-export function useJoinable(
+type Meetings = ListedSeries['meetings'];
+
+/** Fitting meetings that are in no series, one for each day on which `series` has none. */
+export function joinable(
+  all: Meetings,
   series: string,
-  fits: (meeting: ListedSeries['meetings'][number]) => boolean,
+  fits: (meeting: Meetings[number]) => boolean,
 ): MeetingId[] {
-  const sharingOf = useSharingStates();
-  const all = (useKeptMeetings()?.all ?? []).filter(({ deletedAt, kind }) => deletedAt === null && !kind);
-  const days = new Set(all.flatMap((one) => (one.series === series ? one.firstDay : [])));
-  const free = all.filter(
-    (one) =>
-      isLoose(one) && one.series === '' && !sharingOf(one.id).room && !days.has(one.firstDay) && fits(one),
+  if (series === '') return [];
+  const meetings = all.filter(({ deletedAt, kind }) => deletedAt === null && !kind);
+  const days = new Set(meetings.flatMap((one) => (one.series === series ? one.firstDay : [])));
+  const free = meetings.filter(
+    (one) => isLoose(one) && one.series === '' && !days.has(one.firstDay) && fits(one),
   );
   return [...new Map(free.map(({ firstDay, id }) => [firstDay, id])).values()];
+}
+
+/** Those of the library that are not shared. */
+export function useJoinable(series: string, fits: (meeting: Meetings[number]) => boolean): MeetingId[] {
+  const sharingOf = useSharingStates();
+  return joinable(useKeptMeetings()?.all ?? [], series, (one) => !sharingOf(one.id).room && fits(one));
 }
 
 /** Resolves with the way back. */

@@ -7,36 +7,32 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../../shared/import/open-file.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import { useKeptMeetings } from '../../../session/library/use-meetings.ts';
-import { isLoose } from '../../../session/series/adopt-meetings.ts';
 import { type ListedSeries, listSeries } from '../../../session/series/series-list.ts';
 import { Checkbox } from '../../../ui/controls/checkbox.tsx';
 import { Strip } from '../../../ui/display/strip.tsx';
 import { PageNotice } from '../import-page.tsx';
-import { seriesName } from './import-archive.ts';
+import { isSameSeries, seriesName } from './import-archive.ts';
+import { useJoinable } from './join-series.ts';
 import styles from './series-offer.module.css';
 
 /** The series that has the meeting's title, or a meeting with it, and none on its day. */
 export function likelySeries(all: readonly ListedSeries[], { meta, days }: MeetingRecord): string {
-  const wanted = seriesName(meta.title).toLowerCase();
-  const isAlike = (title: string): boolean => seriesName(title).toLowerCase() === wanted;
+  const isAlike = (title: string): boolean => isSameSeries(title, meta.title);
   const found =
     all.find(({ name }) => isAlike(name)) ??
     all.find(({ meetings }) => meetings.some(({ title }) => isAlike(title)));
   const isTaken = found?.meetings.some(({ firstDay }) => firstDay === days[0]?.date);
-  return found && wanted !== '' && meta.series === '' && !isTaken ? found.name : '';
+  return found && seriesName(meta.title) !== '' && meta.series === '' && !isTaken ? found.name : '';
 }
 
-/** Meetings in no series that have its title, on other days. Published minutes stay as they are. */
-export function looseSiblings(all: ListedSeries['meetings'], { meta, days }: MeetingRecord): MeetingId[] {
-  const wanted = seriesName(meta.title).toLowerCase();
-  const alike = all.filter((one) => one.deletedAt === null && seriesName(one.title).toLowerCase() === wanted);
+/** The name of a series that it could start; '' if that name or its day is taken. */
+export function newSeries(all: ListedSeries['meetings'], { meta, days }: MeetingRecord): string {
   const isTaken =
-    alike.some(({ firstDay }) => firstDay === days[0]?.date) ||
-    listSeries(all).some(({ name }) => name.toLowerCase() === wanted);
-  if (wanted === '' || meta.series !== '' || isTaken) return [];
-  return alike.flatMap((one) =>
-    isLoose(one) && one.series === '' && ['none', 'draft'].includes(one.minutes) ? one.id : [],
-  );
+    all.some(
+      ({ deletedAt, firstDay, title }) =>
+        deletedAt === null && firstDay === days[0]?.date && isSameSeries(title, meta.title),
+    ) || listSeries(all).some(({ name }) => isSameSeries(name, meta.title));
+  return meta.series !== '' || isTaken ? '' : seriesName(meta.title);
 }
 
 /** Once the user has chosen it, `children` gets the meeting with the series, and the meetings that are to join too. */
@@ -53,11 +49,9 @@ export function SeriesOffer(props: {
     (document ? [document] : meetings).every(({ id }) => !sharingOf(id).room?.guest),
   );
   const existing = opened.kind === 'page' ? likelySeries(own, opened.record) : '';
-  const siblings =
-    opened.kind === 'page' && !existing
-      ? looseSiblings(all ?? [], opened.record).filter((id) => !sharingOf(id).room)
-      : [];
-  const name = siblings.length > 0 ? seriesName(opened.record.meta.title) : existing;
+  const fresh = opened.kind === 'page' && !existing ? newSeries(all ?? [], opened.record) : '';
+  const siblings = useJoinable(fresh, ({ title }) => isSameSeries(title, opened.record.meta.title));
+  const name = siblings.length > 0 ? fresh : existing;
   const series = chosen === name ? name : '';
   const joined = useMemo(() => {
     const { record } = opened;

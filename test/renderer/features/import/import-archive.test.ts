@@ -6,14 +6,20 @@ import {
   suggestSeries,
   unrelatedEntries,
 } from '../../../../renderer/features/import/archive/import-archive.ts';
-import { likelySeries, looseSiblings } from '../../../../renderer/features/import/archive/series-offer.tsx';
+import { joinable } from '../../../../renderer/features/import/archive/join-series.ts';
+import { likelySeries, newSeries } from '../../../../renderer/features/import/archive/series-offer.tsx';
+import { restoreMeeting } from '../../../../renderer/session/library/delete-meeting.ts';
+import { countDuplicates, importedTwice } from '../../../../renderer/session/library/duplicates.ts';
 import { listMeetings, readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
 import { rescueTasks } from '../../../../renderer/session/series/rescue-tasks.ts';
 import { listSeries } from '../../../../renderer/session/series/series-list.ts';
 import type { Services } from '../../../../renderer/session/services.tsx';
 import { openLibrary } from '../../../../renderer/storage/library.ts';
+import { publishMinutes } from '../../../../shared/doc/commands/publish.ts';
+import { readRecord } from '../../../../shared/doc/record.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
+import { publicationOf } from '../../../../shared/publish/published.ts';
 import { documentBytes, importDocument } from '../../../shared/import/documents.ts';
 import { countingIds, NOW } from '../../../shared/import/import-fixture.ts';
 import { startDesk, weekly } from '../../session/series/desk.ts';
@@ -226,26 +232,64 @@ test('a week that is imported late, or again, repeats no task', async () => {
   expect(await states()).toEqual(['2027-03-01 done', '2027-03-22 open']);
 });
 
-test('a new series takes meetings with or without minutes, unless they are published', async () => {
+test('a new series takes one loose meeting a day, unless its name or day is taken', async () => {
   const { add, library } = await clubDesk();
   await add(5);
-  const all = await listMeetings(library);
-  const next = weekly('2025-05-07', { title: 'Rowing club, 7 May 2025' });
-  const counts = (['none', 'draft', 'published'] as const).map(
-    (minutes) =>
-      looseSiblings(
-        all.map((one) => ({ ...one, series: '', minutes })),
-        next,
-      ).length,
+  await add(5);
+  const all = (await listMeetings(library)).flatMap((one) =>
+    one.kind ? [] : { ...one, series: '', seriesId: undefined },
   );
-  expect(counts).toEqual([1, 1, 0]);
+  const on = (day: number) => weekly(`2025-05-0${day}`, { title: `Rowing Club, ${day} May 2025` });
+  expect([newSeries(all, on(7)), newSeries(all, on(5))]).toEqual(['Rowing Club', '']);
+  expect(newSeries(await listMeetings(library), weekly('2025-05-07', { title: 'Old minutes' }))).toBe('');
+  expect(joinable(all, 'Rowing Club', () => true)).toHaveLength(1);
+  expect(joinable(all, '', () => true)).toEqual([]);
+});
+
+async function restoreSeries(services: Pick<Services, 'library'>) {
+  const series = (await listMeetings(services.library)).find(
+    ({ plan, deletedAt }) => plan && deletedAt !== null,
+  );
+  return restoreMeeting(services, series?.id as MeetingId);
+}
+
+test('restoring an undone import counts the meetings that were imported again, and can be undone', async () => {
+  const { add, library } = await clubDesk();
+  const listed = async () => (await listMeetings(library)).filter(({ deletedAt }) => deletedAt === null);
+  await (await add(5, 6, 7)).remove();
+  await add(6, 7, 8);
+  const before = await listed();
+  expect(importedTwice(before).size).toBe(0);
+  const { duplicates, undo } = await restoreSeries({ library });
+  expect([duplicates, importedTwice(await listed()).size]).toEqual([2, 4]);
+  await undo();
+  expect(await listed()).toEqual(before);
+});
+
+test.each([
+  ['its file, under a corrected title and date', { title: 'Boats', firstDay: null }, 1],
+  ['its title and day, from another file', { original: 'other' }, 1],
+  ['its title, later that day', { original: 'other', startMinutes: 900 }, 0],
+  ['its title, on another day', { original: 'other', firstDay: null }, 0],
+  ['a template made from it', { template: true }, 0],
+  ['a copy that is deleted too', { deletedAt: NOW }, 0],
+])('a deleted meeting beside %s', async (_, change, count) => {
+  const { add, library } = await clubDesk();
+  await (await add(5)).remove();
+  const deleted = await listMeetings(library);
+  expect(
+    countDuplicates(
+      deleted.map((one) => ({ ...one, deletedAt: null, ...change })),
+      deleted,
+    ),
+  ).toBe(count);
 });
 
 test.each([[[8]], [[8, 15]]])(
-  'a stored meeting joins the series of days %j until Undo, and not if that fails',
+  'published minutes join the series of days %j unchanged, until Undo, and not if that fails',
   async (days) => {
     testPage();
-    const { services, library, tasks } = await startDesk('2027-03-26');
+    const { services, library, tasks, edit, open } = await startDesk('2027-03-26');
     const newId = countingIds('week');
     const add = async (on: number[], options = {}) => {
       const files = on.map(async (day) => {
@@ -267,14 +311,28 @@ test.each([[[8]], [[8, 15]]])(
       });
     };
     const options = { series: 'Garden', joining: (await add([1])).made };
+    const [first] = options.joining as [MeetingId];
+    await edit(first, (doc) =>
+      Boolean(
+        publishMinutes(doc, newId, { at: services.now(), by: 'Tom', ...publicationOf(readRecord(doc)) }),
+      ),
+    );
+    const published = await library.read(first);
     const sizes = async () => listSeries(await listMeetings(library)).map(({ meetings }) => meetings.length);
     await expect(add(days, { ...options, signal: AbortSignal.abort() })).rejects.toThrow(/abort/);
     expect(await sizes()).toEqual([]);
     const { remove } = await add(days, options);
     expect(await sizes()).toEqual([days.length + 1]);
     expect(await tasks()).toHaveLength(1);
+    await open(first);
+    expect(await library.read(first)).toEqual(published);
+    expect((await listMeetings(library)).find(({ id }) => id === first)?.minutes).toBe('published');
     await remove();
     expect(await sizes()).toEqual([]);
+    expect(await tasks()).toHaveLength(1);
+    // Only what was deleted comes back: the stored meeting may have joined another series since.
+    await restoreSeries(services);
+    expect(await sizes()).toEqual([days.length]);
     expect(await tasks()).toHaveLength(1);
   },
 );

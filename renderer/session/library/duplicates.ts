@@ -1,0 +1,45 @@
+// Which meetings of the library look like the same meeting as another. Pure.
+
+import { groupBy } from '../../../shared/base/group-by.ts';
+import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
+
+type Meetings = readonly MeetingSummary[];
+type Likeness = Pick<MeetingSummary, 'title' | 'firstDay'>;
+
+const isMeeting = ({ kind, template, isUntouched }: MeetingSummary): boolean =>
+  !kind && !template && !isUntouched;
+const isListed = (one: MeetingSummary): boolean => one.deletedAt === null && isMeeting(one);
+const isAlike = (a: Likeness, b: Likeness): boolean =>
+  a.firstDay === b.firstDay && a.title !== '' && a.title === b.title;
+
+/** A meeting on the same day with the same title or original file. The file is hashed only if that decides it. */
+export function findDuplicate(
+  all: Meetings,
+  meeting: Likeness,
+  hash: () => string,
+): MeetingSummary | undefined {
+  const sameDay = all.filter((one) => one.firstDay === meeting.firstDay && isListed(one));
+  return (
+    sameDay.find((one) => isAlike(one, meeting)) ??
+    sameDay.find(({ original }) => original && original === hash())
+  );
+}
+
+/** How many of these deleted documents are meetings that the library has again. */
+export function countDuplicates(all: Meetings, deleted: Meetings): number {
+  // A file may have been imported again to correct its date. Start now gives all of a day's meetings one title.
+  const isSame = (a: MeetingSummary, b: MeetingSummary): boolean =>
+    (a.original !== undefined && a.original === b.original) ||
+    (isAlike(a, b) && a.startMinutes === b.startMinutes);
+  return deleted.filter((old) => isMeeting(old) && all.some((one) => isListed(one) && isSame(one, old)))
+    .length;
+}
+
+/** Those that share their day and original file with another, however that came: by Undo, a backup or a colleague. */
+export function importedTwice(meetings: Meetings): ReadonlySet<MeetingSummary> {
+  const copies = groupBy(
+    meetings.filter(({ original }) => original),
+    ({ firstDay, original }) => `${firstDay}/${original}`,
+  );
+  return new Set([...copies.values()].filter(({ length }) => length > 1).flat());
+}
