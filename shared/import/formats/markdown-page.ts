@@ -99,6 +99,8 @@ function tidyLine(line: string, above: string, isPlain: boolean): string {
   if (above.trim() === '' && /^={4,}\s*$/.test(line)) return '';
   const tidy = line
     .replaceAll('\u00a0', ' ')
+    // Outlook writes a link right after its words.
+    .replace(/(?<=[\p{L}\d?#])(?=<(?:https?|tel|mailto):)/gu, isPlain ? ' ' : '')
     .replace(/^(#{2,6}(?=\p{Lu})|#(?=\p{Lu}\p{Ll}+(?: |$)))/u, '$1 ')
     .replace(/^(\s*)[•◦▪●]\s+/, '$1- ');
   return isPlain ? tidy.replace(/^([\p{L} ]{2,30}:)\t+(?!.*\t)/u, '$1 ') : tidy;

@@ -122,3 +122,24 @@ test('warns where a full line of a task may have been its last', async () => {
     await doubts('Action: Ann Lee to print the notices and then hand them to\nCara at eight.'),
   ).not.toContain('Cara at eight.');
 });
+
+test('a link stays apart from the words that Outlook writes before it', async () => {
+  const { record } = await importDocument(
+    'a.txt',
+    'Club\nDate: 5 May 2025\nLocation: Join now<https://example.org/j>',
+  );
+  expect(record.logistics[0]?.value).toBe('Join now https://example.org/j');
+});
+
+test('numbered lines in a cell are tasks of their own, and further cells go with the minutes', async () => {
+  const read = await importDocument(
+    'a.csv',
+    'Present:,"Ann Lee, Bo Ek"\nTopic,Discussion,Actions,Cost\nRoof,It leaks,"1. Ann to call\n2. Bo to pay",£40\nWall,It leans,3. Mai vormerken,',
+  );
+  expect(summaryOf(read).actions).toEqual([
+    'open Ann Lee: call | null',
+    'open Bo Ek: pay | null',
+    'open : 3. Mai vormerken | null',
+  ]);
+  expect(JSON.stringify(read.record.days[0]?.blocks[0]?.items[0]?.minutes)).toContain('Cost: £40');
+});

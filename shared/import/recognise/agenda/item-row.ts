@@ -1,5 +1,5 @@
-// The agenda item in one row of a table. What a cell holds beyond its column's meaning goes into the preparation notes, so
-// that it is not lost.
+// The agenda item in one row of a table. What a cell holds beyond its column's meaning is kept: with the minutes where an
+// untimed table has those, or else as preparation.
 
 import { parseEstimate } from '../../../domain/plan/estimate.ts';
 import { message } from '../../../i18n/message.ts';
@@ -8,12 +8,11 @@ import { isStruck, splitStruck } from '../../tree/first-line.ts';
 import { hasBlock, textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
 import { leadOf, splitTitle } from '../../tree/lead.ts';
-import { linesWithin } from '../../tree/lines.ts';
 import { filledCells, type PageCell, type PageRow } from '../../tree/page.ts';
 import type { Columns } from '../columns.ts';
 import { readDayLabel } from '../dates/day-label.ts';
 import { readTime, type WrittenTime } from '../dates/times.ts';
-import { withTasks } from '../outcomes/outcome-row.ts';
+import { cellEntries, withTasks } from '../outcomes/outcome-row.ts';
 import { IMPLIED_DECISION, markerOf, NO_OUTCOME } from '../outcomes/text-markers.ts';
 import { namesOf } from '../people/names.ts';
 import { type Column, itemKind } from '../vocabulary.ts';
@@ -83,13 +82,15 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
   if (struck) texts.notes.push(paragraphNode([textNode(struck.rest)], row.line));
   texts.notes.push(...rest);
   const used = [context.taken, moderatorCell, ...people, ...when.cells];
+  const isMinutes = !context.isProposal && !when.time && context.columns.some((one) => OUTCOMES.has(one));
   row.cells.forEach((cell, i) => {
     const role = context.columns[i] ?? null;
     if (cell === topic || cell.text === '') return;
     if (role === 'notes' || OUTCOMES.has(role))
-      texts[role === 'notes' ? role : 'minutes'].push(...cellText(cell, role));
+      texts[role === 'notes' ? role : 'minutes'].push(...cellText(cell, role, report));
     else if (role === 'number' && cell.text.length <= 12) report.read(row.line, cell.text, 'number');
-    else if (!used.includes(cell)) texts.prep.push(underHeading(cell, context.heads[i]));
+    else if (!used.includes(cell))
+      texts[isMinutes ? 'minutes' : 'prep'].push(underHeading(cell, context.heads[i]));
   });
   return {
     item: {
@@ -112,7 +113,7 @@ export function readItemRow(given: PageRow, context: RowContext): ItemRow {
 /** A row that is no item of its own. */
 export function rowText(row: PageRow, columns: Columns, report: ReportDraft): HtmlNode[] {
   return withTasks(row, columns, report).cells.flatMap((cell, i) =>
-    cell.text === '' ? [] : cellText(cell, columns[i]),
+    cell.text === '' ? [] : cellText(cell, columns[i], report),
   );
 }
 
@@ -156,12 +157,12 @@ function readWhen(row: PageRow, context: RowContext, topic: PageCell | undefined
 }
 
 /** Lines of a column of actions or decisions are such, even without a tick or label. */
-function cellText(cell: PageCell, role: Column | null | undefined): HtmlNode[] {
+function cellText(cell: PageCell, role: Column | null | undefined, report: ReportDraft): HtmlNode[] {
   const label =
     role === 'actions' || role === 'action' ? 'Action: ' : role === 'decisions' ? IMPLIED_DECISION : '';
   if (label === '')
     return cell.nodes.some(hasBlock) ? [...cell.nodes] : [paragraphNode(cell.nodes, cell.line)];
-  return linesWithin(cell.nodes, cell.line).map(({ nodes }) =>
+  return cellEntries(cell, report).map((nodes) =>
     paragraphNode(
       markerOf(textOf(nodes)) || NO_OUTCOME.test(textOf(nodes)) ? nodes : [textNode(label), ...nodes],
       cell.line,

@@ -2,12 +2,13 @@
 
 import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { DONE_MARK, OPEN_MARK } from '../../tree/clean-nodes.ts';
-import { isElement } from '../../tree/html-text.ts';
+import { isElement, textOf } from '../../tree/html-text.ts';
 import { element, type HtmlNode } from '../../tree/html-tree.ts';
-import { linesWithin } from '../../tree/lines.ts';
-import { type PageRow, pageCell, rowWords } from '../../tree/page.ts';
+import { linesWithin, withoutHead } from '../../tree/lines.ts';
+import { type PageCell, type PageRow, pageCell, rowWords } from '../../tree/page.ts';
 import { textNode } from '../agenda/agenda-draft.ts';
 import type { Columns } from '../columns.ts';
+import { findDates } from '../dates/dates.ts';
 import { isPersonal } from '../people/names.ts';
 import type { Column } from '../vocabulary.ts';
 import { namesIn } from './action-assignees.ts';
@@ -67,6 +68,17 @@ export function outcomeRow(
     : nodes;
 }
 
+/** The lines of a cell, without the numbers or bullets that were typed before them. */
+export function cellEntries({ nodes, line }: PageCell, report: ReportDraft): (readonly HtmlNode[])[] {
+  return linesWithin(nodes, line).map((entry) => {
+    const text = textOf(entry.nodes).slice(0, 40);
+    const label = /^(?:\d\d?[.)]|\(?[a-z\d]\)|[-–•*])(?= \p{L})/u.exec(text)?.[0];
+    if (!label || findDates(text)[0]?.index === 0) return entry.nodes;
+    report.read(line, label, 'number');
+    return withoutHead(entry.nodes, label);
+  });
+}
+
 /** In a topic's row, the owner, due date and status after the actions, or beside a due date, are those of the actions. */
 export function withTasks(row: PageRow, columns: Columns, report: ReportDraft): PageRow {
   const at = columns.findIndex((one) => one === 'action' || one === 'actions');
@@ -79,11 +91,11 @@ export function withTasks(row: PageRow, columns: Columns, report: ReportDraft): 
   const tasks = row.cells[at];
   if (!tasks || NO_OUTCOME.test(tasks.text) || !own.includes(true)) return row;
   const cell = (nodes: readonly HtmlNode[] = []) => pageCell(nodes, row.line, false);
-  const lines = linesWithin(tasks.nodes, row.line).map(({ nodes }, index, { length }) => {
+  const lines = cellEntries(tasks, report).map((nodes, index, { length }) => {
     const cells = row.cells.map((one, i) => {
       // As many owners as actions: one each.
-      const values = linesWithin(one.nodes, row.line);
-      return cell(i === at ? nodes : !own[i] ? [] : (values.length === length ? values[index] : one)?.nodes);
+      const values = own[i] ? cellEntries(one, report) : [];
+      return cell(i === at ? nodes : !own[i] ? [] : values.length === length ? values[index] : one.nodes);
     });
     const named = columns.map((one, i) => (own[i] || i === at ? one : null));
     return element('p', outcomeRow({ ...row, cells }, named, true, report), row.line);
