@@ -1,9 +1,17 @@
 // Removes what lets a reader into the call: dial-in numbers, passcodes, and the secrets in join links. Part of redact.ts.
 
 import type { JoinWay, MeetingRecord } from '../domain/meeting.ts';
+import { isDialIn } from '../domain/plan/dial-in.ts';
 import { mentionsPasscode } from './mentions-passcode.ts';
 
 const SECRET_PARAMETER = /([?&#])(?:pwd|passcode|password|pin|mtid)=[^\s&#)>"]*(&?)/giu;
+/** As invitations write them. Narrow, since these are also taken out of what people wrote in the minutes. */
+const CODES: readonly RegExp[] = [
+  /\b((?:passcode|kenncode|code secret|código de acceso)\s?:\s?)(?:(?=\w{0,20}\d)\w{4,20}(?: \d{3,4}\b){0,3}|\w{4,20}$)/gimu,
+  /\b((?:(?:meeting|conference|besprechungs)[ -]id|id de r[eé]uni[oó]n|access code\)?|pin)\s?:\s?)\d(?: ?\d){8,15}#?/giu,
+  // One tap dials the number and the code.
+  /()\+\d[\d ()-]{6,20},,[\d,*#]{4,60}/gu,
+];
 const ADDRESS = /[\w-]\.[a-z]{2,}[/?#]|:\/\//iu;
 
 /** Returns the same record where there is nothing to remove. Join links are also found where they were pasted into a text. */
@@ -16,9 +24,13 @@ export function withoutAccess(record: MeetingRecord): MeetingRecord {
   const isSame = JSON.stringify(logistics) === JSON.stringify(record.logistics);
   return mapStrings(isSame ? record : { ...record, logistics }, (text) =>
     withoutSecretParameters(
-      links.reduce((rest, link) => rest.replaceAll(link, () => bareAddress(link)), text),
+      links.reduce((rest, link) => rest.replaceAll(link, () => bareAddress(link)), withoutCodes(text)),
     ),
   );
+}
+
+function withoutCodes(text: string): string {
+  return CODES.reduce((rest, code) => rest.replace(code, '$1…'), text);
 }
 
 function withoutSecretParameters(text: string): string {
@@ -40,11 +52,18 @@ function publicWay(way: JoinWay): readonly JoinWay[] {
     }
     case 'other':
     case 'place':
-    case 'slides':
-      return [way.label, way.value].some(mentionsPasscode)
-        ? []
-        : [{ ...way, details: harmless(way.details) }];
+    case 'slides': {
+      if ([way.label, way.value].some(mentionsPasscode)) return [];
+      return [{ ...way, value: withoutNumbers(way.value), details: withoutNumbers(harmless(way.details)) }];
+    }
   }
+}
+
+/** A calendar's location often has the room and the number to dial in one line. */
+function withoutNumbers(text: string): string {
+  return text.replace(/.+/g, (line) =>
+    isDialIn(line) ? line.replace(/\+?\d(?:[\d ()#*-]|,,+){4,}[\d#]/g, '…') : line,
+  );
 }
 
 function addressesIn(text: string): readonly string[] {

@@ -14,9 +14,10 @@ import type { ImportOptions } from '../recognise/read-record.ts';
 import { zoneOf } from '../recognise/vocabulary.ts';
 import { createFinding } from '../report/fidelity-report.ts';
 import { oneLine, textOf } from '../tree/html-text.ts';
-import { MAX_NODES, type TreeBudget } from '../tree/html-tree.ts';
+import { MAX_NODES, parseHtmlFragment, type TreeBudget } from '../tree/html-tree.ts';
 import type { Page, PagePart } from '../tree/page.ts';
 import { bodyLines, headingPart, textPart } from '../tree/sections.ts';
+import { splitCall } from './calendar-call.ts';
 import { INVALID_LINE, readEvents } from './calendar-events.ts';
 import { ianaZone } from './calendar-zone.ts';
 import { readHtmlPage } from './html-page.ts';
@@ -28,6 +29,7 @@ type Time = InstanceType<typeof ICAL.Time>;
 /** How many dates of a repeating event are listed as next meetings, and how many are looked at to find them. */
 const NEXT_DATES = 12;
 const MOST_STEPS = 20_000;
+const LINKS = ['url', 'conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl'];
 
 export async function readPages(bytes: Uint8Array, options: ImportOptions): Promise<Page[]> {
   const events = readEvents(bytes);
@@ -121,30 +123,40 @@ function eventPage(
   // A whole day ends on the next.
   const isLong = event.startDate?.isDate && event.duration.toSeconds() > 24 * 60 * 60;
   const end = hasEnd ? show(event.endDate) : isLong ? show(event.endDate.clone().adjust(-1, 0, 0, 0)) : '';
+  const [location, description] = [text(component, 'location'), text(component, 'description')];
+  // Google Calendar puts HTML there.
+  const isHtml = /<(?:br|p|ul|ol|b|a href)\b[^<>]*>/i.test(description);
+  const call = splitCall(
+    description,
+    isHtml ? (html) => textOf(parseHtmlFragment(html, 1, budget)) : undefined,
+  );
+  const files = component.getAllProperties('attach');
+  const embedded = files
+    .filter(({ type }) => type !== 'uri')
+    .map((file) =>
+      String(
+        file.getParameter('x-filename') ??
+          file.getParameter('filename') ??
+          file.getParameter('x-apple-filename') ??
+          '',
+      ),
+    );
   const facts = [
     ['Date', start],
     ['Time zone', zone ?? tzid],
-    ['Location', text(component, 'location')],
-    ...['url', 'conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl'].map((name) => [
-      'Link',
-      text(component, name),
+    ...[location, ...rooms(component).filter((room) => !location.includes(room))].map((one) => [
+      'Location',
+      one,
     ]),
-    ...component
-      .getAllProperties('attach')
-      .map((file) => ['Attached file', file.type === 'uri' ? String(file.getFirstValue()) : '']),
+    ...[...new Set([...LINKS.map((name) => text(component, name)), call.link])].map((one) => ['Link', one]),
+    ...files.map((file) => ['Attached file', file.type === 'uri' ? String(file.getFirstValue()) : '']),
     ['Ends', end],
     ['Repeats', text(ruled, 'rrule')],
     ...next.map((time) => ['Next meeting', show(time)]),
   ];
-  // Outlook adds how to join below a rule.
-  const description = text(component, 'description').replace(
-    /^_{10,}\s{1,6}(?=Microsoft Teams)/m,
-    '\n## Logistics\n',
-  );
-  // Google Calendar puts HTML there.
-  const body = /<(?:br|p|ul|ol|b|a href)\b[^<>]*>/i.test(description)
-    ? readHtmlPage(description.replaceAll('\n', '<br>'), budget)
-    : readMarkdownPage(description, budget, true);
+  const body = isHtml
+    ? readHtmlPage(call.text.replaceAll('\n', '<br>'), budget)
+    : readMarkdownPage(call.text, budget, true);
   const lines = bodyLines(body.parts.filter((part) => part.kind === 'text'));
   const isBare =
     lines.some(({ nodes }) => isPlanned(textOf(nodes))) &&
@@ -164,6 +176,7 @@ function eventPage(
     ...((event.isRecurring() || event.isRecurrenceException()) && { series: title }),
     findings: [
       ...notices.flatMap((reason) => (reason ? createFinding('date', null, title, reason) : [])),
+      ...embedded.map((name) => createFinding('image', null, name, message('import.finding.eventFile'))),
       ...invalid.map((line) => createFinding('leftover', null, line, message('import.finding.calendarLine'))),
     ],
     parts: [
@@ -174,13 +187,26 @@ function eventPage(
       tableOf([['Name', 'Email', 'Remark'], ...people(component)].map((cells) => ({ line: 1, cells }))),
       ...(isBare ? [headingPart('Agenda', 2, 1)] : []),
       ...body.parts,
+      ...(call.dialIn.length > 0
+        ? [headingPart('Logistics', 2, 1), tableOf([{ line: 1, cells: ['Dial-in', ...call.dialIn] }])]
+        : []),
     ],
   };
 }
 
+const isRoom = (attendee: InstanceType<typeof ICAL.Property>): boolean =>
+  /^(?:room|resource)$/i.test(String(attendee.getParameter('cutype')));
+
+function rooms(event: Component): string[] {
+  return event
+    .getAllProperties('attendee')
+    .filter(isRoom)
+    .map((room) => String(room.getParameter('cn') ?? ''));
+}
+
 function people(event: Component): string[][] {
   return [...event.getAllProperties('organizer'), ...event.getAllProperties('attendee')]
-    .filter((person) => !/^(?:room|resource)$/i.test(String(person.getParameter('cutype'))))
+    .filter((person) => !isRoom(person))
     .map((person) => {
       const email = /^mailto:(.+)/i.exec(String(person.getFirstValue()))?.[1] ?? '';
       const name = givenNameFirst(String(person.getParameter('cn') ?? email));

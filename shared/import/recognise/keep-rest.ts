@@ -2,6 +2,7 @@
 
 import type { JoinWayId, NewId } from '../../domain/ids.ts';
 import type { JoinWay, JoinWayKind } from '../../domain/meeting.ts';
+import { isDialIn } from '../../domain/plan/dial-in.ts';
 import type { DefaultTitles } from '../default-titles.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { isBlank, linesOf, textOf } from '../tree/html-text.ts';
@@ -54,8 +55,8 @@ export function restAsDetails(
   );
   const all = [...more, ...parts.flatMap(groupSentence), ...lines, ...report.keepLeftovers()];
   // As a way to join, they are left out of a copy that hides dial-in details.
-  const access = all.filter((line) => ACCESS.test(line));
-  const notes = all.filter((line) => !ACCESS.test(line));
+  const access = all.filter(isDialIn);
+  const notes = all.filter((line) => !isDialIn(line));
   return [...entries('phone', titles.dialIn, access, newId), ...entries('other', titles.notes, notes, newId)];
 }
 
@@ -69,10 +70,6 @@ function groupSentence(placed: Placed): string[] {
     : under !== '';
   return isTelling ? [`${under}: ${linesOf(part.nodes).join(', ')}`] : [];
 }
-
-/** A telephone number counts at the head of a line or after a word for joining, and not as part of an address. */
-const ACCESS =
-  /\b(?:pass(?:code|word)|pin|(?:meeting|conference) id|access code|kenncode) ?[:#]|[?&]pwd=|(?:^(?!t[eé]l|fax).{0,25}|\b(?:dial|call|join|einw[aä]hl).{0,80})\+\d[\d ()-]{8}/i;
 
 function entries(kind: JoinWayKind, label: string, lines: readonly string[], newId: NewId): JoinWay[] {
   const text = lines.join('\n');

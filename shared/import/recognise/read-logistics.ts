@@ -2,6 +2,7 @@
 
 import type { JoinWayId, NewId } from '../../domain/ids.ts';
 import type { JoinWay, JoinWayKind } from '../../domain/meeting.ts';
+import { isDialIn } from '../../domain/plan/dial-in.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
 import { pictureText } from '../rich-text/rich-inline.ts';
 import { cleanNodes, stripNumber } from '../tree/clean-nodes.ts';
@@ -57,7 +58,8 @@ function kindFor(zone: Zone, label: string, value: string): JoinWayKind {
   if (zone === 'slides') return zone;
   if (/^https?:\/\/\S+$/.test(value)) return 'link';
   if (zone === 'place') return zone;
-  return kindOf(label) ?? (/^\+?[\d ()-]{7,}$/.test(value) ? 'phone' : 'other');
+  if (!kindOf(label) && /^(?:click here to )?join\b.{0,40} https?:\/\/\S+$/i.test(value)) return 'link';
+  return kindOf(label) ?? (isDialIn(value) || /^\+?[\d ()-]{7,}$/.test(value) ? 'phone' : 'other');
 }
 
 function kindOf(label: string): JoinWayKind | null {
