@@ -140,6 +140,10 @@ test('corrects one file by keyboard, and with it the rest of the archive, and ke
   await goHome();
   await choose({ 'renamed.md': files['a.md'] });
   await button('Import a second copy').waitFor();
+  await button(/^Edit title/).click();
+  await page.getByRole('dialog').getByLabel('Date', { exact: true }).fill('2025-05-09');
+  await button('Save').click();
+  await page.getByText('You have imported this file before, with another date.').waitFor();
   await goHome();
   await page.getByRole('link', { name: 'Deleted meetings' }).click();
   await page.getByText(/^You seem to have 2 of its meetings already/).waitFor();

@@ -52,6 +52,8 @@ export function ImportReview(props: {
   );
   // A file with a history was asked about in the merge step.
   const duplicate = opened.history ? undefined : duplicates?.[0];
+  // On another day, it may be an agenda that is used again.
+  const isRepeat = duplicate?.firstDay === (record.days[0]?.date ?? null);
   const { findings } = opened.report;
   const questions = findings.filter(isDateQuestion).length;
   const sorted = sortFindings(opened.report.findings);
@@ -65,7 +67,7 @@ export function ImportReview(props: {
         source,
         opened: { ...opened, record },
         sharesFile: false,
-        isRepeat: duplicate !== undefined,
+        isRepeat,
       };
       const options = { series: record.meta.series, timeZone: null, joining: props.siblings };
       for (const id of (await importArchive(services, [entry], options)).made) props.onImported(id);
@@ -82,7 +84,7 @@ export function ImportReview(props: {
           isDisabled={busy || asking.isBusy || questions > 0 || duplicates === null}
           onPress={() => void importIt()}
         >
-          {busy ? t('import.importing') : duplicate ? t('import.importCopy') : t('import.importMeeting')}
+          {busy ? t('import.importing') : isRepeat ? t('import.importCopy') : t('import.importMeeting')}
         </Button>
       }
     >
@@ -122,12 +124,12 @@ export function ImportReview(props: {
             role="status"
             className={styles.notice}
             actions={
-              <Button size="sm" onPress={() => props.onImported(duplicate)}>
+              <Button size="sm" onPress={() => props.onImported(duplicate.id)}>
                 {t('import.openExisting')}
               </Button>
             }
           >
-            {t('import.alreadyHave')}
+            {t(isRepeat ? 'import.alreadyHave' : 'import.importedBefore')}
           </Strip>
         )}
         {opened.kind === 'page' && (

@@ -5,6 +5,7 @@ import { formatClock, formatClockRange, formatDate } from '../../../shared/domai
 import { instantOf, zoneLabel } from '../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../shared/domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../../../shared/domain/meeting.ts';
+import { formatEstimate, parseEstimate } from '../../../shared/domain/plan/estimate.ts';
 import { type DayPlan, planDay } from '../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
 import type { TimeZone } from '../../../shared/domain/time.ts';
@@ -117,6 +118,7 @@ function ItemLine(props: {
 }) {
   const { item, plan } = props;
   const at = plan.slots.get(item.id);
+  const length = parseEstimate(item.duration);
   const who = [props.namesOf(item.presenters), item.presenterNote].filter(Boolean).join(', ');
   return (
     <li
@@ -128,8 +130,11 @@ function ItemLine(props: {
       )}
     >
       <time>
-        {typeof at?.start === 'number' &&
-          (at.end !== null && at.end > at.start ? formatClockRange(at.start, at.end) : formatClock(at.start))}
+        {typeof at?.start === 'number'
+          ? at.end !== null && at.end > at.start
+            ? formatClockRange(at.start, at.end)
+            : formatClock(at.start)
+          : length && formatEstimate(length)}
       </time>
       <span>
         <span className={styles.itemTitle}>{shownTitle(item)}</span>

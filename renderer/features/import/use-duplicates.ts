@@ -3,7 +3,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { useEffect, useMemo, useState } from 'react';
-import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { OpenedFile as OpenedMeeting } from '../../../shared/import/open-file.ts';
 import type { OpenedFile } from '../../../shared/ipc/contract.ts';
 import { findDuplicate } from '../../session/library/duplicates.ts';
@@ -26,7 +25,7 @@ function hashOf(file: OpenedFile): string {
 export function useDuplicates(
   candidates: readonly Candidate[],
   isStoring: boolean,
-): readonly (MeetingId | undefined)[] | null {
+): readonly ReturnType<typeof findDuplicate>[] | null {
   const live = useKeptMeetings();
   const [kept, setKept] = useState<KeptMeetings | null>(null);
   useEffect(() => {
@@ -35,16 +34,15 @@ export function useDuplicates(
   return useMemo(
     () =>
       kept &&
-      candidates.map(
-        ({ source, opened: { record } }) =>
-          findDuplicate(
-            kept.all,
-            {
-              title: record.meta.title,
-              firstDay: record.days[0]?.date ?? null,
-            },
-            () => hashOf(source),
-          )?.id,
+      candidates.map(({ source, opened: { record } }) =>
+        findDuplicate(
+          kept.all,
+          {
+            title: record.meta.title,
+            firstDay: record.days[0]?.date ?? null,
+          },
+          { size: source.bytes.length, hash: () => hashOf(source) },
+        ),
       ),
     [kept, candidates],
   );

@@ -12,17 +12,19 @@ const isListed = (one: MeetingSummary): boolean => one.deletedAt === null && isM
 const isAlike = (a: Likeness, b: Likeness): boolean =>
   a.firstDay === b.firstDay && a.title !== '' && a.title === b.title;
 
-/** A meeting on the same day with the same title or original file. The file is hashed only if that decides it. */
+/** One with its day and title, or else with its file, preferably on that day. Only a file of a known size is hashed. */
 export function findDuplicate(
   all: Meetings,
   meeting: Likeness,
-  hash: () => string,
+  file: { readonly size: number; readonly hash: () => string },
 ): MeetingSummary | undefined {
-  const sameDay = all.filter((one) => one.firstDay === meeting.firstDay && isListed(one));
-  return (
-    sameDay.find((one) => isAlike(one, meeting)) ??
-    sameDay.find(({ original }) => original && original === hash())
+  const alike = all.find((one) => isAlike(one, meeting) && isListed(one));
+  if (alike) return alike;
+  const size = `${file.size}/`;
+  const copies = all.filter(
+    (one) => one.original?.startsWith(size) && isListed(one) && one.original === size + file.hash(),
   );
+  return copies.find(({ firstDay }) => firstDay === meeting.firstDay) ?? copies[0];
 }
 
 /** How many of these deleted documents are meetings that the library has again. */

@@ -18,7 +18,7 @@ export interface MeetingSummary extends SeriesFacts {
   readonly series: string;
   /** The rule of a meeting that has no series document yet. */
   readonly repeat?: string;
-  /** The SHA-256 of the file that it was imported from. */
+  /** The size and SHA-256, divided by a slash, of the file that it was imported from. */
   readonly original?: string;
   /** A pattern to make meetings from: listed apart, and never live. */
   readonly template: boolean;
@@ -79,13 +79,13 @@ export function buildFacts(id: MeetingId, record: MeetingRecord, updatedAt: Inst
   const { actions, decisions } = collectRegisters(record);
   const items = days.flatMap((day) => day.blocks.flatMap((block) => block.items));
   const run = deriveRun(record.run);
-  const original = record.attachments.find(isImportSource)?.sha256;
+  const original = record.attachments.find(isImportSource);
   return {
     id,
     title: meta.title,
     series: meta.series,
     ...(meta.repeat && { repeat: meta.repeat }),
-    ...(original && { original }),
+    ...(original?.sha256 && { original: `${original.size}/${original.sha256}` }),
     template: meta.template,
     timeZone: meta.timeZone,
     firstDay: first?.date ?? null,

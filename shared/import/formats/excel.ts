@@ -34,7 +34,8 @@ export async function readPages(bytes: Uint8Array): Promise<Page[]> {
         .slice(0, 4)
         .map(partText);
       const findings = (comments.get(sheet) ?? []).map(({ row, column, text }) => {
-        const about = cellText(data[row - 1]?.[column - 1]).replace(/(?<=^.{40}).+/su, '…');
+        const cells = (data[row - 1] ?? []).map((cell) => cellText(cell).replace(/(?<=^.{40}).+/su, '…'));
+        const about = [...new Set([cells.find(Boolean), cells[column - 1]])].filter(Boolean).join(' › ');
         return createFinding('leftover', row, about ? `${about}: ${text}` : text, {
           key: 'import.finding.comment',
         });

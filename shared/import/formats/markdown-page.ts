@@ -81,7 +81,14 @@ function doubtfulJoins(lines: readonly string[], isFull: readonly boolean[]): Fi
   return lines.flatMap((line, i) => {
     if (!isFull[i - 1]) isOutcome = markerOf(line.replace(/^\s*[-*] /, '')) !== null;
     const [own, next = ''] = [line.trimEnd(), lines[i + 1]?.trim()];
-    const isOpen = isOutcome && isFull[i] && mayBeApart(own, next);
+    const rest = isFull[i + 1]
+      ? lines
+          .slice(i + 1, i + 5)
+          .join(' ')
+          .trim()
+      : next;
+    const isOpen =
+      isOutcome && isFull[i] && !/^ {2,}\p{Ll}/u.test(lines[i + 1] ?? '') && mayBeApart(own, rest);
     return isOpen ? createFinding('structure', i + 2, next, { key: 'import.finding.joinedLine' }) : [];
   });
 }

@@ -136,7 +136,12 @@ const COLUMNS = [
 export type Column = (typeof COLUMNS)[number][0];
 
 export function columnOf(text: string): Column | null {
-  if (/^(?:time \(min|minutes \(planned)/i.test(text)) return 'duration';
+  if (
+    /^(?:time \((?:min|h(?:ou)?rs\))|minutes \(planned|(?:duration|length|dauer|durée|duración) (?:in|en) \S+$)/i.test(
+      text,
+    )
+  )
+    return 'duration';
   const words = labelKey(text);
   return COLUMNS.find(([, pattern]) => pattern.test(words))?.[0] ?? null;
 }

@@ -44,7 +44,7 @@ function isLabelled(text: string): boolean {
 /** A label in running text says where an outcome begins, but not where it ends. */
 export function doubtEnd(words: readonly RichInline[], line: number, { report }: TextContext): void {
   const text = inlineText(words).trim();
-  if (sentenceStarts(text).length > 1) report.find('structure', line, text, message('import.finding.runsOn'));
+  if (sentenceStarts(text).length > 1) report.find('action', line, text, message('import.finding.runsOn'));
 }
 
 /** `numbers` are those of the lines in the source, or else that of the first. */

@@ -6,6 +6,7 @@ const UNFINISHED =
 /** A bullet, a number, a label or a speaker. */
 const NEW_LINE =
   /^\s*(?:[-–—•*+>#=<[☐☑…]|\.{3}|\(?(?:\d{1,3}|\p{L}|[ivxIVX]+)[.)] |\d+[.:]\d|\p{Lu}[^.:,]{0,30}:(?: |$)|\p{Lu}{4})/u;
+const STOP = /(?<!(?:^|\s)\d\d?)[.!?](?: |$)|[.!?]$/;
 const LOWER_CASE = /^\p{Ll}/u;
 
 /** It is long enough to have been wrapped, and stops without a full stop. */
@@ -44,14 +45,14 @@ export function continuesMarked(opening: string, before: string, after: string, 
   if (/^[-–—•*[]|^[^.]{1,30}: /.test(after) || /[.:;!?]["”)]?$/.test(before)) return false;
   return (
     UNFINISHED.test(before) ||
-    (isClose && before.length > 55 && /[.!?](?: |$)/.test(after)) ||
-    (LOWER_CASE.test(after) && !LOWER_CASE.test(opening))
+    (isClose && before.length > 55 && STOP.test(after)) ||
+    (LOWER_CASE.test(after) && !LOWER_CASE.test(opening) && (before.length > 30 || STOP.test(after)))
   );
 }
 
-/** Of lines that were joined: a capital may begin a name or a new sentence. */
+/** Of lines that were joined: a capital may begin a name or a new sentence, and words without a full stop may be a note. */
 export const mayBeApart = (before: string, after: string): boolean =>
-  /[\p{L}\d]$/u.test(before) && !UNFINISHED.test(before) && /^\p{Lu}/u.test(after);
+  /[\p{L}\d]$/u.test(before) && !UNFINISHED.test(before) && (/^\p{Lu}/u.test(after) || !STOP.test(after));
 
 /** Of lines that were left apart: without full stops, a wrapped line looks like two notes. */
 export const mayContinue = (before: string, after: string): boolean =>
@@ -64,6 +65,7 @@ export function fullLines(written: readonly string[]): boolean[] {
     (line, i) =>
       /^.{45,100}$/.test(line) &&
       /\S/.test(lines[i + 1] ?? '') &&
+      STOP.test(lines.slice(i, i + 4).join(' ')) &&
       (UNFINISHED.test(line) || (/\p{L}$/u.test(line) && endsSentence(lines.slice(i + 1, i + 4).join('\n')))),
   );
   const width = cut.reduce((most, { length }) => Math.max(most, length), 0);

@@ -151,3 +151,25 @@ test('a code fence around the rows is no part of them', async () => {
   const rows = ['Ops meeting', 'Time,Topic', '09:00,Roof'];
   expect(await sheet('```csv', ...rows, '```')).toEqual(await sheet(...rows));
 });
+
+test.each([
+  ['Duration (hours)', ['0.5 h', '1 h']],
+  ['Time (hrs)', ['0.5 h', '1 h']],
+  ['Dauer in Std.', ['0.5 h', '1 h']],
+  ['Duration (min)', ['0.5 min', '1']],
+])('lengths under %s have its unit, unless they name their own', async (head, lengths) => {
+  const { record } = await importDocument('a.csv', `Topic,${head}\nRoof,0.5\nOil,1\nKeys,5 min`);
+  expect(record.days[0]?.blocks[0]?.items.map(({ duration }) => duration)).toEqual([...lengths, '5 min']);
+});
+
+test('a tick in a roll call is no remark and no reason for absence', async () => {
+  const { record } = await importDocument(
+    'a.md',
+    '# Club\n\n## Attendees\n\n|Name|Present|\n|-|-|\n|Ann Lee|Yes|\n|Bo Ek|No|\n|Cy Orr|Late|',
+  );
+  expect(record.people.map(({ remark, apology }) => [remark, apology])).toEqual([
+    ['', null],
+    ['', ''],
+    ['Late', null],
+  ]);
+});

@@ -143,3 +143,25 @@ test('numbered lines in a cell are tasks of their own, and further cells go with
   ]);
   expect(JSON.stringify(read.record.days[0]?.blocks[0]?.items[0]?.minutes)).toContain('Cost: £40');
 });
+
+const JOTTED = [
+  '1. Concert',
+  'church is free on the 12th but not the week after that',
+  'action: book the church and the hall and pay the deposit',
+  'tickets were too dear',
+].join('\n');
+
+test('jotted lines of similar length stay apart, or get a warning among wrapped ones', async () => {
+  expect(summaryOf(await importDocument('a.txt', `Choir\n\n${JOTTED}`)).actions).toEqual([
+    'open : book the church and the hall and pay the deposit | null',
+  ]);
+  const { report } = await importDocument('a.txt', `${wrap(MINUTES, 60)}\n\n${JOTTED}`);
+  expect(report.findings.map(({ text }) => text)).toContain('tickets were too dear');
+});
+
+test('a short marked line does not take the note below it', async () => {
+  const corrections = [{ role: 'decision', by: 'id', values: ['2'] }] as const;
+  expect(summaryOf(await importDocument('a.txt', `Choir\n\n${JOTTED}`, { corrections })).decisions).toEqual([
+    'Concert',
+  ]);
+});

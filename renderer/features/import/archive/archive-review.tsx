@@ -77,7 +77,7 @@ export function ArchiveReview({ files, asking, homeHref, onImported }: ArchiveRe
     series.trim(),
     ({ id, title }) =>
       (suggested !== '' && isSameSeries(title, suggested)) ||
-      entries.some((entry, i) => duplicates?.[i] === id && (takesAll || !others.includes(entry))),
+      entries.some((entry, i) => duplicates?.[i]?.id === id && (takesAll || !others.includes(entry))),
   );
   const undated = chosen.filter(({ opened }) => opened.report.findings.some(isDateQuestion));
   const name =

@@ -121,6 +121,8 @@ function typedFor(name: string, typed: readonly Correction[]): Partial<Finding> 
   const at = typed.findLastIndex(({ role, values }) => role === 'text' && values.includes(name));
   const removed = typed[at]?.values ?? [];
   const added = typed.slice(at + 1).find(({ role }) => isPeople(role))?.values ?? [];
-  const suggestion = added.length === removed.length && added[removed.indexOf(name)];
+  const [namesake, other] = added.filter((one) => one.split(' ').at(-1) === name.split(' ').at(-1));
+  const suggestion =
+    (!other && namesake) || (added.length === removed.length && added[removed.indexOf(name)]);
   return suggestion ? { kind: 'look-alike', suggestion } : {};
 }

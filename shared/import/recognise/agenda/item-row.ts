@@ -140,7 +140,7 @@ function readWhen(row: PageRow, context: RowContext, topic: PageCell | undefined
   const time = readCellTime(timeCell?.text ?? '');
   const end = readCellTime(endCell?.text ?? '');
   const keep = (text: string) => kept.push(paragraphNode([textNode(text)], row.line));
-  let duration = durationCell?.text ?? '';
+  let duration = withUnit(durationCell?.text ?? '', context.heads[columns.indexOf('duration')]);
   if (durationCell && !parseEstimate(duration))
     report.find('duration', row.line, duration, message('import.finding.badDuration'));
   report.read(row.line, time?.text ?? '', 'start');
@@ -154,6 +154,13 @@ function readWhen(row: PageRow, context: RowContext, topic: PageCell | undefined
   }
   if (endCell && end?.rest !== '') keep(`End: ${end?.rest ?? endCell.text}`);
   return { time, end, duration, cells: [timeCell, endCell, durationCell] };
+}
+
+/** Without a unit in the heading, a whole number is read as minutes and a fraction as hours. */
+function withUnit(length: string, heading = ''): string {
+  if (!/^\d+(?:[.,]\d+)?(?: ?[–-] ?[\d.,]+)?$/.test(length)) return length;
+  if (/\bmin/i.test(heading)) return /[.,]/.test(length) ? `${length} min` : length;
+  return /\b(?:h|hrs?|hours?|std|stunden|heures|horas)\b(?!:)/i.test(heading) ? `${length} h` : length;
 }
 
 /** Lines of a column of actions or decisions are such, even without a tick or label. */

@@ -19,6 +19,7 @@ const ABSENT =
   /(?:^|[(;,–-] ?)(?:(?:sen[td]s? )?(?:apologies|regrets)|absente?|excusee?d?|declined|not (?:present|attending)|did not attend|no[- ]show|entschuldigt|abwesend|ausente|excusad[oa])\b(?! (?:from|for|until|after|before|at|on)\b)/;
 const OFFICE =
   /(?:^|[ -])(?:chair(?:man|woman|person)?|president|secretary|treasurer|officer|director|coordinator|rep)$/i;
+const YES = /^(?:x|y|yes|p|ja|oui|si|[✓✔✅☑]|\[x\])$/u;
 const NO = /^(?:no?|nein|non|false|0|a|[-–✗✘❌☐]|\[ \])$/u;
 
 interface Reading {
@@ -143,7 +144,7 @@ function readTable(table: PageTable, reading: Reading): void {
     (zone, i) => (zone === 'attendees' || /^present/i.test(heads[i] ?? '')) && i !== at,
   );
   const away = zones.indexOf('apologies');
-  const isTicked = rows.some((row) => /^(?:x|y|yes|p|ja|oui|si|[✓✔✅☑]|\[x\])$/u.test(mark(row, present)));
+  const isTicked = rows.some((row) => YES.test(mark(row, present)));
   // "Present | Absent" above two columns of names.
   const isSideBySide = away >= 0 && present < 0 && zones[at] === 'attendees';
   for (const row of rows) {
@@ -160,7 +161,11 @@ function readTable(table: PageTable, reading: Reading): void {
       NO.test(mark(row, present)) ||
       (isTicked && mark(row, present) === '') ||
       (mark(row, away) !== '' && !/^no?$|^[-☐]$/u.test(mark(row, away)));
-    const others = cells.filter((_, i) => i !== at && !FIELDS.includes(columns[i])).map(({ text }) => text);
+    const ticks = [present, away].filter((i) => YES.test(mark(row, i)) || NO.test(mark(row, i)));
+    for (const i of ticks) reading.report.read(line, cells[i]?.text ?? '', 'state');
+    const others = cells
+      .filter((_, i) => i !== at && !ticks.includes(i) && !FIELDS.includes(columns[i]))
+      .map(({ text }) => text);
     const own = (column: Column): string =>
       cells
         .filter((_, i) => columns[i] === column)

@@ -84,3 +84,12 @@ test('each half of a name that was split gets its own tasks', async () => {
   expect(summaryOf(result).actions).toEqual(['open Bo Ek: book it | null', 'open Ann Lee: pay | null']);
   expect(result.record.people).toHaveLength(3);
 });
+
+test('among several typed names, the one with the same surname is offered for a merge', async () => {
+  const before = detailsOf((await importDocument('a.md', TEXT)).record, true);
+  const corrections = typedCorrections(before, { ...before, attendees: 'Ann Lee\nBo Ek\nEdith Fox\nCy Orr' });
+  const { report } = withTyped(await importDocument('a.md', TEXT, { corrections }), corrections, () =>
+    crypto.randomUUID(),
+  );
+  expect(report.findings.find(({ text }) => text === 'Di Fox')?.suggestion).toBe('Edith Fox');
+});
