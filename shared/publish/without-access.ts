@@ -53,8 +53,11 @@ function publicWay(way: JoinWay): readonly JoinWay[] {
     case 'other':
     case 'place':
     case 'slides': {
-      if ([way.label, way.value].some(mentionsPasscode)) return [];
-      return [{ ...way, value: withoutNumbers(way.value), details: withoutNumbers(harmless(way.details)) }];
+      const value = way.value.replace(/https?:\/\/\S+/g, (link) =>
+        mentionsPasscode(link) ? bareAddress(link) : link,
+      );
+      if ([way.label, value].some(mentionsPasscode)) return [];
+      return [{ ...way, value: withoutNumbers(value), details: withoutNumbers(harmless(way.details)) }];
     }
   }
 }

@@ -9,7 +9,7 @@ const OPENING =
 const RULE = /^[-_─:~.]{3,}$/;
 const JOIN_LINK = /https:\/\/(?:[^\s<>]{0,80}\/(?:meetup-join\/|meet\/|j[/.]|my\/)|meet\.)[^\s<>]*/;
 const SERVICE =
-  /\b(?:teams\.(?:microsoft|live)\.com|aka\.ms|zoom\.us|webex\.com|tel\.meet|(?:meet|support)\.google\.com)\//;
+  /\b(?:teams\.(?:microsoft|live)\.com|aka\.ms|zoom\.us|webex\.com|tel\.meet|(?:meet|support)\.google\.com)\/|^Please do not edit this section/;
 /** So many lines of words may stand between its links and numbers. */
 const LONGEST_GAP = 3;
 const LONGEST_INVITATION = 100_000;

@@ -88,8 +88,11 @@ function doubtfulJoins(lines: readonly string[], isFull: readonly boolean[]): Fi
           .trim()
       : next;
     const isOpen =
-      isOutcome && isFull[i] && !/^ {2,}\p{Ll}/u.test(lines[i + 1] ?? '') && mayBeApart(own, rest);
-    return isOpen ? createFinding('structure', i + 2, next, { key: 'import.finding.joinedLine' }) : [];
+      isOutcome &&
+      (isFull[i] || (!OPENS_LINE.test(next) && continues(own, next, 'line'))) &&
+      !/^ {2,}\p{Ll}/u.test(lines[i + 1] ?? '') &&
+      mayBeApart(own, rest);
+    return isOpen ? createFinding('action', i + 2, next, { key: 'import.finding.joinedLine' }) : [];
   });
 }
 

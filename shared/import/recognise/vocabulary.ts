@@ -82,7 +82,7 @@ const COLUMNS = [
   ['end', /^(?:end(?: time)?|ends|finish|until|to)$/],
   [
     'duration',
-    /^(?:duration|length|min|mins|time required.*|time (?:needed|allotted|allocated|estimate)|estimate.*|est\.?|planned (?:time|length)|how long)$/,
+    /^(?:duration|length|hours|hrs|min|mins|time required.*|time (?:needed|allotted|allocated|estimate)|estimate.*|est\.?|planned (?:time|length)|how long)$/,
   ],
   ['time', /^(?:time|start(?: time)?|starts|when|slot|time slot|times|clock|from|hour)$/],
   [

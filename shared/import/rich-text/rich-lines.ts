@@ -89,7 +89,7 @@ export function lineBlocks(
     const words = sliceInline(line, marker.length);
     context.report.read(at, marker.label, marker.kind);
     if (mayContinue(text, inlineText(lines[i + 1] ?? [])))
-      context.report.find('structure', at, inlineText(words), message('import.finding.cutShort'));
+      context.report.find('action', at, inlineText(words), message('import.finding.cutShort'));
     if (!inlineText(lines[i] ?? []).startsWith(text)) doubtEnd(words, at, context);
     if (marker.kind === 'action') blocks.push(actionNode(words, marker.done, at, context));
     else if (marker.kind !== 'decision') blocks.push(simpleLine(marker.kind, context.newId(), words));

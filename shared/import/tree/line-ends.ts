@@ -51,8 +51,15 @@ export function continuesMarked(opening: string, before: string, after: string, 
 }
 
 /** Of lines that were joined: a capital may begin a name or a new sentence, and words without a full stop may be a note. */
-export const mayBeApart = (before: string, after: string): boolean =>
-  /[\p{L}\d]$/u.test(before) && !UNFINISHED.test(before) && (/^\p{Lu}/u.test(after) || !STOP.test(after));
+export function mayBeApart(before: string, after: string): boolean {
+  if (UNFINISHED.test(before))
+    return (
+      / (?:of|to|for|from|with|by|at|that|is|are)$/.test(before) &&
+      !STOP.test(after) &&
+      !/^(?:the|an?) /.test(after)
+    );
+  return /[\p{L}\d.!?]$/u.test(before) && (/^\p{Lu}/u.test(after) || !STOP.test(after));
+}
 
 /** Of lines that were left apart: without full stops, a wrapped line looks like two notes. */
 export const mayContinue = (before: string, after: string): boolean =>

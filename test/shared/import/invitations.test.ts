@@ -86,3 +86,15 @@ test('codes that were pasted into an item are left out, and other numbers stay',
   expect(copy).not.toContain('777');
   for (const words of kept) expect(copy).toContain(words);
 });
+
+test('a location keeps its room without the password in its link', async () => {
+  const { record } = await invite(AGENDA, 'LOCATION:Room 2, https://example.org/j/1?pwd=777');
+  expect(withoutAccess(record).logistics[0]?.value).toBe('Room 2, https://example.org/j/1');
+});
+
+test('the frame around a call is in no item', async () => {
+  const { record } = await invite(
+    `${AGENDA}\n\n-::~:~::-\nJoin with Google Meet: https://meet.example.org/a\n\nPlease do not edit this section.\n-::~:~::-`,
+  );
+  expect(JSON.stringify(record.days)).not.toMatch(/Please|~/);
+});

@@ -154,6 +154,7 @@ test('a code fence around the rows is no part of them', async () => {
 
 test.each([
   ['Duration (hours)', ['0.5 h', '1 h']],
+  ['Hours', ['0.5 h', '1 h']],
   ['Time (hrs)', ['0.5 h', '1 h']],
   ['Dauer in Std.', ['0.5 h', '1 h']],
   ['Duration (min)', ['0.5 min', '1']],
@@ -172,4 +173,14 @@ test('a tick in a roll call is no remark and no reason for absence', async () =>
     ['', ''],
     ['Late', null],
   ]);
+});
+
+test.each([
+  ['1) order oars 2) pay 3) rest', ['order oars', 'pay', 'rest']],
+  ['1. Book marquee; 2. Print posters', ['Book marquee', 'Print posters']],
+  ['1. Book room 2. It is warmer', ['Book room 2. It is warmer']],
+  ['1) read it (see page 2) again', ['read it (see page 2) again']],
+])('the tasks in the cell %j', async (cell, tasks) => {
+  const read = await importDocument('a.csv', `Topic,Discussion,Actions\nBoats,Fine,"${cell}"\nBar,Shut,`);
+  expect(summaryOf(read).actions).toEqual(tasks.map((task) => `open : ${task} | null`));
 });

@@ -165,3 +165,14 @@ test('a short marked line does not take the note below it', async () => {
     'Concert',
   ]);
 });
+
+test.each([
+  ['Club\n\n## Bar\n\naction: find out who the licence should go to', 'takings down'],
+  [
+    `${wrap(MINUTES, 60)}\n\nAction: Ann to renew the bar licence with the town council.`,
+    'Takings were down.',
+  ],
+])('warns where a task that may be complete takes a line (%#)', async (text, next) => {
+  const { report } = await importDocument('a.txt', `${text}\n${next}`);
+  expect(report.findings.filter(({ reason }) => reason.key.endsWith('joinedLine')).at(-1)?.text).toBe(next);
+});

@@ -4,7 +4,7 @@ import type { ReportDraft } from '../../report/fidelity-report.ts';
 import { DONE_MARK, OPEN_MARK } from '../../tree/clean-nodes.ts';
 import { isElement, textOf } from '../../tree/html-text.ts';
 import { element, type HtmlNode } from '../../tree/html-tree.ts';
-import { linesWithin, withoutHead } from '../../tree/lines.ts';
+import { linesWithin, splitHead, withoutHead } from '../../tree/lines.ts';
 import { type PageCell, type PageRow, pageCell, rowWords } from '../../tree/page.ts';
 import { textNode } from '../agenda/agenda-draft.ts';
 import type { Columns } from '../columns.ts';
@@ -68,15 +68,32 @@ export function outcomeRow(
     : nodes;
 }
 
+/** "1) Order oars 2) Pay" is two entries, but neither "room 2. It" nor "(page 2) again" begins one. */
+function splitNumbered(nodes: readonly HtmlNode[]): (readonly HtmlNode[])[] {
+  const text = textOf(nodes).slice(0, 500);
+  const [, number, mark] = /^(\d\d?)([.)]) /.exec(text) ?? [];
+  const at = number ? text.indexOf(` ${Number(number) + 1}${mark} `) : -1;
+  const head = text.slice(0, at);
+  if (
+    at < 0 ||
+    (mark === '.' ? /\b(?:room|page|item|no\.?|by|on|at|to|of|am|bis|zum)$/i : /\([^)]*$/).test(head)
+  )
+    return [nodes];
+  const [first, rest] = splitHead(nodes, head);
+  return [first, ...splitNumbered(rest)];
+}
+
 /** The lines of a cell, without the numbers or bullets that were typed before them. */
 export function cellEntries({ nodes, line }: PageCell, report: ReportDraft): (readonly HtmlNode[])[] {
-  return linesWithin(nodes, line).map((entry) => {
-    const text = textOf(entry.nodes).slice(0, 40);
-    const label = /^(?:\d\d?[.)]|\(?[a-z\d]\)|[-–•*])(?= \p{L})/u.exec(text)?.[0];
-    if (!label || findDates(text)[0]?.index === 0) return entry.nodes;
-    report.read(line, label, 'number');
-    return withoutHead(entry.nodes, label);
-  });
+  return linesWithin(nodes, line)
+    .flatMap((one) => splitNumbered(one.nodes))
+    .map((entry) => {
+      const text = textOf(entry).slice(0, 40);
+      const label = /^(?:\d\d?[.)]|\(?[a-z\d]\)|[-–•*])(?= \p{L})/u.exec(text)?.[0];
+      if (!label || findDates(text)[0]?.index === 0) return entry;
+      report.read(line, label, 'number');
+      return withoutHead(entry, label);
+    });
 }
 
 /** In a topic's row, the owner, due date and status after the actions, or beside a due date, are those of the actions. */
