@@ -90,7 +90,14 @@ export function placeCorrected(
     const shown = bullet
       ? joinLines([{ nodes, line, listed: true, label: bullet.replace('•', '') }])
       : [element('div', nodes, line)];
-    return [placedText(to, '', { kind: 'text', line, corrected, nodes: shown })];
+    return [
+      placedText(to, to === 'apologies' && zone === to ? under : '', {
+        kind: 'text',
+        line,
+        corrected,
+        nodes: shown,
+      }),
+    ];
   });
 }
 

@@ -451,3 +451,13 @@ test.each([
     });
   },
 );
+
+test.each([
+  ['Apologies: Cy Orr', 'Apologies'],
+  ['## Apologies\n\nCy Orr', 'Cy'],
+])('marking %j as absent keeps the apology', async (body, start) => {
+  expect(JSON.parse((await marked(body, ['absent', start])).json).people.at(-1)).toMatchObject({
+    name: 'Cy Orr',
+    apology: '',
+  });
+});

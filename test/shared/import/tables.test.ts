@@ -170,7 +170,7 @@ test('a tick in a roll call is no remark and no reason for absence', async () =>
   );
   expect(record.people.map(({ remark, apology }) => [remark, apology])).toEqual([
     ['', null],
-    ['', ''],
+    ['', null],
     ['Late', null],
   ]);
 });
@@ -183,4 +183,19 @@ test.each([
 ])('the tasks in the cell %j', async (cell, tasks) => {
   const read = await importDocument('a.csv', `Topic,Discussion,Actions\nBoats,Fine,"${cell}"\nBar,Shut,`);
   expect(summaryOf(read).actions).toEqual(tasks.map((task) => `open : ${task} | null`));
+});
+
+test.each([
+  'Present: Ann Lee\n\nApologies: Bo Ek\n\nAbsent: Cy Orr',
+  'Present: Ann Lee\n\nAbsent: Bo Ek (excused), Cy Orr (not excused)',
+  '## Anwesend\n\n- Ann Lee\n\n## Entschuldigt\n\n- Bo Ek\n\n## Abwesend\n\n- Cy Orr',
+  '|Name|Present|Apologies|\n|-|-|-|\n|Ann Lee|x||\n|Bo Ek||x|\n|Cy Orr|||',
+  '|Name|Present|Absent|Excused|\n|-|-|-|-|\n|Ann Lee|x|||\n|Bo Ek|||x|\n|Cy Orr||x||',
+])('only those have apologised of whom the minutes say so: %j', async (text) => {
+  const { record } = await importDocument('a.md', `# Club\n\n${text}`);
+  expect(record.people.map(({ kind, apology }) => `${kind} ${apology !== null}`)).toEqual([
+    'attendee false',
+    'absent true',
+    'absent false',
+  ]);
 });

@@ -106,7 +106,7 @@ function withNames(
     const [like, other] = all.filter((one) => one.kind === 'named' && isLike(one, name));
     const isSame = like && !other && names.filter((one) => isLike(like, one)).length === 1;
     const old = all.find((one) => nameKey(one.name) === nameKey(name)) ?? (isSame ? like : undefined);
-    const apology = kind === 'absent' ? (old?.apology ?? '') : null;
+    const apology = kind === 'absent' ? (old?.apology ?? null) : null;
     const person: Person = { ...(old ?? { ...BLANK_PERSON, id: newId() as PersonId }), name, kind, apology };
     return old ? all.map((one) => (one === old ? person : one)) : all.concat(person);
   }, people);

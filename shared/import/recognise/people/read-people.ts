@@ -17,6 +17,8 @@ import { listsPeople, type PersonEntry, personEntries } from './person-entries.t
 
 const ABSENT =
   /(?:^|[(;,–-] ?)(?:(?:sen[td]s? )?(?:apologies|regrets)|absente?|excusee?d?|declined|not (?:present|attending)|did not attend|no[- ]show|entschuldigt|abwesend|ausente|excusad[oa])\b(?! (?:from|for|until|after|before|at|on)\b)/;
+const EXCUSED =
+  /(?<!\b(?:not?|non|nicht|without|sans|sin)[ -])\b(?:apolog|regret|e[xs]cus|entschuldig|justifica|disculpa|declined)/;
 const OFFICE =
   /(?:^|[ -])(?:chair(?:man|woman|person)?|president|secretary|treasurer|officer|director|coordinator|rep)$/i;
 const YES = /^(?:x|y|yes|p|ja|oui|si|[✓✔✅☑]|\[x\])$/u;
@@ -24,6 +26,8 @@ const NO = /^(?:no?|nein|non|false|0|a|[-–✗✘❌☐]|\[ \])$/u;
 
 interface Reading {
   readonly zone: Zone;
+  /** The label or heading that the names stand under. */
+  readonly label: string;
   readonly people: PeopleBook;
   readonly report: ReportDraft;
   /** Names that the user has typed. */
@@ -38,8 +42,15 @@ export function readPeople(
 ): void {
   for (const zone of ['attendees', 'guests', 'apologies', 'note-taker'] as const) {
     const reading = { zone, people, report, typed };
-    const own = parts.filter((placed) => placed.zone === zone).map(({ part }) => part);
-    const lines = bodyLines(own.filter((part) => part.kind === 'text'));
+    const own = parts
+      .filter((placed) => placed.zone === zone)
+      .map((placed) => ({
+        part: placed.part,
+        label: placed.part.corrected?.label || ('under' in placed ? placed.under : ''),
+      }));
+    const lines = own.flatMap(({ part, label }) =>
+      part.kind === 'text' ? bodyLines([part]).map((line) => ({ ...line, label })) : [],
+    );
     // Where others have one person and an organisation, "Ann Lee, Oakby College" has too.
     const pairs = lines.filter(({ nodes }) => textOf(nodes).split(',').length === 2);
     const isOneEach =
@@ -56,7 +67,7 @@ export function readPeople(
         listed: !isWhole && (line.listed || (isOneEach && pairs.includes(line))),
       });
       if (found.length === 0) report.read(line.line, textOf(line.nodes), 'placeholder');
-      return found.map((entry) => ({ ...entry, line: line.line }));
+      return found.map((entry) => ({ ...entry, line: line.line, label: line.label }));
     });
     for (const [name, [, again]] of groupBy(entries, (entry) => entry.name))
       if (again && name !== '')
@@ -64,8 +75,8 @@ export function readPeople(
     // A list in which nobody is ticked yet is one of invitees.
     const hasTicks = entries.some(({ ticked }) => ticked);
     for (const entry of withHolders(entries))
-      add(entry, hasTicks && entry.ticked === false, {}, entry.line, reading);
-    for (const part of own) if (part.kind === 'table') readTable(part, reading);
+      add(entry, hasTicks && entry.ticked === false, {}, entry.line, { ...reading, label: entry.label });
+    for (const { part, label } of own) if (part.kind === 'table') readTable(part, { ...reading, label });
   }
 }
 
@@ -118,10 +129,11 @@ function add(entry: PersonEntry, isAway: boolean, more: PersonFields, line: numb
   const fields = { email, ...more };
   // A note-taker's nickname is probably somebody who is listed already.
   const own = name.includes(' ') ? 'attendee' : 'named';
+  const isExcused = EXCUSED.test(fold(`${reading.label}; ${remark}`));
   const isGuest = zone === 'guests' || /\bguest\b/i.test(remark);
   if (zone === 'note-taker') people.list(name, own, { ...fields, remark, role: 'note-taker' }, line);
   else if (zone === 'apologies' || isAway || entry.isStruck || ABSENT.test(fold(remark)))
-    people.list(name, 'absent', { ...fields, apology: remark }, line);
+    people.list(name, 'absent', { ...fields, ...(isExcused ? { apology: remark } : { remark }) }, line);
   else people.list(name, isGuest ? 'guest' : 'attendee', { ...fields, remark }, line);
 }
 
@@ -153,15 +165,19 @@ function readTable(table: PageTable, reading: Reading): void {
       linesWithin(cells[column]?.nodes ?? [], line).flatMap((one) => personEntries({ ...one, listed: true }));
     if (isSideBySide) {
       cells.forEach((_, i) => {
-        for (const entry of entriesIn(i)) add(entry, i === away, {}, line, reading);
+        for (const entry of entriesIn(i))
+          add(entry, zones[i] === 'apologies', {}, line, { ...reading, label: heads[i] ?? '' });
       });
       continue;
     }
-    const isAway =
-      NO.test(mark(row, present)) ||
-      (isTicked && mark(row, present) === '') ||
-      (mark(row, away) !== '' && !/^no?$|^[-☐]$/u.test(mark(row, away)));
-    const ticks = [present, away].filter((i) => YES.test(mark(row, i)) || NO.test(mark(row, i)));
+    const ticked = zones.findIndex(
+      (zone, i) => zone === 'apologies' && !/^(?:no?|[-☐]|)$/u.test(mark(row, i)),
+    );
+    const label = heads[ticked] ?? (reading.zone === 'apologies' ? reading.label : '');
+    const isAway = NO.test(mark(row, present)) || (isTicked && mark(row, present) === '') || ticked >= 0;
+    const ticks = [...new Set([present, away, ticked])].filter(
+      (i) => YES.test(mark(row, i)) || NO.test(mark(row, i)),
+    );
     for (const i of ticks) reading.report.read(line, cells[i]?.text ?? '', 'state');
     const others = cells
       .filter((_, i) => i !== at && !ticks.includes(i) && !FIELDS.includes(columns[i]))
@@ -181,7 +197,10 @@ function readTable(table: PageTable, reading: Reading): void {
       const remark = [entry.remark, ...others].filter(Boolean).join('; ');
       const name = `${entry.name} ${at === columns.indexOf('surname') ? '' : own('surname')}`.trim();
       const more = { organisation: own('organisation'), role: own('role') };
-      add({ ...entry, name, remark, email: own('email') || entry.email }, isAway, more, line, reading);
+      add({ ...entry, name, remark, email: own('email') || entry.email }, isAway, more, line, {
+        ...reading,
+        label,
+      });
     }
   }
 }
