@@ -259,6 +259,7 @@ describe('with others played by the test', () => {
       await openMeeting({ query: '?shared', width: 1440 });
       await live();
       await button(/^3 online/).click();
+      await dialog('Connection').waitFor();
       const minutes = page.getByRole('textbox', { name: /^Minutes/ });
       await minutes.click({ position: { x: 60, y: 12 } });
       await page.keyboard.type('Written beside the panel. ');
