@@ -4,7 +4,7 @@
 
 import * as Y from 'yjs';
 
-export const SCHEMA_VERSION = 3;
+export const SCHEMA_VERSION = 4;
 
 export const ENTITY_ROOTS = [
   'logistics',

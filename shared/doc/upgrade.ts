@@ -24,6 +24,8 @@ export const UPGRADES: readonly Migration[] = [
   { to: 2 },
   // Concurrent corrections are resolved on reading, and there are new marks and run events. An old app would misread them.
   { to: 3 },
+  // New words are no longer rivals. An old app would hide some of them, and delete them with its next edit.
+  { to: 4 },
 ];
 
 export function checkVersion(doc: Y.Doc, current: number = SCHEMA_VERSION): VersionState {

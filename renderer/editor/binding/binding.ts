@@ -5,12 +5,14 @@ import type { EditorView } from '@tiptap/pm/view';
 import type * as Y from 'yjs';
 import type { Layout, SharedText } from '../../../shared/text/crdt/model.ts';
 import { indexOf, layoutOf } from '../../../shared/text/crdt/read/text-index.ts';
+import { markAsTyping } from '../../../shared/text/crdt/write/context.ts';
 import { takeStep } from '../../../shared/text/crdt/write/undo.ts';
 import { undoManagerOf } from '../undo.ts';
 import { render } from './render.ts';
 import { caretAfter, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
 import type { Shown } from './shown.ts';
-import { isFromDocument, type SyncSource, syncKey } from './sync-state.ts';
+import { isFromDocument, MERGED, type SyncSource, syncKey } from './sync-state.ts';
+import { stayOutOfWords } from './word-gap.ts';
 import { EditWriter, isInline } from './writer.ts';
 
 const SELECTION = 'selection';
@@ -45,6 +47,7 @@ export class Binding {
     // ProseMirror reads the composed text after the event.
     listen('compositionend', () => setTimeout(afterComposing));
     for (const type of ['keydown', 'paste', 'mousedown']) listen(type, afterComposing);
+    listen('mousedown', () => this.#writer.endTyping());
     listen('blur', () => {
       this.#writer.endTyping();
       if (this.#held) setTimeout(() => this.#release());
@@ -71,7 +74,9 @@ export class Binding {
     const edits: Transaction[] = [];
     for (let edit = sync?.edits; edit && !edit.isWritten; edit = edit.previous) edits.unshift(edit.tr);
     if (sync?.edits) Object.assign(sync.edits, { isWritten: true, previous: null });
-    if (edits.length === 0 && !sync?.source && !state.selection.eq(before.selection))
+    // The caret moves without an edit, or an edit such as Delete does not move it.
+    const isStill = state.selection.eq(before.selection);
+    if (edits.length === 0 ? !sync?.source && !isStill : isStill && state.doc.nodeSize < before.doc.nodeSize)
       this.#writer.endTyping();
     if (edits.length === 0 || this.#held) return;
 
@@ -138,9 +143,11 @@ export class Binding {
           ? selection
           : TextSelection.create(tr.doc, Math.min(selection.head + shift, selection.$head.end())),
       );
+    if (source === 'remote' && !composing && !this.#writer.isTyping) stayOutOfWords(tr, state);
     // Bold that was just switched on waits for one's own next letter.
     if (storedMarks) tr.setStoredMarks(storedMarks);
     if (source === 'undo') tr.scrollIntoView();
+    tr.setMeta(MERGED, source === 'remote' || !before);
     this.#view.dispatch(tr.setMeta(syncKey, source).setMeta('preventClearDocument', true));
     return true;
   }
@@ -162,7 +169,11 @@ export class Binding {
   }
 
   #write<T>(write: () => T): T {
-    return this.#quietly(() => this.#undo.doc.transact(write, syncKey));
+    const type = (transaction: Y.Transaction): T => {
+      markAsTyping(transaction);
+      return write();
+    };
+    return this.#quietly(() => this.#undo.doc.transact(type, syncKey));
   }
 
   #quietly<T>(act: () => T): T {

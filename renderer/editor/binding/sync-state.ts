@@ -45,3 +45,6 @@ export function setMoved(tr: Transaction, nodes: readonly Node[]): Transaction {
 export function movedBy(tr: Transaction): readonly Node[] {
   return tr.getMeta('movedLines') ?? [];
 }
+
+/** Meta of a transaction that shows the result of a merge, as opposed to the user's own edit or undo. */
+export const MERGED = 'merged';

@@ -4,6 +4,7 @@ import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { undoManagerOf } from '../undo.ts';
 import { Binding } from './binding.ts';
 import { type SyncSource, type SyncState, syncKey } from './sync-state.ts';
+import { wordGap } from './word-gap.ts';
 
 declare module '@tiptap/core' {
   interface Commands<ReturnType> {
@@ -50,6 +51,6 @@ export function syncWith(text: SharedText): Extension {
     // The document is written before any other plugin looks at it.
     priority: 2000,
     addCommands: () => ({ undo: command('undo'), redo: command('redo') }),
-    addProseMirrorPlugins: () => [plugin],
+    addProseMirrorPlugins: () => [plugin, wordGap()],
   });
 }

@@ -6,14 +6,16 @@ import { ReplaceStep } from '@tiptap/pm/transform';
 import { followWords } from '../../../shared/doc/comments/follow-words.ts';
 import { type CharId, keyOf } from '../../../shared/text/crdt/char-ids.ts';
 import { type Char, charsOf, type Line, type SharedText } from '../../../shared/text/crdt/model.ts';
-import { indexOf } from '../../../shared/text/crdt/read/text-index.ts';
+import { indexOf, type TextIndex } from '../../../shared/text/crdt/read/text-index.ts';
 import { findRemoved, type Removed } from '../../../shared/text/crdt/write/match.ts';
 import { reconcile } from '../../../shared/text/crdt/write/reconcile.ts';
 import { storeGhosts } from '../../../shared/text/crdt/write/settle.ts';
 import { addStrand, nextId } from '../../../shared/text/crdt/write/strands.ts';
 import { replaceInLine, type Typed } from '../../../shared/text/crdt/write/typing.ts';
 import { withoutGhosts } from '../../../shared/text/crdt/write/write-rich-text.ts';
+import { DISPUTED } from '../../../shared/text/runs.ts';
 import { isPaste, runsOf, toDrafts } from './drafts.ts';
+import { notePaste } from './pasted-from.ts';
 import { findChange } from './render.ts';
 import { type Shown, toPlace } from './shown.ts';
 
@@ -25,8 +27,8 @@ const PAUSE = 10_000;
 
 /** Lives as long as the text: the user may look at another item between cut and paste. */
 const lastCut = new WeakMap<SharedText, readonly Removed[]>();
-/** Takes the comments on what was cut along, if it is pasted into another text. */
-const cutComments = new WeakMap<object, () => void>();
+/** By document: ties what was cut, and its comments, to the copy that is pasted into another text. */
+const afterPaste = new WeakMap<object, (into: TextIndex, since: CharId) => void>();
 
 /** Whether a transaction only replaces text within the caret's line. */
 export function isInline({ steps, docs }: Transaction): boolean {
@@ -56,6 +58,10 @@ export class EditWriter {
     this.#text = text;
   }
 
+  get isTyping(): boolean {
+    return this.#last !== null;
+  }
+
   endTyping(): void {
     this.#typingSince = this.#last = null;
   }
@@ -69,18 +75,30 @@ export class EditWriter {
       step instanceof ReplaceStep && others.length === 0 && !isClipboard && edits.every(isInline);
     // Storing a ghost changes no text, so the editor's document still fits the layout.
     let before = shown;
-    const store = (lines: readonly Line[]): void => {
+    const store = (lines: readonly Pick<Line, 'spans'>[]): void => {
       if (storeGhosts(index, lines)) this.endTyping();
       before = { ...shown, layout: index.layout() };
     };
-    const at = isPlain ? (toPlace(shown, step.from)?.line ?? 0) : 0;
-    if (isPlain) store(shown.layout.lines.slice(at, at + 1));
+    if (performance.now() - this.#lastAt >= PAUSE) this.#last = null;
+    if (isPlain) {
+      const { line = 0, offset = 0 } = toPlace(shown, step.from) ?? {};
+      const near = charsOf(
+        shown.layout.lines[line]?.spans ?? [],
+        offset - 2,
+        offset + step.to - step.from + 1,
+      );
+      // Only the typist in front of a made-up space stores it, so that it is stored once.
+      const isTypingOn = this.#last && step.from === step.to && !near[Math.min(2, offset)]?.ghost;
+      if (!isTypingOn) store([{ spans: near }]);
+    }
     if (isClipboard) this.endTyping();
     else this.#typingSince ??= nextId(index).clock;
     if (isPlain && step.to - step.from < before.doc.resolve(step.from).parent.content.size) {
       const typed = this.#replace(before, doc, step.from, step.to);
-      const isAsTyped = !typed?.isMerged && before.layout === shown.layout;
-      if (typed) return { isAsTyped, caret: typed.isMerged ? typed.last : null };
+      const isMarked = step.slice.content.firstChild?.marks.some(({ type }) => type.name === DISPUTED);
+      const isAsTyped = !typed?.isMerged && !isMarked && before.layout === shown.layout;
+      if (edits.at(-1)?.selection.head !== step.from + step.slice.size) this.#last = null;
+      if (typed) return { isAsTyped, caret: typed.isMerged ? this.#last : null };
     }
     const cut = edits.some(isPaste) ? this.#takeCut() : [];
     const sources = new Set(cut.flatMap(({ chars }) => chars.map(({ strand }) => strand)));
@@ -89,14 +107,19 @@ export class EditWriter {
       toDrafts({ ...shown, layout: index.layout() }, doc, edits, cut),
     );
     if (isCut) {
-      lastCut.set(this.#text, findRemoved(index.layout().lines, drafts));
-      cutComments.set(index.doc, followWords(index.doc));
+      const [removed, moveComments] = [findRemoved(index.layout().lines, drafts), followWords(index.doc)];
+      lastCut.set(this.#text, removed);
+      afterPaste.set(index.doc, (into, since) => {
+        if (into !== index) notePaste(into, since, index.text, removed);
+        moveComments();
+      });
     }
     this.#last = null;
+    const since = nextId(index);
     reconcile(index, drafts, this.#isTypo, isCut ? 'cut' : 'edit');
     if (edits.some(isPaste)) {
-      cutComments.get(index.doc)?.();
-      cutComments.delete(index.doc);
+      afterPaste.get(index.doc)?.(index, since);
+      afterPaste.delete(index.doc);
     }
     return { isAsTyped: false, caret: null };
   }
@@ -127,9 +150,8 @@ export class EditWriter {
     const { parent } = doc.resolve(from);
     const added = parent.content.cut(start, end + doc.content.size - before.doc.content.size);
     const runs = runsOf(added, parent);
-    const last = performance.now() - this.#lastAt < PAUSE ? this.#last : null;
     this.#lastAt = performance.now();
-    const typed = replaceInLine(indexOf(this.#text), line, [start, end], runs, this.#isTypo, last);
+    const typed = replaceInLine(indexOf(this.#text), line, [start, end], runs, this.#isTypo, this.#last);
     this.#last = typed?.last ?? null;
     return typed;
   }

@@ -67,6 +67,7 @@ const TITLES: Readonly<Record<Conflict['kind'], MessageKey>> = {
   'same-words': 'editor.review.sameWords',
   'deleted-line': 'editor.review.deletedLine',
   'moved-away': 'editor.review.movedAway',
+  'moved-here': 'editor.review.movedHere',
   'old-app': 'editor.review.oldApp',
   field: 'editor.review.sameField',
   reworded: 'editor.review.reworded',

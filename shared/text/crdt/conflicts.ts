@@ -12,15 +12,21 @@ import {
   isDeleted,
   isVisible,
   type Line,
+  LOST,
   type Overlap,
   type Segment,
   type SharedText,
 } from './model.ts';
 import { findItem } from './read/spans.ts';
-import { indexOf, isStrandText } from './read/text-index.ts';
+import { indexOf, isStrandText, type TextIndex } from './read/text-index.ts';
+import { spansOf } from './units.ts';
 import { disputedDeletion, keepAction } from './write/actions.ts';
+import { insertRuns } from './write/chars.ts';
+import { hideChars } from './write/deletions.ts';
 import { writeField } from './write/fields.ts';
-import { settle, settling } from './write/settle.ts';
+import { keepVersions, settle, settling } from './write/settle.ts';
+
+type StaleCopy = NonNullable<Line['copies']>[number];
 
 export interface Reading {
   /** The Yjs client whose reading it is, or `DELETED_BY_OLD_APP`. */
@@ -36,6 +42,7 @@ export interface Conflict {
   readonly kind:
     | 'same-words'
     | 'moved-away'
+    | 'moved-here'
     | 'deleted-line'
     | 'old-app'
     | 'field'
@@ -45,19 +52,24 @@ export interface Conflict {
   /** The disputed characters, hidden ones included. */
   readonly chars: readonly Char[];
   readonly field?: string;
+  readonly copy?: StaleCopy;
   /** The one that is shown comes first. */
   readonly readings: readonly Reading[];
 }
 
 const FIELD_KINDS: Readonly<Record<string, Conflict['kind']>> = { state: 'deleted-line', type: 'converted' };
 
-export function conflictsIn(doc: Y.Doc, { segments }: Pick<Line, 'segments'>): Conflict[] {
+export function conflictsIn(
+  doc: Y.Doc,
+  { segments, copies = [] }: Pick<Line, 'segments' | 'copies'>,
+): Conflict[] {
   return segments.flatMap((segment, i) => [
     ...(isDeleted(segment) && !segment.isEmpty && !isDisputed(segment) ? [deletedLine(doc, segment)] : []),
     ...segment.overlaps.filter(({ versions }) => versions.length > 0).map((one) => ofOverlap(segment, one)),
     ...(i === 0 ? segment.conflicts : [])
       .filter((one) => one !== conversionWithDeletion(segment))
       .map((one) => ofField(segment, one)),
+    ...(i === 0 ? copies : []).map((one) => ofCopy(segment, one)),
   ]);
 }
 
@@ -66,6 +78,10 @@ export function resolveConflict(text: SharedText, conflict: Conflict, chosen: Re
   const { segment, chars, field, readings } = conflict;
   const reading = chosen ?? (readings[0] as Reading);
   const index = indexOf(text);
+  if (conflict.copy) {
+    finishMove(index, conflict.copy, reading);
+    return;
+  }
   const isDeletion = field === 'state' || chars === disputedDeletion(segment)?.chars;
   const type = isDeletion && conversionWithDeletion(segment)?.versions[readings.indexOf(reading)];
   if (type) writeField(index, segment, 'type', type.value);
@@ -78,15 +94,51 @@ export function resolveConflict(text: SharedText, conflict: Conflict, chosen: Re
   const others = strand.overlaps.filter(
     (overlap) => !overlap.chars.some((char) => chars.some((one) => keyOf(one) === keyOf(char))),
   );
+  const before = index.layout();
   settling(index, [{ ...strand, overlaps: others }], () =>
     settle(index, strand, { chars, versions: readings }, reading.chars),
   );
+  keepVersions(index, before);
   // A deletion that is chosen is the chooser's own too, and stays when the first one is undone.
   for (const now of index.strand(strand.id).segments) {
     const wasShown = strand.segments.some(({ id, isEmpty }) => id === now.id && !isEmpty);
     if (wasShown && now.isEmpty && (now.fields.state ?? 'line') !== 'line')
       writeField(index, now, 'state', isDeleted(now) ? index.doc.clientID : 'blank');
   }
+}
+
+/** The chosen words stand where they were pasted, and the original goes. */
+function finishMove(index: TextIndex, { chars, text, overlap }: StaleCopy, chosen: Reading): void {
+  const stored = chars.filter(({ ghost }) => !ghost);
+  const words = chosen.chars
+    .filter((char) => char.text !== LOST)
+    .map((char) => ({ ...char, text: char.text || ' ' }));
+  if (chosen.chars !== chars)
+    settling(index, index.strands(), () => {
+      hideChars(index, stored);
+      if (stored[0]) insertRuns(index, stored[0], spansOf(words));
+    });
+  const segment = indexOf(text)
+    .strands()
+    .flatMap(({ segments }) => segments)
+    .find(({ overlaps }) => overlaps.includes(overlap));
+  if (segment) resolveConflict(text, ofOverlap(segment, overlap), cutVersion(overlap) ?? null);
+}
+
+function cutVersion({ chars, versions }: Omit<Overlap, 'shown'>): Reading | undefined {
+  return versions.find(({ client }) =>
+    chars.some(({ edits }) => edits?.some((edit) => edit.kind === 'cut' && edit.client === client)),
+  );
+}
+
+function ofCopy(segment: Segment, copy: StaleCopy): Conflict {
+  const { chars, overlap } = copy;
+  const first = chars[0] as Char;
+  const readings = [
+    { client: first.client, chars },
+    ...overlap.versions.filter((one) => one !== cutVersion(overlap)),
+  ];
+  return { key: `pasted/${keyOf(first)}`, kind: 'moved-here', segment, chars, copy, readings };
 }
 
 /** Where an action was converted, and it or its words were deleted, one choice decides both. */
@@ -108,9 +160,7 @@ function isDisputed({ spans }: Segment): boolean {
 }
 
 function ofOverlap(segment: Segment, { chars, versions }: Overlap): Conflict {
-  const isCut = (client: number): boolean =>
-    chars.some(({ edits }) => edits?.some((edit) => edit.kind === 'cut' && edit.client === client));
-  const isMoved = versions.some((version) => version.chars.length === 0 && isCut(version.client));
+  const isMoved = cutVersion({ chars, versions })?.chars.length === 0;
   const isConverted = conversionWithDeletion(segment) && chars === disputedDeletion(segment)?.chars;
   const kind = isMoved
     ? 'moved-away'

@@ -29,8 +29,12 @@ export type Clocks = readonly (readonly [client: number, clock: number])[];
 /** The causal context of a client's edits to a strand, from its own clock up to the client's next context. */
 export interface Context extends CharId {
   readonly key: string;
-  /** The writer's state vector, restricted to the others who had edited the strand. */
+  /** The writer's state vector, restricted to the others who had edited the strand, as far as it differs from `base`. */
   readonly seen: Clocks;
+  /** The key of an earlier context. */
+  readonly base: string | null;
+  /** Whether the typist was in touch with others. `null` for a command, such as a restore, and before schema 4. */
+  readonly isLive: boolean | null;
   /** Other people's characters in the words being edited, so that this version outlasts their erasure. */
   readonly copies: readonly (readonly [client: number, clock: number, text: string])[];
 }
@@ -44,6 +48,14 @@ export interface Move {
   /** The destination: before this segment, at the place where the move `via` had put it; `null` is the end. */
   readonly before: string | null;
   readonly via: string;
+}
+
+/** Says that the characters `to` are a copy of `from`, which were cut from a strand of another text. */
+export interface Paste {
+  readonly text: CharId;
+  readonly strand: string;
+  readonly from: readonly IdRange[];
+  readonly to: readonly IdRange[];
 }
 
 /** Characters with consecutive ids. */
@@ -143,6 +155,7 @@ export interface Strand extends StrandSource {
   readonly clocks: ReadonlyMap<number, number>;
   readonly overlaps: readonly Overlap[];
   readonly moves: readonly Move[];
+  readonly pastes: readonly Paste[];
   readonly unknown: readonly string[];
 }
 
@@ -152,6 +165,8 @@ export interface Line {
   readonly segments: readonly Segment[];
   /** The visible ones. */
   readonly spans: readonly Span[];
+  /** Pasted characters whose originals in another text have a conflict. */
+  readonly copies?: readonly { chars: readonly Char[]; text: SharedText; overlap: Overlap }[];
 }
 
 /** A text as it is shown. Immutable; `tree` and `paths` keep their identity while only characters change. */
@@ -178,6 +193,7 @@ export const DELETION = '-';
 export const RESTORATION = '+';
 export const CONTEXT = '^';
 export const MOVE = '>';
+export const PASTE = '<';
 
 /** The `seam` of a segment whose split was taken back. It is derived, never stored. */
 export const REJOINED = 'rejoined';

@@ -97,12 +97,12 @@ function rewrite({ texts }: Strand, key: string, value: unknown): void {
 function dropCopies(index: TextIndex, strand: Strand, chars: readonly Char[]): boolean {
   const erased = new Set(chars.map(keyOf));
   let hasDropped = false;
-  for (const { key, seen, copies } of strand.contexts) {
+  for (const { key, seen, copies, isLive, base } of strand.contexts) {
     const all = copies.flatMap(([client, clock, text]) =>
       text.split('').map((char, i) => ({ client, clock: clock + i, text: char })),
     );
     const kept = all.filter((char) => !erased.has(keyOf(char)));
-    if (kept.length < all.length) rewrite(strand, key, [seen, toCopies(kept)]);
+    if (kept.length < all.length) rewrite(strand, key, [seen, toCopies(kept), isLive, base]);
     hasDropped ||= kept.length < all.length;
   }
   index.invalidate(strand.id);

@@ -4,6 +4,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../../shared/base/disposer.ts';
 import { SCHEMA_VERSION } from '../../../../shared/doc/schema.ts';
+import { setOffline } from '../../../../shared/text/crdt/write/context.ts';
 import { SERVER, type TransportState } from '../../../sync/transport.ts';
 import { isReadOnly, rememberPeople } from '../../library/rooms/room-memory.ts';
 import type { Me } from '../../services.tsx';
@@ -97,6 +98,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       at,
       now: now(),
     });
+    setOffline(options.doc, state.status.state !== 'live');
     if (current) lookAround(at, mesh?.forwarded);
     if (mesh) log.add(...meshWords(seenMesh, mesh));
     seenMesh = mesh;

@@ -16,9 +16,9 @@ import {
   mergeFields,
   strengthOf,
 } from './fields.ts';
+import { disputed, type Placed } from './hiding.ts';
 import { type Head, type History, NOW, type View } from './history.ts';
 import { versionIn } from './overlaps.ts';
-import type { Placed } from './sequence.ts';
 import { wordsOf } from './words.ts';
 
 const CLOSED: readonly unknown[] = ['done', 'cancelled'];
@@ -91,7 +91,8 @@ export function contestedAction(
   const own = chars.slice(...range);
   const details = unseenDetails(history, writes, fields.type);
   if (details.length === 0) return [];
-  const wordsIn = (view: View): Char[] => versionIn({ history, chars, scope: NOW, depth: 0 }, range, view);
+  const sequence = { history, chars, scope: NOW, depth: 0 };
+  const wordsIn = (view: View): Char[] => versionIn(sequence, range, view);
   const heads = history.heads(own, NOW);
   const deliberate = heads.filter(({ isUndo }) => !isUndo);
   const whole = deliberate.filter(({ view }) => wordsIn(view).length === 0);
@@ -113,7 +114,7 @@ export function contestedAction(
       { client: write.client, chars: shown },
       { client: deletion.op.client, chars: [] },
     ];
-    return [{ range, chars: own, shown, versions }];
+    return disputed(sequence, range, versions);
   }
   return [];
 }

@@ -1,34 +1,57 @@
 // Where a strand may be cut into stretches that are merged one by one.
 
 import type { CharId } from '../char-ids.ts';
-import type { Char, Edit } from '../model.ts';
-import { type Epoch, isVanished } from './history.ts';
+import type { Char, Edit, Span } from '../model.ts';
+import { lastOf, sliceSpan, unitsOf } from '../units.ts';
+import { type Epoch, type History, isVanished, NOW } from './history.ts';
 import { type Range, type Sequence, splitsWord } from './sequence.ts';
 import { isSeparator } from './words.ts';
 
-/** The stretches, out to the nearest untouched spaces, in which several people did something concurrent. */
-export function findChunks(sequence: Sequence): Range[] {
-  const { history, chars } = sequence;
-  const ops = chars.map((char) => history.opsOn(char));
-  const isContested = contestedOps(sequence, ops);
-  const writers = chars.map((char, i) => {
-    const clients = (ops[i] ?? []).filter(isContested).map(({ client }) => client);
-    // Whoever erased it is not known, and is a rival of everyone.
-    return isVanished(char) ? [...clients, -1, -2] : clients;
-  });
-  const isCalm = (i: number): boolean => {
-    const char = chars[i];
-    return char !== undefined && writers[i]?.length === 0 && history.shows(char, sequence.scope);
-  };
-  const chunks: Range[] = [];
+/** A place beside a space that is not in a figure. */
+const BREAK = /(?<=\s)(?=\D)|(?<=\D)(?=\s)/;
+
+/**
+ * The stretches, out to the nearest untouched spaces, in which several people did something concurrent. Only these are
+ * taken apart into characters, so the cost does not grow with the text around them.
+ */
+export function findChunks(history: History, spans: readonly Span[]): { chars: Char[]; chunks: Range[] } {
+  const since = contestedSince(history, spans);
+  const [chars, chunks]: [Char[], Range[]] = [[], []];
+  const writers = new Set<number>();
   let from = 0;
-  for (let to = 1; to <= chars.length; to += 1) {
-    const pair = `${chars[to - 1]?.text}${chars[to]?.text}`;
-    if (to < chars.length && !(isCalm(to - 1) && isCalm(to) && /\s/.test(pair) && !/\d/.test(pair))) continue;
-    if (new Set(writers.slice(from, to).flat()).size > 1) chunks.push([from, to]);
-    from = to;
+  const close = (): void => {
+    if (writers.size > 1) {
+      for (const char of unitsOf(chars.splice(from))) chars.push(char);
+      chunks.push([from, chars.length]);
+    }
+    writers.clear();
+    from = chars.length;
+  };
+  /** The last character, if it is shown and nobody contests it. */
+  let calm = '';
+  for (const span of spans) {
+    const { text, clock } = span;
+    const records = history.opsOn(span).filter((op) => op !== span && op.clock >= since(op));
+    const end = records.length === 0 && history.shows(span, NOW) ? Math.max(0, since(span) - clock) : 0;
+    const quiet = (text || '¶').slice(0, end);
+    const first = (calm + quiet).search(BREAK) - calm.length;
+    let last = 0;
+    if (first >= 0) {
+      last = quiet.length - 1;
+      while (last > first && !BREAK.test(quiet.slice(last - 1, last + 1))) last -= 1;
+      if (first > 0) chars.push(sliceSpan(span, 0, first));
+      close();
+      if (last > first) from = chars.push(sliceSpan(span, first, last));
+    }
+    chars.push(last > 0 ? sliceSpan(span, last) : span);
+    calm = end >= text.length ? quiet.slice(-1) : '';
+    for (const { client } of records) writers.add(client);
+    // Whoever erased it is not known, and is a rival of everyone.
+    if (isVanished(span)) writers.add(-1).add(-2);
+    else if (lastOf(span).clock >= since(span)) writers.add(span.client);
   }
-  return chunks;
+  close();
+  return { chars, chunks };
 }
 
 /** Whether any two of the operations in scope within a range may be concurrent. */
@@ -45,10 +68,11 @@ export function hasConcurrentOps({ history, chars, scope }: Sequence, [from, to]
   return all.some(([view, op]) => all.some(([other, its]) => !view.sees(its) && !other.sees(op)));
 }
 
-/** Says whether an operation is concurrent with any other in the strand. */
-function contestedOps({ history }: Sequence, ops: readonly CharId[][]): (op: CharId) => boolean {
+/** Gives the clock from which the operations of an operation's epoch are concurrent with any other in the strand. */
+function contestedSince(history: History, spans: readonly Span[]): (op: CharId) => number {
   const last = new Map<Epoch, CharId>();
-  for (const own of ops) {
+  for (const span of spans) {
+    const own = history.opsOn(span).map((op) => (op === span ? lastOf(span) : op));
     for (const op of own) {
       // An undo has the view of what it takes back, which is at least that of its owner's first edit here.
       const owner = history.ownerOf(op);
@@ -69,7 +93,7 @@ function contestedOps({ history }: Sequence, ops: readonly CharId[][]): (op: Cha
     since.set(view, clock);
     return clock;
   };
-  return (op) => history.ownerOf(op) !== undefined || op.clock >= sinceOf(history.viewOf(op));
+  return (op) => (history.ownerOf(op) === undefined ? sinceOf(history.viewOf(op)) : 0);
 }
 
 /** The places within a range that are outside words, hidden ones included. */

@@ -2,11 +2,12 @@
 // having seen each other, except where a deletion or the place of a character proves that they had not.
 
 import * as Y from 'yjs';
+import { bisect } from '../../../base/sorted.ts';
 import { type CharId, indexInRanges } from '../char-ids.ts';
 import { originalId } from '../legacy/overlay.ts';
 import { type Context, type Edit, offsetOf, type Span } from '../model.ts';
 import { findItem } from '../read/spans.ts';
-import { spansOf } from '../units.ts';
+import { lastOf, spansOf } from '../units.ts';
 import { type Epoch, toEpoch } from './history.ts';
 
 export interface Writes {
@@ -28,11 +29,26 @@ interface Evidence {
 /** How many spans from an insertion are searched for evidence. */
 const REACH = 64;
 
-export function findEpochs(writes: Writes): Epoch[] {
-  const epochs = writes.contexts.map((context) => {
-    const seen = new Map(context.seen);
-    return toEpoch(context, context, (client) => seen.get(client) ?? 0);
+/** Where a context's base has yet to arrive, its writer counts as having seen everything, which hides nothing. */
+export function recordedEpoch(context: Context, contexts: readonly Context[]): Epoch {
+  let seen: Map<number, number> | undefined;
+  let rest = 0;
+  return toEpoch(context, context, (client) => {
+    if (!seen) {
+      seen = new Map(context.seen);
+      for (let [{ base }, left] = [context, contexts.length]; base !== null && left > 0; left -= 1) {
+        const next = contexts[bisect(contexts, ({ key }) => key < (base as string))];
+        if (next?.key !== base) [rest, left] = [Number.POSITIVE_INFINITY, 0];
+        else for (const [other, clock] of next.seen) if (!seen.has(other)) seen.set(other, clock);
+        base = next?.base ?? null;
+      }
+    }
+    return seen.get(client) ?? rest;
   });
+}
+
+export function findEpochs(writes: Writes): Epoch[] {
+  const epochs = writes.contexts.map((context) => recordedEpoch(context, writes.contexts));
   const recording = new Set(writes.contexts.map(({ client }) => client));
   const old = writes.clients.filter((client) => !recording.has(client));
   if (old.length < 2) return epochs;
@@ -141,8 +157,4 @@ function originOf(doc: Y.Doc, span: Span): CharId | null {
   const origin = item?.id.clock === span.clock ? item.origin : null;
   const isOwn = origin?.client === span.client && origin.clock === span.clock - 1;
   return origin && !isOwn ? originalId(item?.parent, origin) : null;
-}
-
-function lastOf({ client, clock, text }: Span): CharId {
-  return { client, clock: clock + Math.max(0, text.length - 1) };
 }

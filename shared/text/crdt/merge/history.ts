@@ -2,7 +2,7 @@
 // An operation is a character, a split marker, a record or a field's value; its id says who wrote it, and when.
 
 import { bisect } from '../../../base/sorted.ts';
-import { type CharId, indexInRanges, keyOf } from '../char-ids.ts';
+import { type CharId, indexInRanges, keyOf, sameId } from '../char-ids.ts';
 import type { Char, Context, Edit, Span } from '../model.ts';
 
 /** A set of operations that somebody knew. */
@@ -49,6 +49,11 @@ export function commonView(views: readonly View[]): View {
   };
 }
 
+/** Whether people typed while they were in touch. The writer of a strand records nothing until somebody joins in. */
+export function areLive(epochs: readonly Epoch[]): boolean {
+  return epochs.some(({ context }) => context) && epochs.every(({ context }) => !context || context.isLive);
+}
+
 /** Whether a character was erased without a record that says so: as a typo, or by an older release. */
 export function isVanished({ ghost, edits }: Span): boolean {
   return ghost === 'erased' && !edits?.some(({ isPurged }) => isPurged);
@@ -61,8 +66,12 @@ export class History {
   readonly #undos = new Map<Edit, Edit>();
   /** For each undo, the client whose edit it goes back to. A document takes a new client id when it is opened again. */
   readonly #owners = new Map<CharId, number>();
+  /** By name. The same split made twice has two markers, of which the first counts. */
+  readonly #markers = new Map<string, Span[]>();
 
-  constructor(epochs: readonly Epoch[], edits: readonly Edit[]) {
+  constructor(epochs: readonly Epoch[], edits: readonly Edit[], spans: readonly Span[]) {
+    for (const span of spans)
+      if (span.marker && !this.#markers.get(span.marker)?.push(span)) this.#markers.set(span.marker, [span]);
     for (const epoch of epochs.toSorted((a, b) => a.clock - b.clock)) {
       const own = this.#withUndos(epoch);
       if (!this.#epochs.get(epoch.client)?.push(own)) this.#epochs.set(epoch.client, [own]);
@@ -115,6 +124,11 @@ export class History {
   }
 
   shows(char: Span, view: View): boolean {
+    const first = char.marker && this.#markers.get(char.marker)?.find((one) => this.#holds(one, view));
+    return first ? sameId(first, char) : this.#holds(char, view);
+  }
+
+  #holds(char: Span, view: View): boolean {
     if (!view.sees(char) || (char.ghost && isVanished(char) && !view.has(char))) return false;
     return !char.edits || this.hiders(char, view).length === 0;
   }

@@ -1,7 +1,9 @@
-// Whole words that two people inserted at one place. Each is somebody's own, but side by side they can say something else.
+// Whole words that two people inserted at one place while apart. Side by side, they can say something else.
 
 import type { Char } from '../model.ts';
-import { beside, type Placed, type Range, type Sequence, say, sumOf } from './sequence.ts';
+import { agreed, disputed, type Placed } from './hiding.ts';
+import { areLive } from './history.ts';
+import { beside, type Range, type Sequence, say, sumOf } from './sequence.ts';
 import { startsWithWords } from './versions.ts';
 import { isInWord, wordsOf } from './words.ts';
 
@@ -11,7 +13,7 @@ interface Insertion {
   readonly text: string;
 }
 
-/** Adds to `placed`: words that both inserted count once, and two single answers are a conflict. */
+/** Adds to `placed`: a word that both inserted counts once, and two single answers are a conflict. */
 export function withRivalInsertions(
   sequence: Sequence,
   range: Range,
@@ -29,14 +31,14 @@ export function withRivalInsertions(
       beside(sequence, short.range[1], 1, sequence.scope),
     ];
     if (!short.range.every(isCut) || isInWord(left, right)) continue;
+    const versions = [long, short].map(({ chars }) => ({ client: chars[0]?.client ?? 0, chars }));
     if (startsWithWords(long.text.trim(), short.text.trim())) {
-      all.push({ range: short.range, chars: sequence.chars.slice(...short.range), shown: [], versions: [] });
+      all.push(...(agreed(sequence, [from, to], long.chars, { all: versions, base: [] }) ?? []));
     } else if (
       long.range.every(isCut) &&
       areAnswers([long, short], beside(sequence, to, 1, sequence.scope))
     ) {
-      const versions = [long, short].map(({ chars }) => ({ client: chars[0]?.client ?? 0, chars }));
-      all.push({ range: [from, to], chars: sequence.chars.slice(from, to), shown: long.chars, versions });
+      all.push(...disputed(sequence, [from, to], versions));
     }
   }
   return all.sort((a, b) => a.range[0] - b.range[0]);
@@ -73,6 +75,7 @@ function* neighbours(sequence: Sequence, [from, to]: Range): Generator<readonly 
     const [left, right] = [charAt(i - 1) as Char, charAt(i) as Char];
     if (left.client === right.client || left.marker || right.marker || !history.areConcurrent(left, right))
       continue;
+    if (areLive([history.viewOf(left), history.viewOf(right)])) continue;
     const [first, second] = [reach(i - 1, -1, right), reach(i, 1, left)];
     // Somebody who went on typing after seeing the other has only just begun.
     const goesOn =

@@ -1,10 +1,11 @@
 // Decides which characters of a strand are shown.
 
 import { type Char, type Edit, LOST, type Overlap, type Span, VISIBLE } from '../model.ts';
-import { spansOf, unitsOf } from '../units.ts';
+import { lastOf, spansOf, unitsOf } from '../units.ts';
+import { findChunks } from './cuts.ts';
+import type { Placed } from './hiding.ts';
 import { type History, NOW } from './history.ts';
-import { findOverlaps } from './overlaps.ts';
-import type { Placed } from './sequence.ts';
+import { merge } from './overlaps.ts';
 
 /** Hides what no record hides: an erased character, or a version that is not the one shown. */
 const LEFT_OUT: readonly Edit[] = [
@@ -23,8 +24,12 @@ export function mergeChars(
     const hiders = history.hiders(span, NOW);
     return { ...span, hiddenBy: hiders.length > 0 ? hiders : LEFT_OUT };
   });
-  const chars = isShared ? unitsOf(summed) : [];
-  const overlaps = findOverlaps(history, chars);
+  // An epoch that is inferred can begin within a span.
+  const parts = (isShared ? summed : []).flatMap((span) =>
+    history.viewOf(span) === history.viewOf(lastOf(span)) ? span : unitsOf([span]),
+  );
+  const { chars, chunks } = findChunks(history, parts);
+  const overlaps = chunks.flatMap((chunk) => merge({ history, chars, scope: NOW, depth: 0 }, chunk));
   return { spans: overlaps.length === 0 ? summed : showOverlaps(chars, overlaps), overlaps };
 }
 

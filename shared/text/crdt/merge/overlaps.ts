@@ -1,38 +1,40 @@
 // Merges a strand word by word. A word whose edits were all seen by its last editor is shown as it is. Where editors had
 // not seen each other, their versions are read back from the history: equal ones count once, and rivals are a conflict.
 
-import { type Char, LOST, type Overlap } from '../model.ts';
-import {
-  contestedDeletions,
-  findChunks,
-  findCuts,
-  hasConcurrentOps,
-  isLostInMove,
-  rivalChoices,
-} from './cuts.ts';
-import { commonView, type Head, type History, isVanished, NOW, type View } from './history.ts';
+import { type Char, type Edit, LOST } from '../model.ts';
+import { correctedWords, keepsEndings } from './corrections.ts';
+import { contestedDeletions, findCuts, hasConcurrentOps, isLostInMove, rivalChoices } from './cuts.ts';
+import { agreed, disputed, type Placed } from './hiding.ts';
+import { areLive, commonView, type Head, isVanished, type View } from './history.ts';
 import { withRivalInsertions } from './insertions.ts';
-import { type Placed, type Range, type Sequence, say, splitsWord, sumOf, withOverlaps } from './sequence.ts';
-import { arranged, type Candidate, extending, rivalsAmong } from './versions.ts';
+import { type Range, type Sequence, say, splitsWord, sumOf, withOverlaps } from './sequence.ts';
+import {
+  arranged,
+  type Candidate,
+  continuing,
+  extending,
+  hasChosen,
+  rivalsAmong,
+  spaced,
+} from './versions.ts';
 import { isInWord, wordsOf } from './words.ts';
 
 /** A version is what its writer's screen showed, with the overlaps that they knew. This bounds that nesting. */
 const MAX_DEPTH = 2;
 
-export function findOverlaps(history: History, chars: readonly Char[]): Placed[] {
-  const sequence: Sequence = { history, chars, scope: NOW, depth: 0 };
-  return findChunks(sequence).flatMap((chunk) => merge(sequence, chunk));
-}
-
-function merge(sequence: Sequence, range: Range): Placed[] {
+export function merge(sequence: Sequence, range: Range): Placed[] {
   const placed = mergeParts(sequence, range);
   // The same fix can be made by different edits, such as deleting either of two equal words.
-  const [first, ...others] = candidatesOf(sequence, range, headsOf(sequence, range));
-  if (!first || others.some(({ text }) => text !== first.text)) return placed;
+  const all = candidatesOf(sequence, range, headsOf(sequence, range));
+  const [first] = all;
+  if (!first || all.some(({ text }) => text !== first.text) || !mayBeRivals(sequence, range, all))
+    return placed;
   const isSame =
     say(withOverlaps(sequence, range, placed)) === first.text &&
     placed.every(({ versions }) => versions.length === 0);
-  return isSame ? placed : place(sequence, range, { shown: first.chars, versions: [] });
+  return (
+    (!isSame && agreed(sequence, range, first.chars, { all, base: baseOf(sequence, range, all) })) || placed
+  );
 }
 
 function mergeParts(sequence: Sequence, range: Range): Placed[] {
@@ -86,30 +88,70 @@ function mergeWords(sequence: Sequence, [start, end]: Range, cuts: ReadonlySet<n
     while (!placed) {
       const heads = headsOf(sequence, range);
       if (grow(wholeWords(sequence, range, heads))) continue;
-      const rivals = heads.length < 2 ? [] : rivalsIn(sequence, range, heads);
-      if (rivals.length === 0 || isDeletedAnyway(sequence, range, rivals)) placed = [];
-      else if (rivals.length === 1)
-        placed = place(sequence, range, { shown: rivals[0]?.chars ?? [], versions: [] });
-      else if (!grow(wholeChanges(sequence, range, heads))) placed = decide(sequence, range, rivals);
+      const all = candidatesOf(sequence, range, heads);
+      placed =
+        all.length < 2 ? [] : decide(sequence, range, all, () => grow(wholeChanges(sequence, range, heads)));
     }
     done.push({ range, placed });
   }
   return done.flatMap(({ placed }) => placed);
 }
 
-function decide(sequence: Sequence, range: Range, rivals: readonly Candidate[]): Placed[] {
-  const heads = rivals.map(({ head }) => head);
-  const shown =
-    extending(sequence, rivals) ?? arranged(sequence, range, rivals, baseOf(sequence, range, heads));
-  const versions = shown ? [] : rivals.map(({ client, chars }) => ({ client, chars }));
-  return place(sequence, range, { shown: shown ?? versions[0]?.chars ?? [], versions });
+/** `null` if the stretch had to `grow` first. */
+function decide(
+  sequence: Sequence,
+  range: Range,
+  all: readonly Candidate[],
+  grow: () => boolean,
+): Placed[] | null {
+  const show = (shown: readonly Char[] | null): Placed[] | null =>
+    agreed(sequence, range, shown, { all, base });
+  const base = baseOf(sequence, range, all);
+  const corrects = (one: Candidate): boolean => correctedWords(sequence.history, one, base, all).size > 0;
+  const sideBySide = (): Placed[] | null => {
+    const sum = spaced(sequence, range, all);
+    return show(
+      all.filter(corrects).every((one) => keepsEndings(sum, one, base))
+        ? sum
+        : arranged(sequence, range, all, base),
+    );
+  };
+  const free = !mayBeRivals(sequence, range, all) && sideBySide();
+  if (free) return free;
+  const rivals = rivalsAmong(sequence, range, all, say(base));
+  if (rivals.length === 0 || isDeletedAnyway(sequence, range, rivals)) return [];
+  const same =
+    rivals.length === 1 && (show(rivals[0]?.chars ?? null) ?? (!all.some(corrects) && sideBySide()));
+  if (same) return same;
+  if (grow()) return null;
+  const common = rivals.length > 1 ? baseOf(sequence, range, rivals) : base;
+  return (
+    show(extending(sequence, rivals)) ??
+    show(continuing(sequence, range, all, base)) ??
+    show(arranged(sequence, range, rivals, common)) ??
+    disputed(sequence, range, rivals, { all, base })
+  );
 }
 
-function place(sequence: Sequence, range: Range, { shown, versions }: Omit<Overlap, 'chars'>): Placed[] {
-  const sum = sumOf(sequence, range, sequence.scope);
-  if (versions.length === 0 && sum.length === shown.length && sum.every((char, i) => char === shown[i]))
-    return [];
-  return [{ range, chars: sequence.chars.slice(...range), shown, versions }];
+/** People who type live are rivals only if two change one word that both had, or one writes in a passage that another deletes. */
+function mayBeRivals(sequence: Sequence, range: Range, all: readonly Candidate[]): boolean {
+  const isPassage = ({ kind, ranges }: Edit): boolean =>
+    kind !== 'undo' && (ranges.length > 1 || ranges[0]?.[2] !== 1);
+  const bothCorrect = (pair: readonly Candidate[]): boolean => {
+    const base = baseOf(sequence, range, pair);
+    const [first = [], second] = pair.map((one) => correctedWords(sequence.history, one, base, all));
+    return (
+      [...first].some((word) => second?.has(word)) ||
+      pair.some((one) => hasChosen(sequence, range, one, pair))
+    );
+  };
+  return (
+    !areLive(all.map(({ head }) => head.view)) ||
+    all.some((one, i) => all.slice(0, i).some((other) => bothCorrect([one, other]))) ||
+    contestedDeletions(sequence, range).some((part) =>
+      sequence.chars.slice(...part).some(({ hiddenBy }) => hiddenBy.some(isPassage)),
+    )
+  );
 }
 
 /** The heads, and one for an erasure that none of them knew of. */
@@ -134,18 +176,9 @@ function candidatesOf(sequence: Sequence, range: Range, heads: readonly Head[]):
   });
 }
 
-function rivalsIn(sequence: Sequence, range: Range, heads: readonly Head[]): Candidate[] {
-  return rivalsAmong(
-    sequence,
-    range,
-    candidatesOf(sequence, range, heads),
-    say(baseOf(sequence, range, heads)),
-  );
-}
-
 /** What all heads had before they parted. */
-function baseOf(sequence: Sequence, range: Range, heads: readonly Head[]): Char[] {
-  return versionIn(sequence, range, commonView(heads.map(({ view }) => view)));
+function baseOf(sequence: Sequence, range: Range, all: readonly Candidate[]): Char[] {
+  return versionIn(sequence, range, commonView(all.map(({ head }) => head.view)));
 }
 
 /** What the screen of somebody with that view showed. */

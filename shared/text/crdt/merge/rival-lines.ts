@@ -1,4 +1,4 @@
-// Lines that people added at one place without seeing each other's. Those that say the same count once.
+// Lines that people added at one place without seeing each other's. Those that two commands wrote alike count once.
 
 import type * as Y from 'yjs';
 import { attrsOf } from '../../build-tree.ts';
@@ -13,7 +13,7 @@ export type RivalRuns = readonly [first: readonly Strand[], second: readonly Str
 
 /** Each run is compared with this many before it. */
 const MAX_RIVALS = 16;
-/** Typed lines are twins only from this length or a second word on: two people who start to type may well begin alike. */
+/** Lines of older releases may be restored or typed. They are twins from this length or a second word on. */
 const MIN_TYPED = 8;
 
 export function findRivalRuns(strands: readonly Strand[]): RivalRuns[] {
@@ -46,7 +46,7 @@ export function findRivalRuns(strands: readonly Strand[]): RivalRuns[] {
 
 /**
  * From each line that is left out to the one that is shown for it. The field `whole` is true for a line that was written
- * in one go, as by a restore, and false for one that somebody made alike on purpose.
+ * in one go, as by a restore, and false for one that somebody typed, or made alike on purpose.
  */
 export function findTwins(pairs: readonly RivalRuns[]): Map<string, string> {
   const twins = new Map<string, string>();

@@ -2,12 +2,13 @@
 
 import type { Formats } from '../../runs.ts';
 import { type Script, scriptText } from '../../scripts.ts';
-import type { Char, Overlap } from '../model.ts';
+import type { Char } from '../model.ts';
 import type { History, View } from './history.ts';
 import { isInWord, REACH } from './words.ts';
 
 export interface Sequence {
   readonly history: History;
+  /** Outside the stretches that are merged, these may be longer spans. */
   readonly chars: readonly Char[];
   /** The operations that count. */
   readonly scope: View;
@@ -16,10 +17,6 @@ export interface Sequence {
 }
 
 export type Range = readonly [from: number, to: number];
-
-export interface Placed extends Overlap {
-  readonly range: Range;
-}
 
 /** Raising or lowering a character changes what it says, unlike other formats. */
 export function scriptOf({ superscript, subscript }: Formats): Script | null {
@@ -42,7 +39,11 @@ export function sumOf({ history, chars }: Sequence, [from, to]: Range, view: Vie
 }
 
 /** `placed` are in order. */
-export function withOverlaps(sequence: Sequence, [from, to]: Range, placed: readonly Placed[]): Char[] {
+export function withOverlaps(
+  sequence: Sequence,
+  [from, to]: Range,
+  placed: readonly { readonly range: Range; readonly shown: readonly Char[] }[],
+): Char[] {
   let at = from;
   const parts = placed.flatMap(({ range, shown }) => {
     const before = sumOf(sequence, [at, range[0]], sequence.scope);

@@ -1,9 +1,9 @@
 // Each person's version of a stretch, and what to show for them.
 
-import { type Char, LOST, type Overlap, type Version, VISIBLE } from '../model.ts';
+import { type Char, type Edit, LOST, type Overlap, type Version, VISIBLE } from '../model.ts';
 import type { Head } from './history.ts';
 import { beside, type Range, type Sequence, say, sumOf } from './sequence.ts';
-import { isInWord, wordsOf } from './words.ts';
+import { isInWord, REACH, runsTogether, wordsOf } from './words.ts';
 
 export interface Candidate extends Version {
   readonly head: Head;
@@ -41,21 +41,25 @@ export function rivalsAmong(
   // Undoing what somebody else has replaced since changes nothing.
   const isMoot = ({ head }: Candidate): boolean =>
     head.isUndo && all.some((other) => !other.head.isUndo && other.text === sum);
-  // Choosing the version that was shown is a decision too.
-  const hasChosen = ({ head }: Candidate): boolean =>
-    sequence.chars
-      .slice(...range)
-      .some(({ edits }) =>
-        edits?.some(
-          (edit) =>
-            edit.kind === 'settle' &&
-            sequence.history.isLive(edit, head.view) &&
-            all.some((other) => !other.head.view.sees(edit)),
-        ),
-      );
-  const changed = ranked.filter((one) => (one.text !== base || hasChosen(one)) && !isMoot(one));
+  const changed = ranked.filter(
+    (one) => (one.text !== base || hasChosen(sequence, range, one, all)) && !isMoot(one),
+  );
   const rivals = changed.length > 0 ? changed : ranked.filter((one) => !isMoot(one));
   return rivals.filter((one, i) => rivals.findIndex(({ text }) => text === one.text) === i);
+}
+
+/** Choosing the version that was shown is a decision too. */
+export function hasChosen(
+  { history, chars }: Sequence,
+  range: Range,
+  { head }: Candidate,
+  all: readonly Candidate[],
+): boolean {
+  const isChoice = (edit: Edit): boolean =>
+    edit.kind === 'settle' &&
+    history.isLive(edit, head.view) &&
+    all.some((other) => !other.head.view.sees(edit));
+  return chars.slice(...range).some(({ edits }) => edits?.some(isChoice));
 }
 
 /** The version that makes every other's change and only goes on with further words. */
@@ -70,13 +74,54 @@ export function extending(sequence: Sequence, rivals: readonly Candidate[]): Sho
   return longest && others.every(isStart) ? longest.chars : null;
 }
 
+/** One correction that all made to a word that is still there, followed by everybody's further words. */
+export function continuing(
+  sequence: Sequence,
+  range: Range,
+  rivals: readonly Candidate[],
+  base: Shown,
+): Shown | null {
+  const fixes = rivals.map(({ chars }) => {
+    const last = chars.findLastIndex((char) => base.includes(char));
+    const end = chars.findIndex(({ text }, i) => i >= last && text.trim() === '');
+    return last < 0 || end === last ? [] : chars.slice(0, end < 0 ? undefined : end);
+  });
+  const endOf = (fix: Shown): number => sequence.chars.indexOf(fix.at(-1) as Char);
+  const [first = []] = fixes.toSorted((a, b) => endOf(a) - endOf(b));
+  if (endOf(first) < 0 || fixes.some((fix) => say(fix) !== say(first))) return null;
+  const further = new Set(rivals.flatMap(({ chars }, i) => chars.slice(fixes[i]?.length)));
+  return [
+    ...first,
+    ...sumOf(sequence, [endOf(first) + 1, range[1]], sequence.scope).filter((char) => further.has(char)),
+  ];
+}
+
+/** The sum of what all were shown, with a space wherever the end of somebody's word meets a character that they had not put there. */
+export function spaced(sequence: Sequence, range: Range, all: readonly Candidate[]): Shown {
+  const goesOn = (chars: Shown, at: number): boolean =>
+    runsTogether(say(chars.slice(Math.max(0, at - REACH), at)), say(chars.slice(at, at + REACH)));
+  const isKept = (char: Char): boolean =>
+    all.every(({ chars, head }) => chars.includes(char) || !sequence.history.shows(char, head.view));
+  return sumOf(sequence, range, sequence.scope)
+    .filter(isKept)
+    .flatMap((char, at, sum) => {
+      const places = all
+        .map(({ chars }) => ({ chars, next: chars.indexOf(sum[at - 1] as Char) + 1 }))
+        .filter(({ next }) => next > 0);
+      const isGap =
+        places.every(({ chars, next }) => chars[next] !== char) &&
+        places.some(({ chars, next }) => !goesOn(chars, next));
+      return isGap && goesOn(sum, at) ? [{ ...virtual(char), text: ' ' }, char] : char;
+    });
+}
+
 export function startsWithWords(text: string, start: string): boolean {
   return wordsOf(start).length > 0 && text.startsWith(start) && !isInWord(start, text.slice(start.length));
 }
 
 /**
- * Two insertions at one place that ran into each other, arranged so that the words of both stay whole: the other way
- * round, or with a space between them. Two single words are rival answers instead, unless one was only just begun.
+ * Two insertions at one place that ran into each other, arranged so that the words of both stay whole: with a space
+ * between them, or the other way round. Two single words are rival answers instead, unless one was only just begun.
  */
 export function arranged(
   sequence: Sequence,
@@ -120,7 +165,7 @@ export function arranged(
     [first, second].every((run) => !/\s/.test(say(run).trim())) &&
     ([first, second].every(({ length }) => length > 1) || /\d/.test(say(first) + say(second)));
   if ([first, second].every((run) => /^ \S+$/.test(say(run)) && /\d/.test(say(run)))) return null;
-  const tries = areAnswers ? [swapped] : [swapped, [...first, space, ...second]];
+  const tries = areAnswers ? [swapped] : [[...first, space, ...second], swapped];
   return tries.map((run) => [...before, ...run, ...after]).find(keepsWords) ?? null;
 }
 

@@ -14,6 +14,10 @@ const WORD = new RegExp(
   'gu',
 );
 const SEPARATOR = /[\s\p{P}]/u;
+const UNSPACED = new RegExp(
+  String.raw`[${SCRIPTS.join('')}ー\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}]`,
+  'u',
+);
 
 /** How many characters on each side decide whether a place is inside a word. */
 export const REACH = 5;
@@ -30,6 +34,11 @@ export function isInWord(left: string, right: string): boolean {
   for (const [from, to] of spansIn(start + right.slice(0, REACH)))
     if (from < start.length && start.length < to) return true;
   return false;
+}
+
+/** Like `isInWord`, but false where a new word needs no space. */
+export function runsTogether(left: string, right: string): boolean {
+  return isInWord(left, right) && !UNSPACED.test(left.slice(-1)) && !/\s/.test(left.slice(-1) + right[0]);
 }
 
 export function isSeparator(char: string): boolean {

@@ -79,8 +79,8 @@ export function layOut(
 
 /** Whether only characters differ, so that `withStrands` can do without a new layout. */
 export function sameShape(a: Strand, b: Strand): boolean {
-  const shapeOf = ({ after, moves, unknown, segments }: Strand): unknown => [
-    [after, moves, unknown],
+  const shapeOf = ({ after, moves, pastes, unknown, segments }: Strand): unknown => [
+    [after, moves, pastes, unknown],
     segments.map((one) => [one.id, one.fields, one.isEmpty, hidesWhenEmpty(one)]),
   ];
   return sameValue(shapeOf(a), shapeOf(b));

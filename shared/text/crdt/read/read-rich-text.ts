@@ -15,8 +15,8 @@ export function readRichText(text: SharedText): { doc: RichDoc; unknown: readonl
 }
 
 /** What is disputed gets the mark `disputed`: the words of one version, or all where it is the line itself or a field. */
-export function inlineOf({ spans, fields, segments }: Line): RichInline[] {
-  const isWhole = segments.some(isDisputedWhole);
+export function inlineOf({ spans, fields, segments, copies }: Line): RichInline[] {
+  const isWhole = copies !== undefined || segments.some(isDisputedWhole);
   const runs = spans.map((span) =>
     isWhole || span.isDisputed ? { ...span, formats: { ...span.formats, [DISPUTED]: {} } } : span,
   );

@@ -2,7 +2,7 @@
 
 import { bisect } from '../../../base/sorted.ts';
 import { type CharId, isCount, isTuples } from '../char-ids.ts';
-import { type Context, type Edit, LOST, type Move, RESTORATION, type Span } from '../model.ts';
+import { type Context, type Edit, LOST, type Move, type Paste, RESTORATION, type Span } from '../model.ts';
 
 /** Bounds the work that one strand from a peer can cause: stretches times the records that name them. */
 const MAX_WORK = 2_000_000;
@@ -28,15 +28,19 @@ export function recordId(key: string): CharId {
   return { client, clock };
 }
 
-/** `[seen, copies]`, under a key that holds its id. */
+/** `[seen, copies, isLive?, base?]`, under a key that holds its id. */
 export function readContext(key: string, value: unknown): Context[] {
   const { client, clock } = recordId(key);
-  const [seen, copies] = Array.isArray(value) ? value : [];
+  const [seen, copies, live, parent] = Array.isArray(value) ? value : [];
   const isCopy = (copy: unknown): boolean =>
     Array.isArray(copy) && isCount(copy[0]) && isCount(copy[1]) && typeof copy[2] === 'string';
   const isValid =
     isCount(client) && isCount(clock) && isTuples(seen, 2) && Array.isArray(copies) && copies.every(isCopy);
-  return isValid ? [{ key, client, clock, seen, copies }] : [];
+  const [isLive, base] = [
+    typeof live === 'boolean' ? live : null,
+    typeof parent === 'string' ? parent : null,
+  ];
+  return isValid ? [{ key, client, clock, seen, copies, isLive, base }] : [];
 }
 
 export function readMove(key: string, value: unknown): Move[] {
@@ -51,6 +55,13 @@ export function readMove(key: string, value: unknown): Move[] {
     isEnd(before) &&
     typeof via === 'string';
   return isValid ? [{ key, stamp, ranges, before, via }] : [];
+}
+
+export function readPaste(value: unknown): Paste[] {
+  const [client, clock, strand, from, to] = Array.isArray(value) ? value : [];
+  const isValid =
+    isCount(client) && isCount(clock) && typeof strand === 'string' && isTuples(from, 3) && isTuples(to, 3);
+  return isValid ? [{ text: { client, clock }, strand, from, to }] : [];
 }
 
 /** Clocks of one client from `from` up to the next stretch, with the records that name them all. */

@@ -25,6 +25,8 @@ import {
   type Edit,
   MOVE,
   type Move,
+  PASTE,
+  type Paste,
   RESTORATION,
   type Segment,
   type Span,
@@ -32,7 +34,7 @@ import {
   type StrandSource,
 } from '../model.ts';
 import { unitsOf } from '../units.ts';
-import { annotate, readContext, readEdit, readMove } from './records.ts';
+import { annotate, readContext, readEdit, readMove, readPaste } from './records.ts';
 import { toSegments } from './segments.ts';
 import { readSpans } from './spans.ts';
 
@@ -59,6 +61,7 @@ interface Attributes {
   readonly edits: Edit[];
   readonly contexts: Context[];
   readonly moves: Move[];
+  readonly pastes: Paste[];
   /** By marker; '' is the first segment. */
   readonly fields: Map<string, FieldWrite[]>;
   after: string | null;
@@ -67,7 +70,7 @@ interface Attributes {
 export function readStrand(source: StrandSource): Strand {
   const { id, child, legacy, texts } = source;
   const unknown = new Set<string>();
-  const { edits, contexts, moves, fields, after } = readAttributes(source, unknown);
+  const { edits, contexts, moves, pastes, fields, after } = readAttributes(source, unknown);
   const writes = [...fields.values()].flat();
   const [text] = texts;
   const overlay = text && overlayOf(text);
@@ -92,7 +95,7 @@ export function readStrand(source: StrandSource): Strand {
   const isShared = clocks.size > 1 && (hasRecords || !isInTurns);
   const clients = [...clocks.keys()];
   const epochs = isShared ? findEpochs({ doc, clients, isInTurns, spans: stored, edits, contexts }) : [];
-  const history = isShared || stored.some((span) => span.edits) ? new History(epochs, edits) : null;
+  const history = isShared || stored.some((span) => span.edits) ? new History(epochs, edits, stored) : null;
   let { spans, overlaps } = history ? mergeChars(history, stored, isShared) : { spans: stored, overlaps: [] };
 
   const replaced = woven?.isDisputed && { state: DELETED_BY_OLD_APP };
@@ -114,14 +117,14 @@ export function readStrand(source: StrandSource): Strand {
       .map((segment) => withDeletion(history, segment, writesOf(segment)));
   }
   const read = { after, segments, spans, edits, contexts, clocks, overlaps, moves, unknown: [...unknown] };
-  return { id, child, legacy, texts, ...read };
+  return { id, child, legacy, texts, pastes, ...read };
 }
 
 function readAttributes({ texts }: StrandSource, unknown: Set<string>): Attributes {
   // Of several overlays, the last one's value counts. Everyone writes to the last one that they know.
   const items = new Map<string, Y.Item>();
   for (const text of texts) for (const [key, item] of text._map) if (!item.deleted) items.set(key, item);
-  const read: Attributes = { edits: [], contexts: [], moves: [], fields: new Map(), after: null };
+  const read: Attributes = { edits: [], contexts: [], moves: [], pastes: [], fields: new Map(), after: null };
   for (const [key, { deleted, lastId }] of texts.at(-1)?._map ?? []) {
     if (!deleted || !/(?:^|\/)type$/.test(key) || items.has(key)) continue;
     const { client, clock } = lastId;
@@ -134,6 +137,7 @@ function readAttributes({ texts }: StrandSource, unknown: Set<string>): Attribut
     if (key[0] === DELETION || key[0] === RESTORATION) read.edits.push(...readEdit(key, value));
     else if (key[0] === CONTEXT) read.contexts.push(...readContext(key, value));
     else if (key[0] === MOVE) read.moves.push(...readMove(key, value));
+    else if (key[0] === PASTE) read.pastes.push(...readPaste(value));
     else if (key === 'after') read.after = typeof value === 'string' ? value : null;
     else if (key !== OVERLAY) {
       const slash = key.indexOf('/');

@@ -4,12 +4,14 @@ import * as Y from 'yjs';
 import { keyOf } from '../char-ids.ts';
 import { OVERLAY, overlayOf } from '../legacy/overlay.ts';
 import { type LegacyBlock, readLegacyBlock } from '../legacy/read-tree.ts';
-import type { Layout, SharedText, Strand, StrandSource } from '../model.ts';
+import type { Layout, Paste, SharedText, Strand, StrandSource } from '../model.ts';
 import { layOut, sameShape, sameTwins, withStrands } from './layout.ts';
+import { findOriginals, markCopies, type Original } from './pasted.ts';
 import { readStrand } from './strand.ts';
 
 const indexes = new WeakMap<object, TextIndex>();
-const watched = new WeakSet<Y.Doc>();
+/** By document, the texts with words pasted from another, and the conflicts there that their observers know of. */
+const watched = new WeakMap<Y.Doc, Map<TextIndex, readonly Original[]>>();
 const noted = new WeakSet<Y.Transaction>();
 
 /** Up to date with every change so far, also within a transaction. */
@@ -25,10 +27,16 @@ export function cachedIndexOf(text: SharedText): TextIndex {
   const index = indexes.get(text) ?? new TextIndex(text);
   indexes.set(text, index);
   if (!watched.has(index.doc)) {
-    watched.add(index.doc);
+    const pasted = new Map<TextIndex, readonly Original[]>();
+    watched.set(index.doc, pasted);
     index.doc.on('beforeObserverCalls', (transaction: Y.Transaction) => {
       noteChanges(transaction);
       noted.add(transaction);
+      for (const [target, known] of pasted) {
+        const [now, text] = [target.originals(), target.text as never];
+        if (now !== known && !transaction.changed.has(text)) transaction.changed.set(text, new Set());
+        pasted.set(target, now);
+      }
     });
   }
   return index;
@@ -76,11 +84,14 @@ export class TextIndex {
   #unknown: readonly string[] = [];
   /** Changed strands as the layout knows them. */
   #stale = new Map<string, Strand | undefined>();
-  /** How far its transaction had got when a strand with overlaps was read. Those are slow to read again. */
+  /** How far its transaction had got when a strand was read, so that it is not read again at the end. */
   #readAt = new WeakMap<Y.Transaction, WeakMap<Strand, number>>();
   #isListed = false;
   #isLaidOut = false;
   #layout: Layout | null = null;
+  #pastes: readonly Paste[] = [];
+  #originals: readonly Original[] = [];
+  #marked: Layout | null = null;
 
   constructor(text: SharedText) {
     if (!text.doc) throw new Error('A text is read only as part of its document');
@@ -117,7 +128,7 @@ export class TextIndex {
     if (known) return known;
     const strand = readStrand(this.source(id));
     this.#strands.set(id, strand);
-    const transaction = strand.overlaps.length > 0 && this.doc._transaction;
+    const transaction = this.#layout && this.doc._transaction;
     if (transaction) {
       const read = this.#readAt.get(transaction) ?? new WeakMap<Strand, number>();
       this.#readAt.set(transaction, read.set(strand, progressOf(transaction)));
@@ -142,7 +153,28 @@ export class TextIndex {
     return Array.from(this.#sources.keys(), (id) => this.strand(id));
   }
 
+  /** The conflicts that words have left behind which were cut from another text. The same list until they change. */
+  originals(): readonly Original[] {
+    const found = this.#pastes.flatMap((paste) => findOriginals(this.doc, paste, cachedIndexOf));
+    const isSame =
+      found.length === this.#originals.length &&
+      found.every(({ overlap }, i) => overlap === this.#originals[i]?.overlap);
+    if (!isSame) [this.#originals, this.#marked] = [found, null];
+    return this.#originals;
+  }
+
   layout(): Layout {
+    const old = this.#layout;
+    const layout = this.#ownLayout();
+    if (layout.tree !== old?.tree) this.#pastes = this.strands().flatMap(({ pastes }) => pastes);
+    if (this.#pastes.length === 0) return layout;
+    const [originals, pasted] = [this.originals(), watched.get(this.doc)];
+    if (!pasted?.has(this)) pasted?.set(this, originals);
+    if (!this.#marked || layout !== old) this.#marked = markCopies(layout, originals);
+    return this.#marked;
+  }
+
+  #ownLayout(): Layout {
     const stale = [...this.#stale];
     if (
       !this.#layout ||

@@ -5,6 +5,7 @@ import { keyOf } from '../char-ids.ts';
 import { type Char, charsOf, type Line, type Segment } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
 import { splitBefore } from './chars.ts';
+import { isTyping } from './context.ts';
 import type { Draft } from './draft.ts';
 
 /** `rank` counts the draft's kept characters; -1 is the start of the line. */
@@ -137,6 +138,8 @@ function startsOwnLine(index: TextIndex, { segments, fields }: Line, draft: Draf
   const [head] = segments;
   if (!head || draft.runs.length === 0 || lineId(fields) !== null) return false;
   if (Array.isArray(containersOf(fields).at(-1))) return false;
+  // A command writes the same whoever gives it, so that two restores make twins.
+  if (!isTyping(index)) return segments.every(({ isEmpty }) => isEmpty);
   const { clientID } = index.doc;
   const isOwn = segments.some(({ spans }) =>
     spans.some(({ hiddenBy }) => hiddenBy.length === 0 || hiddenBy.some(({ client }) => client === clientID)),

@@ -2,30 +2,29 @@
 
 import * as Y from 'yjs';
 import { sameValue } from '../../flatten.ts';
-import type { Formats, Run } from '../../runs.ts';
+import { type Formats, type Run, textOf } from '../../runs.ts';
 import { type CharId, keyOf, sameId, toRanges } from '../char-ids.ts';
 import { storedId } from '../legacy/overlay.ts';
+import { runsTogether } from '../merge/words.ts';
 import { type Char, charsOf, offsetOf, type Segment } from '../model.ts';
-import { findItem, indexInText, readSpans } from '../read/spans.ts';
+import { findItem, indexInText } from '../read/spans.ts';
 import type { TextIndex } from '../read/text-index.ts';
-import { unitsOf } from '../units.ts';
-import { noteContext } from './context.ts';
+import { isTyping, noteContext } from './context.ts';
 import { addOverlay, writableText } from './strands.ts';
 
 /** The character after which to insert, or the segment at whose start to insert. */
 export type InsertionPoint = Char | Segment;
 
-/** Gives the last character inserted. `isTyping` is `Touch.isLocal`. */
+/** Gives the last character inserted. For `isLocal`, see `Touch`. */
 export function insertRuns(
   index: TextIndex,
   point: InsertionPoint,
   runs: readonly Run[],
-  isTyping = false,
+  isLocal = false,
 ): CharId | null {
   if (runs.length === 0) return null;
-  const place =
-    'spans' in point ? (point.marker ?? unitsOf(index.strand(point.strand).spans.slice(0, 1))[0]) : point;
-  noteContext(index, point.strand, { chars: place ? [place] : [], isLocal: isTyping });
+  const place = 'spans' in point ? (point.marker ?? index.strand(point.strand).spans[0]) : point;
+  noteContext(index, point.strand, { chars: place ? [place] : [], isLocal });
   return insertAfter(index, point, runs);
 }
 
@@ -45,41 +44,55 @@ export function insertAfter(index: TextIndex, point: InsertionPoint, runs: reado
     sameId(first, next) &&
     others.length === 0 &&
     deletion.client === index.doc.clientID;
-  const skipped = replaces ? (/[\uD800-\uDBFF]/.test(next.text) ? 2 : 1) : 0;
-  let { text, at } = locate(index, segment, offset + skipped);
+  const [previous] = charsOf(segment.spans, offset - 1, offset);
+  const isOwn = previous?.client === index.doc.clientID;
+  const startsWord = !replaces && !isOwn && !runsTogether(previous?.text ?? '', textOf(runs));
+  let end = offset + (replaces ? (/[\uD800-\uDBFF]/.test(next.text) ? 2 : 1) : 0);
+  while (startsWord && isTyping(index) && charsOf(segment.spans, end, end + 1)[0]?.hiddenBy.length) end += 1;
+  let { text, at } = locate(index, segment, end);
+  // Among overlays, another one's text may be woven in before a tombstone.
   const isWoven = index.source(segment.strand).texts.length > 1;
   for (const run of runs) {
-    if (isWoven) insertExactly(text, at, run);
+    if (isWoven || isTyping(index)) insertRun(text, at, run, startsWord && !isWoven, isWoven);
     else text.insert(at, run.text, { ...run.formats });
     at += run.text.length;
   }
   return Y.createRelativePositionFromTypeIndex(text, at, -1).item as CharId;
 }
 
-/** Yjs inserts after the tombstones at an index. Among overlays, another one's text may be woven in before those. */
-function insertExactly(text: Y.Text, at: number, { text: words, formats }: Run): void {
+/**
+ * A typist writes in front of a tombstone of their own, and somebody else's new word goes behind it. So the letters that are
+ * still on their way stay with their word, where Yjs would order them by client id.
+ */
+function insertRun(text: Y.Text, at: number, run: Run, isBehind: boolean, isWoven: boolean): void {
   const doc = text.doc as Y.Doc;
-  doc.transact((transaction) => {
-    const previous = at > 0 ? Y.createRelativePositionFromTypeIndex(text, at, -1).item : null;
-    const left = previous && Y.getItemCleanEnd(transaction, doc.store, previous);
-    const right = left ? left.right : text._start;
+  const transaction = doc._transaction as Y.Transaction;
+  const previous = at > 0 ? Y.createRelativePositionFromTypeIndex(text, at, -1).item : null;
+  let left = previous && Y.getItemCleanEnd(transaction, doc.store, previous);
+  const right = (): Y.Item | null => (left ? left.right : text._start);
+  const insert = (content: Y.Item['content']): void => {
     const id = Y.createID(doc.clientID, Y.getState(doc.store, doc.clientID));
-    const item = new Y.Item(
-      id,
-      left,
-      previous,
-      right,
-      right?.id ?? null,
-      text,
-      null,
-      new Y.ContentString(words),
+    new Y.Item(id, left, left?.lastId ?? null, right(), right()?.id ?? null, text, null, content).integrate(
+      transaction,
+      0,
     );
-    item.integrate(transaction, 0);
-    text._searchMarker?.splice(0);
-    const inherited = readSpans(text, '', new Set()).find((span) => sameId(span, id))?.formats ?? {};
-    const cleared = Object.fromEntries(Object.keys(inherited).map((name) => [name, null]));
-    if (!sameValue(inherited, formats)) text.format(at, words.length, { ...cleared, ...formats });
-  });
+  };
+  while (isBehind && right()?.deleted) left = right();
+  const inherited: Record<string, unknown> = {};
+  for (let item = text._start, end = right(); item && item !== end; item = item.right)
+    if (!item.deleted && item.content instanceof Y.ContentFormat)
+      inherited[item.content.key] = item.content.value;
+  const changes = Object.keys({ ...inherited, ...run.formats }).filter(
+    (name) => !sameValue(inherited[name], run.formats[name]),
+  );
+  if (changes.length > 0 && !isWoven) {
+    text.insert(at, run.text, { ...run.formats });
+    return;
+  }
+  if (!right()?.deleted) insert(new Y.ContentDeleted(1));
+  insert(new Y.ContentString(run.text));
+  text._searchMarker?.splice(0);
+  for (const name of changes) text.format(at, run.text.length, { [name]: run.formats[name] ?? null });
 }
 
 /** Inserts a space in front of a word, in the word's own overlay: the word before it may still be growing. */

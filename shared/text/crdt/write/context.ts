@@ -2,14 +2,36 @@
 
 import * as Y from 'yjs';
 import { type CharId, indexInRanges, keyOf, toRanges } from '../char-ids.ts';
+import { recordedEpoch } from '../merge/epochs.ts';
 import { type Epoch, isVanished, toEpoch } from '../merge/history.ts';
-import { type Char, CONTEXT, type Context, isVisible, type Strand } from '../model.ts';
+import { type Char, type Clocks, CONTEXT, type Context, isVisible, type Strand } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
-import { unitsOf } from '../units.ts';
+import { unitsNear } from '../units.ts';
 import { nextId, writableText } from './strands.ts';
 
 /** Of a longer deletion, only what is left of the words at its ends is copied. */
 const MAX_COPIED = 64;
+
+/** From this many other writers on, a context lists only how it differs from an earlier one. */
+const MANY = 6;
+
+const TYPING = Symbol('typing');
+const offlineSince = new WeakMap<Y.Doc, CharId>();
+
+/** Says whether what is typed from now on is out of other people's sight. */
+export function setOffline(doc: Y.Doc, isOffline: boolean): void {
+  if (!isOffline) offlineSince.delete(doc);
+  else if (offlineSince.get(doc)?.client !== doc.clientID) offlineSince.set(doc, nextId({ doc }));
+}
+
+/** Marks a transaction as a person's own editing, as opposed to a command. */
+export function markAsTyping({ meta }: Y.Transaction): void {
+  meta.set(TYPING, true);
+}
+
+export function isTyping({ doc }: TextIndex): boolean {
+  return doc._transaction?.meta.has(TYPING) === true;
+}
 
 export interface Touch {
   /** The characters that the edit changes, or after which it inserts. */
@@ -19,16 +41,19 @@ export interface Touch {
   readonly isLocal?: boolean;
 }
 
-/** Writes nothing in a strand of one's own, or where the last context still holds. */
+/** Writes nothing where the last context still holds, or in a strand of one's own unless one has gone offline since. */
 export function noteContext(
   index: TextIndex,
   id: string,
   { chars = [], isDeletion, isLocal }: Touch = {},
 ): void {
   const strand = index.strand(id);
-  const { clientID, store } = index.doc;
+  const { clientID } = index.doc;
   const others = [...strand.clocks].filter(([client]) => client !== clientID);
-  if (others.length === 0 && !strand.legacy && strand.child.id.client === clientID) return;
+  const since = offlineSince.get(index.doc);
+  const isOwn = strand.child.id.client === clientID && strand.child.id.clock >= (since?.clock ?? 0);
+  if (isOwn && others.length + strand.contexts.length === 0 && !strand.legacy) return;
+  const isLive = isTyping(index) ? !since : null;
   const view = currentView(index, strand);
   const near = wordsAround(strand, chars);
   const deleted = new Set(isDeletion && chars.length > MAX_COPIED ? chars.map(keyOf) : []);
@@ -49,22 +74,45 @@ export function noteContext(
     : others.map(([client, clock]) => ({ client, clock }));
   const wasUndone = isLocal && strand.edits.some((edit) => edit.kind === 'undo' && !view.sees(edit));
   const holds =
-    view.context !== null &&
+    view.context?.isLive === isLive &&
     !wasUndone &&
     ops.every(view.sees) &&
     kept.every(view.has) &&
     !near.some((char) => isVanished(char) && view.has(char));
   if (holds) return;
   const text = writableText(index, id);
-  const seen = others.map(([client]) => [client, Y.getState(store, client)]);
-  text.setAttribute(CONTEXT + keyOf(nextId(index)), [seen, toCopies(kept)]);
+  const { seen, base } = seenIn(index.doc, strand, others);
+  text.setAttribute(CONTEXT + keyOf(nextId(index)), [seen, toCopies(kept), isLive, base]);
+}
+
+/** `others` has the last clock of each other writer. The base is the context of somebody whom no context has fully seen. */
+function seenIn(
+  { store }: Y.Doc,
+  { contexts, clocks }: Strand,
+  others: Clocks,
+): Pick<Context, 'seen' | 'base'> {
+  const known = new Map<number, number>();
+  for (const [client, clock] of others.length < MANY ? [] : contexts.flatMap(({ seen }) => seen))
+    known.set(client, Math.max(clock, known.get(client) ?? 0));
+  const base = contexts.findLast(({ client, clock }) => clock >= (known.get(client) ?? 0));
+  const view =
+    base &&
+    known.size > 0 &&
+    [...known.keys()].every((one) => clocks.has(one)) &&
+    recordedEpoch(base, contexts);
+  const seen = others.flatMap(([client, last]) => {
+    const state = Y.getState(store, client);
+    return view && view.seen(client) > last && view.seen(client) <= state ? [] : [[client, state] as const];
+  });
+  return { seen, base: base && seen.length < others.length ? base.key : null };
 }
 
 /** Copies characters that an undo brings back, in case somebody is purging them. What was seen stays as it is. */
 export function keepCopies(index: TextIndex, id: string, chars: readonly Char[]): void {
   const { context } = currentView(index, index.strand(id));
   const copies = [...(context?.copies ?? []), ...toCopies(chars)];
-  writableText(index, id).setAttribute(CONTEXT + keyOf(nextId(index)), [context?.seen ?? [], copies]);
+  const { seen = [], isLive = !offlineSince.has(index.doc), base = null } = context ?? {};
+  writableText(index, id).setAttribute(CONTEXT + keyOf(nextId(index)), [seen, copies, isLive, base]);
 }
 
 /** Whether nobody else can be building on these characters, as far as is known here. */
@@ -100,15 +148,14 @@ function currentView(index: TextIndex, { contexts }: Strand): Epoch {
     (last, one) => (last && last.clock > one.clock ? last : one),
     null,
   );
-  const seen = new Map(context?.seen);
-  return toEpoch(context ?? nextId(index), context, (client) => seen.get(client) ?? 0);
+  return context ? recordedEpoch(context, contexts) : toEpoch(nextId(index), null, () => 0);
 }
 
 /** The characters, hidden ones included, from the space before each of `ids` to the space after it. */
 function wordsAround({ spans }: Strand, ids: readonly CharId[]): Char[] {
   if (ids.length === 0) return [];
   const ranges = toRanges(ids);
-  const chars = unitsOf(spans);
+  const chars = unitsNear(spans, ranges);
   const isDigit = (char: Char | undefined): boolean => /\d/.test(char?.text ?? '');
   const isEnd = (at: number): boolean =>
     !chars[at] || (isSpace(chars[at]) && !(isDigit(chars[at - 1]) && isDigit(chars[at + 1])));

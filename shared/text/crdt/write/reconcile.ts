@@ -28,14 +28,15 @@ import type { TextIndex } from '../read/text-index.ts';
 import { noteAmendment, setLineFields } from './actions.ts';
 import { assignSegments, keptChars } from './assign-segments.ts';
 import { formatChars, insertRuns } from './chars.ts';
+import { isTyping } from './context.ts';
 import { restoreChars } from './deletions.ts';
 import { type Draft, rangesWhere } from './draft.ts';
 import { setFields, writeField, writeJoin } from './fields.ts';
 import { reorder, type Wanted } from './moves.ts';
 import { nameCells } from './name-cells.ts';
-import { writing } from './settle.ts';
 import { addStrand, nextId } from './strands.ts';
 import { type IsTypo, removeChars } from './typing.ts';
+import { writing } from './writing.ts';
 
 // biome-ignore lint/performance/noBarrelFile: a release offered it at this path
 export { replaceInLine } from './typing.ts';
@@ -106,8 +107,11 @@ function writeDrafts(index: TextIndex, drafts: readonly Draft[], isTypo: IsTypo,
     const [motion] = amended ? partsOf(amended) : [];
     if (motion) noteAmendment(index, motion, head?.fields, draft.fields);
     if (!head) {
-      const fields = { ...draft.fields, parent: item?.id ?? null, whole: intent === 'rewrite' || null };
-      heads[i] = addStrand(index, wanted.at(-1)?.segment ?? null, fields, draft.runs);
+      const whole = isTyping(index) ? false : intent === 'rewrite' || null;
+      const fields = { ...draft.fields, parent: item?.id ?? null, whole };
+      const isBegun = whole === false && textOf(draft.runs).length === 1;
+      heads[i] = addStrand(index, wanted.at(-1)?.segment ?? null, fields, isBegun ? [] : draft.runs);
+      if (isBegun) insertRuns(index, heads[i], draft.runs);
       wanted.push({ segment: heads[i], yields: true });
       continue;
     }

@@ -1,10 +1,9 @@
 // An edit changes only what it was meant to. Where a merge shows something other than what is stored, an edit could tip
 // that balance, and show what its writer never saw. So what it disturbs is written down as it was shown.
 
-import { textOf } from '../../runs.ts';
-import { keyOf, sameId, toRanges } from '../char-ids.ts';
+import { keyOf, sameId } from '../char-ids.ts';
 import { isVanished } from '../merge/history.ts';
-import { wordAcross } from '../merge/seams.ts';
+import { say } from '../merge/sequence.ts';
 import { virtual } from '../merge/versions.ts';
 import { wordsOf } from '../merge/words.ts';
 import {
@@ -16,7 +15,7 @@ import {
   type Line,
   LOST,
   type Overlap,
-  REJOINED,
+  offsetOf,
   type Segment,
   type Strand,
 } from '../model.ts';
@@ -35,15 +34,6 @@ export function settling<T>(index: TextIndex, strands: readonly Strand[], edit: 
   const result = edit();
   for (const strand of strands) if (index.strand(strand.id) !== strand) keepOverlaps(index, strand);
   keepTwins(index, before);
-  return result;
-}
-
-/** The same for an edit whose writer sees the resulting words, which are then theirs. */
-export function writing<T>(index: TextIndex, strands: readonly Strand[], edit: () => T): T {
-  const before = index.layout();
-  const result = settling(index, strands, edit);
-  closeSeams(index, before);
-  for (const strand of strands) keepEditedLines(index, strand);
   return result;
 }
 
@@ -74,12 +64,49 @@ export function settle(
       keepLine(index, segment);
 }
 
+/** Settles as shown. But where the edit has only joined up a split that was the rival, the other version is what remains. */
+function settleInPassing(index: TextIndex, strand: Strand, overlap: Overlap): void {
+  const now = new Set(unitsOf(index.strand(strand.id).spans.filter(isVisible)).map(keyOf));
+  const gone = overlap.shown.filter((char) => !now.has(keyOf(char)));
+  const left = say(overlap.chars.filter((char) => now.has(keyOf(char))));
+  if (
+    gone.length > 0 &&
+    gone.every(({ marker }) => marker) &&
+    overlap.versions.some(({ chars }) => say(chars) === left)
+  )
+    return;
+  settle(index, strand, overlap, overlap.shown);
+  const meta = index.doc._transaction?.meta;
+  meta?.set(index, [...(meta.get(index) ?? []), overlap]);
+}
+
+/** Only an act on disputed words discards their rivals. Where another edit had to settle them, the rivals follow as text. */
+export function keepVersions(index: TextIndex, before: Layout): void {
+  const settled: readonly Overlap[] = index.doc._transaction?.meta.get(index) ?? [];
+  index.doc._transaction?.meta.delete(index);
+  const spell = (text: string): string => ` ${wordsOf(text).join('  ')} `;
+  for (const { chars, shown, versions } of settled) {
+    const [was = '', is = ''] = [before, index.layout()].map(({ lines }) =>
+      lines.map(({ spans }) => say(spans)).join(' '),
+    );
+    const count = (text: string): number => spell(text).split(spell(say(shown))).length;
+    const isOnWords = count(is) < count(was) && is.replace(/\s/g, '') !== was.replace(/\s/g, '');
+    const rivals = versions.filter((one) =>
+      one.chars.some((char) => char.hiddenBy.length === 0 && char.text.trim() && !shown.includes(char)),
+    );
+    const last = chars.findLast(({ ghost, marker }) => !ghost && !marker);
+    if (!last || rivals.length === 0 || isOnWords) continue;
+    const words = rivals.map((one) => say(one.chars).replaceAll(LOST, '').replaceAll('\n', ' ').trim());
+    insertRuns(index, last, [{ text: ` ${words.join(' ')} `, formats: last.formats }]);
+  }
+}
+
 /** Stores the characters of `lines` that are only shown, so that they can be edited. Says whether there were any. */
-export function storeGhosts(index: TextIndex, lines: readonly Line[]): boolean {
+export function storeGhosts(index: TextIndex, lines: readonly Pick<Line, 'spans'>[]): boolean {
   const haunted = lines.filter(({ spans }) => spans.some(({ ghost }) => ghost));
   for (const { spans } of haunted) {
     for (const [i, span] of spans.entries()) {
-      const point = span.ghost === 'seam' && storedBefore(index, spans[i - 1] as Char);
+      const point = span.ghost === 'seam' && i > 0 && storedBefore(index, spans[i - 1] as Char);
       if (point) settling(index, [index.strand(point.strand)], () => insertRuns(index, point, [span]));
     }
   }
@@ -87,14 +114,18 @@ export function storeGhosts(index: TextIndex, lines: readonly Line[]): boolean {
     haunted.flatMap(({ spans }) => spans.flatMap(({ ghost, strand }) => (ghost ? strand : []))),
   )) {
     const strand = index.strand(id);
-    const overlaps = strand.overlaps.filter(({ shown }) => shown.some(({ ghost }) => ghost));
+    const isWanted = (char: Char): boolean =>
+      Boolean(char.ghost) && haunted.some(({ spans }) => offsetOf(spans, char) >= 0);
+    const overlaps = strand.overlaps.filter(({ shown }) => shown.some(isWanted));
     settling(
       index,
       [{ ...strand, overlaps: strand.overlaps.filter((one) => !overlaps.includes(one)) }],
       () => {
-        for (const overlap of overlaps) settle(index, strand, overlap, overlap.shown);
+        for (const overlap of overlaps) settleInPassing(index, strand, overlap);
         const now = index.strand(id);
-        const restored = charsOf(now.spans).filter((char) => char.ghost === 'erased' && isVisible(char));
+        const restored = charsOf(now.spans).filter(
+          (char) => char.ghost === 'erased' && isVisible(char) && !char.isDisputed,
+        );
         hideChars(index, restored);
         retype(index, now, restored);
       },
@@ -104,7 +135,7 @@ export function storeGhosts(index: TextIndex, lines: readonly Line[]): boolean {
 }
 
 /** The last character of a span, or the nearest stored one before it. */
-function storedBefore(index: TextIndex, span: Char): InsertionPoint {
+export function storedBefore(index: TextIndex, span: Char): InsertionPoint {
   const last = charsOf([span]).at(-1) as Char;
   return last.ghost ? pointBefore(index.strand(span.strand), last) : last;
 }
@@ -134,7 +165,7 @@ function pointBefore({ spans, segments }: Strand, ghost: Char): InsertionPoint {
 }
 
 /** `strand` is as it was before the edit. */
-function keepOverlaps(index: TextIndex, strand: Strand): void {
+export function keepOverlaps(index: TextIndex, strand: Strand): void {
   const isSame = (a: Overlap, b: Overlap): boolean =>
     a.versions.length === b.versions.length &&
     a.shown.length === b.shown.length &&
@@ -145,7 +176,7 @@ function keepOverlaps(index: TextIndex, strand: Strand): void {
     const now = index.strand(strand.id);
     const disturbed = open.filter((old) => !now.overlaps.some((one) => isSame(old, one)));
     open = open.filter((old) => !disturbed.includes(old));
-    for (const overlap of disturbed) settle(index, strand, overlap, overlap.shown);
+    for (const overlap of disturbed) settleInPassing(index, strand, overlap);
     if (disturbed.length > 0) continue;
     const added = now.overlaps.filter((one) => !open.some((old) => isSame(old, one)));
     if (added.length === 0) return;
@@ -166,21 +197,11 @@ function asWritten({ doc }: TextIndex, before: Strand, { chars }: Overlap): Char
 }
 
 /** Takes back the deletion of the line that a segment is shown in. */
-function keepLine(index: TextIndex, segment: Segment): void {
+export function keepLine(index: TextIndex, segment: Segment): void {
   const { lines, lineOf } = index.layout();
   const [head] = lines[lineOf.get(segment.id) ?? -1]?.segments ?? [];
   for (const one of new Set([head?.id === segment.id ? segment : head, segment]))
     if (one && isDeleted(one)) setFields(index, one, { state: 'line' });
-}
-
-/** Editing a line that somebody else deleted decides that it stays. `before` is its strand before the edit. */
-function keepEditedLines(index: TextIndex, before: Strand): void {
-  for (const old of before.segments.filter((segment) => isDeleted(segment) && !segment.isEmpty)) {
-    const now = index.strand(before.id).segments.find(({ id }) => id === old.id);
-    const shown = now?.spans.filter(isVisible) ?? [];
-    const isEdited = shown.length > 0 && textOf(shown) !== textOf(old.spans.filter(isVisible));
-    if (now && isEdited && !shown.some(({ isDisputed }) => isDisputed)) keepLine(index, now);
-  }
 }
 
 /** A line that was left out as a twin goes for good once the shown one differs, and no line is left out for an own edit. */
@@ -197,37 +218,5 @@ function keepTwins(index: TextIndex, before: Layout): void {
   for (const id of twins.keys()) {
     const segment = index.strand(id).segments[0];
     if (segment && !before.twins.has(id)) setFields(index, segment, { whole: false });
-  }
-}
-
-/** Two whole words that meet at a seam are noted as one. Otherwise the end is typed anew, so that one strand holds the word. */
-function closeSeams(index: TextIndex, before: Layout): void {
-  const seamsIn = ({ lines }: Layout): (readonly [Line, Char])[] =>
-    lines.flatMap((line) =>
-      line.segments.length > 1
-        ? line.spans.filter(({ ghost }) => ghost === 'seam').map((seam) => [line, seam] as const)
-        : [],
-    );
-  const old = new Set(seamsIn(before).map(([, seam]) => keyOf(seam)));
-  for (let pass = 0; pass < 2 * index.layout().lineOf.size; pass += 1) {
-    const [line, seam] = seamsIn(index.layout()).find(([, one]) => !old.has(keyOf(one))) ?? [];
-    if (!line || !seam) return;
-    const left = line.spans.slice(0, line.spans.indexOf(seam));
-    const next = line.spans[left.length + 1] as Char;
-    const segment = line.segments.find(({ spans }) => spans.includes(next)) as Segment;
-    const [start, word] = wordAcross(left, segment.spans.filter(isVisible));
-    const wasWord = (part: readonly Char[]): boolean =>
-      line.segments.some(({ id }) =>
-        wordsOf(textOf(before.lines[before.lineOf.get(id) ?? -1]?.spans ?? [])).includes(textOf(part)),
-      );
-    if (segment.fields.seam !== REJOINED && wasWord(start) && wasWord(word)) {
-      setFields(index, segment, { seam: toRanges([...start, ...word]) });
-      continue;
-    }
-    const point = storedBefore(index, left.at(-1) as Char);
-    const strands = [...new Set([point, ...word].map(({ strand }) => strand))].map((id) => index.strand(id));
-    hideChars(index, word, 'cut');
-    insertRuns(index, point, spansOf(word));
-    for (const strand of strands) keepOverlaps(index, strand);
   }
 }

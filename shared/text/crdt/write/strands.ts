@@ -9,7 +9,7 @@ import type { Segment } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
 
 /** The id that this client's next write will get. */
-export function nextId({ doc }: TextIndex): CharId {
+export function nextId({ doc }: Pick<TextIndex, 'doc'>): CharId {
   return { client: doc.clientID, clock: Y.getState(doc.store, doc.clientID) };
 }
 

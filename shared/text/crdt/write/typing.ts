@@ -1,7 +1,7 @@
 // The quick way for typing: replaces a stretch of one line.
 
 import { type Run, textOf } from '../../runs.ts';
-import { type CharId, sameId } from '../char-ids.ts';
+import { type CharId, sameId, toRanges } from '../char-ids.ts';
 import { isSeparator } from '../merge/words.ts';
 import {
   type Char,
@@ -17,14 +17,14 @@ import {
 import type { TextIndex } from '../read/text-index.ts';
 import { eraseChars, type InsertionPoint, insertAfter, insertRuns } from './chars.ts';
 import { arePrivate } from './context.ts';
-import { hideChars } from './deletions.ts';
-import { storeGhosts, writing } from './settle.ts';
+import { hideChars, writeDeletion } from './deletions.ts';
+import { writing } from './writing.ts';
 
 /** Whether removed characters are a slip of the finger, which is erased at once instead of being hidden. */
 export type IsTypo = (chars: readonly Char[]) => boolean;
 
 export interface Typed {
-  /** The last character that was inserted. */
+  /** The character that the caret is now behind. */
   readonly last: CharId | null;
   /** The line may now read differently from what the editor shows. */
   readonly isMerged: boolean;
@@ -60,13 +60,9 @@ export function replaceInLine(
     (id) => index.find(id) ?? [],
   );
   const overlaps = strands.flatMap((strand) => strand.overlaps);
-  const interrupted = from === to && typed && typeOn(index, overlaps, typed, runs);
-  if (interrupted) {
-    // What began alike may have become two words.
-    const { lines, lineOf } = index.layout();
-    storeGhosts(index, lines.slice(lineOf.get(line.segments[0]?.id ?? '')).slice(0, 1));
-    return { last: interrupted, isMerged: true };
-  }
+  const interrupted =
+    to - from === Number(runs.length === 0) && typed && typeOn(index, overlaps, typed, runs);
+  if (interrupted) return interrupted;
   const last = writing(index, strands, () => {
     removeChars(index, charsOf(line.spans, from, to).filter(exists), isTypo);
     const isBeyond = from === to && isSeparator(textOf(runs).charAt(0));
@@ -78,8 +74,10 @@ export function replaceInLine(
     );
   });
   return {
-    last,
-    isMerged: overlaps.length > 0 || line.segments.some((one) => isDeleted(one) || one.conflicts.length > 0),
+    last: last ?? previous ?? null,
+    isMerged:
+      overlaps.length + index.originals().length > 0 ||
+      line.segments.some((one) => isDeleted(one) || one.conflicts.length > 0),
   };
 }
 
@@ -90,7 +88,7 @@ export function removeChars(index: TextIndex, chars: readonly Char[], isTypo: Is
 }
 
 /**
- * A merge arrived in the middle of a word. The rest of the word belongs to the typist's own version, and settles nothing.
+ * A merge arrived in the middle of a word. The next keys, Backspace too, go to the typist's own version, and settle nothing.
  * But where two people only added letters to one word, they are typing side by side, and all of their letters stay.
  */
 function typeOn(
@@ -98,18 +96,28 @@ function typeOn(
   overlaps: readonly Overlap[],
   last: CharId,
   runs: readonly Run[],
-): CharId | null {
+): Typed | null {
+  const { clientID } = index.doc;
   const overlap = overlaps.find(({ chars }) => chars.some((char) => sameId(char, last)));
   const point = overlap?.chars.find((char) => sameId(char, last));
-  if (!overlap || !point || point.ghost || point.client !== index.doc.clientID) return null;
+  if (!overlap || !point || point.ghost) return null;
+  const own = overlap.versions.find(({ client }) => client === clientID)?.chars ?? [];
+  if (point.client !== clientID && !own.includes(point)) return null;
   // The typist has taken it out since, as by restoring a version.
-  if (point.hiddenBy.some(({ client }) => client === point.client)) return null;
-  const isNextWord = isSeparator(point.text) !== isSeparator(textOf(runs).charAt(0));
-  if (isNextWord && overlap.shown.includes(point)) return null;
+  if (point.hiddenBy.some(({ client }) => client === clientID)) return null;
+  if (runs.length === 0) {
+    if (!own.includes(point) || /[\uDC00-\uDFFF]/.test(point.text)) return null;
+    writeDeletion(index, point.strand, toRanges([point]), 'delete');
+    return {
+      last: own.slice(0, own.indexOf(point)).findLast(({ ghost, marker }) => !ghost && !marker) ?? null,
+      isMerged: true,
+    };
+  }
   const isRace =
-    overlap.versions.length > 0 &&
-    overlap.chars.every(({ edits, ghost, text }) => !edits && !ghost && !/\d/.test(text));
-  return isRace ? insertRuns(index, point, runs) : insertAfter(index, point, runs);
+    !isSeparator(textOf(runs)) &&
+    overlap.versions[1]?.chars.some((char) => overlap.shown.includes(char)) &&
+    overlap.chars.every(({ edits, ghost, text }) => !edits && !ghost && /[^\d\s]/.test(text));
+  return { last: (isRace ? insertRuns : insertAfter)(index, point, runs), isMerged: true };
 }
 
 /** What is typed after a merged word comes after all of its versions. */

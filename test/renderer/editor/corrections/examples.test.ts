@@ -91,7 +91,7 @@ describe.each([
 ] as const)('D69: schema %i, clients %i and %i', (schema, one, other) => {
   function two(...lines: string[]) {
     const start = startWith(lines, schema);
-    return [new Peer(start, one), new Peer(start, other)] as const;
+    return [new Peer(start, one).offline(), new Peer(start, other).offline()] as const;
   }
 
   function meet(a: Peer, b: Peer) {
@@ -194,11 +194,42 @@ describe.each([
     },
   );
 
-  test('the same new line counts once', () => {
+  test('the same new line, typed twice, is shown twice', () => {
     const [a, b] = two('Start');
     for (const peer of [a, b]) peer.after('Start').press('Enter').type('Pay 300');
-    expect(meet(a, b)).toEqual(['Start', 'Pay 300']);
+    expect(meet(a, b)).toEqual(['Start', 'Pay 300', 'Pay 300']);
   });
+
+  test('the same new phrase, typed twice, is shown twice', () => {
+    const [a, b] = two('Done.');
+    for (const peer of [a, b]) add('Done.', ' We pay now')(peer);
+    expect(meet(a, b)).toEqual(['Done. We pay now We pay now']);
+  });
+
+  test.each([0, 1])('joining up a stray Enter keeps what the other typed there (person %i)', (who) => {
+    const [a, b] = two('The plan was approve');
+    add('approve', 'd by all members')(a);
+    b.after('approv').press('Enter');
+    meet(a, b);
+    (who ? b : a.selectRange(a.find('approv') + 8)).press('Backspace');
+    expect(meet(a, b)).toEqual(['The plan was approved by all members']);
+  });
+
+  test.each([['One', 'Two lines', 'Three'], ['- One', '  - Two', '@ call Sam', '! Pay 4000'], ['! Only']])(
+    'a text that was deleted whole, and that both restore, is there once: %s',
+    (...lines) => {
+      for (const isPurged of [false, true]) {
+        const [a, b] = two(...lines);
+        const version = new Peer(a.saved, 3).doc;
+        a.editor.commands.selectAll();
+        a.press('Backspace');
+        if (isPurged) purgeDeletedText(a.doc);
+        expect(meet(a, b)).toEqual(['']);
+        for (const { doc } of [a, b]) restoreVersion(doc, version, () => 'new');
+        expect(meet(a, b)).toEqual(lines);
+      }
+    },
+  );
 
   test('sentences added at one place both stay', () => {
     const [a, b] = two('Done. ');

@@ -11,7 +11,7 @@ export function gather(meeting: Meeting, lines: readonly string[], size: number)
   const start = startWith(lines, seed % 5 === 0 ? 1 : 2);
   let clients = 0;
   const newClient = () => 10_000 + (seed % 2 ? ++clients : --clients);
-  const peers = Array.from({ length: size }, () => new Peer(start, newClient()));
+  const peers = Array.from({ length: size }, () => new Peer(start, newClient()).offline());
   // Viewers hear from anybody at any time, and so get combinations that no editor has.
   const viewers = Array.from({ length: 3 }, (_, i) => new Peer(start, 1 + i));
   const any = <T>(list: readonly T[]) => list[pick(list.length)] as T;

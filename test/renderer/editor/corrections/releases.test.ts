@@ -4,8 +4,11 @@
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
 import { editAction } from '../../../../shared/doc/commands/actions.ts';
+import { readRecord } from '../../../../shared/doc/record.ts';
 import { restoreVersion } from '../../../../shared/doc/restore-version.ts';
-import { upgrade } from '../../../../shared/doc/upgrade.ts';
+import { checkVersion, upgrade } from '../../../../shared/doc/upgrade.ts';
+import { latestPublished } from '../../../../shared/publish/published.ts';
+import approved from '../../../fixtures/released-881e2861/approved-merges.json' with { type: 'json' };
 import recorded from '../../../fixtures/released-c126677e/offline-edits.json' with { type: 'json' };
 import { fromOutline } from '../../../shared/text/outline.ts';
 import { Peer, startWith, sync, writeAsOldApp } from '../merge/peer.ts';
@@ -118,3 +121,17 @@ describe.each([
     expect(merged(here, old(other, line)).offered.sort()).toEqual(['1,800', figure].sort());
   });
 });
+
+test.each(approved)(
+  'D69: minutes that 881e2861 merged and approved read as they did: $name',
+  ({ item, update, shown, offered }) => {
+    const peer = new Peer({ item: item as never, update: Buffer.from(update, 'base64') }, 15);
+    const version = () => latestPublished(readRecord(peer.doc))?.approved;
+    const publication = version()?.publication;
+    upgrade(peer.doc);
+    expect(checkVersion(peer.doc, 3), 'to that release').toBe('newer');
+    expect([peer.marked, peer.offered, version()?.isAmended]).toEqual([shown, offered, false]);
+    peer.selectRange(1).type('Not ');
+    expect(version()).toMatchObject({ isAmended: true, publication });
+  },
+);

@@ -110,7 +110,7 @@ test('D69: every word shown is one that somebody left standing', LIMITS, () =>
         const who = pick(peers.length);
         if (pick(20) === 0) {
           peers[who]?.close();
-          peers[who] = new Peer((peers[who] as Peer).saved, newClient());
+          peers[who] = new Peer((peers[who] as Peer).saved, newClient()).offline();
         }
         const peer = peers[who] as Peer;
         const word = wordsOf(peer)[place + Number(pick(3) === 0)] ?? wordsOf(peer)[0];

@@ -15,17 +15,21 @@ export interface Meeting {
 export const MERGES = Number(process.env.QUORUM_MERGES ?? 400);
 export const LIMITS = { timeout: 60_000 + MERGES * 200 };
 
-/** Plays meetings until there were enough merges, and reports the shortest ones that threw. */
-export async function playMeetings(play: (meeting: Meeting) => Promise<void>, rare: readonly number[] = []) {
+/** Plays meetings until there were enough merges, and reports the shortest ones that threw. `scale` lengthens the default run. */
+export async function playMeetings(
+  play: (meeting: Meeting) => Promise<void>,
+  rare: readonly number[] = [],
+  scale = 1,
+) {
   const faults: string[] = [];
   const first = Number(process.env.QUORUM_SEED ?? 1);
   let [merges, count] = [0, 0];
-  for (; merges < MERGES || count < rare.length; count += 1) {
+  for (; merges < (process.env.QUORUM_MERGES ? MERGES : MERGES * scale) || count < rare.length; count += 1) {
     const seed = rare[count] ?? first + count - rare.length;
     const meeting: Meeting = { seed, pick: picker(seed), log: [], merges: 0 };
     await play(meeting).catch((error) => {
       const where = error.name === 'AssertionError' ? error.message : error.stack.slice(0, 700);
-      faults.push([`Seed ${seed}: ${where}`, ...meeting.log].join('\n'));
+      faults.push([`Seed ${seed}: ${where}`, ...meeting.log.slice(-60)].join('\n'));
     });
     closeAll();
     merges += Math.max(1, meeting.merges);

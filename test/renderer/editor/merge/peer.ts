@@ -10,6 +10,7 @@ import { createUpdateValidator } from '../../../../renderer/sync/validation/upda
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { itemText, writeRichText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
+import { setOffline } from '../../../../shared/text/crdt/write/context.ts';
 import type { RichDoc } from '../../../../shared/text/rich-text.ts';
 import { createScene, present } from '../../../shared/doc/peers.ts';
 import { fromOutline, toOutline } from '../../../shared/text/outline.ts';
@@ -93,6 +94,12 @@ export class Peer {
 
   get saved(): Start {
     return { item: this.item, update: Y.encodeStateAsUpdate(this.doc) };
+  }
+
+  /** From now on the app knows that nobody sees what is typed. */
+  offline() {
+    setOffline(this.doc, true);
+    return this;
   }
 
   close() {

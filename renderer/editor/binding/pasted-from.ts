@@ -1,0 +1,74 @@
+// Notes where words came from that were cut from one text and pasted into another.
+
+import {
+  type CharId,
+  idInRanges,
+  indexInRanges,
+  keyOf,
+  toRanges,
+} from '../../../shared/text/crdt/char-ids.ts';
+import { type Char, charsOf, PASTE, type SharedText } from '../../../shared/text/crdt/model.ts';
+import { indexOf, type TextIndex } from '../../../shared/text/crdt/read/text-index.ts';
+import type { Removed } from '../../../shared/text/crdt/write/match.ts';
+import { nextId, writableText } from '../../../shared/text/crdt/write/strands.ts';
+import { textOf } from '../../../shared/text/runs.ts';
+
+/** `since` is the first id of the paste. Spaces are left out, because the clipboard may drop them. */
+export function notePaste(
+  index: TextIndex,
+  since: CharId,
+  source: SharedText,
+  cut: readonly Removed[],
+): void {
+  const hasInk = ({ text }: Char): boolean => text.trim() !== '';
+  const spans = index
+    .layout()
+    .lines.flatMap((line) => line.spans.filter(({ client }) => client === since.client));
+  const pasted = charsOf(spans).filter((char) => char.clock >= since.clock && hasInk(char));
+  const said = textOf(pasted);
+  const records = new Map<string, { into: string; place: unknown[]; from: CharId[]; to: CharId[] }>();
+  let next = 0;
+  for (const chars of cut.map((piece) => piece.chars.filter(hasInk))) {
+    const at = said.indexOf(textOf(chars), next);
+    if (at < 0) continue;
+    next = at + chars.length;
+    for (const [i, char] of chars.entries()) {
+      const copy = pasted[at + i] as Char;
+      for (const { text, strand, id } of originsOf(source, char)) {
+        const record = records.get(`${copy.strand} ${strand}`) ?? {
+          into: copy.strand,
+          place: [text.client, text.clock, strand],
+          from: [],
+          to: [],
+        };
+        records.set(`${copy.strand} ${strand}`, record);
+        append(record, id, copy);
+      }
+    }
+  }
+  for (const { into, place, from, to } of records.values())
+    writableText(index, into).setAttribute(PASTE + keyOf(nextId(index)), [
+      ...place,
+      toRanges(from),
+      toRanges(to),
+    ]);
+}
+
+/** Takes in a space that both have, so that a line is one range. */
+function append({ from, to }: { from: CharId[]; to: CharId[] }, id: CharId, copy: CharId): void {
+  const skipsOne = (last: CharId | undefined, { client, clock }: CharId): boolean =>
+    last?.client === client && last.clock + 2 === clock;
+  for (const back of skipsOne(from.at(-1), id) && skipsOne(to.at(-1), copy) ? [1, 0] : [0]) {
+    from.push({ client: id.client, clock: id.clock - back });
+    to.push({ client: copy.client, clock: copy.clock - back });
+  }
+}
+
+/** The character itself, and what it is a copy of in turn. */
+function originsOf(source: SharedText, char: Char): { text: CharId; strand: string; id: CharId }[] {
+  const earlier = (indexOf(source).find(char.strand)?.pastes ?? []).flatMap(({ text, strand, from, to }) => {
+    const id = idInRanges(from, indexInRanges(to, char));
+    return id ? { text, strand, id } : [];
+  });
+  return source._item ? [{ text: source._item.id, strand: char.strand, id: char }, ...earlier] : [];
+}

@@ -1,0 +1,52 @@
+// Words that are cut into another text are copied. Where somebody edited the original meanwhile, the copy is disputed too.
+
+import * as Y from 'yjs';
+import { textOf } from '../../runs.ts';
+import { idInRanges, indexInRanges, keyOf } from '../char-ids.ts';
+import {
+  type Char,
+  charsOf,
+  type Layout,
+  type Overlap,
+  type Paste,
+  type SharedText,
+  type Strand,
+} from '../model.ts';
+import { findItem } from './spans.ts';
+
+export interface Original {
+  readonly paste: Paste;
+  readonly text: SharedText;
+  readonly overlap: Overlap;
+}
+
+export function findOriginals(
+  doc: Y.Doc,
+  paste: Paste,
+  indexOf: (text: SharedText) => { find(id: string): Strand | null },
+): Original[] {
+  const content = findItem(doc, paste.text)?.content;
+  const text: unknown = content instanceof Y.ContentType && content.type;
+  if (!(text instanceof Y.XmlFragment)) return [];
+  const overlaps = indexOf(text).find(paste.strand)?.overlaps ?? [];
+  return overlaps.flatMap((overlap) => (overlap.versions.length > 0 ? { paste, text, overlap } : []));
+}
+
+export function markCopies(layout: Layout, originals: readonly Original[]): Layout {
+  const lines = layout.lines.slice();
+  for (const { paste, text, overlap } of originals) {
+    const ids = new Set(
+      overlap.chars.flatMap((char) => idInRanges(paste.to, indexInRanges(paste.from, char)) ?? []).map(keyOf),
+    );
+    const isCopy = (char: Char): boolean => ids.has(keyOf(char));
+    for (const [i, line] of lines.entries()) {
+      const all = line.spans.some(({ client }) => client === paste.to[0]?.[0]) ? charsOf(line.spans) : [];
+      const [from, to] = [all.findIndex(isCopy), all.findLastIndex(isCopy) + 1];
+      const chars = all.slice(from, to);
+      if (from < 0 || overlap.versions.some((one) => textOf(one.chars).trim() === textOf(chars).trim()))
+        continue;
+      lines[i] = { ...line, copies: [...(line.copies ?? []), { text, overlap, chars }] };
+    }
+  }
+  return originals.length > 0 ? { ...layout, lines } : layout;
+}
