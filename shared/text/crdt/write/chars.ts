@@ -6,7 +6,7 @@ import { type Formats, type Run, textOf } from '../../runs.ts';
 import { type CharId, keyOf, sameId, toRanges } from '../char-ids.ts';
 import { storedId } from '../legacy/overlay.ts';
 import { runsTogether } from '../merge/words.ts';
-import { type Char, charsOf, offsetOf, type Segment } from '../model.ts';
+import { type Char, charsOf, isVisible, offsetOf, type Segment } from '../model.ts';
 import { findItem, indexInText } from '../read/spans.ts';
 import type { TextIndex } from '../read/text-index.ts';
 import { isTyping, noteContext } from './context.ts';
@@ -45,11 +45,21 @@ export function insertAfter(index: TextIndex, point: InsertionPoint, runs: reado
     others.length === 0 &&
     deletion.client === index.doc.clientID;
   const [previous] = charsOf(segment.spans, offset - 1, offset);
-  const isOwn = previous?.client === index.doc.clientID;
-  const startsWord = !replaces && !isOwn && !runsTogether(previous?.text ?? '', textOf(runs));
-  let end = offset + (replaces ? (/[\uD800-\uDBFF]/.test(next.text) ? 2 : 1) : 0);
-  while (startsWord && isTyping(index) && charsOf(segment.spans, end, end + 1)[0]?.hiddenBy.length) end += 1;
-  let { text, at } = locate(index, segment, end);
+  const rest = deletion
+    ? segment.spans.slice(segment.spans.findIndex((span) => sameId(span, next as Char)))
+    : [];
+  const hidden = rest.slice(0, rest.some(isVisible) ? rest.findIndex(isVisible) : undefined);
+  const isOwn = [previous, ...hidden.flatMap(({ hiddenBy }) => hiddenBy)].some(
+    (op) => op?.client === index.doc.clientID,
+  );
+  // A new word goes behind all that somebody else is typing or retyping there.
+  const startsWord =
+    isTyping(index) &&
+    !isOwn &&
+    !previous?.hiddenBy.length &&
+    !runsTogether(previous?.text ?? '', textOf(runs));
+  const inside = replaces ? (/[\uD800-\uDBFF]/.test(next.text) ? 2 : 1) : 0;
+  let { text, at } = locate(index, segment, offset + (startsWord ? textOf(hidden).length : inside));
   // Among overlays, another one's text may be woven in before a tombstone.
   const isWoven = index.source(segment.strand).texts.length > 1;
   for (const run of runs) {

@@ -60,11 +60,12 @@ test('D69: a word takes one correction, the same one once, and rivals are disput
       const fixed = fixer.outline;
       expect(meet().marked).toEqual(fixed);
     }
-  }),
+  }, RARE.corrections),
 );
 
 /** Meetings of long runs that reach cases which the first seeds do not. */
 const RARE = {
+  corrections: [5054, 5108, 5162],
   words: [284, 381, 420, 620, 636],
   bullets: [281],
   actions: [42, 114, 441, 476, 487, 499, 967, 988, 1048, 1049, 1453],
