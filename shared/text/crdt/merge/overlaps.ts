@@ -25,7 +25,12 @@ const MAX_DEPTH = 2;
 export function merge(sequence: Sequence, range: Range): Placed[] {
   const placed = mergeParts(sequence, range);
   // The same fix can be made by different edits, such as deleting either of two equal words.
-  const all = candidatesOf(sequence, range, headsOf(sequence, range));
+  const heads = headsOf(sequence, range);
+  const views = heads.map(({ view }) => view);
+  // Reading back whole passages is slow, and people who type live seldom have the same one.
+  if (areLive(views) && new Set(views.map((view) => say(sumOf(sequence, range, view)))).size > 1)
+    return placed;
+  const all = candidatesOf(sequence, range, heads);
   const [first] = all;
   if (!first || all.some(({ text }) => text !== first.text) || !mayBeRivals(sequence, range, all))
     return placed;

@@ -62,5 +62,6 @@ export function beside({ history, chars }: Sequence, at: number, step: 1 | -1, v
 }
 
 export function splitsWord(sequence: Sequence, at: number, view: View): boolean {
-  return isInWord(beside(sequence, at, -1, view), beside(sequence, at, 1, view));
+  const left = beside(sequence, at, -1, view);
+  return !/\D\s$/.test(left) && isInWord(left, beside(sequence, at, 1, view));
 }
