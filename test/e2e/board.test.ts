@@ -182,9 +182,9 @@ test('afterwards: members comment offline while version 1 is published', async (
   await openView(ada, 'Actions');
   await button(ada, /^Decisions/).click();
   await ada.getByRole('row', { name: /^M1/ }).getByText(VAN).waitFor();
-  expect(await ada.getByRole('row', { name: /^M\d/ }).allTextContents()).toEqual([
-    expect.stringContaining('Lease a van'),
-  ]);
+  await expect
+    .poll(() => ada.getByRole('row', { name: /^M\d/ }).allTextContents())
+    .toEqual([expect.stringContaining('Lease a van')]);
 }, 90_000);
 
 test('week 2: the minutes are corrected and approved, and version 1 exports as it did', async () => {

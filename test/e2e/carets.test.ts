@@ -205,7 +205,7 @@ describe('another person’s caret', () => {
       before,
     );
     // By chance some bytes may be positions of this very text; most are not.
-    expect(await page.locator('main [data-user^="evil"]').count()).toBeLessThan(20);
+    await expect.poll(() => page.locator('main [data-user^="evil"]').count()).toBeLessThan(20);
   });
 
   test('shows its name in the margin for a while, and while pointed at', async () => {
@@ -228,7 +228,7 @@ describe('another person’s caret', () => {
     await page.mouse.down();
     await page.mouse.up();
     await type('X');
-    expect(await mara().textContent()).toBe('oneX two');
+    await expect.poll(() => mara().textContent()).toBe('oneX two');
   });
 
   test('what is selected has a tint, and nothing in the text is wrapped', async () => {
@@ -239,7 +239,7 @@ describe('another person’s caret', () => {
       [...CSS.highlights.values()].flatMap((highlight) => [...highlight].map((range) => String(range))),
     );
     expect(tinted).toEqual(['two']);
-    expect(await mara().innerHTML()).toBe(html);
+    await expect.poll(() => mara().innerHTML()).toBe(html);
   });
 });
 
@@ -275,7 +275,7 @@ test('nine carets are drawn once a frame, in little of it', async () => {
   // In each frame the carets, the kept line, and what the editor itself asks for.
   expect(work.length).toBeLessThanOrEqual(frames * 4);
   expect(work[Math.floor(work.length / 2)]).toBeLessThan(4);
-  expect(await page.locator('main [data-user]').count()).toBe(18);
+  await expect.poll(() => page.locator('main [data-user]').count()).toBe(18);
 });
 
 describe('a caret that is wanted', () => {
@@ -296,7 +296,7 @@ describe('a caret that is wanted', () => {
           .then((box) => box?.y),
       )
       .toBeLessThan(690);
-    expect(await mara().evaluate((element) => element === document.activeElement)).toBe(true);
+    await expect.poll(() => mara().evaluate((element) => element === document.activeElement)).toBe(true);
   });
 });
 
@@ -386,7 +386,7 @@ describe('a composition', () => {
     await put('Ben', 0, 1);
     await client.send('Input.insertText', { text: '本' });
     await settled();
-    expect(await mara().textContent()).toBe('日本more');
+    await expect.poll(() => mara().textContent()).toBe('日本more');
     expect(await around('Tomo')).toBe('mo|re');
   });
 
@@ -408,7 +408,7 @@ describe('a composition', () => {
     await settled();
     const words = await mara().locator('p').allTextContents();
     expect(words).toEqual(line === 0 ? ['Xfirst', 'second 本'] : ['first', 'Xsecond 本']);
-    expect(await ruya().locator('p').allTextContents()).toEqual(words);
+    await expect.poll(() => ruya().locator('p').allTextContents()).toEqual(words);
   });
 });
 
@@ -425,12 +425,12 @@ test('undo takes back one’s own words out of the middle of what others wrote m
   await type('mine too');
   await press('ControlOrMeta+z');
   await press('ControlOrMeta+z');
-  expect(await mara().textContent()).toBe('start theirs ');
-  expect(await ruya().textContent()).toBe('start theirs ');
+  await expect.poll(() => mara().textContent()).toBe('start theirs ');
+  await expect.poll(() => ruya().textContent()).toBe('start theirs ');
   await press('ControlOrMeta+Shift+z');
   await press('ControlOrMeta+Shift+z');
-  expect(await ruya().textContent()).toBe('start mine theirs mine too');
+  await expect.poll(() => ruya().textContent()).toBe('start mine theirs mine too');
   await ruya().click();
   await press('ControlOrMeta+z');
-  expect(await mara().textContent()).toBe('start mine mine too');
+  await expect.poll(() => mara().textContent()).toBe('start mine mine too');
 });

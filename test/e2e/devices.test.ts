@@ -54,7 +54,7 @@ test('a member adds a phone, becomes the owner, and shuts the phone out', async 
   await press(phone, 'Share');
   await phone.getByRole('button', { name: /Role of/ }).scrollIntoViewIfNeeded();
   await press(phone, 'Leave…');
-  expect(await phone.getByRole('button', { name: 'Leave', exact: true }).isDisabled()).toBe(true);
+  await expect.poll(() => phone.getByRole('button', { name: 'Leave', exact: true }).isDisabled()).toBe(true);
   await press(phone, 'Cancel');
   await phone.keyboard.press('Escape');
 
@@ -64,7 +64,7 @@ test('a member adds a phone, becomes the owner, and shuts the phone out', async 
   await phone.getByText('This device was reported lost').first().waitFor();
   await ben.getByText('A lost device or an old code can still open').waitFor({ state: 'detached' });
   await press(ben, 'Show the code');
-  expect(await ben.getByRole('textbox', { name: 'Recovery code' }).inputValue()).toMatch(/^q1\./);
+  await expect.poll(() => ben.getByRole('textbox', { name: 'Recovery code' }).inputValue()).toMatch(/^q1\./);
   await ben.goto(meeting);
   await appendToMinutes(ben, ' and the new owner');
   await ana.keyboard.press('Escape');

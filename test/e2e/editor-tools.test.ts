@@ -78,17 +78,13 @@ describe('moving lines', () => {
       window.pair.join();
     });
     const moved = ['[- theirs two long enough to stay where it is mine', '[- below', ']', '- one', ']'];
-    expect(await outline()).toEqual(moved);
+    await expect.poll(outline).toEqual(moved);
     await press('ControlOrMeta+z', 'ControlOrMeta+z');
-    expect(await outline()).toEqual([
-      '[- one',
-      '- theirs two long enough to stay where it is',
-      '[- below',
-      ']',
-      ']',
-    ]);
+    await expect
+      .poll(outline)
+      .toEqual(['[- one', '- theirs two long enough to stay where it is', '[- below', ']', ']']);
     await press('ControlOrMeta+Shift+z', 'ControlOrMeta+Shift+z');
-    expect(await outline()).toEqual(moved);
+    await expect.poll(outline).toEqual(moved);
   });
 
   test('Tab and Shift Tab take all selected lines', async () => {
@@ -100,9 +96,9 @@ describe('moving lines', () => {
     await press('Shift+ArrowUp');
     await settled();
     await press('Tab');
-    expect(await outline()).toEqual(['[- one', '[- two', '- three', ']', ']']);
+    await expect.poll(outline).toEqual(['[- one', '[- two', '- three', ']', ']']);
     await press('Shift+Tab');
-    expect(await outline()).toEqual(['[- one', '- two', '- three', ']']);
+    await expect.poll(outline).toEqual(['[- one', '- two', '- three', ']']);
   });
 
   test('the handle drags a line, and has a menu for it', async () => {
@@ -120,17 +116,17 @@ describe('moving lines', () => {
     await page.mouse.move(grip.x + 8, first.y + 4, { steps: 4 });
     await settled();
     await page.mouse.up();
-    expect(await outline()).toEqual(['third', 'first', 'second']);
+    await expect.poll(outline).toEqual(['third', 'first', 'second']);
     await mara().getByText('first').hover();
     await settled();
     await handle.click();
     await page.getByRole('menuitem', { name: 'Decision' }).click();
-    expect(await outline()).toEqual(['third', '<decision>first</decision>', 'second']);
+    await expect.poll(outline).toEqual(['third', '<decision>first</decision>', 'second']);
     await handle.click();
     await page.getByRole('menuitem', { name: 'Delete' }).click();
-    expect(await outline()).toEqual(['third', 'second']);
+    await expect.poll(outline).toEqual(['third', 'second']);
     await press('ControlOrMeta+z');
-    expect(await outline()).toEqual(['third', '<decision>first</decision>', 'second']);
+    await expect.poll(outline).toEqual(['third', '<decision>first</decision>', 'second']);
   });
 });
 
@@ -144,10 +140,9 @@ describe('suggestions', () => {
     await offer('a decision').waitFor();
     await type('Rüya to book');
     await press('Alt+Enter');
-    expect(await outline()).toEqual([
-      '<decision>Agreed that we keep the engine</decision>[- Rüya to book',
-      ']',
-    ]);
+    await expect
+      .poll(outline)
+      .toEqual(['<decision>Agreed that we keep the engine</decision>[- Rüya to book', ']']);
     await type(' the test by 16 March');
     await offer('an action item').waitFor();
     await press('Alt+Enter');
@@ -156,10 +151,12 @@ describe('suggestions', () => {
       .getByRole('group', { name: 'Action item, Rüya Aydın, due Tue 16 Mar 2027, open' })
       .waitFor();
     await press('ControlOrMeta+z');
-    expect(await outline()).toEqual([
-      '<decision>Agreed that we keep the engine</decision>[- Rüya to book the test by 16 March',
-      ']',
-    ]);
+    await expect
+      .poll(outline)
+      .toEqual([
+        '<decision>Agreed that we keep the engine</decision>[- Rüya to book the test by 16 March',
+        ']',
+      ]);
   });
 
   test('goes by itself when one writes on, and does not come back once it was sent away', async () => {
@@ -188,7 +185,9 @@ test('a name at the start of a line says who speaks, and stays plain text', asyn
   await press('Enter');
   await type('Somebody: yes');
   await settled();
-  expect(await outline()).toEqual(['Mara Okafor: we are late', 'Rüya: no. Somebody: yes', 'Somebody: yes']);
+  await expect
+    .poll(outline)
+    .toEqual(['Mara Okafor: we are late', 'Rüya: no. Somebody: yes', 'Somebody: yes']);
   const marked = await page.evaluate(() => {
     const field = document.querySelector('main [contenteditable]');
     const ranges = [...(CSS.highlights.get('speaker') ?? [])] as Range[];
@@ -205,7 +204,7 @@ test('a link says where it goes, below it, and loses its address and no word', a
   const [line, box] = [await mara().getByRole('link').boundingBox(), await card.boundingBox()];
   expect(box?.y).toBeGreaterThanOrEqual((line?.y ?? 0) + (line?.height ?? 0));
   await card.getByRole('button', { name: 'Remove link' }).click();
-  expect(await outline()).toEqual(['see https://www.example.org/plans now']);
+  await expect.poll(outline).toEqual(['see https://www.example.org/plans now']);
   expect(await mara().getByRole('link').count()).toBe(0);
 });
 
@@ -243,9 +242,9 @@ describe('composing while others write into the same line', () => {
     await compose('日本');
     await client.send('Input.insertText', { text: '日本' });
     await settled();
-    expect(await outline()).toEqual(['new start, they 日本 end too']);
+    await expect.poll(outline).toEqual(['new start, they 日本 end too']);
     await press('ControlOrMeta+z');
-    expect(await outline()).toEqual(['new start, they  end too']);
+    await expect.poll(outline).toEqual(['new start, they  end too']);
   });
 
   test.each([
@@ -269,6 +268,6 @@ describe('composing while others write into the same line', () => {
     await write(0, 'new ');
     await client.send('Input.insertText', { text: 'é' });
     await settled();
-    expect(await outline()).toEqual(['new start é end']);
+    await expect.poll(outline).toEqual(['new start é end']);
   });
 });

@@ -64,9 +64,11 @@ describe('writing', () => {
     await type('three');
     await press('Enter', 'Shift+Tab', 'Shift+Tab');
     await type('four');
-    expect(await stored()).toBe(
-      '<bulletlist><listitem><paragraph>one</paragraph><bulletlist><listitem><paragraph>two</paragraph><bulletlist><listitem><paragraph>three</paragraph></listitem></bulletlist></listitem></bulletlist></listitem><listitem><paragraph>four</paragraph></listitem></bulletlist>',
-    );
+    await expect
+      .poll(stored)
+      .toBe(
+        '<bulletlist><listitem><paragraph>one</paragraph><bulletlist><listitem><paragraph>two</paragraph><bulletlist><listitem><paragraph>three</paragraph></listitem></bulletlist></listitem></bulletlist></listitem><listitem><paragraph>four</paragraph></listitem></bulletlist>',
+      );
   });
 
   test('Markdown habits', async () => {
@@ -96,9 +98,9 @@ describe('writing', () => {
     const client = await page.context().newCDPSession(page);
     await client.send('Input.dispatchKeyEvent', { type: 'keyDown', key: 'Undo', commands: ['undo'] });
     await expect.poll(stored).not.toContain('two');
-    expect(await stored()).toContain('<paragraph>one</paragraph>');
+    await expect.poll(stored).toContain('<paragraph>one</paragraph>');
     await press('ControlOrMeta+y');
-    expect(await stored()).toContain('<paragraph>one</paragraph><paragraph>two</paragraph>');
+    await expect.poll(stored).toContain('<paragraph>one</paragraph><paragraph>two</paragraph>');
   });
 
   test('undo in another field, where nothing was typed, takes nothing from the text', async () => {
@@ -111,7 +113,7 @@ describe('writing', () => {
     await page.keyboard.type('two');
     await press('ControlOrMeta+z');
     await expect.poll(() => page.locator('body > input').inputValue()).toBe('');
-    expect(await stored()).toContain('<paragraph>one</paragraph>');
+    await expect.poll(stored).toContain('<paragraph>one</paragraph>');
     await page.locator('body > input').evaluate((input) => input.remove());
   });
 
@@ -126,7 +128,7 @@ describe('writing', () => {
     await press('ControlOrMeta+z');
     await remotely((text, Y) => text.push([new Y.XmlElement('paragraph')]));
     await type('x');
-    expect(await stored()).toContain('<paragraph>xone</paragraph><paragraph>two</paragraph>');
+    await expect.poll(stored).toContain('<paragraph>xone</paragraph><paragraph>two</paragraph>');
   });
 
   test('what others emptied stays as they left it, also for somebody who has all selected', async () => {
@@ -145,9 +147,11 @@ describe('writing', () => {
     await type('[ ] Book it');
     await press('Enter');
     await type('next');
-    expect(await stored()).toMatch(
-      /^<decision id="id\d">Keep it<\/decision><actionitem assignees="" helpers="" id="id\d" status="open"><paragraph>Book it<\/paragraph><\/actionitem><paragraph>next<\/paragraph>$/,
-    );
+    await expect
+      .poll(stored)
+      .toMatch(
+        /^<decision id="id\d">Keep it<\/decision><actionitem assignees="" helpers="" id="id\d" status="open"><paragraph>Book it<\/paragraph><\/actionitem><paragraph>next<\/paragraph>$/,
+      );
   });
 
   test('a question by typing, answered by keyboard and by mouse, and a parked topic from the menu', async () => {
@@ -155,17 +159,19 @@ describe('writing', () => {
     await press('Tab', 'Space');
     const question = page.getByRole('group', { name: 'Question, answered' });
     await question.waitFor();
-    expect(await stored()).toMatch(/^<remark id="id\d" kind="question" settled="true">Who pays\?<\/remark>$/);
+    await expect
+      .poll(stored)
+      .toMatch(/^<remark id="id\d" kind="question" settled="true">Who pays\?<\/remark>$/);
     await question.getByRole('checkbox', { name: 'Answered' }).click();
-    expect(await stored()).toContain('settled="false"');
+    await expect.poll(stored).toContain('settled="false"');
     await press('Escape');
     await type(' /ans');
     await press('Enter');
-    expect(await stored()).toContain('settled="true">Who pays? </remark>');
+    await expect.poll(stored).toContain('settled="true">Who pays? </remark>');
     await page.getByRole('button', { name: 'Insert' }).click();
     await page.getByRole('menuitem', { name: 'Parked topic' }).click();
     await type('Disks');
-    expect(await stored()).toMatch(/<remark id="id\d" kind="topic" settled="false">Disks<\/remark>$/);
+    await expect.poll(stored).toMatch(/<remark id="id\d" kind="topic" settled="false">Disks<\/remark>$/);
   });
 
   test('decision and action by keys', async () => {
@@ -173,7 +179,7 @@ describe('writing', () => {
     await type('Keep it');
     await press('ControlOrMeta+Shift+A');
     await type('Book it');
-    expect(await stored()).toMatch(/^<decision[^>]*>Keep it<\/decision><actionitem.*Book it/);
+    await expect.poll(stored).toMatch(/^<decision[^>]*>Keep it<\/decision><actionitem.*Book it/);
   });
 
   test('a table: made by typing, walked by Tab, changed by the menu, emptied without losing a cell', async () => {
@@ -187,17 +193,17 @@ describe('writing', () => {
     await press('Tab', 'Tab', 'Tab');
     const cells = () =>
       page.evaluate(() => window.peer.toXml(window.peer.text).match(/<tablecell>/g)?.length);
-    expect(await cells()).toBe(12);
+    await expect.poll(cells).toBe(12);
     await page.getByRole('button', { name: 'Insert' }).click();
     await page.getByRole('menuitem', { name: 'Delete column' }).click();
-    expect(await cells()).toBe(8);
+    await expect.poll(cells).toBe(8);
     await field().getByText('Racks').click();
     await nextFrame();
     await press('Home', 'Shift+ArrowDown', 'Delete');
-    expect(await cells()).toBe(8);
-    expect(await stored()).toMatch(/^<table header="true">(?!.*Racks).*Site/);
+    await expect.poll(cells).toBe(8);
+    await expect.poll(stored).toMatch(/^<table header="true">(?!.*Racks).*Site/);
     await press('ControlOrMeta+a', 'Delete');
-    expect(await stored()).toBe('<paragraph></paragraph>');
+    await expect.poll(stored).toBe('<paragraph></paragraph>');
   });
 
   test('undo takes back own words only, also after another item was looked at', async () => {
@@ -207,14 +213,14 @@ describe('writing', () => {
       line.insert(0, [new Y.XmlText('theirs')]);
       text.insert(1, [line]);
     });
-    expect(await stored()).toBe('<paragraph>mine</paragraph><paragraph>theirs</paragraph>');
+    await expect.poll(stored).toBe('<paragraph>mine</paragraph><paragraph>theirs</paragraph>');
     await page.evaluate(() => window.peer.show('other'));
     await page.evaluate(() => window.peer.show('minutes'));
     await field().click();
     await press('ControlOrMeta+z');
-    expect(await stored()).toBe('<paragraph>theirs</paragraph>');
+    await expect.poll(stored).toBe('<paragraph>theirs</paragraph>');
     await press('ControlOrMeta+Shift+z');
-    expect(await stored()).toBe('<paragraph>mine</paragraph><paragraph>theirs</paragraph>');
+    await expect.poll(stored).toBe('<paragraph>mine</paragraph><paragraph>theirs</paragraph>');
   });
 
   test('editors that were left are let go, undo or not', async () => {
@@ -244,7 +250,7 @@ describe('writing', () => {
       text.insert(0, [line]);
     });
     await type('here ');
-    expect(await stored()).toBe('<paragraph>above</paragraph><paragraph>here after</paragraph>');
+    await expect.poll(stored).toBe('<paragraph>above</paragraph><paragraph>here after</paragraph>');
   });
 
   test('letters of others come behind one’s own caret, and leave alone what was chosen for the next letter', async () => {
@@ -254,8 +260,8 @@ describe('writing', () => {
       (text.get(0) as import('yjs').Text).insert(4, ' theirs', { italic: {} });
     });
     await type('!');
-    expect(await stored()).toBe('<paragraph>mine<bold>!</bold><italic> theirs</italic></paragraph>');
-    expect(await field().locator('em').textContent()).toBe(' theirs');
+    await expect.poll(stored).toBe('<paragraph>mine<bold>!</bold><italic> theirs</italic></paragraph>');
+    await expect.poll(() => field().locator('em').textContent()).toBe(' theirs');
   });
 
   test('letters of others arrive at any place of a line', async () => {
@@ -273,9 +279,9 @@ describe('writing', () => {
     await remotely((text) => {
       (text.get(1) as import('yjs').Text).insert(0, 'S');
     });
-    expect(await field().locator('p').nth(1).textContent()).toBe('Second twothe third');
+    await expect.poll(() => field().locator('p').nth(1).textContent()).toBe('Second twothe third');
     await type('!');
-    expect(await stored()).toContain('the third!');
+    await expect.poll(stored).toContain('the third!');
   });
 
   test('a composition survives what arrives meanwhile', async () => {
@@ -289,7 +295,7 @@ describe('writing', () => {
     });
     await client.send('Input.imeSetComposition', { text: '本', selectionStart: 1, selectionEnd: 1 });
     await client.send('Input.insertText', { text: '本' });
-    expect(await stored()).toBe('<paragraph>日本</paragraph><paragraph>theirs</paragraph>');
+    await expect.poll(stored).toBe('<paragraph>日本</paragraph><paragraph>theirs</paragraph>');
   });
 });
 
@@ -330,7 +336,7 @@ describe('one undo', () => {
       const made = await stored();
       await type('!');
       await press('ControlOrMeta+z');
-      expect(await stored()).toBe(made);
+      await expect.poll(stored).toBe(made);
       expect(await undone()).toBe('|Said so|');
     },
   );
@@ -338,7 +344,7 @@ describe('one undo', () => {
   test('takes back what a sign at the start of a line made of it', async () => {
     await type('d: Keep it');
     await press('ControlOrMeta+z');
-    expect(await stored()).toMatch(/^<decision id="id\d"><\/decision>$/);
+    await expect.poll(stored).toMatch(/^<decision id="id\d"><\/decision>$/);
     expect(await undone()).toBe('|d: |');
   });
 
@@ -349,7 +355,7 @@ describe('one undo', () => {
       const key = { key: 'z', keyCode: 90, ctrlKey: true, shiftKey: true, bubbles: true, cancelable: true };
       element.dispatchEvent(new KeyboardEvent('keydown', key));
     });
-    expect(await stored()).toBe('<paragraph>words</paragraph>');
+    await expect.poll(stored).toBe('<paragraph>words</paragraph>');
   });
 });
 
@@ -361,12 +367,12 @@ describe('action items', () => {
   test('the tick is reached by Shift Tab and toggled by Space', async () => {
     await press('Shift+Tab');
     const tick = page.getByRole('checkbox', { name: 'Done' });
-    expect(await tick.evaluate((element) => element === document.activeElement)).toBe(true);
+    await expect.poll(() => tick.evaluate((element) => element === document.activeElement)).toBe(true);
     await press('Space');
-    expect(await tick.getAttribute('aria-checked')).toBe('true');
-    expect(await stored()).toContain('status="done"');
+    await expect.poll(() => tick.getAttribute('aria-checked')).toBe('true');
+    await expect.poll(stored).toContain('status="done"');
     await press('Space');
-    expect(await stored()).toContain('status="open"');
+    await expect.poll(stored).toContain('status="open"');
   });
 
   test('have a name that says who, when and state', async () => {
@@ -378,7 +384,7 @@ describe('action items', () => {
     await page.getByLabel('Due').fill('2026-03-16');
     await press('Escape');
     await page.getByRole('group', { name: 'Action item, Jonas Lindqvist, due Mon 16 Mar, open' }).waitFor();
-    expect(await stored()).toContain('due="2026-03-16"');
+    await expect.poll(stored).toContain('due="2026-03-16"');
   });
 
   test('take a name that is typed and entered, also a new one', async () => {
@@ -407,7 +413,7 @@ describe('a caret that the browser puts beside the controls of a line', () => {
     await press('ControlOrMeta+Home');
     await nextFrame();
     await type('XYZ ');
-    expect(await stored()).toMatch(/XYZ first<.*>mid two<.*>last</);
+    await expect.poll(stored).toMatch(/XYZ first<.*>mid two<.*>last</);
   });
 });
 
@@ -433,8 +439,8 @@ describe('arrows', () => {
 
   test('lead up and down through lines that have a tick or a sign', async () => {
     const all = ['plain one', 'question', 'first', 'decided', 'information', 'plain two'];
-    expect(await linesBy('ArrowUp')).toEqual(all.toReversed().slice(1));
-    expect(await linesBy('ArrowDown')).toEqual(all.slice(1));
+    await expect.poll(() => linesBy('ArrowUp')).toEqual(all.toReversed().slice(1));
+    await expect.poll(() => linesBy('ArrowDown')).toEqual(all.slice(1));
   });
 
   test('with Shift take one line after the other, and one letter after the other', async () => {
@@ -452,7 +458,7 @@ describe('keys that follow each other at once', () => {
     await type('a: last');
     await press('ControlOrMeta+Home', 'ControlOrMeta+End');
     await type('!');
-    expect(await stored()).toContain('>last!<');
+    await expect.poll(stored).toContain('>last!<');
     await press('ControlOrMeta+Home', 'ControlOrMeta+Shift+End');
     expect(await page.evaluate(() => String(getSelection()))).toMatch(/^one\s[\s\S]*last!/);
   });
@@ -469,7 +475,7 @@ describe('keys that follow each other at once', () => {
       );
     });
     await type('new');
-    expect(await stored()).toBe('<paragraph>Ann</paragraph><paragraph>new</paragraph>');
+    await expect.poll(stored).toBe('<paragraph>Ann</paragraph><paragraph>new</paragraph>');
   });
 });
 
@@ -490,23 +496,23 @@ describe('typed in a line', () => {
 
   test('names are found by any part of them, chosen by arrows, and written out in plain text', async () => {
     await type('thank @jonas lindqvist, @mara okafor and @jonas for it; ');
-    expect(await stored()).toContain('thank Jonas Lindqvist, Mara Okafor and Jonas Lindqvist for it; ');
+    await expect.poll(stored).toContain('thank Jonas Lindqvist, Mara Okafor and Jonas Lindqvist for it; ');
     await press('ControlOrMeta+a', 'Delete');
     await type('thanks to @');
     await options('People').nth(1).waitFor();
-    expect(await options('People').allTextContents()).toEqual(['Mara Okafor', 'Jonas Lindqvist']);
+    await expect.poll(() => options('People').allTextContents()).toEqual(['Mara Okafor', 'Jonas Lindqvist']);
     const chosen = () =>
       field().evaluate((element) => {
         const id = element.getAttribute('aria-activedescendant');
         return id && document.getElementById(id)?.textContent;
       });
-    expect(await chosen()).toBe('Mara Okafor');
+    await expect.poll(chosen).toBe('Mara Okafor');
     await press('ArrowDown');
-    expect(await chosen()).toBe('Jonas Lindqvist');
+    await expect.poll(chosen).toBe('Jonas Lindqvist');
     await press('Enter');
     await type('and @oka');
     await press('Tab');
-    expect(await stored()).toBe('<paragraph>thanks to Jonas Lindqvist and Mara Okafor </paragraph>');
+    await expect.poll(stored).toBe('<paragraph>thanks to Jonas Lindqvist and Mara Okafor </paragraph>');
   });
 
   test.each([
@@ -529,16 +535,18 @@ describe('typed in a line', () => {
     await client.send('Input.imeSetComposition', { text: '´', selectionStart: 1, selectionEnd: 1 });
     await client.send('Input.insertText', { text: 'é' });
     await type('crit');
-    expect(await stored()).toMatch(/assignees="p2".*<paragraph>écrit</);
+    await expect.poll(stored).toMatch(/assignees="p2".*<paragraph>écrit</);
   });
 
   test('a first name says who speaks, also before a word like the surname', async () => {
     await type('@mara orders four. @jonas: no');
     await press('Enter');
     await type('@jonas: lists');
-    expect(await stored()).toBe(
-      '<paragraph>Mara Okafor: orders four. Jonas Lindqvist: no</paragraph><paragraph>Jonas Lindqvist: lists</paragraph>',
-    );
+    await expect
+      .poll(stored)
+      .toBe(
+        '<paragraph>Mara Okafor: orders four. Jonas Lindqvist: no</paragraph><paragraph>Jonas Lindqvist: lists</paragraph>',
+      );
   });
 
   test('Enter after a whole name or date ends the line as well; where nothing is said yet one goes on', async () => {
@@ -571,7 +579,7 @@ describe('typed in a line', () => {
     await type('ask @everyone');
     await press('Enter');
     await type('on');
-    expect(await stored()).toContain('<paragraph>ask @everyone</paragraph><paragraph>on</paragraph>');
+    await expect.poll(stored).toContain('<paragraph>ask @everyone</paragraph><paragraph>on</paragraph>');
   });
 
   test('slash makes the line what it is to be; Esc leaves what was typed', async () => {
@@ -595,14 +603,16 @@ describe('typed in a line', () => {
     await press('Enter');
     await type('s/on/in/');
     await press('Enter', 'ControlOrMeta+z');
-    expect(await stored()).toContain('on the first floor</paragraph>');
+    await expect.poll(stored).toContain('on the first floor</paragraph>');
     await press('ControlOrMeta+Shift+z');
     await type('s/Tuesday/Friday/');
     await press('Enter');
     await type('- next');
-    expect(await stored()).toBe(
-      '<paragraph>The fall review is on Monday, in the first floor</paragraph><paragraph>s/Tuesday/Friday/</paragraph><bulletlist><listitem><paragraph>next</paragraph></listitem></bulletlist>',
-    );
+    await expect
+      .poll(stored)
+      .toBe(
+        '<paragraph>The fall review is on Monday, in the first floor</paragraph><paragraph>s/Tuesday/Friday/</paragraph><bulletlist><listitem><paragraph>next</paragraph></listitem></bulletlist>',
+      );
   });
 
   test('what somebody else types opens nothing here', async () => {
@@ -620,7 +630,7 @@ describe('links', () => {
   test('Ctrl click opens, a click does not', async () => {
     await type('see https://example.org/a now');
     const link = field().getByRole('link');
-    expect(await link.getAttribute('rel')).toBe('noopener noreferrer');
+    await expect.poll(() => link.getAttribute('rel')).toBe('noopener noreferrer');
     await link.click();
     await link.click({ modifiers: ['ControlOrMeta'] });
     expect(await page.evaluate(() => window.peer.opened)).toEqual(['https://example.org/a']);
@@ -634,14 +644,16 @@ describe('links', () => {
     await field().getByRole('link').first().click();
     await button.click();
     await card.waitFor({ state: 'detached' });
-    expect(await stored()).toContain('see <link href="https://example.org/plan">The page plan</link> and ');
+    await expect
+      .poll(stored)
+      .toContain('see <link href="https://example.org/plan">The page plan</link> and ');
     await field().getByRole('link').nth(1).click();
     await button.click();
-    expect(await card.getByRole('alert').textContent()).toContain('It wants a sign-in.');
-    expect(await stored()).toContain('>https://example.org/private</link>');
+    await expect.poll(() => card.getByRole('alert').textContent()).toContain('It wants a sign-in.');
+    await expect.poll(stored).toContain('>https://example.org/private</link>');
     await field().click();
     await press('ControlOrMeta+z');
-    expect(await stored()).toContain('>https://example.org/plan</link>');
+    await expect.poll(stored).toContain('>https://example.org/plan</link>');
   });
 
   test('Ctrl Shift K links the selection', async () => {
@@ -649,7 +661,7 @@ describe('links', () => {
     await press('Shift+Home', 'ControlOrMeta+Shift+K');
     await page.getByRole('textbox', { name: 'Address' }).fill('example.org/x');
     await press('Enter');
-    expect(await stored()).toBe('<paragraph><link href="https://example.org/x">word</link></paragraph>');
+    await expect.poll(stored).toBe('<paragraph><link href="https://example.org/x">word</link></paragraph>');
   });
 
   test('the field for the address stands below the caret, however long the text is', async () => {
@@ -710,7 +722,7 @@ describe('what the editor does not know', () => {
     await remotely((text) => text.delete(0, 1));
     await field().click();
     await type('on');
-    expect(await stored()).toBe('<paragraph>on</paragraph>');
+    await expect.poll(stored).toBe('<paragraph>on</paragraph>');
   });
 
   test('mounting changes nothing', async () => {
@@ -741,7 +753,7 @@ describe('what the editor does not know', () => {
     });
     await field().click();
     await type('on');
-    expect(await stored()).toContain('on</paragraph>');
+    await expect.poll(stored).toContain('on</paragraph>');
   });
 
   test('a text that may only be read has no editor', async () => {
@@ -758,9 +770,9 @@ describe('the toolbar', () => {
     expect(await tools.evaluateAll((all) => all.filter((tool) => tool.tabIndex === 0).length)).toBe(1);
     await tools.first().focus();
     await press('ArrowRight', 'ArrowRight');
-    expect(await page.evaluate(() => document.activeElement?.getAttribute('aria-label'))).toBe(
-      'Strikethrough',
-    );
+    await expect
+      .poll(() => page.evaluate(() => document.activeElement?.getAttribute('aria-label')))
+      .toBe('Strikethrough');
   });
 
   test('marks the selection and says so', async () => {
@@ -769,7 +781,7 @@ describe('the toolbar', () => {
     const bold = page.getByRole('button', { name: 'Bold' });
     await bold.click();
     await type('more');
-    expect(await stored()).toBe('<paragraph><bold>more</bold></paragraph>');
-    expect(await bold.getAttribute('aria-pressed')).toBe('true');
+    await expect.poll(stored).toBe('<paragraph><bold>more</bold></paragraph>');
+    await expect.poll(() => bold.getAttribute('aria-pressed')).toBe('true');
   });
 });

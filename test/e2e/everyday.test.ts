@@ -46,7 +46,7 @@ test('items are added, renamed and reordered in Run', async () => {
   await button('Options for Interns').click();
   await page.getByRole('menuitem', { name: 'Move up' }).click();
   await button(/^Next: Interns/).waitFor();
-  expect(await agenda().textContent()).toMatch(/Discussion.*Interns.*Budget10/);
+  await expect.poll(() => agenda().textContent()).toMatch(/Discussion.*Interns.*Budget10/);
 });
 
 test('all notes are edited on one page, and Next takes the caret along', async () => {
@@ -71,7 +71,7 @@ test('typing goes on when the remembered layout arrives, here from another windo
     await page.keyboard.type('!');
   }
   await other.close();
-  expect(await minutes('Interns').textContent()).toBe('two in June!!');
+  await expect.poll(() => minutes('Interns').textContent()).toBe('two in June!!');
 });
 
 test('a setting overrides the locale', async () => {
@@ -96,7 +96,7 @@ test('with 300 items, the page of all notes has editors only near the viewport',
   await agenda().getByText('Topic no250').click();
   await page.keyboard.type('far down');
   await minutes('Topic no251').waitFor();
-  expect(await minutes('Topic no250').textContent()).toBe('far down');
+  await expect.poll(() => minutes('Topic no250').textContent()).toBe('far down');
   expect((await minutes('Topic no250').boundingBox())?.y).toSatisfy((y: number) => y > 50 && y < 850);
   await expect.poll(() => page.locator('[contenteditable="true"]').count()).toBeLessThan(25);
 });

@@ -125,7 +125,7 @@ test('an edited summary is not sent unseen after the meeting has changed', async
   await page.getByRole('link', { name: 'Send minutes' }).click();
   await page.getByText('The meeting has changed since you edited').waitFor();
   for (const name of ['Other ways', 'Save email with PDF'])
-    expect(await page.getByRole('button', { name }).isDisabled()).toBe(true);
+    await expect.poll(() => page.getByRole('button', { name }).isDisabled()).toBe(true);
   await press('Keep edits');
   await press('Other ways');
   // A menu gives the focus back with the next frame, and Escape may come sooner.
@@ -147,9 +147,9 @@ test('closing Send keeps a confidential mail and its edits, until a copy has bee
   await page.getByLabel('Subject').fill('For the board');
   await page.keyboard.press('Escape');
   await expect.poll(() => page.getByRole('dialog').count()).toBe(0);
-  expect(await isOn()).toBe(true);
+  await expect.poll(isOn).toBe(true);
   await press('Send…');
-  expect(await page.getByLabel('Subject').inputValue()).toBe('For the board');
+  await expect.poll(() => page.getByLabel('Subject').inputValue()).toBe('For the board');
   await sendOtherWay(page, 'Copy as Markdown');
   await page.getByText('Summary copied.').waitFor();
   await page.keyboard.press('Escape');

@@ -65,14 +65,14 @@ describe('the library', () => {
     await newMeeting(page, 'Board meeting');
     await page.keyboard.press(shortcut('home'));
     await page.getByRole('link', { name: 'Board meeting' }).waitFor();
-    expect(await page.title()).toBe('Home - Quorum');
+    await expect.poll(() => page.title()).toBe('Home - Quorum');
   });
 
   test('opens the sample meeting, which is a meeting like any other', async () => {
     const page = await app.open();
     await page.getByRole('button', { name: 'look at a sample meeting' }).click();
     await page.getByRole('main', { name: 'Plan' }).waitFor();
-    expect(await page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
+    await expect.poll(() => page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
   });
 
   test('deletes with an undo instead of a question', async () => {
@@ -160,7 +160,7 @@ describe('keys', () => {
     await name.fill('Who is it');
     await name.press('End');
     await page.keyboard.press('?');
-    expect(await name.inputValue()).toBe('Who is it?');
+    await expect.poll(() => name.inputValue()).toBe('Who is it?');
     await page.keyboard.press('ControlOrMeta+/');
     await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
   });
@@ -173,11 +173,11 @@ describe('keys', () => {
     // The button that imported is gone; the focus went on with the work.
     await expect.poll(region).toBe('MAIN');
     await page.keyboard.press('Shift+F6');
-    expect(await region()).toBe('HEADER');
+    await expect.poll(region).toBe('HEADER');
     await page.keyboard.press('F6');
-    expect(await region()).toBe('MAIN');
+    await expect.poll(region).toBe('MAIN');
     await page.keyboard.press('F6');
-    expect(await region()).toBe('ASIDE');
+    await expect.poll(region).toBe('ASIDE');
   });
 });
 
@@ -209,9 +209,9 @@ test('Settings shows the licences, and says when it cannot load them', async () 
   await show.click();
   await page.getByRole('alert').getByText('The licences could not be loaded.').waitFor();
   await show.click();
-  expect(await page.getByRole('article', { name: 'Open-source licences' }).textContent()).toContain(
-    'GeoNames',
-  );
+  await expect
+    .poll(() => page.getByRole('article', { name: 'Open-source licences' }).textContent())
+    .toContain('GeoNames');
 });
 
 test('the look is kept and is there when the app opens again', async () => {
@@ -223,11 +223,13 @@ test('the look is kept and is there when the app opens again', async () => {
   await page.getByRole('link', { name: /^Ines Maur/ }).waitFor();
   await page.reload();
   await page.getByRole('link', { name: /^Ines Maur/ }).waitFor();
-  expect(await page.evaluate(() => ({ ...document.documentElement.dataset }))).toEqual({
-    theme: 'dark',
-    density: 'compact',
-    clock: '24',
-  });
+  await expect
+    .poll(() => page.evaluate(() => ({ ...document.documentElement.dataset })))
+    .toEqual({
+      theme: 'dark',
+      density: 'compact',
+      clock: '24',
+    });
 });
 
 test('the focus goes on with the work when what had it is gone', async () => {

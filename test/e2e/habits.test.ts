@@ -136,9 +136,9 @@ test('a half-typed item and proposal are still there after a look at another vie
   await saved();
   await page.reload();
   await openView(page, 'Plan');
-  expect(await field.inputValue()).toBe('Office mo');
+  await expect.poll(() => field.inputValue()).toBe('Office mo');
   await propose();
-  expect(await topic.inputValue()).toBe('Canteen pri');
+  await expect.poll(() => topic.inputValue()).toBe('Canteen pri');
   await topic.press('Escape');
   // The form hands the focus back a frame later, and the next key would follow it.
   await page

@@ -64,7 +64,7 @@ test('the app can be installed, and Help opens over a running meeting while the 
   await help.getByRole('link', { name: 'Languages and fonts' }).click();
   const heading = help.getByRole('heading', { name: 'Languages and fonts' }).and(page.locator(':focus'));
   expect((await heading.boundingBox())?.y).toBeLessThan(450);
-  expect(await help.locator('[aria-current=page]').textContent()).toBe('Publishing');
+  await expect.poll(() => help.locator('[aria-current=page]').textContent()).toBe('Publishing');
   expect(await axeViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await minutesOf(page).and(page.locator(':focus')).waitFor();

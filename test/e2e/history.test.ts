@@ -47,9 +47,9 @@ test('a version is kept by name, compared, restored and the restore undone', asy
   await page.keyboard.press(shortcut('history'));
   const change = version().getByRole('listitem').filter({ hasText: 'Nobody knows why.' });
   await change.getByText('by Ines Maur').waitFor();
-  expect(await change.locator('ins').textContent()).toBe(' Nobody knows why.');
+  await expect.poll(() => change.locator('ins').textContent()).toBe(' Nobody knows why.');
   await page.keyboard.press(']');
-  expect(await change.getAttribute('aria-current')).toBe('true');
+  await expect.poll(() => change.getAttribute('aria-current')).toBe('true');
 
   // The list has the focus: the arrow chooses, and the address keeps it.
   await page.keyboard.press('ArrowDown');
@@ -63,13 +63,13 @@ test('a version is kept by name, compared, restored and the restore undone', asy
   await page.getByRole('button', { name: 'Restore…' }).click();
   await page.getByRole('alertdialog').getByRole('button', { name: 'Restore' }).click();
   await versions().filter({ hasText: 'Before a restore' }).waitFor();
-  expect(await change.locator('del').textContent()).toBe(' Nobody knows why.');
+  await expect.poll(() => change.locator('del').textContent()).toBe(' Nobody knows why.');
   // What was folded is read on by key.
   const fold = version()
     .getByRole('button', { name: /unchanged lines$/ })
     .first();
   await fold.press('Enter');
-  expect(await fold.evaluate((button) => button === document.activeElement)).toBe(true);
+  await expect.poll(() => fold.evaluate((button) => button === document.activeElement)).toBe(true);
   await page.getByRole('button', { name: 'Undo' }).click();
   await version().getByText('No changes').waitFor();
   await view('Run');

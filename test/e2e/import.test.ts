@@ -44,7 +44,7 @@ test('asks about an ambiguous date, and before a second import, and opens on the
       'a.txt':
         'Harbour board\nDate: 3/9/2021\nPresent: Ann Lee, Bo Ek (absent)\n\n1. Moorings\n   - Two are free.\n   - Action: Ann Lee to paint them by 2021-04-06',
     });
-    expect(await button('Import this meeting').isDisabled()).toBe(true);
+    await expect.poll(() => button('Import this meeting').isDisabled()).toBe(true);
     await button(/Date order/).click();
     await page.getByRole('option', { name: 'Month first' }).click();
     await page.getByRole('heading', { name: /Mar.* 2021/ }).waitFor();
@@ -75,7 +75,7 @@ test('imports files of every format as a series, and undoes that in one step', a
   });
   await page.getByText(/^broken.docx: This Word document is damaged/).waitFor();
   await page.getByText(/^photo.png: This kind of file/).waitFor();
-  expect(await button('Import 8 meetings').isDisabled()).toBe(true);
+  await expect.poll(() => button('Import 8 meetings').isDisabled()).toBe(true);
   expect(await axeViolations(page)).toEqual([]);
   await page.getByLabel('Date of undated.doc').fill('2025-01-02');
   await page.getByRole('textbox', { name: 'Series' }).fill('Old minutes');
@@ -127,7 +127,7 @@ test('corrects one file by keyboard, and with it the rest of the archive, and ke
   await page.getByText(/^Your corrections to a.md are kept/).waitFor();
   await choose(files);
   await page.getByText(/^b.md · 2 items/).waitFor();
-  expect(await page.getByRole('textbox', { name: 'Series' }).inputValue()).toBe('Boats');
+  await expect.poll(() => page.getByRole('textbox', { name: 'Series' }).inputValue()).toBe('Boats');
   await button('Import 2 meetings').click();
   await page.getByText('Imported 2 meetings', { exact: true }).waitFor();
   await button(/^Undo/).click();

@@ -42,7 +42,7 @@ describe.each(pages)('a meeting from $name', ({ file }) => {
   test('is run, minuted, closed, opened again and printed', async () => {
     let page = await app.open();
     await importPage(page, file);
-    expect(await page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
+    await expect.poll(() => page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
 
     await view(page, 'Run');
     await page
@@ -65,7 +65,7 @@ describe.each(pages)('a meeting from $name', ({ file }) => {
     page = await app.open(address.slice(address.indexOf('#')));
     const again = page.getByRole('textbox', { name: /^Minutes/ });
     await again.getByText('Ærøskøbing votes for 3 × 5 and “quotes” it').waitFor();
-    expect(await page.getByRole('button', { name: /^Next/ }).isVisible()).toBe(true);
+    await expect.poll(() => page.getByRole('button', { name: /^Next/ }).isVisible()).toBe(true);
 
     const other = await startApp({ served });
     await correctApart(page, await other.open('#/join')).finally(other.close);

@@ -78,7 +78,7 @@ function minutesOf(page: Page): Locator {
 async function expectText(page: Page, text: string): Promise<void> {
   await minutesOf(page).waitFor();
   // The words of other items may be there as well; what was shown as saved must be.
-  await expect.poll(() => minutesOf(page).textContent(), { timeout: 10_000 }).toContain(text);
+  await expect.poll(() => minutesOf(page).textContent()).toContain(text);
 }
 
 /** Sees what the user sees: tells each text that stands beside the word "saved". Resolves when one has `words` in it. */
@@ -199,7 +199,7 @@ describe('the app, killed while its user writes minutes', () => {
     truncateSync(log, statSync(log).size - 5);
     // The browser goes on writing behind the half record; the start after that would find nonsense and delete everything.
     const second = await open(hash);
-    await expect.poll(() => existsSync(log), { timeout: 10_000 }).toBe(false);
+    await expect.poll(() => existsSync(log)).toBe(false);
     await second.kill();
     const third = await open(hash);
     await third.page.getByRole('heading', { level: 1, name: /spring review/i }).waitFor();

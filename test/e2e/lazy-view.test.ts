@@ -20,12 +20,12 @@ afterEach(() => page.close());
 
 test('code that arrives while the view is being put on the screen is shown', async () => {
   await page.evaluate(() => window.showInBetween());
-  await page.getByText('The view is here').waitFor({ timeout: 5_000 });
+  await page.getByText('The view is here').waitFor();
   expect(await page.getByText('Waiting').count()).toBe(0);
 });
 
 test('code that cannot be fetched is asked for again on a press', async () => {
   await page.evaluate(() => window.showFailing());
   await page.getByRole('alert').getByRole('button', { name: 'Try again' }).click();
-  await page.getByText('The view is here').waitFor({ timeout: 5_000 });
+  await page.getByText('The view is here').waitFor();
 });

@@ -60,7 +60,7 @@ test('an empty library leads to the templates, one press and a date make a meeti
   await dialog('New from template').getByLabel('Title').fill('Spring days');
   await page.keyboard.press('Enter');
   await heading(1, 'Spring days').waitFor();
-  expect(await page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
+  await expect.poll(() => page.getByRole('radio', { name: /^Day \d/ }).count()).toBe(3);
   expect((await titles())[0]).toContain('Welcome and goals');
 });
 
@@ -114,7 +114,7 @@ test('a meeting announces the next, plans it, and the two lead to each other', a
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Plan meeting: 4–5 October 2027' }).click();
   const plan = dialog('Plan the next meeting');
-  expect(await plan.getByLabel('First day').inputValue()).toBe('2027-10-04');
+  await expect.poll(() => plan.getByLabel('First day').inputValue()).toBe('2027-10-04');
   await plan.getByRole('radio', { name: 'Structure only' }).click();
   await plan.getByLabel('Series').fill('House days');
   expect(await axeFinds()).toEqual([]);
@@ -161,12 +161,12 @@ test('a task that is ticked in the next meeting’s review is one task, and is d
   await goTo('#/actions');
   await page.getByRole('radio', { name: /^All/ }).click();
   await rows.getByRole('button', { name: 'Status: Order the lunch: Done' }).waitFor();
-  expect(await rows.count()).toBe(1);
+  await expect.poll(() => rows.count()).toBe(1);
 
   await goTo('#/meetings');
   await page.getByRole('link', { name: 'Summer days' }).first().click();
   await page.getByRole('link', { name: /^Actions/ }).click();
-  expect(await rows.getByRole('checkbox', { name: /^Done/ }).isChecked()).toBe(true);
+  await expect.poll(() => rows.getByRole('checkbox', { name: /^Done/ }).isChecked()).toBe(true);
   expect(await axeFinds()).toEqual([]);
 });
 

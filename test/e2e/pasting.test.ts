@@ -279,7 +279,7 @@ describe('the meaning stays', () => {
 
   test('a typed number goes on with the list above', async () => {
     await type('1. a\n\nso\n2. b');
-    expect(await shown()).toBe(`${numbered(1, 'a')}\nparagraph: so\n${numbered(2, 'b')}\n`);
+    await expect.poll(shown).toBe(`${numbered(1, 'a')}\nparagraph: so\n${numbered(2, 'b')}\n`);
   });
 
   test('of numbers in pasted HTML', async () => {
@@ -384,14 +384,14 @@ describe('the meaning stays', () => {
       [expect.stringMatching(/^2 images .*: plan\.png, Logo\./)],
     ]);
     await page.keyboard.press('ControlOrMeta+z');
-    expect(await shown()).toBe('paragraph: \n');
+    await expect.poll(shown).toBe('paragraph: \n');
   });
 
   test('typing after a paste that ends in a picture keeps the picture', async () => {
     await pasteHtml('<p>a</p><img src="data:image/png;base64,AAAA">');
     await expect.poll(shown).toContain('image');
     await type('b');
-    expect(await shown()).toBe('paragraph: a\nimage file=file1: \nparagraph: b\n');
+    await expect.poll(shown).toBe('paragraph: a\nimage file=file1: \nparagraph: b\n');
   });
 
   test('the four marks have keys and menu entries', async () => {
@@ -403,9 +403,11 @@ describe('the meaning stays', () => {
     await page.getByRole('menuitemcheckbox', { name: 'Subscript', checked: true }).click();
     await expect.poll(() => field().evaluate((element) => element === document.activeElement)).toBe(true);
     await type('y');
-    expect(await shown()).toBe(
-      'paragraph: [underline: x][underline, highlight: x][underline, highlight, superscript: x][underline, highlight, subscript: x][underline, highlight: y]\n',
-    );
+    await expect
+      .poll(shown)
+      .toBe(
+        'paragraph: [underline: x][underline, highlight: x][underline, highlight, superscript: x][underline, highlight, subscript: x][underline, highlight: y]\n',
+      );
   });
 });
 

@@ -52,7 +52,7 @@ async function rows(): Promise<string[]> {
 }
 
 async function shows(...expected: string[]): Promise<void> {
-  await expect.poll(rows, { timeout: 5000 }).toEqual(expected);
+  await expect.poll(rows).toEqual(expected);
 }
 
 /** The row of what is dragged, where it would be dropped. */
@@ -159,7 +159,7 @@ describe('an agenda', () => {
     await page.keyboard.type('45 mins');
     await page.keyboard.press('Enter');
     await page.getByText('Runs 25 min into “Lunch”, pinned at 10:30.').waitFor();
-    expect(await plan().getByText('25 min too long').isVisible()).toBe(true);
+    await expect.poll(() => plan().getByText('25 min too long').isVisible()).toBe(true);
     await page.getByRole('button', { name: 'Shorten to 35' }).click();
     await shows(
       '09:00–09:10 10 Welcome',
@@ -202,7 +202,7 @@ describe('an agenda', () => {
     await page.keyboard.press('Alt+Shift+ArrowUp');
     await says(/Position 1 of 4/);
     expect(await left.evaluate((all) => all.length)).toBe(0);
-    expect(await focusedCell()).toBe('Welcome');
+    await expect.poll(focusedCell).toBe('Welcome');
   });
 
   test('whoever adds an item goes on typing while others move rows past that line', async () => {
@@ -224,7 +224,7 @@ describe('an agenda', () => {
     await other.keyboard.press('Alt+Shift+ArrowUp');
     await moved.waitFor({ state: 'detached' });
     await page.keyboard.type(' news');
-    expect(await line.inputValue()).toBe('Round of news');
+    await expect.poll(() => line.inputValue()).toBe('Round of news');
     await other.close();
   });
 
@@ -242,7 +242,7 @@ describe('an agenda', () => {
     await page.keyboard.type('ch');
     await page.keyboard.press('Enter');
     expect((await rows())[3]).toBe('10:30–11:00 30 Late lunch');
-    expect(await focusedCell()).toBe('Late lunch');
+    await expect.poll(focusedCell).toBe('Late lunch');
     await other.close();
   });
 
@@ -256,7 +256,7 @@ describe('an agenda', () => {
       '09:30–10:30 60? Kiosk displays',
       '10:30–11:00 30 Lunch',
     );
-    expect(await focusedCell()).toBe('News');
+    await expect.poll(focusedCell).toBe('News');
     await page.keyboard.press('Alt+Shift+ArrowUp');
     await says(/Already at the top/);
 
@@ -434,7 +434,7 @@ describe('an agenda', () => {
         '10:10–10:30 20 News',
         '10:30–11:00 30 Lunch',
       );
-      expect(await focusedCell()).toBe('News');
+      await expect.poll(focusedCell).toBe('News');
     },
   );
 
@@ -535,11 +535,11 @@ describe('an agenda', () => {
       '10:20–10:30 10 Welcome',
       '10:30–11:00 30 Lunch',
     );
-    expect(await focusedCell()).toBe('Kiosk displays');
+    await expect.poll(focusedCell).toBe('Kiosk displays');
     await page.keyboard.press('ControlOrMeta+z');
     await shows(...was);
     // The row was made anew, and the focus is still in it.
-    expect(await focusedCell()).toBe('Kiosk displays');
+    await expect.poll(focusedCell).toBe('Kiosk displays');
     await bar.getByRole('button', { name: 'Earlier or later…' }).click();
     await page.getByRole('textbox', { name: 'Minutes later' }).fill('5');
     await page.getByText(/^Starts at 09:15/).waitFor();
@@ -570,14 +570,14 @@ describe('an agenda', () => {
     await cell('title', 1).focus();
     await page.keyboard.press('Alt+Shift+ArrowRight');
     await says(/Slot 1 of 3 in Kiosk displays/);
-    expect(await focusedCell()).toBe('News');
+    await expect.poll(focusedCell).toBe('News');
     await page.keyboard.press('Alt+Shift+ArrowLeft');
     await expect.poll(async () => (await rows())[4]).toBe('10:10–10:30 20 News');
     // A title that was typed once does not open again when its row is made anew.
     await cell('title', 2).focus();
     await page.keyboard.press('Alt+Shift+ArrowLeft');
     await says(/Position 3 of 5/);
-    expect(await focusedCell()).toBe('Archive');
+    await expect.poll(focusedCell).toBe('Archive');
   });
 
   test('shows both zones once the meeting has one, and says so to screen readers', async () => {

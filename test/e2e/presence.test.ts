@@ -103,7 +103,7 @@ describe('people who are here', () => {
       );
     await put(...more(6));
     const bar = page.getByRole('list', { name: 'People here' });
-    expect(await bar.getByRole('button').count()).toBe(6);
+    await expect.poll(() => bar.getByRole('button').count()).toBe(6);
     await put(TOMO, ...more(8));
     await bar.getByRole('button', { name: 'Tomo Kimura, writing in Search index trial' }).waitFor();
     await bar.getByRole('button', { name: '4 more people' }).click();
@@ -150,7 +150,7 @@ describe('the way to somebody', () => {
     await minutes().getByText('Queries return').click();
     const bar = page.getByRole('list', { name: 'People here' });
     await bar.getByRole('button', { name: /^Tomo/ }).click();
-    expect(await hasFocus()).toBe(true);
+    await expect.poll(hasFocus).toBe(true);
     await bar.getByRole('button', { name: /^Leila/ }).click();
     await title('Archive formats').waitFor();
     await page.getByRole('button', { name: 'Follow Leila Sato' }).first().waitFor();
@@ -166,7 +166,7 @@ describe('the way to somebody', () => {
     await page.keyboard.type('mine');
     await put(TOMO, { ...LEILA, item: 'loans' });
     await list('Here now').getByText('reading Early loans data, by phone').waitFor();
-    expect(await title('Summer hours').count()).toBe(1);
+    await expect.poll(() => title('Summer hours').count()).toBe(1);
   });
 
   test('ends with going elsewhere by hand, and with a stop', async () => {
@@ -180,7 +180,7 @@ describe('the way to somebody', () => {
     await list('Here now').getByRole('button', { name: 'Stop following Leila Sato' }).click();
     await put({ ...LEILA, item: 'loans' });
     await list('Here now').getByText('reading Early loans data, by phone').waitFor();
-    expect(await title('Archive formats').count()).toBe(1);
+    await expect.poll(() => title('Archive formats').count()).toBe(1);
   });
 });
 
@@ -191,7 +191,7 @@ describe('somebody else moves the clock on', () => {
     await page.getByRole('link', { name: /Summer hours/ }).click();
     await page.evaluate(() => window.others.next('Rüya Aydın', 'rehearsals', 'loans'));
     await page.getByRole('button', { name: /^Next: Break/ }).waitFor();
-    expect(await title('Summer hours').count()).toBe(1);
+    await expect.poll(() => title('Summer hours').count()).toBe(1);
   });
 
   test('someone who is typing stays, and can catch up', async () => {
@@ -204,8 +204,8 @@ describe('somebody else moves the clock on', () => {
     await page.evaluate(() => window.others.next('Rüya Aydın', 'search', 'rehearsals'));
     await page.getByText('Rüya moved on to Recovery rehearsals').waitFor();
     await expect.poll(async () => (await place())?.y).toBe(before?.y);
-    expect(await title('Search index trial').count()).toBe(1);
-    expect(await hasFocus()).toBe(true);
+    await expect.poll(() => title('Search index trial').count()).toBe(1);
+    await expect.poll(hasFocus).toBe(true);
     await put({ user: 'u2', name: 'Rüya Aydın', item: 'rehearsals' });
     await page.getByRole('status').getByRole('button', { name: 'Follow' }).click();
     await title('Recovery rehearsals').waitFor();

@@ -57,7 +57,7 @@ const proposal = (title: string) =>
   page.evaluate((wanted) => window.meeting().proposals.find((each) => each.title === wanted), title);
 
 async function listed(...expected: string[]): Promise<void> {
-  await expect.poll(titles, { timeout: 5000 }).toEqual(expected);
+  await expect.poll(titles).toEqual(expected);
 }
 async function says(text: RegExp): Promise<void> {
   await page.getByRole('status').filter({ hasText: text }).first().waitFor({ state: 'attached' });
@@ -106,9 +106,9 @@ describe('by keyboard', () => {
     await page.keyboard.press('Alt+Shift+ArrowUp');
     await says(/Position 2 of 4/);
     await listed(ROTA, 'Recovery rehearsals', 'Archive days for schools', 'Help texts in four languages');
-    expect(await focused()).toBe('Recovery rehearsals');
+    await expect.poll(focused).toBe('Recovery rehearsals');
     await page.keyboard.press('ArrowUp');
-    expect(await focused()).toBe(ROTA);
+    await expect.poll(focused).toBe(ROTA);
 
     await part(ROTA, 'grip').focus();
     await page.keyboard.press('Enter');
@@ -126,7 +126,9 @@ describe('by keyboard', () => {
     await expect
       .poll(() => page.evaluate(() => document.activeElement?.getAttribute('aria-label')))
       .toBe(`Move ${ROTA}`);
-    expect(await page.evaluate(() => document.activeElement?.closest('[data-item]') !== null)).toBe(true);
+    await expect
+      .poll(() => page.evaluate(() => document.activeElement?.closest('[data-item]') !== null))
+      .toBe(true);
   });
 
   test('topic and time are changed where they stand, and the range follows', async () => {
@@ -166,8 +168,8 @@ test('comments are added, one’s own are changed, all are taken out and come ba
   await thread.getByRole('textbox', { name: 'Comment' }).fill('Half an hour it is.');
   await page.keyboard.press('Enter');
   await button(`3 comments on ${ROTA}`).waitFor();
-  expect(await thread.getByRole('listitem').count()).toBe(3);
-  expect(await thread.getByRole('button', { name: /^Edit comment/ }).count()).toBe(2);
+  await expect.poll(() => thread.getByRole('listitem').count()).toBe(3);
+  await expect.poll(() => thread.getByRole('button', { name: /^Edit comment/ }).count()).toBe(2);
 
   const own = thread.getByRole('listitem').filter({ hasText: 'Half an hour it is.' });
   await own.getByRole('button', { name: /^Edit/ }).click();
@@ -181,7 +183,7 @@ test('comments are added, one’s own are changed, all are taken out and come ba
   await expect
     .poll(async () => (await kept()).slice(-2))
     .toEqual(['Mara Okafor: An hour\nit is.', 'Mara Okafor: edit']);
-  expect(await thread.getByRole('listitem').count()).toBe(3);
+  await expect.poll(() => thread.getByRole('listitem').count()).toBe(3);
 
   await thread.getByRole('button', { name: /^Delete comment by Ben Osei/ }).click();
   await button(`2 comments on ${ROTA}`).waitFor();
@@ -208,7 +210,7 @@ describe('what becomes of a proposal', () => {
     await card('Archive days for schools')
       .getByRole('button', { name: 'Merged into “Recovery rehearsals”' })
       .waitFor();
-    expect(await focused()).toBe('Archive days for schools');
+    await expect.poll(focused).toBe('Archive days for schools');
 
     await show('Open');
     await part(ROTA, 'merge').click();

@@ -55,7 +55,7 @@ test('minutes are published as a version, and say so when they are changed', asy
   await called('Minutes, changed since version 1');
   await options().getByRole('link', { name: 'What changed' }).click();
   const change = page.getByRole('main', { name: 'Version' }).locator('ins').first();
-  expect(await change.textContent()).toBe(' But for one.');
+  await expect.poll(() => change.textContent()).toBe(' But for one.');
 
   await view('Publish');
   await options().getByRole('button', { name: 'Publish version 2…' }).click();

@@ -67,7 +67,7 @@ test.each([
     await page.goto(page.url().replace(/publish.*$/, 'history'));
     const backup = page.getByRole('option').filter({ hasText: 'Before the format upgrade' });
     await backup.click();
-    expect(await backup.count()).toBe(1);
+    await expect.poll(() => backup.count()).toBe(1);
     await page.getByRole('radio', { name: 'Full text' }).click();
     await page.getByRole('main', { name: 'Version' }).getByText('Written after the named version.').waitFor();
   },

@@ -90,7 +90,7 @@ describe('the clock', () => {
     const before = await shown();
     expect(before).toBeLessThanOrEqual(276);
     await page.getByText('Wrap up').waitFor();
-    expect(await timer().getAttribute('aria-label')).toMatch(/^[45] minutes left of 30$/);
+    await expect.poll(() => timer().getAttribute('aria-label')).toMatch(/^[45] minutes left of 30$/);
     await seconds(20);
     expect(before - (await shown())).toBeGreaterThanOrEqual(20);
     await page.clock.setFixedTime('2026-03-11T18:33:20Z');
@@ -99,16 +99,16 @@ describe('the clock', () => {
     await page.clock.setFixedTime('2026-03-11T18:36:10Z');
     await seconds(1);
     await page.getByText('Over time', { exact: true }).waitFor();
-    expect(await numerals()).toMatch(/^\+2:\d\d$/);
+    await expect.poll(numerals).toMatch(/^\+2:\d\d$/);
   });
 
   test('counts up on click, and does so the next time', async () => {
     await open();
     await page.getByTitle('Show elapsed time').click();
-    expect(await numerals()).toMatch(/^25:/);
+    await expect.poll(numerals).toMatch(/^25:/);
     await page.reload();
     await page.getByTitle('Show remaining time').waitFor();
-    expect(await numerals()).toMatch(/^25:/);
+    await expect.poll(numerals).toMatch(/^25:/);
   });
 
   test('a tick changes nothing but what shows time', async () => {
@@ -139,7 +139,7 @@ describe('the clock', () => {
     await said(/ left of 30, paused\.$/);
     const stood = await numerals();
     await seconds(200);
-    expect(await numerals()).toBe(stood);
+    await expect.poll(numerals).toBe(stood);
     await page.getByText('Paused 3:20').waitFor();
     await page.keyboard.press(shortcut('pause'));
     await said(/ left of 30\./);
@@ -173,12 +173,12 @@ describe('moving on', () => {
     const text = await minutes().textContent();
     await page.keyboard.press('ControlOrMeta+Enter');
     await page.getByText('Moved on to Recovery rehearsals', { exact: true }).waitFor();
-    expect(await heading()).toBe('Recovery rehearsals');
+    await expect.poll(heading).toBe('Recovery rehearsals');
     await button('Undo').click();
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
-    expect(await minutes().textContent()).toBe(text);
+    await expect.poll(() => minutes().textContent()).toBe(text);
     await seconds(1);
-    expect(await numerals()).toMatch(/^4:/);
+    await expect.poll(numerals).toMatch(/^4:/);
     expect((await log()).slice(-2)).toEqual(['next', 'undo']);
   });
 
@@ -225,7 +225,7 @@ describe('moving on', () => {
         const before = (await log()).length;
         await use();
         await page.keyboard.type(`we said ${index}.`);
-        expect(await minutes().textContent()).toContain(`we said ${index}.`);
+        await expect.poll(() => minutes().textContent()).toContain(`we said ${index}.`);
         expect(await log()).toHaveLength(before + events);
       }
     },
@@ -245,7 +245,7 @@ describe('moving on', () => {
     await open();
     await page.clock.setFixedTime('2026-03-12T17:34:00Z');
     await button(/^Next:/).click();
-    expect(await page.getByLabel('Ended at').inputValue()).toBe('11:34');
+    await expect.poll(() => page.getByLabel('Ended at').inputValue()).toBe('11:34');
     await button('Save and continue').click();
     await button(/^Next: Early loans/).waitFor();
     await timer().getByText('30:00').waitFor();
@@ -261,7 +261,7 @@ describe('moving on', () => {
     await timer()
       .getByText(/^0:(0[2-9]|[1-5]\d)$/)
       .waitFor();
-    expect(await page.getByText(/^0:\d\d/).count(), 'the elapsed time').toBe(1);
+    await expect.poll(() => page.getByText(/^0:\d\d/).count(), { message: 'the elapsed time' }).toBe(1);
     await button(/^End meeting/).click();
     await page.getByRole('timer', { name: 'Ended' }).waitFor();
     expect(await page.getByRole('complementary').getByText('Planned', { exact: true }).count()).toBe(0);
@@ -273,7 +273,7 @@ describe('moving on', () => {
     await page.clock.setSystemTime('2026-03-12T17:34:00Z');
     await button('Pause').click();
     await button(/^Next:/).click();
-    expect(await page.getByLabel('Ended at').inputValue()).toBe('11:34');
+    await expect.poll(() => page.getByLabel('Ended at').inputValue()).toBe('11:34');
   });
 
   test('Ctrl Shift Space, the non-breaking space of Word, pauses nothing', async () => {
@@ -313,7 +313,7 @@ describe('moving on', () => {
   test('a double click moves on once', async () => {
     await open();
     await button(/^Next:/).dblclick();
-    expect(await heading()).toBe('Recovery rehearsals');
+    await expect.poll(heading).toBe('Recovery rehearsals');
     expect((await log()).filter((type) => type === 'next')).toHaveLength(4);
   });
 
@@ -373,11 +373,11 @@ describe('moving on', () => {
   test('starts a meeting that has not begun', async () => {
     await open({ query: '?run=before', now: '2026-03-10T15:58:00Z' });
     await page.getByText('Starts Tue 10 Mar 09:00').waitFor();
-    expect(await numerals()).toBe('15:00');
+    await expect.poll(numerals).toBe('15:00');
     await button(/^Start: Welcome/).click();
     await page.getByText('Remaining').waitFor();
     await seconds(2);
-    expect(await numerals()).toMatch(/^14:[345]\d$/);
+    await expect.poll(numerals).toMatch(/^14:[345]\d$/);
     expect(await log()).toEqual(['start']);
   });
 });
@@ -475,7 +475,7 @@ describe('looking at another item', () => {
   test('does not move the clock, and there is a way back', async () => {
     await open();
     await page.getByRole('link', { name: /Summer hours/ }).click();
-    expect(await heading()).toBe('Summer hours');
+    await expect.poll(heading).toBe('Summer hours');
     expect((await log()).at(-1)).toBe('next');
     await button('Go to current item').click();
     await page.getByRole('heading', { level: 1, name: 'Search index trial' }).waitFor();
@@ -531,7 +531,7 @@ describe('the agenda', () => {
 describe('narrow windows', () => {
   test('have the clock in a row and the columns as drawers', async () => {
     await open({ width: 760, height: 700 });
-    expect(await numerals()).toMatch(/^4:/);
+    await expect.poll(numerals).toMatch(/^4:/);
     expect(await page.getByRole('navigation', { name: 'Agenda' }).count()).toBe(0);
     await button('Agenda').click();
     await page.getByRole('link', { name: /Summer hours/ }).waitFor();

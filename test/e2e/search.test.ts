@@ -42,7 +42,7 @@ test('a slip of the pen leads to the line, marked in its text, and Back to what 
   const hit = page.getByRole('link', { name: /^Minutes.*nobody checked/ });
   await hit.waitFor();
   await page.getByText('1 result with similar spelling').waitFor();
-  expect(await page.locator('mark').allTextContents()).toEqual(['nobody', 'checked', 'nobody']);
+  await expect.poll(() => page.locator('mark').allTextContents()).toEqual(['nobody', 'checked', 'nobody']);
   expect(await axeFinds()).toEqual([]);
   await page.waitForURL(/#\/search\/q=nobody\+chekced$/);
   await page.keyboard.press('ArrowDown');

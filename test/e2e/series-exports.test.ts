@@ -37,7 +37,7 @@ test('next week’s agenda fixes the numbers that it prints, and the series reme
   await button(page, 'Send…').click();
   const summary = page.getByRole('textbox', { name: 'Summary' });
   await expect.poll(() => summary.inputValue()).toMatch(/A2 book the hall\n- A1 renew the lease/);
-  expect(await summary.inputValue()).toMatch(/27 October 2026/);
+  await expect.poll(() => summary.inputValue()).toMatch(/27 October 2026/);
   // Without recipients, the dialog opens on To.
   await page.keyboard.type('Board <board@example.org>');
   await sendOtherWay(page, 'Copy as Markdown');

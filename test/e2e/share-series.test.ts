@@ -71,7 +71,9 @@ test('Repeat brings the members of a shared meeting along', async () => {
   const guest = await apps[1].open(await copyLink(host));
   await button(guest, 'Join').click();
   await button(host, 'Repeat: Does not repeat').click();
-  expect(await host.getByRole('checkbox', { name: 'Share the series with Ben' }).isChecked()).toBe(true);
+  await expect
+    .poll(() => host.getByRole('checkbox', { name: 'Share the series with Ben' }).isChecked())
+    .toBe(true);
   await button(host, 'Save').click();
   await openSeries(host);
   await go(guest, '#/');

@@ -99,7 +99,7 @@ describe('with others played by the test', () => {
       await page.getByRole('textbox', { name: 'Server address' }).fill('relay.example.org');
       await page.keyboard.press('Enter');
       await page.getByText('Works anywhere that relay.example.org can be reached').waitFor();
-      expect(await link.inputValue()).toMatch(/^https:\/\/relay\.example\.org\/#\/join\//);
+      await expect.poll(() => link.inputValue()).toMatch(/^https:\/\/relay\.example\.org\/#\/join\//);
       expect(await asked()).toContain(`remember ${RELAY}`);
     });
 
@@ -110,7 +110,7 @@ describe('with others played by the test', () => {
       await share.getByRole('textbox', { name: 'Invite link' }).waitFor();
       await share.getByText('You', { exact: true }).waitFor();
       await share.getByText('Without a name, others see you as “Somebody”.').waitFor();
-      expect(await button('Copy link').isEnabled()).toBe(true);
+      await expect.poll(() => button('Copy link').isEnabled()).toBe(true);
       await page.keyboard.type(' Mara Okafor ');
       await page.keyboard.press('Enter');
       await share.getByText('Mara Okafor', { exact: true }).waitFor();
@@ -142,7 +142,7 @@ describe('with others played by the test', () => {
         page.getByRole('textbox', { name: 'Invite link' }).evaluate((field: HTMLInputElement) => {
           return field.selectionEnd === field.value.length && field.selectionStart === 0;
         });
-      expect(await selected()).toBe(true);
+      await expect.poll(selected).toBe(true);
     });
 
     test('copies without the clipboard interface, which guests over plain http do not have', async () => {
@@ -159,7 +159,9 @@ describe('with others played by the test', () => {
       await button('Enter address…').waitFor();
       await page.getByText('save this meeting as a Quorum file').waitFor();
       const help = page.getByRole('link', { name: 'How to get the desktop app' });
-      expect(await help.getAttribute('href')).toBe(`#${helpPath({ page: 'installing', heading: '' })}`);
+      await expect
+        .poll(() => help.getAttribute('href'))
+        .toBe(`#${helpPath({ page: 'installing', heading: '' })}`);
       expect(await asked()).toEqual([]);
     });
 
@@ -175,7 +177,7 @@ describe('with others played by the test', () => {
       await button('Share on this network').click();
       await page.getByText('Works on this Wi-Fi or office network').waitFor();
       const link = page.getByRole('textbox', { name: 'Invite link' });
-      expect(await link.inputValue()).toMatch(/^http:\/\/192\.0\.2\.14:4718\/#\/join\/v1\./);
+      await expect.poll(() => link.inputValue()).toMatch(/^http:\/\/192\.0\.2\.14:4718\/#\/join\/v1\./);
       await page.getByText('Network details').click();
       await page.getByText('Hosted here, at 192.0.2.14:4718').waitFor();
       // The button that was pressed is gone, and the keys still belong to the dialog.
@@ -199,7 +201,7 @@ describe('with others played by the test', () => {
       await button('Reset links…').click();
       await page.getByText('keeps their access').waitFor();
       await button('Cancel').click();
-      expect(await link.inputValue()).toBe(first);
+      await expect.poll(() => link.inputValue()).toBe(first);
       await button('Reset links…').click();
       await button('Reset links').click();
       await page.getByText('Links reset.').first().waitFor();
@@ -249,9 +251,9 @@ describe('with others played by the test', () => {
         expect(panel.y + panel.height).toBeLessThanOrEqual(900);
         await page.keyboard.press('Escape');
         await dialog('Connection').waitFor({ state: 'detached' });
-        expect(await page.evaluate(() => document.activeElement?.getAttribute('aria-label'))).toMatch(
-          /^3 online/,
-        );
+        await expect
+          .poll(() => page.evaluate(() => document.activeElement?.getAttribute('aria-label')))
+          .toMatch(/^3 online/);
       }
     });
 
@@ -290,7 +292,7 @@ describe('with others played by the test', () => {
       await panel.getByText('This browser may clear its copy').waitFor();
       await panel.getByText('Details', { exact: true }).click();
       await panel.getByText('connected, 3 connections to this meeting').waitFor();
-      expect(await panel.locator('[data-digest]').textContent()).toMatch(/^[0-9a-f]+$/);
+      await expect.poll(() => panel.locator('[data-digest]').textContent()).toMatch(/^[0-9a-f]+$/);
       await button('Unblock').click();
       await button('Try now').click();
       await button('Copy report').click();
@@ -299,7 +301,7 @@ describe('with others played by the test', () => {
       expect(await clipboard()).not.toContain('Tomo');
       await panel.locator('label').filter({ hasText: 'Work offline' }).click();
       expect(await asked()).toEqual([`share ${RELAY}`, 'allow device-9', 'try now', 'offline']);
-      expect(await button('Try now').isDisabled()).toBe(true);
+      await expect.poll(() => button('Try now').isDisabled()).toBe(true);
     });
   });
 
@@ -309,7 +311,7 @@ describe('with others played by the test', () => {
     await page.evaluate(() => window.fake.people([{ user: 'mara', name: '' }]));
     const here = page.getByRole('list', { name: 'People here' });
     await here.getByRole('button', { name: /^Somebody/ }).waitFor();
-    expect(await here.locator('svg').count()).toBe(1);
+    await expect.poll(() => here.locator('svg').count()).toBe(1);
     expect(await here.textContent()).not.toContain('?');
     await page.getByRole('region', { name: 'Here now' }).getByText('Somebody', { exact: true }).waitFor();
     await page.getByRole('button', { name: /^3 online/ }).click();
@@ -353,7 +355,7 @@ describe('with others played by the test', () => {
       await cut();
       await offline().hover();
       await page.clock.runFor(20_000);
-      expect(await offline().count()).toBe(1);
+      await expect.poll(() => offline().count()).toBe(1);
     });
 
     test('is not pushed in while a key is held down', async () => {
@@ -392,10 +394,12 @@ describe('with others played by the test', () => {
       await page.keyboard.press(']');
       await page.keyboard.press(']');
       await panel.getByText('2 of 4').waitFor();
-      expect(await panel.locator('[aria-current]').textContent()).toContain('Could half of it run at night');
+      await expect
+        .poll(() => panel.locator('[aria-current]').textContent())
+        .toContain('Could half of it run at night');
       await page.keyboard.press('[');
       await panel.getByText('1 of 4').waitFor();
-      expect(await panel.locator('[aria-current] del').first().textContent()).toContain('80');
+      await expect.poll(() => panel.locator('[aria-current] del').first().textContent()).toContain('80');
       await panel.getByRole('link', { name: 'Open item' }).click();
       await page.waitForURL(/\/run\/[^/]+$/);
       await panel.waitFor();
@@ -479,8 +483,8 @@ describe('joining', () => {
     page = await app.open(`#/join/${code}`);
     await page.getByText('Spring review').waitFor();
     await page.waitForURL(/#\/join$/);
-    expect(await page.getByRole('textbox', { name: 'Invite' }).inputValue()).toContain(code);
-    expect(await page.title()).toBe('Join a meeting - Quorum');
+    await expect.poll(() => page.getByRole('textbox', { name: 'Invite' }).inputValue()).toContain(code);
+    await expect.poll(() => page.title()).toBe('Join a meeting - Quorum');
     await button('Join').click();
     await page.getByText('Enter your name.').waitFor();
     await page.getByRole('textbox', { name: 'Your name' }).fill('Jonas Lindqvist');
@@ -491,7 +495,9 @@ describe('joining', () => {
     await page.getByRole('link', { name: /^Jonas Lindqvist/ }).waitFor();
     await page.getByRole('button', { name: 'Join with an invite' }).click();
     expect(await page.getByRole('textbox', { name: 'Invite' }).inputValue()).toBe('');
-    expect(await page.getByRole('textbox', { name: 'Your name' }).inputValue()).toBe('Jonas Lindqvist');
+    await expect
+      .poll(() => page.getByRole('textbox', { name: 'Your name' }).inputValue())
+      .toBe('Jonas Lindqvist');
   });
 
   test('says what is wrong with an invite while it is pasted', async () => {
@@ -566,7 +572,7 @@ describe('joining', () => {
     await page.keyboard.type('share this');
     await page.keyboard.press('Enter');
     const link = page.getByRole('textbox', { name: 'Invite link' });
-    expect(await link.inputValue()).toContain('#/join/v2.');
+    await expect.poll(() => link.inputValue()).toContain('#/join/v2.');
     await page.keyboard.press('Escape');
     await dialog('Share this meeting').waitFor({ state: 'detached' });
     await page.keyboard.press('ControlOrMeta+k');
@@ -582,13 +588,13 @@ describe('joining', () => {
     const field = page.getByRole('textbox', { name: 'Sync server for new invites' });
     await field.fill('not an address');
     await page.getByText('Enter a sync server address').waitFor();
-    expect(await button('Check').isDisabled()).toBe(true);
+    await expect.poll(() => button('Check').isDisabled()).toBe(true);
     await field.fill(app.url);
     await button('Check').click();
     await page.getByText(/^127\.0\.0\.1:\d+ responded in \d+ ms\.$/).waitFor();
     await page.reload();
     await page.getByRole('heading', { level: 1, name: 'Settings' }).waitFor();
-    expect(await field.inputValue()).toBe(`${app.url.replace('http', 'ws')}signal`);
+    await expect.poll(() => field.inputValue()).toBe(`${app.url.replace('http', 'ws')}signal`);
     expect(await violations(page)).toEqual([]);
   });
 });

@@ -72,9 +72,9 @@ test('the review edits a task in the minutes where it arose, and keeps one that 
   await region('Messages').getByText('Done: fix the sales chart').waitFor();
 
   await openView(page, 'Actions');
-  expect(await row('From earlier meetings', 'fix the sales chart').getByRole('checkbox').isChecked()).toBe(
-    true,
-  );
+  await expect
+    .poll(() => row('From earlier meetings', 'fix the sales chart').getByRole('checkbox').isChecked())
+    .toBe(true);
   await link('20 Oct A1').click();
   await page
     .getByRole('group', { name: /^Action item.*done/ })

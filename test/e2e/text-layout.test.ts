@@ -96,14 +96,14 @@ describe('a line in Arabic', () => {
     const [arabic, english] = [page.getByRole('listitem').first(), page.getByRole('listitem').last()];
     expect((await boxOf(arabic)).right).toBeLessThan(all.right - 15);
     expect((await boxOf(english)).x).toBeGreaterThan(all.x + 15);
-    expect(await arabic.evaluate((line) => getComputedStyle(line).direction)).toBe('rtl');
+    await expect.poll(() => arabic.evaluate((line) => getComputedStyle(line).direction)).toBe('rtl');
   });
 
   test('runs from the right as a decision and as an action item, whoever is named in it', async () => {
     await show(...parts);
     for (const name of ['Decision', /Mara Okafor/]) {
       const line = page.getByRole('group', { name });
-      expect(await line.evaluate((element) => getComputedStyle(element).direction)).toBe('rtl');
+      await expect.poll(() => line.evaluate((element) => getComputedStyle(element).direction)).toBe('rtl');
     }
     const tick = await boxOf(page.getByRole('checkbox', { name: 'Done' }));
     expect(tick.x).toBeGreaterThan((await boxOf(page.getByText('Mara Okafor').last())).right);

@@ -63,7 +63,7 @@ test('everybody in the room sees the clock that the chair has', async () => {
   const at = async (time: string, chip: string, counted: string, windows = [chair, wall]) => {
     await clock.pauseAt(`2026-03-10T${time}.100Z`);
     await wall.getByText(chip, { exact: true }).waitFor();
-    for (const page of windows) expect(await numerals(page), time).toBe(counted);
+    for (const page of windows) await expect.poll(() => numerals(page), { message: time }).toBe(counted);
     expect(await fits(wall), `${counted} fits`).toBe(true);
     await clock.resume();
     found.push(...(await violations(wall)).map((violation) => `${chip}: ${violation}`));
@@ -100,7 +100,7 @@ test('everybody in the room sees the clock that the chair has', async () => {
   expect(found).toEqual([]);
 
   await wall.keyboard.press('m');
-  expect(await wall.getByRole('main').getAttribute('data-mirrored')).toBe('true');
+  await expect.poll(() => wall.getByRole('main').getAttribute('data-mirrored')).toBe('true');
   await wall.keyboard.press('b');
   expect(await wall.getByRole('heading', { level: 1 }).isVisible()).toBe(false);
   await wall.keyboard.press('b');

@@ -121,7 +121,7 @@ test('two people write one meeting, and know of each other what is true', async 
   await chip(guest, /^2 online.*Synced/).waitFor();
 
   await guest.close();
-  await chip(host, /^Nobody else here/).waitFor({ timeout: 4_000 });
+  await chip(host, /^Nobody else here/).waitFor();
   expect(apps.flatMap(({ problems }) => problems)).toEqual([]);
 }, 120_000);
 

@@ -44,7 +44,7 @@ test('D46: a team that got two slots is named on screen until one is deleted', a
   const page = await app.open();
   await importPage(page, join(folder, 'teams.quorum'));
   const notice = page.getByRole('status').filter({ hasText: '“Teams” was turned into a round twice' });
-  expect(await notice.textContent()).toContain('Loans desk');
+  await expect.poll(() => notice.textContent()).toContain('Loans desk');
   await page.getByRole('button', { name: 'Actions for Loans desk' }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await notice.waitFor({ state: 'detached' });

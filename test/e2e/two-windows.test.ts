@@ -49,6 +49,6 @@ test('two windows write one text, and neither overwrites the other', async () =>
   await Promise.all([one.close(), two.close()]);
   const again = await app.open(hash);
   await minutesOf(again).getByText('From the second window.').waitFor();
-  expect(await minutesOf(again).textContent()).toBe(text);
+  await expect.poll(() => minutesOf(again).textContent()).toBe(text);
   expect(app.problems).toEqual([]);
 }, 120_000);

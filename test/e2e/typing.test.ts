@@ -25,44 +25,46 @@ test.each(['Decision: ', 'Action: ', 'TODO: ', 'd: ', '[] '])(
   '"%s" converts the line, and one Backspace undoes it',
   async (prefix) => {
     await type(`- ${prefix}`);
-    expect(await field().ariaSnapshot()).toMatch(/^d/i.test(prefix) ? /"Decision/ : /"Action item/);
+    await expect
+      .poll(() => field().ariaSnapshot())
+      .toMatch(/^d/i.test(prefix) ? /"Decision/ : /"Action item/);
     expect(await field().textContent()).not.toContain(prefix);
     await page.keyboard.press('Backspace');
     await type('plain');
-    expect(await field().getByRole('listitem').textContent()).toBe(`${prefix}plain`);
+    await expect.poll(() => field().getByRole('listitem').textContent()).toBe(`${prefix}plain`);
   },
 );
 
 test('Backspace deletes a letter once typing has gone on', async () => {
   await type('Action: xy');
   await page.keyboard.press('Backspace');
-  expect(await action().locator('p').textContent()).toBe('x');
+  await expect.poll(() => action().locator('p').textContent()).toBe('x');
 });
 
 test('"A:" under a question is an answer, and elsewhere a task', async () => {
   await type('Q: Ready?\nA: Yes\nA: ship it');
-  expect(await lines()).toContain('A: Yes');
-  expect(await action().locator('p').allTextContents()).toEqual(['ship it']);
+  await expect.poll(lines).toContain('A: Yes');
+  await expect.poll(() => action().locator('p').allTextContents()).toEqual(['ship it']);
 });
 
 test.each(['by Friday', 'by EOW', 'bis Freitag'])(
   '"%s" sets the due date, and one Backspace undoes it',
   async (words) => {
     await type(`a: @jonas fix the chart ${words}`);
-    expect(await action().getAttribute('aria-label')).toMatch(/Jonas Lindqvist, due Fri/);
+    await expect.poll(() => action().getAttribute('aria-label')).toMatch(/Jonas Lindqvist, due Fri/);
     await type('\n');
-    expect(await lines()).toEqual(['fix the chart', '']);
-    expect(await action().getAttribute('aria-label')).toContain('due Fri');
+    await expect.poll(lines).toEqual(['fix the chart', '']);
+    await expect.poll(() => action().getAttribute('aria-label')).toContain('due Fri');
     await page.keyboard.press('Backspace');
     await type('!');
-    expect(await lines()).toEqual([`fix the chart ${words}!`]);
+    await expect.poll(lines).toEqual([`fix the chart ${words}!`]);
     expect(await action().getAttribute('aria-label')).not.toContain('due');
   },
 );
 
 test('words that only begin like a date set none', async () => {
   await type('a: cut costs by monitoring\n');
-  expect(await lines()).toContain('cut costs by monitoring');
+  await expect.poll(lines).toContain('cut costs by monitoring');
   expect(await action().getAttribute('aria-label')).not.toContain('due');
 });
 
@@ -72,9 +74,9 @@ test.each(['Tab', 'Enter'])(
     await type('a: report /Ende März');
     await page.getByRole('option', { name: 'Due Wed 31 Mar 2027' }).waitFor();
     await page.keyboard.press(key);
-    expect(await action().getAttribute('aria-label')).toContain('due Wed 31 Mar');
+    await expect.poll(() => action().getAttribute('aria-label')).toContain('due Wed 31 Mar');
     await page.keyboard.press('Backspace');
-    expect(await lines()).toEqual(['report /Ende März']);
+    await expect.poll(lines).toEqual(['report /Ende März']);
     expect(await action().getAttribute('aria-label')).not.toContain('due');
   },
 );

@@ -11,7 +11,9 @@ afterEach(() => app.close());
 test('a browser without a required API is told what it lacks', async () => {
   await app.context.addInitScript(() => Reflect.deleteProperty(CSS, 'highlights'));
   const page = await app.open();
-  expect(await page.getByRole('alert').textContent()).toMatch(/not supported.*Missing: CSS highlights$/);
+  await expect
+    .poll(() => page.getByRole('alert').textContent())
+    .toMatch(/not supported.*Missing: CSS highlights$/);
 });
 
 test.each([
@@ -22,7 +24,7 @@ test.each([
     route.fulfill({ status, body, contentType: 'text/javascript' }),
   );
   const page = await app.open();
-  expect(await page.getByRole('alert').textContent()).toContain('Quorum could not start');
+  await expect.poll(() => page.getByRole('alert').textContent()).toContain('Quorum could not start');
   await page.close();
   expect(app.problems.splice(0)).not.toEqual([]);
 });

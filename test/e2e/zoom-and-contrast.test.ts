@@ -36,15 +36,15 @@ test('at 200 % the bar shows all that can be done with the meeting', async () =>
   await button('Start day 1').waitFor();
   const bar = page.getByRole('banner');
   for (const name of ['Start day 1', 'Share', 'Meeting options'])
-    expect(await inSight(bar.getByRole('button', { name }))).toBe(1);
+    await expect.poll(() => inSight(bar.getByRole('button', { name }))).toBe(1);
 });
 
 test('at 200 % the formats to publish in are in sight together with the button that saves', async () => {
   await page.keyboard.press(shortcut('publish'));
   await showOptions(page);
-  expect(await inSight(page.getByText('Web page', { exact: true }))).toBe(1);
-  expect(await inSight(page.getByText('Quorum file', { exact: true }))).toBe(1);
-  expect(await inSight(button('Save PDF'))).toBe(1);
+  await expect.poll(() => inSight(page.getByText('Web page', { exact: true }))).toBe(1);
+  await expect.poll(() => inSight(page.getByText('Quorum file', { exact: true }))).toBe(1);
+  await expect.poll(() => inSight(button('Save PDF'))).toBe(1);
 });
 
 test('in forced colours a switch that is on is filled, and the chosen item of the agenda is marked', async () => {
@@ -56,7 +56,7 @@ test('in forced colours a switch that is on is filled, and the chosen item of th
   await item(/News from the branches/).click();
   await page.getByRole('heading', { level: 1, name: 'News from the branches' }).waitFor();
   expect(await outline(item(/News from the branches/))).not.toBe('none');
-  expect(await outline(item(/Should we end late fees/))).toBe('none');
+  await expect.poll(() => outline(item(/Should we end late fees/))).toBe('none');
 
   await page.goto(`${app.url}#/settings`);
   const ground = (name: string) =>

@@ -88,7 +88,9 @@ test('an export of c126677e is listed with its dates, restored, and never writte
   await press(page, 'Restore all missing (2)');
   await page.getByText('Restored 2 of 2.', { exact: true }).waitFor();
   await Promise.all([page.waitForEvent('load'), press(page, 'Done')]);
-  expect(await page.getByRole('textbox', { name: 'Name', exact: true }).inputValue()).toBe('Jonas Lindqvist');
+  await expect
+    .poll(() => page.getByRole('textbox', { name: 'Name', exact: true }).inputValue())
+    .toBe('Jonas Lindqvist');
   for (const word of ['a', 'b', 'c']) {
     await go(page, '#/m/3df5258940b0b3850729315b5e7ba51f/run');
     await appendToMinutes(page, word);

@@ -80,7 +80,7 @@ describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', { timeout: 120_
     await closeToTray(app);
     await app.evaluate(() => seen.tray?.items[0]?.click(), null);
     await page.waitForURL(item);
-    expect(await isVisible(app)).toBe(true);
+    await expect.poll(() => isVisible(app)).toBe(true);
     await chooseInMenu(app, 'settings');
     await toggle(page, 'Im Hintergrund weiterlaufen');
     await page.getByRole('switch', { name: 'Im Hintergrund', checked: false }).waitFor();
@@ -118,9 +118,9 @@ describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', { timeout: 120_
     );
     await expect.poll(() => page.title()).toContain('spring review');
     await chooseInMenu(app, 'actions');
-    expect(await page.getByRole('row').filter({ hasText: 'Order <b>crates</b>' }).textContent()).toMatch(
-      /Jonas.*17/,
-    );
+    await expect
+      .poll(() => page.getByRole('row').filter({ hasText: 'Order <b>crates</b>' }).textContent())
+      .toMatch(/Jonas.*17/);
   });
 
   test('a notification brings the window back at its item', async () => {

@@ -32,10 +32,9 @@ describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', () => {
     app = await launchApp({ renderer });
     const page = await app.page();
     await page.getByRole('main').waitFor();
-    expect(await page.evaluate(() => [navigator.language, document.documentElement.dataset.clock])).toEqual([
-      nearest,
-      clock,
-    ]);
+    await expect
+      .poll(() => page.evaluate(() => [navigator.language, document.documentElement.dataset.clock]))
+      .toEqual([nearest, clock]);
   });
 
   test.runIf(existsSync(DICTIONARY) || reportMissing(DICTIONARY))(

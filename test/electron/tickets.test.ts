@@ -40,7 +40,7 @@ test('keys link, titles are fetched with a token, and a redirect takes it nowher
   await openView(page, 'Run');
   const links = minutesOf(page).getByRole('link');
   await expect.poll(() => links.allTextContents()).toEqual(['DM-12', 'DM-404']);
-  expect(await links.first().getAttribute('data-details')).toBe('Title 12 · In Review');
+  await expect.poll(() => links.first().getAttribute('data-details')).toBe('Title 12 · In Review');
 
   // Another address is another tracker: it needs its own opt-in, and shows none of the old titles.
   await openView(page, 'Plan');

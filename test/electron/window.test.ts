@@ -13,7 +13,7 @@ afterAll(() => app.dispose());
 describe('the window of the app', () => {
   test('is one, is shown, and has the built page in it', async () => {
     const page = await app.page();
-    expect(await page.title()).toBe('Small page');
+    await expect.poll(() => page.title()).toBe('Small page');
     await expect.poll(() => page.evaluate(() => document.documentElement.dataset.script)).toBe('ran');
     // It is shown when its first frame is ready, which may be after the page is there.
     const windows = () =>

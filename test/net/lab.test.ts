@@ -115,7 +115,7 @@ labTest('cuts cut what they say and nothing else, delays delay, losses lose', 60
   const serving = server.spawn('python3', ['-m', 'http.server', '--bind', server.address, String(PORT)]);
   const [a, b] = await Promise.all([openPage(1), openPage(2)]);
   await connect(a, b);
-  await expect.poll(() => reachesServer(a), { timeout: 10_000 }).toBe(true);
+  await expect.poll(() => reachesServer(a)).toBe(true);
 
   expect(await roundTrip(a)).toBeLessThan(15);
   await router.set({ delayMs: 40 });

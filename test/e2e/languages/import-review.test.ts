@@ -96,7 +96,7 @@ test('Correcting an import', async () => {
   await page.setViewportSize({ width: 390, height: 800 });
   await checkScreen(page, 'review-result-phone', NAMES);
   await byRole(page, 'button', 'import.line', { line: 20 }).click();
-  expect(await line(page, 'Curlew').getAttribute('aria-selected')).toBe('true');
+  await expect.poll(() => line(page, 'Curlew').getAttribute('aria-selected')).toBe('true');
   await checkScreen(page, 'review-source-phone', NAMES);
 
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -117,7 +117,7 @@ test('A warning is answered with one press', async () => {
   await choose(page, { 'a.md': `# Minutes\n\n2025-03-15\n\nPresent: Ann Lee, Bo Ek\n\n## Roof\n\n${text}` });
   await byRole(page, 'button', 'import.markOne', { role: t('import.role.decision') }).press('Enter');
   await page.getByRole('main').getByText('The quote was accepted.').waitFor();
-  expect(await page.locator('aside:focus-within').count()).toBe(1);
+  await expect.poll(() => page.locator('aside:focus-within').count()).toBe(1);
   await byRole(page, 'button', 'import.dismiss', { text: 'Bo will turn fifty.' }).click();
   await byRole(page, 'button', 'import.markAll', { role: t('import.role.action'), count: 2 }).click();
   await page.getByRole('main').getByText('ring the roofer. · Bo Ek').waitFor();
@@ -135,6 +135,6 @@ test('A long document is drawn only near the window, and its last line can be co
   await page.getByRole('listbox').press('End');
   await page.keyboard.press('6');
   await page.getByRole('main').getByText('Buy rope').waitFor();
-  expect(await page.getByRole('option').count()).toBeLessThan(400);
-  expect(await page.getByRole('option', { selected: true }).isVisible()).toBe(true);
+  await expect.poll(() => page.getByRole('option').count()).toBeLessThan(400);
+  await expect.poll(() => page.getByRole('option', { selected: true }).isVisible()).toBe(true);
 });

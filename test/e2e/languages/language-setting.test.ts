@@ -23,7 +23,7 @@ async function choose(page: Page, name: string): Promise<void> {
 
 async function expectSettingsIn(page: Page, language: Language): Promise<void> {
   await page.getByRole('heading', { level: 1, name: HEADINGS[language] }).waitFor();
-  expect(await page.locator('html').getAttribute('lang')).toBe(language);
+  await expect.poll(() => page.locator('html').getAttribute('lang')).toBe(language);
   await expect.poll(() => page.title()).toBe(`${HEADINGS[language]} - Quorum`);
 }
 

@@ -224,7 +224,9 @@ test('a meeting without an agenda, and what is noted in it', async () => {
   await press('run.end', { unit: 'meeting' });
   await press('common.undo');
   await page.keyboard.type('4');
-  expect(await minutes.textContent(), 'typing after a click in a toast').toContain('PLT-204');
+  await expect
+    .poll(() => minutes.textContent(), { message: 'typing after a click in a toast' })
+    .toContain('PLT-204');
   await tourView(page, 'actions');
   await page.getByRole('button', { name: /^A1/ }).click();
   await press('actions.ticket.add');
