@@ -17,7 +17,8 @@ import { type Services, ServicesProvider, useServices } from '../session/service
 import { whenIdle } from '../session/when-idle.ts';
 import { ViewCommandsProvider } from '../ui/keyboard/view-commands.tsx';
 import { languageStore } from '../ui/language.ts';
-import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
+import { LazyDialog } from '../ui/lazy-dialog.tsx';
+import { lazyCode } from '../ui/lazy-view.tsx';
 import { LiveRegion } from '../ui/overlays/live-region.tsx';
 import { ToastProvider } from '../ui/overlays/toast.tsx';
 import styles from './app.module.css';
@@ -222,23 +223,17 @@ function Page({ preferences }: { readonly preferences: PreferencesStore }) {
         takesPaste={path === HOME || path === MEETINGS || path === IMPORT || path === JOIN}
       />
       {question?.kind === 'delete' && (
-        <LazyView code={DELETE} props={{ question, onClose: () => setQuestion(null) }} waiting={null} />
+        <LazyDialog code={DELETE} props={{ question, onClose: () => setQuestion(null) }} />
       )}
       {question && question.kind !== 'delete' && (
-        <LazyView
-          code={MAKE}
-          props={{ question, onMade: toPlan, onClose: () => setQuestion(null) }}
-          waiting={null}
-        />
+        <LazyDialog code={MAKE} props={{ question, onMade: toPlan, onClose: () => setQuestion(null) }} />
       )}
-      {isAdding && <LazyView code={ADD_TASK} props={{ onClose: () => setAdding(false) }} waiting={null} />}
+      {isAdding && <LazyDialog code={ADD_TASK} props={{ onClose: () => setAdding(false) }} expectsTyping />}
       <Help />
       {over === 'palette' && (
-        <LazyView code={PALETTE} props={{ commands, onGo: go, onClose: close }} waiting={null} />
+        <LazyDialog code={PALETTE} props={{ commands, onGo: go, onClose: close }} expectsTyping />
       )}
-      {over === 'shortcuts' && (
-        <LazyView code={SHORTCUTS} props={{ commands, onClose: close }} waiting={null} />
-      )}
+      {over === 'shortcuts' && <LazyDialog code={SHORTCUTS} props={{ commands, onClose: close }} />}
     </>
   );
 }

@@ -5,7 +5,9 @@ import type { Editor } from '@tiptap/core';
 import { use, useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { MessageKey } from '../../shared/i18n/message.ts';
 import { t } from '../../shared/i18n/translate.ts';
-import { LazyView, lazyCode } from '../ui/lazy-view.tsx';
+import { useMayTakeFocus } from '../ui/late-focus.ts';
+import { LazyDialog } from '../ui/lazy-dialog.tsx';
+import { lazyCode } from '../ui/lazy-view.tsx';
 import { useTextImages } from '../ui/text/text-images.tsx';
 import { VotingContext } from '../ui/text/voting.ts';
 import { ActionDetails, type OpenDetails } from './action-details.tsx';
@@ -34,6 +36,7 @@ const REASONS: Readonly<Record<Obstacle, MessageKey>> = {
 export function LiveEditor(props: TextEditorProps) {
   const { text, people, label, placeholder, autoFocus, carets = null } = props;
   const frame = useRef<HTMLDivElement>(null);
+  const mayTakeFocus = useMayTakeFocus();
   const images = useTextImages();
   const place = useRef<HTMLDivElement>(null);
   const [source] = useState(() => createPeopleSource(people));
@@ -87,14 +90,14 @@ export function LiveEditor(props: TextEditorProps) {
       return;
     }
     setEditor(mounted.editor);
-    if (autoFocus) mounted.editor.commands.focus('end');
+    if (autoFocus && mayTakeFocus()) mounted.editor.commands.focus('end');
     onReady();
     return () => {
       setEditor(null);
       setDetails(null);
       mounted.dispose();
     };
-  }, [text, obstacle, source, label, placeholder, autoFocus, carets, images]);
+  }, [text, obstacle, source, label, placeholder, autoFocus, mayTakeFocus, carets, images]);
 
   // A change may take the obstacle away; mounting asks again.
   useEffect(() => {
@@ -130,7 +133,7 @@ export function LiveEditor(props: TextEditorProps) {
         <LinkCard editor={editor} frame={frame} openLink={props.openLink} readTitle={props.readTitle} />
       )}
       {editor && details && isMotion && (
-        <LazyView
+        <LazyDialog
           code={MOTION_DETAILS}
           props={{
             editor,
@@ -140,7 +143,7 @@ export function LiveEditor(props: TextEditorProps) {
             floor: () => floorOf(text),
             onClose: () => setDetails(null),
           }}
-          waiting={null}
+          expectsTyping
         />
       )}
       {editor && details && !isMotion && (

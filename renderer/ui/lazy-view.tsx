@@ -5,6 +5,7 @@ import { type ComponentType, type ReactNode, useCallback, useEffect, useState } 
 import { t } from '../../shared/i18n/translate.ts';
 import { Button } from './controls/button.tsx';
 import { Empty } from './display/empty.tsx';
+import { LateFocusContext, type Move, useLateFocusGuard } from './late-focus.ts';
 
 export interface LazyCode<P> {
   /** The component, once its code is here. */
@@ -54,10 +55,12 @@ export interface LazyViewProps<P> {
   readonly props: P;
   /** Shown until the code is here. */
   readonly waiting: ReactNode;
+  /** The user went on with something else while the code was loading. */
+  readonly onMovedOn?: (move: Move) => void;
 }
 
 /** Shows `code` with `props`. What could not be fetched is said, and fetched again on a press or when the network is back. */
-export function LazyView<P extends object>({ code, props, waiting }: LazyViewProps<P>): ReactNode {
+export function LazyView<P extends object>({ code, props, waiting, onMovedOn }: LazyViewProps<P>): ReactNode {
   const [round, setRound] = useState({ number: 0, failed: false });
   const Loaded = code.loaded;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a further round fetches again
@@ -86,7 +89,13 @@ export function LazyView<P extends object>({ code, props, waiting }: LazyViewPro
     window.addEventListener('online', again);
     return () => window.removeEventListener('online', again);
   }, [failed, again]);
-  if (Loaded) return <Loaded {...props} />;
+  const mayTakeFocus = useLateFocusGuard(!Loaded && !failed, onMovedOn);
+  if (Loaded)
+    return (
+      <LateFocusContext value={mayTakeFocus}>
+        <Loaded {...props} />
+      </LateFocusContext>
+    );
   return failed ? <NotFetched onAgain={again} /> : waiting;
 }
 

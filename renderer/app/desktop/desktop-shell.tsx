@@ -5,6 +5,7 @@ import { useMenuCommands } from '../../session/desktop/menu-commands.ts';
 import { reportPage } from '../../session/desktop/report-page.ts';
 import { useShellStatus } from '../../session/desktop/use-shell-status.ts';
 import { useServices } from '../../session/services.tsx';
+import { LazyDialog } from '../../ui/lazy-dialog.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { useCurrentMeeting } from '../meeting/current-meeting.tsx';
@@ -33,7 +34,7 @@ export function DesktopShell({ shell }: { readonly shell: Shell }) {
   return (
     <>
       {isAdding && (
-        <LazyView code={QUICK_ACTION} props={{ open, onClose: () => setAdding(false) }} waiting={null} />
+        <LazyDialog code={QUICK_ACTION} props={{ open, onClose: () => setAdding(false) }} expectsTyping />
       )}
       {status?.proxy && (
         <LazyView

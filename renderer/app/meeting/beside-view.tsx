@@ -1,4 +1,5 @@
 import type { ItemId } from '../../../shared/domain/ids.ts';
+import { LazyDialog } from '../../ui/lazy-dialog.tsx';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
 import type { BesideMeeting } from './beside.ts';
 
@@ -41,7 +42,7 @@ export function BesideView(
   switch (beside?.kind) {
     case 'share':
       return (
-        <LazyView
+        <LazyDialog
           code={SHARE}
           props={{
             relay: props.relay,
@@ -50,19 +51,19 @@ export function BesideView(
             onErase: () => show({ kind: 'erase', from: 'share' }),
             onClose,
           }}
-          waiting={null}
         />
       );
     case 'erase':
       return (
         <LazyView
           code={ERASE}
+          onMovedOn={onClose}
           props={{ onClose: beside.from ? () => show({ kind: 'share' }) : onClose }}
           waiting={null}
         />
       );
     case 'comments':
-      return <LazyView code={COMMENTS} props={{ onClose }} waiting={null} />;
+      return <LazyDialog code={COMMENTS} props={{ onClose }} />;
     case 'connection':
       return (
         <LazyView

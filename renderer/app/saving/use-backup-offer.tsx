@@ -36,6 +36,8 @@ export function useBackupOffer(isEmpty: boolean): { readonly offer: ReactNode; r
         {t('desktop.restore.offer', { count })}
       </Strip>
     ),
-    dialog: backups && isRestoring && <LazyView code={RESTORE} props={{ backups, onClose }} waiting={null} />,
+    dialog: backups && isRestoring && (
+      <LazyView code={RESTORE} props={{ backups, onClose }} waiting={null} onMovedOn={() => onClose(false)} />
+    ),
   };
 }

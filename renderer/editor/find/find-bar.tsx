@@ -17,6 +17,7 @@ import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { TextField } from '../../ui/controls/text-field.tsx';
 import { cx } from '../../ui/cx.ts';
 import { KEYS } from '../../ui/keyboard/shortcuts.ts';
+import { useMayTakeFocus } from '../../ui/late-focus.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { MenuButton } from '../../ui/overlays/menu.tsx';
 import styles from './find-bar.module.css';
@@ -62,10 +63,12 @@ export function FindBar(props: FindBarProps) {
   const items = useMemo(() => (counted ? count(counted) : []), [counted, count, hits.length]);
   const countNow = () => (find ? count(find) : []);
   const { at, step, goTo } = useSteps({ scroller, bar, hits, item, count: countNow, show });
+  const mayTakeFocus = useMayTakeFocus();
   const current = hits[at];
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: each time one asks for it
   useEffect(() => {
+    if (!mayTakeFocus()) return;
     const field = bar.current?.querySelector('input');
     field?.focus({ preventScroll: true });
     field?.select();

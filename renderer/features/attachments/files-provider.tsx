@@ -5,7 +5,8 @@ import { isTranscript } from '../../../shared/domain/files/transcript.ts';
 import type { AttachmentId } from '../../../shared/domain/ids.ts';
 import { type FilesView, FilesViewProvider } from '../../session/meeting/files/files-context.tsx';
 import { useOpenMeeting } from '../../session/meeting/meeting-context.tsx';
-import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import { LazyDialog } from '../../ui/lazy-dialog.tsx';
+import { lazyCode } from '../../ui/lazy-view.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { TextImagesProvider } from '../../ui/text/text-images.tsx';
 import { DropFiles } from './drop-files.tsx';
@@ -75,20 +76,12 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
     <FilesViewProvider filesView={filesView}>
       <TextImagesProvider images={images}>{children}</TextImagesProvider>
       <DropFiles />
-      {showsAll && <LazyView code={ALL} props={{ onClose: () => setShowsAll(false) }} waiting={null} />}
+      {showsAll && <LazyDialog code={ALL} props={{ onClose: () => setShowsAll(false) }} />}
       {transcript && (
-        <LazyView
-          code={TRANSCRIPT}
-          props={{ id: transcript, onClose: () => setTranscript(null) }}
-          waiting={null}
-        />
+        <LazyDialog code={TRANSCRIPT} props={{ id: transcript, onClose: () => setTranscript(null) }} />
       )}
       {shown && (
-        <LazyView
-          code={PREVIEW}
-          props={{ id: shown, onShow: setShown, onClose: () => setShown(null) }}
-          waiting={null}
-        />
+        <LazyDialog code={PREVIEW} props={{ id: shown, onShow: setShown, onClose: () => setShown(null) }} />
       )}
     </FilesViewProvider>
   );

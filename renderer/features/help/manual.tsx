@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { t } from '../../../shared/i18n/translate.ts';
 import { Select } from '../../ui/controls/select.tsx';
 import { languageStore } from '../../ui/language.ts';
+import { useMayTakeFocus } from '../../ui/late-focus.ts';
 import { helpStore, showHelp } from './help-store.ts';
 import styles from './manual.module.css';
 import { helpPath, type ManualPage, readHelpPath } from './manual-page.ts';
@@ -27,13 +28,14 @@ export function Manual(): ReactNode {
   const isEnglish = useStore(languageStore, ({ language }) => language === 'en');
   const page = PAGES.find(({ id }) => id === place.page) ?? PAGES[0];
   const html = useMemo(() => ({ __html: page.html }), [page]);
+  const mayTakeFocus = useMayTakeFocus();
   const article = useRef<HTMLElement>(null);
   useEffect(() => {
     const headings = [...(article.current?.querySelectorAll<HTMLElement>('[data-heading]') ?? [])];
     const heading = headings.find(({ dataset }) => dataset.heading === place.heading) ?? headings[0];
-    heading?.focus({ preventScroll: true });
+    if (mayTakeFocus()) heading?.focus({ preventScroll: true });
     heading?.scrollIntoView({ block: 'start' });
-  }, [place]);
+  }, [place, mayTakeFocus]);
   return (
     <div className={styles.manual} onClickCapture={followLink}>
       <div className={styles.contents}>

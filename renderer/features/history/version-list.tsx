@@ -11,6 +11,7 @@ import { clockAt } from '../../session/meeting/people/people-words.ts';
 import type { Version } from '../../session/meeting/versions.ts';
 import { useServices } from '../../session/services.tsx';
 import { cx } from '../../ui/cx.ts';
+import { useMayTakeFocus } from '../../ui/late-focus.ts';
 import type { PublishedVersion } from './published-versions.ts';
 import { NOW } from './selection.ts';
 import styles from './version-list.module.css';
@@ -35,6 +36,7 @@ export interface VersionListProps {
 
 export function VersionList({ versions, published, selected, onSelect, clocks, writers }: VersionListProps) {
   const { ownZone } = useServices();
+  const mayTakeFocus = useMayTakeFocus();
   const [latest] = versions;
   const since = latest ? writersWords(clocksOfVersion(latest), clocks, writers) : '';
   const writersOf = (version: Version): string => {
@@ -45,7 +47,7 @@ export function VersionList({ versions, published, selected, onSelect, clocks, w
     <ListBox
       aria-label={t('history.versions')}
       // Whoever opens history by its keys chooses a version by the arrow keys next.
-      autoFocus
+      autoFocus={mayTakeFocus()}
       selectionMode="single"
       selectionBehavior="replace"
       disallowEmptySelection

@@ -8,6 +8,7 @@ import { useSearch, useSearchProgress } from '../../session/library/use-search.t
 import { useServices } from '../../session/services.tsx';
 import { Button, IconButton } from '../../ui/controls/button.tsx';
 import { Empty } from '../../ui/display/empty.tsx';
+import { useMayTakeFocus } from '../../ui/late-focus.ts';
 import { announce } from '../../ui/overlays/live-region.tsx';
 import { useDebouncedEffect } from '../../ui/use-debounced-effect.ts';
 import { Filters, type MeetingChoices } from './filters.tsx';
@@ -31,6 +32,7 @@ export interface SearchViewProps {
 }
 
 export function SearchView({ asked, onAsked, choices, hrefs }: SearchViewProps) {
+  const mayTakeFocus = useMayTakeFocus();
   const { now, ownZone } = useServices();
   const today = wallTime(now(), ownZone).date;
   const [query, setQuery] = useQuery(asked, onAsked);
@@ -60,7 +62,7 @@ export function SearchView({ asked, onAsked, choices, hrefs }: SearchViewProps) 
             aria-label={t('search.everything')}
             placeholder={t('search.placeholder')}
             // biome-ignore lint/a11y/noAutofocus: one comes here to type
-            autoFocus
+            autoFocus={mayTakeFocus()}
             spellCheck={false}
             value={query.words}
             onChange={(event) => change({ words: event.target.value })}

@@ -5,6 +5,7 @@ import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import { IconButton } from '../../ui/controls/button.tsx';
+import { useMayTakeFocus } from '../../ui/late-focus.ts';
 import styles from './side-panel.module.css';
 import { useBesideClock } from './use-beside-clock.ts';
 
@@ -46,15 +47,16 @@ export function SidePanel(props: {
 
 /** Takes the focus when it opens, and gives it back to where it was, unless it went elsewhere meanwhile. */
 function useKeptFocus(panel: { readonly current: HTMLElement | null }): void {
+  const mayTakeFocus = useMayTakeFocus();
   useEffect(() => {
     const before = document.activeElement;
     const shown = panel.current;
-    shown?.focus({ preventScroll: true });
+    if (mayTakeFocus()) shown?.focus({ preventScroll: true });
     return () => {
       const left = document.activeElement;
       const isFree = left === null || left === document.body || shown?.contains(left);
       if (isFree && before instanceof HTMLElement && before.isConnected)
         before.focus({ preventScroll: true });
     };
-  }, [panel]);
+  }, [panel, mayTakeFocus]);
 }

@@ -8,7 +8,8 @@ import { knowTickets, type TicketDetails } from '../../../shared/domain/tickets/
 import { t } from '../../../shared/i18n/translate.ts';
 import { useServices } from '../../session/services.tsx';
 import { whenIdle } from '../../session/when-idle.ts';
-import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
+import { LazyDialog } from '../../ui/lazy-dialog.tsx';
+import { lazyCode } from '../../ui/lazy-view.tsx';
 import { useToasts } from '../../ui/overlays/toast.tsx';
 import { TicketsContext, TrackerDialogContext } from '../../ui/text/tickets.tsx';
 import { createTicketFetcher, LASTING, type TicketFetcher } from './ticket-fetcher.ts';
@@ -45,11 +46,7 @@ export function TicketsProvider(props: {
     <TicketsContext value={known}>
       <TrackerDialogContext value={open}>{props.children}</TrackerDialogContext>
       {isOpen && (
-        <LazyView
-          code={DIALOG}
-          props={{ source, optIn, fetcher, onClose: () => setOpen(false) }}
-          waiting={null}
-        />
+        <LazyDialog code={DIALOG} props={{ source, optIn, fetcher, onClose: () => setOpen(false) }} />
       )}
     </TicketsContext>
   );

@@ -4,7 +4,8 @@
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import { createRequiredContext } from '../../../stores/required-context.ts';
-import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
+import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
+import { lazyCode } from '../../../ui/lazy-view.tsx';
 import { usePlan } from '../plan-context.tsx';
 
 const DIALOG = lazyCode(async () => (await import('./paste-dialog.tsx')).PasteDialog);
@@ -39,11 +40,7 @@ export function PasteHost(props: {
     <PasteAgendaContext value={paste}>
       {props.children}
       {pasted && (
-        <LazyView
-          code={DIALOG}
-          props={{ ...pasted, onDay: props.onDay, onClose: () => setPasted(null) }}
-          waiting={null}
-        />
+        <LazyDialog code={DIALOG} props={{ ...pasted, onDay: props.onDay, onClose: () => setPasted(null) }} />
       )}
     </PasteAgendaContext>
   );

@@ -8,7 +8,8 @@ import { t } from '../../../../shared/i18n/translate.ts';
 import { useKeptEntry } from '../../../session/meeting/saving/use-kept-entry.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { TextField } from '../../../ui/controls/text-field.tsx';
-import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
+import { LazyDialog } from '../../../ui/lazy-dialog.tsx';
+import { lazyCode } from '../../../ui/lazy-view.tsx';
 import { announce } from '../../../ui/overlays/live-region.tsx';
 import { usePlan, usePlanPeople } from '../plan-context.tsx';
 import styles from './proposals.module.css';
@@ -94,10 +95,9 @@ export function ProposeForm(props: { readonly onClose: () => void }) {
         </div>
       </form>
       {pasted !== null && (
-        <LazyView
+        <LazyDialog
           code={SEVERAL}
           props={{ text: pasted, onClose: () => setPasted(null), onAdded: onClose }}
-          waiting={null}
         />
       )}
     </>

@@ -1,0 +1,44 @@
+// Keeps what loads late from taking the focus from somebody who has moved on meanwhile.
+
+import { createContext, use, useCallback, useEffect, useEffectEvent, useRef } from 'react';
+
+export type MayTakeFocus = () => boolean;
+/** How the user moved on: by going to another control, or by typing where the focus was. */
+export type Move = 'focus' | 'typing';
+
+export const LateFocusContext = createContext<MayTakeFocus>(() => true);
+
+/** Ask this before focusing anything on mount inside a `LazyView`. */
+export const useMayTakeFocus = (): MayTakeFocus => use(LateFocusContext);
+
+/** Notes where the user goes while `isLoading`. That place keeps the focus until the next press or shortcut asks for more. */
+export function useLateFocusGuard(isLoading: boolean, onMove?: (move: Move) => void): MayTakeFocus {
+  const chosen = useRef<Element | null>(null);
+  const note = useEffectEvent((move: Move): void => {
+    chosen.current = document.activeElement;
+    onMove?.(move);
+  });
+  useEffect(() => {
+    if (isLoading) chosen.current = null;
+    else if (!chosen.current) return;
+    // The app moves the focus too, as when a menu closes.
+    let isUserMoving = false;
+    const onCommand = (): void => {
+      isUserMoving = true;
+      if (!isLoading) chosen.current = null;
+    };
+    const onKeyDown = ({ key, ctrlKey, metaKey }: KeyboardEvent): void => {
+      if (key === 'Tab' || key === 'F6' || (!isLoading && (ctrlKey || metaKey))) onCommand();
+    };
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    window.addEventListener('pointerdown', onCommand, options);
+    window.addEventListener('keydown', onKeyDown, options);
+    if (isLoading) {
+      window.addEventListener('focusin', () => isUserMoving && note('focus'), options);
+      window.addEventListener('beforeinput', () => note('typing'), options);
+    }
+    return () => listening.abort();
+  }, [isLoading]);
+  return useCallback(() => chosen.current === null || chosen.current !== document.activeElement, []);
+}

@@ -1,0 +1,82 @@
+// Code that arrives late does not take the focus from somebody who has moved on.
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { type App, startApp } from './support/app.ts';
+import { shortcut } from './support/keys.ts';
+import { appendToMinutes, minutesOf } from './support/meeting.ts';
+import { button, openMinutes } from './support/team.ts';
+
+let app: App;
+let page: Page;
+let address: string;
+
+beforeAll(async () => {
+  app = await startApp();
+  page = await app.open();
+  address = await openMinutes(page);
+});
+afterEach(() => page.unrouteAll());
+afterAll(() => app?.close());
+
+/** Loads the meeting anew without a chunk. The function that it returns delivers the chunk, and waits until it has run. */
+async function openWithout(chunk: string): Promise<() => Promise<void>> {
+  const held: { url: string; deliver(): Promise<void> }[] = [];
+  await page.goto('about:blank');
+  await page.route(`**/${chunk}-*.js`, (route) => {
+    held.push({ url: route.request().url(), deliver: () => route.continue() });
+  });
+  await page.goto(app.url + address, { waitUntil: 'commit' });
+  await minutesOf(page).waitFor();
+  return async () => {
+    await expect.poll(() => held.length).toBe(1);
+    await held[0]?.deliver();
+    await page.evaluate(`import('${held[0]?.url}').then(() => new Promise(requestAnimationFrame))`);
+  };
+}
+
+const hasFocus = (part: Locator): Promise<boolean> =>
+  part.evaluate((element) => element.contains(document.activeElement));
+const openConnection = (): Promise<void> => page.locator('[data-connection-chip]').click();
+const connection = (): Locator => page.getByRole('dialog', { name: 'Connection' });
+
+test('a late panel opens beside somebody who is typing', async () => {
+  const deliver = await openWithout('connection-panel');
+  await openConnection();
+  await appendToMinutes(page, ' Before the panel');
+  await deliver();
+  await connection().waitFor();
+  await page.keyboard.type(' and after');
+  await expect.poll(() => minutesOf(page).textContent()).toContain('Before the panel and after');
+});
+
+test('a late panel takes the focus from somebody who waited', async () => {
+  const deliver = await openWithout('connection-panel');
+  await openConnection();
+  await deliver();
+  await expect.poll(() => hasFocus(connection())).toBe(true);
+});
+
+test('a late modal dialog stays closed until it is asked for again', async () => {
+  const deliver = await openWithout('share-dialog');
+  await button(page, 'Share').click();
+  await appendToMinutes(page, ' Before the dialog');
+  await deliver();
+  await page.keyboard.type(' and after');
+  await expect.poll(() => minutesOf(page).textContent()).toContain('Before the dialog and after');
+  expect(await page.getByRole('dialog').count()).toBe(0);
+  await button(page, 'Share').click();
+  await expect.poll(() => hasFocus(page.getByRole('dialog'))).toBe(true);
+});
+
+test('a late find bar leaves the focus until it is asked for again', async () => {
+  const deliver = await openWithout('find-bar');
+  await minutesOf(page).click();
+  await page.keyboard.press(shortcut('find'));
+  await appendToMinutes(page, ' Before the bar');
+  await deliver();
+  await page.getByRole('search').waitFor();
+  await page.keyboard.type(' and after');
+  await expect.poll(() => minutesOf(page).textContent()).toContain('Before the bar and after');
+  await page.keyboard.press(shortcut('find'));
+  await expect.poll(() => hasFocus(page.getByRole('search'))).toBe(true);
+});
