@@ -28,6 +28,7 @@ import { renderMarkdown } from '../../shared/publish/render-markdown.ts';
 import { writeBundle } from '../../shared/publish/write-bundle.ts';
 import { writeMeetingJson } from '../../shared/publish/write-meeting-json.ts';
 import { writeTable } from '../../shared/publish/write-table.ts';
+import releasedFunctions from '../fixtures/released-881e2861/functions.json' with { type: 'json' };
 import { importFixture, importOptions, NOW } from '../shared/import/import-fixture.ts';
 
 const read = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
@@ -120,6 +121,11 @@ test('each reader and writer is at its path', async () => {
       label,
     ).toEqual([]);
   }
+});
+
+test('every function of 881e2861 is still listed', () => {
+  for (const [path, names] of Object.entries(releasedFunctions))
+    expect(listed(path, names.length)).toEqual(expect.arrayContaining(names));
 });
 
 test('called as in the first release, the readers read what the writers wrote', () => {

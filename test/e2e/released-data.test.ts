@@ -10,9 +10,11 @@ import { ROOT } from '../../build/scripts/project.ts';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { type AppOptions, startApp } from './support/app.ts';
 import { exportAs, minutesOf, openView } from './support/meeting.ts';
+import { expectOrchardDispute, expectOrchardMinutes } from './support/orchard.ts';
 
 const FROZEN = join(ROOT, 'test', 'fixtures', 'released-4f8ff74');
 const SECOND = join(ROOT, 'test', 'fixtures', 'released-c126677e');
+const THIRD = join(ROOT, 'test', 'fixtures', 'released-881e2861');
 const MINUTES = 'Frozen minutes: Ærøskøbing, Größe, 予算.';
 
 test('meeting JSON 1 opens whole', async () => {
@@ -48,10 +50,40 @@ test.each(['meeting.json', 'meeting.quorum', 'indexeddb.tar.gz'])(
     if (isStored) await page.evaluate(() => location.assign('#/m/BvMZLfIRb4VQfVl6ZAL1Lw/publish'));
     await openView(page, 'Publish');
     await page.getByText('Version 1', { exact: true }).and(page.locator('b')).waitFor();
-    const { version: _, ...frozen } = JSON.parse(readFileSync(join(SECOND, 'meeting.json'), 'utf8'));
-    expect(JSON.parse(String(await exportAs(page, 'JSON')))).toMatchObject(frozen);
+    await expectFields(page, join(SECOND, 'meeting.json'));
   },
 );
+
+test('the database of 881e2861 opens whole, and its dispute can be settled', async () => {
+  const page = await openProfile(await unpackDatabase(THIRD, 5191));
+  await page.evaluate(() => location.assign('#/m/0f40221e0b6519eb71433d7412f6e34d/publish'));
+  await expectFields(page, join(THIRD, 'next-meeting.json'));
+  await page.evaluate(() => location.assign('#/meetings'));
+  await page.getByRole('main').locator('a[href*="eau5mh8fosoE-1FV50xrfA"]').first().click();
+  await expectFields(page, join(THIRD, 'meeting.json'));
+  await expectAttachment(page, 'Empty crates: 23.\n');
+  await expectOrchardMinutes(page);
+  await expectOrchardDispute(page);
+});
+
+test('the bundle of 881e2861 opens whole, and its dispute can be settled', async () => {
+  const page = await importFile('meeting.quorum', THIRD);
+  await expectFields(page, join(THIRD, 'meeting.json'), ['schedule', 'meta.repeat']);
+  await expectAttachment(page, 'Empty crates: 23.\n');
+  await expectOrchardMinutes(page);
+  await expectOrchardDispute(page);
+});
+
+test('meeting JSON 2 opens whole', async () => {
+  const page = await importFile('meeting.json', THIRD);
+  const disputedLine = 'days.0.blocks.0.items.1.minutes.content.1.content';
+  await expectFields(page, join(THIRD, 'meeting.json'), ['schedule.meetings', disputedLine]);
+  await expectOrchardMinutes(page);
+});
+
+test('meeting Markdown 2 opens with its minutes and its vote', async () => {
+  await expectOrchardMinutes(await importFile('meeting.md', THIRD));
+});
 
 test.each([
   ['during the backup', 'keptBytes'],
@@ -153,12 +185,21 @@ async function expectContent(page: Page): Promise<void> {
   await openView(page, 'Publish');
   await page.getByText('Version 1', { exact: true }).and(page.locator('b')).waitFor();
   await page.getByText(/^Published by Ines Maur/).waitFor();
-  // Later releases may add fields, but never drop or change one.
-  const { version: _, ...frozen } = JSON.parse(readFileSync(join(FROZEN, 'meeting.json'), 'utf8'));
-  expect(JSON.parse(String(await exportAs(page, 'JSON')))).toMatchObject(frozen);
+  await expectFields(page, join(FROZEN, 'meeting.json'));
 }
 
-async function expectAttachment(page: Page): Promise<void> {
+async function expectAttachment(page: Page, content = 'North shelf: 42 boxes.\n'): Promise<void> {
   const files = Object.values(unzipSync(await exportAs(page, 'Quorum file')));
-  expect(files.map((bytes) => strFromU8(bytes))).toContain('North shelf: 42 boxes.\n');
+  expect(files.map((bytes) => strFromU8(bytes))).toContain(content);
+}
+
+/** Later releases may add fields, but never drop or change one. `without`: paths that the release itself did not import. */
+async function expectFields(page: Page, file: string, without: readonly string[] = []): Promise<void> {
+  const frozen = JSON.parse(readFileSync(file, 'utf8'));
+  for (const path of ['version', ...without]) {
+    const keys = path.split('.');
+    const last = keys.pop() ?? '';
+    delete keys.reduce((value, key) => value[key], frozen)[last];
+  }
+  expect(JSON.parse(String(await exportAs(page, 'JSON')))).toMatchObject(frozen);
 }

@@ -1,4 +1,4 @@
-// What release c126677e left on its relay, and on a device that was offline.
+// What releases left on their relay, and on a device that was offline.
 
 import { readFileSync } from 'node:fs';
 import { beforeEach, expect, test, vi } from 'vitest';
@@ -12,6 +12,7 @@ import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
 import { nextMeetingId, occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { decodeInvite } from '../../../../shared/invite/find-invite.ts';
+import orchardLinks from '../../../fixtures/released-881e2861/links.json' with { type: 'json' };
 import links from '../../../fixtures/released-c126677e/links.json' with { type: 'json' };
 import offline from '../../../fixtures/released-c126677e/offline-week.json' with { type: 'json' };
 import { date, deskOf } from '../series/desk.ts';
@@ -30,7 +31,7 @@ async function seriesOn({ library, services }: Device) {
   return listSeries(await listMeetings(library));
 }
 
-test('its three links work, and the series link gives one series with one open task', async () => {
+test('the three links of c126677e work, and the series link gives one series with one open task', async () => {
   // The clock keeps the relay from erasing the rooms for their age.
   const server = await startServer({ now: () => 0 }, readFileSync(RELAY));
   const joinBy = async (link: keyof typeof links): Promise<Device> => {
@@ -89,3 +90,20 @@ test('a week that it planned offline becomes the occurrence of its date, with it
     expect(JSON.stringify(await device.library.read(second))).toContain('Written offline');
   }
 });
+
+test.for(['edit', 'view', 'series', 'seriesView'] as const)(
+  'the %s link of 881e2861 gives what it covers',
+  async (kind) => {
+    const database = readFileSync(new URL('../released-881e2861/relay.sqlite', RELAY));
+    const server = await startServer({ now: () => 0 }, database);
+    const invite = decodeInvite(orchardLinks[kind].slice(orchardLinks[kind].indexOf('v2.')));
+    if (!invite.ok) throw new Error(invite.error.code);
+    const device = await startDevice(kind, () => Date.UTC(2026, 11, 28, 12) as Instant);
+    await device.join({ ...invite.value, relays: [server.address] });
+    const [id, line] = kind.startsWith('series')
+      ? ['0f40221e0b6519eb71433d7412f6e34d' as MeetingId, 'Written while the owner was away.']
+      : ['eau5mh8fosoE-1FV50xrfA' as MeetingId, 'Keep the old pear trees'];
+    await arrived(device, id);
+    await eventually(async () => JSON.stringify(await device.library.read(id))).toContain(line);
+  },
+);
