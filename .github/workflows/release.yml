@@ -39,20 +39,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - name: Install poppler, and allow Electron's sandbox
-        if: runner.os == 'Linux'
-        run: |
-          sudo apt-get update
-          sudo apt-get install -y poppler-utils xvfb
-          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Install poppler
-        if: runner.os == 'macOS'
-        run: brew install poppler
-      - name: Install poppler
-        if: runner.os == 'Windows'
-        run: |
-          "$CONDA/Scripts/conda" create -y -p "$RUNNER_TEMP/poppler" --override-channels -c conda-forge poppler
-          echo "$RUNNER_TEMP/poppler/Library/bin" >> "$GITHUB_PATH"
+      - uses: ./.github/actions/test-tools
       # Before the tests, because it fetches the Electron that they then run on.
       - name: Build installers
         # A missing secret arrives as an empty string, which electron-builder would take for a certificate's path.
