@@ -13,6 +13,7 @@ import { closeClients, join, type Member, newRoom } from '../relay/support/membe
 import { temporaryDatabase } from '../relay/support/temporary.ts';
 import { type Connect, measureCrowd, viaHocuspocus, viaRelay } from './relay/crowd.ts';
 import { measureIdle } from './relay/idle-meetings.ts';
+import { benchUnderStress } from './relay/under-stress.ts';
 
 const RELAY = 'dist/electron/relay.js';
 const scaled = (count: number): number => Math.ceil(count * Number(process.env.QUORUM_BENCH_SCALE ?? 1));
@@ -23,6 +24,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
     ...(await benchCrowd()),
     ...(await withServer(RELAY, benchConnections)),
     ...(await withServer(RELAY, benchIdle)),
+    ...(await benchUnderStress()),
   ];
 }
 

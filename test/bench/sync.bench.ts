@@ -3,7 +3,7 @@
 import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
 import { type CutKind, cutAndHeal } from '../net/app/cuts.ts';
 import { measureDocuments } from '../net/app/documents.ts';
-import { findFaults } from '../net/app/equal.ts';
+import { findFaults, untilAllHave } from '../net/app/equal.ts';
 import { attach, cameOf, makeFile, pressFetch } from '../net/app/files.ts';
 import { watchGhost } from '../net/app/ghost.ts';
 import { joinLarge, openLarge } from '../net/app/joining.ts';
@@ -12,7 +12,7 @@ import type { Peer } from '../net/app/peer.ts';
 import { floodRelay, topicOf } from '../net/app/signal-client.ts';
 import { startTogether } from '../net/app/starts.ts';
 import { measureTyping } from '../net/app/typing.ts';
-import { until } from '../net/app/until.ts';
+import { HANG_MS, passTime, until } from '../net/app/until.ts';
 import { type Meeting, openMeeting, openWorld } from '../net/app/world.ts';
 import { PERFECT } from '../net/lab/lab.ts';
 import { LAB_PROBLEM } from '../net/lab/problem.ts';
@@ -39,7 +39,7 @@ export async function bench(): Promise<readonly BenchResult[]> {
   faults = [];
   const results: BenchResult[] = [];
   const parts = [benchStarts, benchTwo, benchTen, benchDocuments, benchJoining, benchRelay];
-  if (LAB_PROBLEM === null) parts.push(benchLoss, benchFile, benchCuts, benchGhost);
+  if (LAB_PROBLEM === null) parts.push(benchLoss, benchFile, benchCuts, benchGhost, benchWake);
   else console.error(`Left out, no network laboratory here: cuts, ghost (${LAB_PROBLEM})`);
   for (const part of parts) {
     const figures = await part();
@@ -231,5 +231,17 @@ async function benchGhost(): Promise<readonly BenchResult[]> {
       figure('ghost of a crashed peer: grey', greyMs, 'ms', 5_000),
       figure('ghost of a crashed peer: gone', goneMs, 'ms', 15_000),
     ];
+  });
+}
+
+function benchWake(): Promise<readonly BenchResult[]> {
+  return inMeeting('lab', TEN.slice(0, 2), async (_, peers) => {
+    const [a, b] = peers as [Peer, Peer];
+    b.computer?.signal('SIGSTOP');
+    await Promise.all([a.type(3), passTime(12_000)]);
+    b.computer?.signal('SIGCONT');
+    const wokeAt = Date.now();
+    const equalAt = await untilAllHave(peers, a.words, HANG_MS);
+    return [figure('after 12 s of sleep: equal again', equalAt - wokeAt, 'ms', 5_000)];
   });
 }

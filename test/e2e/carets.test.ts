@@ -10,23 +10,24 @@ let problems: string[];
 
 beforeAll(async () => {
   bundled = await bundlePage('test/renderer/editor/carets/page');
+  // Loading a page again is much cheaper than starting a process for a new one.
+  page = await bundled.browser.newPage({ viewport: { width: 1200, height: 700 } });
+  page.on('pageerror', (error) => problems.push(String(error)));
+  page.on('console', (message) => {
+    if (['error', 'warning'].includes(message.type())) problems.push(message.text());
+  });
 });
 afterAll(async () => {
   await bundled?.close();
 });
 beforeEach(async () => {
-  page = await bundled.browser.newPage({ viewport: { width: 1200, height: 700 } });
   problems = [];
-  page.on('pageerror', (error) => problems.push(String(error)));
-  page.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type())) problems.push(message.text());
-  });
+  await page.mouse.move(0, 0);
   await page.goto(bundled.url);
   await mara().waitFor();
   await ruya().waitFor();
 });
-afterEach(async () => {
-  await page.close();
+afterEach(() => {
   expect(problems).toEqual([]);
 });
 
@@ -239,25 +240,23 @@ describe('another person’s caret', () => {
       [...CSS.highlights.values()].flatMap((highlight) => [...highlight].map((range) => String(range))),
     );
     expect(tinted).toEqual(['two']);
-    await expect.poll(() => mara().innerHTML()).toBe(html);
+    expect(await mara().innerHTML()).toBe(html);
   });
 });
 
-test('nine carets are drawn once a frame, in little of it', async () => {
+test('nine carets are drawn once a frame', async () => {
   await fill(...Array.from({ length: 300 }, (_, index) => `line ${index} of the minutes`));
   await page.evaluate(() => window.pair.show({ other: false }));
   await mara().getByText('line 20 of').click();
   for (let index = 0; index < 9; index += 1) await put(`P${index}`, 12 + index, 5, index % 2 ? 9 : 5);
   await page.evaluate(() => {
-    const [frames, work] = [new Set<number>(), [] as number[]];
-    Object.assign(window, { frames, work });
+    const calls: number[] = [];
+    Object.assign(window, { calls });
     const request = window.requestAnimationFrame.bind(window);
     window.requestAnimationFrame = (call) =>
       request((at) => {
-        const begin = performance.now();
         call(at);
-        frames.add(at);
-        work.push(performance.now() - begin);
+        calls.push(at);
       });
   });
   for (let key = 0; key < 60; key += 1) {
@@ -268,13 +267,9 @@ test('nine carets are drawn once a frame, in little of it', async () => {
     }, key);
   }
   await settled();
-  const { frames, work } = await page.evaluate(() => {
-    const kept = window as unknown as { frames: Set<number>; work: number[] };
-    return { frames: kept.frames.size, work: kept.work.sort((a, b) => a - b) };
-  });
+  const calls = await page.evaluate((): number[] => Reflect.get(window, 'calls'));
   // In each frame the carets, the kept line, and what the editor itself asks for.
-  expect(work.length).toBeLessThanOrEqual(frames * 4);
-  expect(work[Math.floor(work.length / 2)]).toBeLessThan(4);
+  expect(calls.length).toBeLessThanOrEqual(new Set(calls).size * 4);
   await expect.poll(() => page.locator('main [data-user]').count()).toBe(18);
 });
 

@@ -1,5 +1,5 @@
 // The mesh in real Chromium, over real WebRTC and the real relay: pages that start in the same instant, large documents,
-// what a key costs and how long it takes.
+// what a key costs.
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { type BundledPage, bundlePage, PEER_FLAGS } from './support/bundled-page.ts';
@@ -71,13 +71,11 @@ test.each([2, 5, 10])(
   async (size) => {
     const pages = await openPages(size);
     await joinAll(pages);
-    const start = performance.now();
     const marks = pages.map((_, index) => `<start ${index}>`);
     await Promise.all(
       pages.map((page, index) => page.evaluate((mark) => window.meshPeer.type(mark), marks[index] ?? '')),
     );
     await expectConverged(pages, marks, 40_000);
-    console.log(`${size} peers: all equal after ${Math.round(performance.now() - start)} ms`);
     // Presence travels in messages of its own.
     for (const page of pages)
       await expect
@@ -86,7 +84,7 @@ test.each([2, 5, 10])(
   },
 );
 
-test('ten peers: three type; a key costs nine messages, and is soon everywhere', async () => {
+test('ten peers: three type; a key costs nine messages, and arrives everywhere', async () => {
   const pages = await openPages(10);
   await joinAll(pages);
   await expectConverged(pages, [], 40_000);
@@ -95,40 +93,25 @@ test('ten peers: three type; a key costs nine messages, and is soon everywhere',
     return all.reduce((frames, counters) => frames + counters.framesSent, 0);
   };
   const before = await sum();
-  const start = performance.now();
-  const written: Record<string, number> = {};
+  const written: string[] = [];
   await Promise.all(
     pages.slice(0, 3).map(async (page, writer) => {
-      const times = await page.evaluate(async (writer) => {
-        const times: Record<string, number> = {};
+      const typed = await page.evaluate(async (writer) => {
+        const marks: string[] = [];
         for (let key = 0; key < 60; key += 1) {
           const mark = `<${writer}-${key}>`;
-          times[mark] = performance.timeOrigin + performance.now();
+          marks.push(mark);
           window.meshPeer.type(mark);
           await new Promise((resolve) => setTimeout(resolve, 83));
         }
-        return times;
+        return marks;
       }, writer);
-      Object.assign(written, times);
+      written.push(...typed);
     }),
   );
-  const lasted = performance.now() - start;
-  await expectConverged(pages, Object.keys(written), 40_000);
+  await expectConverged(pages, written, 40_000);
   const messages = (await sum()) - before;
-  const waits: number[] = [];
-  for (const page of pages) {
-    const seen = await page.evaluate(() => window.meshPeer.seen());
-    for (const [mark, at] of Object.entries(written)) waits.push((seen[mark] ?? Number.NaN) - at);
-  }
-  waits.sort((a, b) => a - b);
-  const at = (share: number) => Math.round((waits[Math.floor(waits.length * share)] ?? 0) * 10) / 10;
-  console.log(
-    `ten peers, three typing ${Math.round(lasted)} ms: ${(messages / 180).toFixed(2)} messages a key;` +
-      ` key to remote p50 ${at(0.5)}, p95 ${at(0.95)}, p99 ${at(0.99)} ms`,
-  );
   expect(messages / 180).toBeLessThanOrEqual(12);
-  // The bench holds it to its goal (50 ms), on a machine that does nothing else meanwhile.
-  expect(at(0.95)).toBeLessThan(500);
 });
 
 test('a document of 5 MB reaches somebody who joins while the others write', async () => {
@@ -138,11 +121,9 @@ test('a document of 5 MB reaches somebody who joins while the others write', asy
   await joinAll([host, second]);
   await host.evaluate(() => window.meshPeer.fill(5 * 1024 * 1024));
   await expectConverged([host, second], [], 40_000);
-  const start = performance.now();
   await joiner.evaluate((room) => window.meshPeer.join('late', room), rooms);
   const marks = Array.from({ length: 10 }, (_, key) => `<big ${key}>`);
   for (const mark of marks) await second.evaluate((mark) => window.meshPeer.type(mark), mark);
   await expectConverged(pages, marks, 40_000);
-  console.log(`5 MB: all equal ${Math.round(performance.now() - start)} ms after the joining`);
   expect(await joiner.evaluate(() => window.meshPeer.state().dropped)).toEqual([]);
 });

@@ -5,6 +5,7 @@ import { agendaOf, carryItem, deleteItem } from './app/agenda.ts';
 import { closedAfterEach } from './app/closed-after-each.ts';
 import { findFaults, untilEqual } from './app/equal.ts';
 import type { Peer } from './app/peer.ts';
+import { HANG_MS } from './app/until.ts';
 import { openMeeting } from './app/world.ts';
 
 const open = closedAfterEach(openMeeting);
@@ -20,7 +21,7 @@ test(
     const [a, b] = peers as [Peer, Peer];
     const id = idOf(item);
     await a.type(3);
-    await untilEqual(peers, 10_000);
+    await untilEqual(peers, HANG_MS);
     const before = await agendaOf(a);
     expect(before[0]).toContain(id);
 
@@ -56,7 +57,7 @@ test(
     const [a, b] = peers as [Peer, Peer];
     const id = idOf(item);
     await a.type(3);
-    await untilEqual(peers, 10_000);
+    await untilEqual(peers, HANG_MS);
     const before = await agendaOf(a);
 
     for (const peer of peers) await peer.setOffline(true);

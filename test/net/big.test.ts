@@ -12,7 +12,7 @@ import { PERFECT } from './lab/lab.ts';
 const open = closedAfterEach(openWorld);
 
 test.each(FULL ? [0.2, 1, 5, 20] : [1])(
-  '%f MB are there soon after Join, and what the host types meanwhile',
+  '%f MB are there after Join, and what the host types meanwhile',
   {
     timeout: 180_000,
   },
@@ -23,7 +23,7 @@ test.each(FULL ? [0.2, 1, 5, 20] : [1])(
     const [time] = await Promise.all([joinLarge(a, b, large, 60_000), a.type(10)]);
     console.log(`${megabytes} MB: there ${Math.round(time)} ms after Join`);
     await b.type(2);
-    expect(await findFaults(peers, { within: 20_000 })).toEqual([]);
+    expect(await findFaults(peers)).toEqual([]);
   },
 );
 
@@ -45,5 +45,5 @@ labTest('a cut in the middle of 5 MB only delays them', 180_000, async () => {
   await lab?.router.set({ ...PERFECT, delayMs: 20 });
   await joined;
   await b.type(2);
-  expect(await findFaults(peers, { within: 20_000 })).toEqual([]);
+  expect(await findFaults(peers)).toEqual([]);
 });

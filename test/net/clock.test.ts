@@ -3,7 +3,7 @@
 import { describe } from 'vitest';
 import { closedAfterEach } from './app/closed-after-each.ts';
 import type { Peer } from './app/peer.ts';
-import { passTime, until } from './app/until.ts';
+import { HANG_MS, passTime, until } from './app/until.ts';
 import { openMeeting } from './app/world.ts';
 import { FULL, labTest } from './lab/available.ts';
 
@@ -27,7 +27,7 @@ describe('the shared clock is right', () => {
       await lab?.router.set(line);
       const b = await add('B', { clockAhead: AHEAD });
       await b.join(invite, item);
-      await until('B has measured', 20_000, async () => (await readClock(b)).uncertainty !== null);
+      await until('B has measured', HANG_MS, async () => (await readClock(b)).uncertainty !== null);
       // Of the probes that follow the first ones each may only make it better; on a busy machine it takes more of them.
       if (FULL) await passTime(30_000);
       await until(`the clocks are within ${within} ms`, 60_000, async () => {

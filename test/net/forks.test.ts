@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { closedAfterEach } from './app/closed-after-each.ts';
 import { findFaults, untilEqual } from './app/equal.ts';
 import type { Peer } from './app/peer.ts';
+import { HANG_MS } from './app/until.ts';
 import { openMeeting } from './app/world.ts';
 import { FULL } from './lab/available.ts';
 
@@ -15,7 +16,7 @@ async function writeLines(peers: readonly Peer[], count: number): Promise<void> 
     await a.page.keyboard.press('Enter');
     await a.append(1);
   }
-  await untilEqual(peers, 10_000);
+  await untilEqual(peers, HANG_MS);
 }
 
 test.each(FULL ? [2_000, 20_000] : [500])(
@@ -30,7 +31,7 @@ test.each(FULL ? [2_000, 20_000] : [500])(
     for (const peer of peers) await peer.setOffline(true);
     await Promise.all(peers.map((peer) => peer.scatter(count)));
     for (const peer of peers) await peer.setOffline(false);
-    expect(await findFaults(peers, { within: 20_000 })).toEqual([]);
+    expect(await findFaults(peers)).toEqual([]);
   },
 );
 
@@ -42,7 +43,7 @@ test('three who were apart in different ways become one', { timeout: 120_000 }, 
   for (const peer of peers.slice(0, 2)) await peer.setOffline(false);
   await Promise.all(peers.map((peer) => peer.scatter(50)));
   await peers[2]?.setOffline(false);
-  expect(await findFaults(peers, { within: 20_000 })).toEqual([]);
+  expect(await findFaults(peers)).toEqual([]);
 });
 
 test('a line that one deletes while another writes in it is the same for both', {
@@ -79,7 +80,7 @@ test('the first words of five who begin the same empty line at once are all kept
   const [a] = peers as [Peer];
   await a.type(1);
   await a.page.keyboard.press('Enter');
-  await untilEqual(peers, 10_000);
+  await untilEqual(peers, HANG_MS);
   for (let round = 0; round < 5; round += 1) {
     await Promise.all(peers.map((peer) => peer.append(1)));
   }

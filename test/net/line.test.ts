@@ -6,7 +6,7 @@ import { bothWays } from './app/cuts.ts';
 import { findFaults, untilAllHave } from './app/equal.ts';
 import { measureKeys } from './app/key-times.ts';
 import type { Peer } from './app/peer.ts';
-import { passTime, until } from './app/until.ts';
+import { HANG_MS, passTime, until } from './app/until.ts';
 import { type Meeting, openMeeting } from './app/world.ts';
 import { FULL, labTest } from './lab/available.ts';
 import { PERFECT } from './lab/lab.ts';
@@ -14,7 +14,7 @@ import { PERFECT } from './lab/lab.ts';
 const open = closedAfterEach(openMeeting);
 
 const isLiveWith = (peer: Peer, count: number): Promise<unknown> =>
-  until(`${peer.name} is live with ${count}`, 15_000, async () =>
+  until(`${peer.name} is live with ${count}`, HANG_MS, async () =>
     (await peer.status()).startsWith(`${count + 1} online`),
   );
 
@@ -33,7 +33,7 @@ labTest('three go on writing while the line of one flaps', 400_000, async () => 
     await passTime(3_000);
   }
   await Promise.all(typing);
-  expect(await findFaults(peers, { within: 5_000 })).toEqual([]);
+  expect(await findFaults(peers)).toEqual([]);
 });
 
 describe('over 40 ms of line', () => {
@@ -68,12 +68,12 @@ labTest(
     await lab?.router.set({ cuts: bothWays(1, [3], 'udp') });
     await Promise.all(peers.map((peer) => peer.type(3)));
     const words = peers.flatMap((peer) => peer.words);
-    await untilAllHave(peers, words, 10_000);
+    await untilAllHave(peers, words, HANG_MS);
 
     await b.close();
     const leftAt = Date.now();
     for (const peer of [a, c]) {
-      await until(`${peer.name} is told`, 20_000, async () =>
+      await until(`${peer.name} is told`, HANG_MS, async () =>
         (await peer.status()).startsWith('Not syncing'),
       );
     }
@@ -86,13 +86,13 @@ labTest(
   },
 );
 
-labTest('a computer that changes its address is back within seconds', 120_000, async () => {
+labTest('a computer that changes its address is back by itself', 120_000, async () => {
   const meeting: Meeting = await open('lab', ['A', 'B']);
   const [a, b] = meeting.peers as [Peer, Peer];
   await b.computer?.move();
   const movedAt = Date.now();
   await Promise.all([a.type(3), b.type(3)]);
-  const at = await untilAllHave([a, b], [...a.words, ...b.words], 15_000);
+  const at = await untilAllHave([a, b], [...a.words, ...b.words], HANG_MS);
   console.log(`equal ${at - movedAt} ms after the move`);
   await Promise.all([isLiveWith(a, 1), isLiveWith(b, 1)]);
   expect(await findFaults([a, b])).toEqual([]);

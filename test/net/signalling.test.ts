@@ -5,7 +5,7 @@ import { closedAfterEach } from './app/closed-after-each.ts';
 import { findFaults, untilAllHave, untilEqual } from './app/equal.ts';
 import type { Peer } from './app/peer.ts';
 import { connectToRelay, floodRelay, junk, topicOf } from './app/signal-client.ts';
-import { passTime } from './app/until.ts';
+import { HANG_MS, passTime } from './app/until.ts';
 import { openMeeting } from './app/world.ts';
 import { FULL } from './lab/available.ts';
 
@@ -27,14 +27,14 @@ test(
     await relay.kill();
     const from = Date.now();
     await Promise.all([a.type(3), b.type(3)]);
-    await untilAllHave([a, b], [...a.words, ...b.words], 2_000);
+    await untilAllHave([a, b], [...a.words, ...b.words], HANG_MS);
     await c.readInvite(invite);
     await c.pressJoin();
     await passTime((FULL ? 30_000 : 4_000) - (Date.now() - from));
     await relay.start();
     const backAt = Date.now();
     await c.arrive(item);
-    await untilEqual([a, b, c], 10_000);
+    await untilEqual([a, b, c], HANG_MS);
     console.log(`the one who joined was there ${Date.now() - backAt} ms after the relay`);
     await c.type(2);
     expect(await findFaults([a, b, c])).toEqual([]);
@@ -63,7 +63,7 @@ test('announces that somebody recorded and plays back keep nobody out', LIMIT, a
   await spy.send(JSON.stringify({ type: 'subscribe', topics: [topic] }));
   const c = await add('C');
   await c.join(invite, item);
-  await untilEqual([a, b, c], 10_000);
+  await untilEqual([a, b, c], HANG_MS);
   const recorded = spy.heard.filter((text) => text.includes('"publish"'));
   expect(recorded.length).toBeGreaterThan(0);
 
@@ -96,7 +96,7 @@ test('a relay that sends junk breaks nothing, and an honest one in its place is 
   });
   await served;
   await Promise.all([a.type(3), b.type(3)]);
-  await untilAllHave([a, b], [...a.words, ...b.words], 3_000);
+  await untilAllHave([a, b], [...a.words, ...b.words], HANG_MS);
   for (const client of hostile.clients) client.terminate();
   await new Promise((resolve) => hostile.close(resolve));
   await relay.start();

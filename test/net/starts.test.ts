@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { closedAfterEach } from './app/closed-after-each.ts';
 import { findFaults } from './app/equal.ts';
 import { startTogether } from './app/starts.ts';
+import { HANG_MS } from './app/until.ts';
 import { openMeeting } from './app/world.ts';
 import { FULL } from './lab/available.ts';
 
@@ -19,15 +20,14 @@ const ROUNDS = FULL
 const open = closedAfterEach(openMeeting);
 
 test.each(ROUNDS)(
-  '$size who start at once are together within 8 s, $rounds times in a row',
+  '$size who start at once are together, $rounds times in a row',
   {
     timeout: 600_000,
   },
   async ({ size, rounds }) => {
     const meeting = await open('loopback', NAMES.slice(0, size));
-    const times = await startTogether(meeting, rounds, 8_000);
-    console.log(`${size} at once: together after ${times.map((time) => Math.round(time)).join(', ')} ms`);
-    expect(times.filter((time) => time > 8_000)).toEqual([]);
+    const times = await startTogether(meeting, rounds, HANG_MS);
+    expect(times.filter((time) => !Number.isFinite(time))).toEqual([]);
     expect(await findFaults(meeting.peers)).toEqual([]);
   },
 );

@@ -173,9 +173,7 @@ describe('the relay', () => {
   test('asks its clients to come back when it ends', async () => {
     await start();
     const client = await enter();
-    const began = performance.now();
     await Promise.all([relay?.close(), client.closed.then(({ code }) => expect(code).toBe(1012))]);
-    expect(performance.now() - began).toBeLessThan(3_000);
     relay = null;
   });
 });

@@ -3,7 +3,7 @@
 import { bundlePage, PEER_FLAGS } from '../../e2e/support/bundled-page.ts';
 import { cpuSecondsOf } from '../lab/processes.ts';
 import { startPlainRelay } from './plain-relay.ts';
-import { passTime, until } from './until.ts';
+import { HANG_MS, passTime, until } from './until.ts';
 
 /** What each page offers as `window.documentPeer`. */
 export interface DocumentPeer {
@@ -52,7 +52,7 @@ export async function measureDocuments(
         `p${index}`,
         relay.url,
       ] as const);
-      await until(`p${index} has met the others`, 20_000, async () => {
+      await until(`p${index} has met the others`, HANG_MS, async () => {
         return (await page.evaluate(() => window.documentPeer.meets())) === index;
       });
     }

@@ -1,7 +1,7 @@
 // The one check at the end of every scenario: all have the same text and the same document, every word that anybody wrote
 // is there exactly once, and nothing went wrong on the way.
 import type { Peer } from './peer.ts';
-import { until } from './until.ts';
+import { HANG_MS, until } from './until.ts';
 
 /** Milliseconds until all documents are equal; throws after `within` of them. */
 export async function untilEqual(peers: readonly Peer[], within: number): Promise<number> {
@@ -39,7 +39,7 @@ export async function untilAllHave(
 /** Either transport makes peers equal. A scenario that takes one away must first have both. */
 export async function untilBothTransports(peers: readonly Peer[]): Promise<void> {
   for (const peer of peers) {
-    await until(`${peer.name} has direct links and the relay`, 30_000, async () => {
+    await until(`${peer.name} has direct links and the relay`, HANG_MS, async () => {
       const { directLinks, serverLink } = (await peer.details()).counters;
       return directLinks === peers.length - 1 && serverLink === 1;
     });
@@ -49,7 +49,7 @@ export async function untilBothTransports(peers: readonly Peer[]): Promise<void>
 /** What is wrong, nothing when all is well. `writers` are all who ever wrote, `peers` all who are there. */
 export async function findFaults(
   peers: readonly Peer[],
-  { within = 10_000, writers = peers }: { within?: number; writers?: readonly Peer[] } = {},
+  { within = HANG_MS, writers = peers }: { within?: number; writers?: readonly Peer[] } = {},
 ): Promise<readonly string[]> {
   await untilEqual(peers, within);
   const texts = await Promise.all(peers.map((peer) => peer.text()));

@@ -1,6 +1,6 @@
 // Somebody who died without a word, as the others see them in the Connection panel.
 import type { Peer } from './peer.ts';
-import { until } from './until.ts';
+import { HANG_MS, until } from './until.ts';
 
 /** Milliseconds from now until `watcher` sees that `dead` is in doubt, and until it is called away. */
 export function watchGhost(
@@ -13,7 +13,7 @@ export function watchGhost(
       .getByRole('listitem')
       .filter({ has: watcher.page.getByText(dead.name, { exact: true }) });
     const says = (words: RegExp) => async () => words.test((await row.first().textContent()) ?? '');
-    await until(`${dead.name} is in doubt`, 30_000, says(/last seen/));
+    await until(`${dead.name} is in doubt`, HANG_MS, says(/last seen/));
     const greyMs = performance.now() - from;
     await until(`${dead.name} is gone`, 60_000, says(/away/));
     return { greyMs, goneMs: performance.now() - from };

@@ -2,7 +2,7 @@
 import { putMeeting } from '../../bench/put-meeting.ts';
 import { buildLargeMeeting } from './large-meeting.ts';
 import type { Peer } from './peer.ts';
-import { until } from './until.ts';
+import { HANG_MS, until } from './until.ts';
 
 export interface Large {
   readonly invite: string;
@@ -48,6 +48,6 @@ export async function joinLarge(
   ]);
   const pressed = await guest.page.evaluate(() => window.inPage.pressedAt('Join'));
   if (at === null || pressed === null) throw new Error(`Not all there after ${patience} ms`);
-  await until('the guest is live', 10_000, async () => (await guest.status()).includes(' online'));
+  await until('the guest is live', HANG_MS, async () => (await guest.status()).includes(' online'));
   return at - pressed;
 }

@@ -1,7 +1,7 @@
 // How long a key takes from one editor to another: from the key's event in one page to the letter in the other page's DOM,
 // by the one clock that all pages of a machine have.
 import type { Peer } from './peer.ts';
-import { passTime, until } from './until.ts';
+import { HANG_MS, passTime, until } from './until.ts';
 
 /** A key that no text of the tests has. */
 const MARK = '~';
@@ -26,7 +26,7 @@ export async function measureKeys(
   await writer.page.keyboard.press('Space');
   const times: number[] = [];
   for (const { name, page } of readers) {
-    const seen = await until(`${name} has all ${count} keys`, 20_000, async () => {
+    const seen = await until(`${name} has all ${count} keys`, HANG_MS, async () => {
       const seen = await page.evaluate(() => [...window.inPage.marksSeen]);
       return seen.length >= count && seen;
     });

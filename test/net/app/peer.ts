@@ -8,7 +8,7 @@ import { type BlockedTransport, blockTransport } from '../../e2e/support/block-t
 import { importPage } from '../../e2e/support/import-page.ts';
 import type { Computer } from '../lab/lab.ts';
 import { installInPage } from './in-page.ts';
-import { until } from './until.ts';
+import { HANG_MS, until } from './until.ts';
 
 const MEETING = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
 
@@ -140,7 +140,7 @@ export async function openPeer({
   async function arrive(item: string): Promise<void> {
     await chip().waitFor();
     // The app opens a joined meeting at the view of its day, once the first copy has come.
-    await until(`${name} sees the item`, 20_000, async () => {
+    await until(`${name} sees the item`, HANG_MS, async () => {
       if (hash() !== item) await page.goto(url + item);
       return (await minutes().isVisible()) && hash() === item;
     });
@@ -206,7 +206,9 @@ export async function openPeer({
       inConnection(async (panel) => {
         await panel.locator('summary', { hasText: 'Details' }).click();
         await panel.getByRole('button', { name: 'Copy report' }).click();
-        return until('the report is copied', 5_000, () => page.evaluate(() => window.inPage.copied || null));
+        return until('the report is copied', HANG_MS, () =>
+          page.evaluate(() => window.inPage.copied || null),
+        );
       }),
     setOffline: (offline) =>
       inConnection(async (panel) => {

@@ -7,7 +7,7 @@ import type { Readable } from 'node:stream';
 import { ROOT } from '../../../build/scripts/project.ts';
 import { temporaryDatabase } from '../../relay/support/temporary.ts';
 import type { Computer } from '../lab/lab.ts';
-import { until } from './until.ts';
+import { HANG_MS, until } from './until.ts';
 
 export interface Relay {
   /** Of the app that it serves; the signalling is at `signal` under it. */
@@ -41,7 +41,7 @@ export async function startRelay(computer: Computer | null): Promise<Relay> {
     let complaint = '';
     started.stdout.on('data', (chunk) => (said += chunk));
     started.stderr.on('data', (chunk) => (complaint = `${complaint}${chunk}`.slice(-2_000)));
-    await until('the relay listens', 10_000, async () => {
+    await until('the relay listens', HANG_MS, async () => {
       if (started.exitCode !== null) throw new Error(`The relay ended: ${complaint}`);
       return said.includes('\n');
     });

@@ -1,7 +1,7 @@
 // Simultaneous starts: everybody leaves the meeting for Home and opens it again in the same millisecond, then writes.
 import { untilAllHave, untilEqual } from './equal.ts';
 import type { Peer } from './peer.ts';
-import { until } from './until.ts';
+import { HANG_MS, until } from './until.ts';
 import type { Meeting } from './world.ts';
 
 /** Milliseconds from the start until all had what each wrote after it, for every round; `Infinity` for longer than `limit`. */
@@ -14,7 +14,7 @@ export async function startTogether(
   // First words in an empty text are another matter (forks.test.ts).
   for (const peer of peers) {
     await peer.scatter(1);
-    await untilEqual(peers, 10_000);
+    await untilEqual(peers, HANG_MS);
   }
   for (let round = 0; round < rounds; round += 1) {
     await Promise.all(peers.map(({ page }) => goHome(page)));
@@ -44,6 +44,6 @@ async function openAt(peer: Peer, item: string, start: number): Promise<void> {
     item,
     start,
   ] as const);
-  await until(`${name} has the minutes on screen`, 10_000, async () => (await peer.text()) !== null);
+  await until(`${name} has the minutes on screen`, HANG_MS, async () => (await peer.text()) !== null);
   await peer.scatter(1);
 }

@@ -1,3 +1,6 @@
+/** A wait this long has hung. How fast things are is for `npm run bench -- sync` to say. */
+export const HANG_MS = 60_000;
+
 /** Asks again every 30 ms until the answer is not `null` or false; throws with `what` and the last error after `within`. */
 export async function until<T>(
   what: string,

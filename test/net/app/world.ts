@@ -5,6 +5,7 @@ import { type Lab, openLab } from '../lab/lab.ts';
 import { untilBothTransports, untilEqual } from './equal.ts';
 import { openPeer, type Peer, type PeerOptions } from './peer.ts';
 import { type Relay, startRelay } from './relay-process.ts';
+import { HANG_MS } from './until.ts';
 
 export interface World {
   /** `null` on loopback. */
@@ -92,7 +93,7 @@ export async function openMeeting(
     const invite = await host.share();
     const item = host.hash();
     for (const guest of guests) await guest.join(invite, item);
-    await untilEqual(world.peers, 20_000);
+    await untilEqual(world.peers, HANG_MS);
     if (!blocked) await untilBothTransports(world.peers);
     return { ...world, invite, item };
   } catch (error) {

@@ -23,7 +23,7 @@ import { date, NEWS, startDesk, weekly } from '../../session/series/desk.ts';
 
 const FIRST = 'first' as MeetingId;
 const PAY = action('pay', 'Pay the rent', { due: date('2026-10-30') });
-const SOON = { interval: 10, timeout: 10_000 };
+const SOON = { interval: 10 };
 
 const named = (name: string) => document.querySelector<HTMLInputElement>(`[aria-label="${name}"]`);
 const find = (name: string) => vi.waitUntil(() => named(name), SOON);

@@ -25,7 +25,7 @@ import { NEWS, startDesk, weekly } from '../../session/series/desk.ts';
 
 const ID = 'first' as MeetingId;
 const NEW = `comment-${NEWS}-minutes`;
-const SOON = { interval: 10, timeout: 10_000 };
+const SOON = { interval: 10 };
 
 const says = (words: RegExp) => expect.poll(() => document.body.textContent, SOON).toMatch(words);
 const formWith = (text: string) =>

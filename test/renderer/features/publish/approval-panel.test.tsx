@@ -33,7 +33,7 @@ import { present } from '../../../shared/doc/peers.ts';
 import { para } from '../../../shared/publish/sample-record.ts';
 import { date, NEWS, rewrite, startDesk, weekly } from '../../session/series/desk.ts';
 
-const SOON = { interval: 10, timeout: 10_000 };
+const SOON = { interval: 10 };
 const TODAY = date('2026-10-28');
 const button = (name: RegExp) =>
   [...document.querySelectorAll('button')].find((each) => name.test(each.textContent));

@@ -35,7 +35,7 @@ import { date, NEWS, startDesk, weekly } from '../../session/series/desk.ts';
 
 const FIRST = 'first' as MeetingId;
 const PAY = action('pay', 'Pay the rent');
-const SOON = { interval: 10, timeout: 10_000 };
+const SOON = { interval: 10 };
 const LOCKED = /approved and locked/;
 
 const isAmended = (doc: Y.Doc) => latestPublished(readRecord(doc))?.approved?.isAmended;

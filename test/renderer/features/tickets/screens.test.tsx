@@ -31,7 +31,7 @@ import { date, startDesk } from '../../session/series/desk.ts';
 const JIRA = 'https://jira.example/browse/ DM';
 const CLOUD = 'https://site.atlassian.net/browse/ DM';
 const GITHUB = 'https://code.example/lsst/afw/issues/';
-const SOON = { interval: 10, timeout: 10_000 };
+const SOON = { interval: 10 };
 
 const find = (selector: string) => vi.waitUntil(() => document.querySelector<HTMLElement>(selector), SOON);
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];

@@ -245,7 +245,7 @@ describe('people', () => {
     mesh.set({ peers: [here('ines')] });
     const lastSeen = async () =>
       readRoomMemory((await db.settings.get(roomKey(id)))?.value, id).people[0]?.lastSeen;
-    await expect.poll(lastSeen, { timeout: 5_000 }).toBe(now());
+    await expect.poll(lastSeen).toBe(now());
   });
 
   test('wear the colour that they announce, and a newcomer announces another', async () => {

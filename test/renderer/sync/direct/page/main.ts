@@ -14,8 +14,6 @@ export interface MeshPage {
   text(): string;
   state(): TransportState;
   counters(): ReturnType<Mesh['counters']>;
-  /** Milliseconds since the epoch at which each mark was first seen here. */
-  seen(): Record<string, number>;
   fill(bytes: number): void;
   presence(): string[];
   leave(): void;
@@ -29,16 +27,8 @@ declare global {
 
 const doc = new Y.Doc();
 const text = doc.getText('text');
-const seen: Record<string, number> = {};
 let mesh: Mesh | null = null;
 let awareness: Awareness | null = null;
-
-text.observe(({ delta }) => {
-  for (const { insert } of delta)
-    if (typeof insert === 'string')
-      for (const mark of insert.match(/<[^>]*>/g) ?? [])
-        seen[mark] ??= performance.timeOrigin + performance.now();
-});
 
 const inRoom = () => {
   if (!mesh || !awareness) throw new Error('Not in a room');
@@ -73,7 +63,6 @@ window.meshPeer = {
   text: () => text.toString(),
   state: () => inRoom().mesh.state.getState(),
   counters: () => inRoom().mesh.counters(),
-  seen: () => seen,
   fill: (bytes) => {
     const random = new Uint8Array(65_536);
     for (let written = 0; written < bytes; written += random.length)
