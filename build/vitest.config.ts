@@ -1,26 +1,48 @@
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { findPureTests } from './pure-tests.ts';
 import { ROOT } from './scripts/project.ts';
+import { findHeadlessShell } from './scripts/tools.ts';
 import {
   CORE_TESTS,
+  FULL_BROWSER_TESTS,
   OPT_IN_TESTS,
-  PARALLEL_TESTS,
-  PURE_TESTS,
+  RELEASE_TESTS,
+  SERIAL_TESTS,
   SHELL_TESTS,
+  SIMULATION_TESTS,
   SYSTEM_TESTS,
 } from './test-tiers.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
 // Timeouts are there to catch hangs; a busy machine must not fail a test.
-const patient = { testTimeout: 60_000, expect: { poll: { timeout: 20_000 } } };
-const unit = { ...patient, setupFiles: ['test/setup.ts'] };
-const system = { ...patient, fileParallelism: false, hookTimeout: 120_000 };
-const parallel = {
-  ...patient,
+const unit = {
   testTimeout: 120_000,
   hookTimeout: 120_000,
-  maxWorkers: 2,
-  sequence: { groupOrder: 1 },
+  expect: { poll: { timeout: 20_000 } },
+  setupFiles: ['test/setup.ts'],
 };
+const system = { ...unit, runner: 'test/support/evidence-runner.ts' };
+const serial = { ...system, fileParallelism: false };
+const parallel = { ...system, maxWorkers: 2, sequence: { groupOrder: 1 } };
+const headless = { env: { QUORUM_CHROMIUM: findHeadlessShell() ?? '', QUORUM_LEAN_BROWSER: '1' } };
+
+/** A file belongs to the first project that includes it. */
+const PROJECTS = [
+  { ...parallel, name: 'core', include: CORE_TESTS },
+  { ...serial, name: 'opt-in', include: OPT_IN_TESTS },
+  { ...serial, name: 'release', include: RELEASE_TESTS },
+  { ...serial, name: 'shell', include: SHELL_TESTS },
+  { ...serial, ...headless, name: 'serial', include: SERIAL_TESTS },
+  { ...parallel, name: 'full-browser', include: FULL_BROWSER_TESTS },
+  { ...parallel, ...headless, name: 'slow', include: SYSTEM_TESTS },
+  { ...unit, name: 'simulation', include: SIMULATION_TESTS },
+  { ...unit, name: 'pure', include: findPureTests(), isolate: false },
+  { ...unit, name: 'fast', include: ['test/**/*.test.{ts,tsx}'] },
+];
+
+// Workers, relays and the command line start hundreds of times, and would compile the same sources each time.
+process.env.NODE_COMPILE_CACHE ??= join(ROOT, 'node_modules', '.cache', 'node-compile');
 
 export default defineConfig({
   root: ROOT,
@@ -29,24 +51,13 @@ export default defineConfig({
     server: { deps: { inline: ['y-webrtc'] } },
     // The default leaves one core idle, which is half of a small CI machine.
     maxWorkers: '100%',
-    projects: [
-      { ...unit, name: 'pure', include: [...PURE_TESTS], isolate: false },
-      {
-        ...unit,
-        name: 'fast',
-        include: ['test/**/*.test.{ts,tsx}'],
-        exclude: [...PURE_TESTS, ...SYSTEM_TESTS],
+    projects: PROJECTS.map((project, index) => ({
+      extends: true,
+      test: {
+        ...project,
+        include: [...project.include],
+        exclude: PROJECTS.slice(0, index).flatMap(({ include }) => include),
       },
-      { ...system, name: 'core', include: [...CORE_TESTS] },
-      { ...parallel, name: 'parallel', include: [...PARALLEL_TESTS] },
-      { ...system, name: 'opt-in', include: [...OPT_IN_TESTS] },
-      { ...system, name: 'shell', include: [...SHELL_TESTS] },
-      {
-        ...system,
-        name: 'slow',
-        include: [...SYSTEM_TESTS],
-        exclude: [...CORE_TESTS, ...PARALLEL_TESTS, ...SHELL_TESTS, ...OPT_IN_TESTS],
-      },
-    ].map((test) => ({ extends: true, test })),
+    })),
   },
 });

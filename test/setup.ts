@@ -1,4 +1,4 @@
-// Runs before each unit test file.
+// Runs before each test file.
 import fc from 'fast-check';
 import { vi } from 'vitest';
 

@@ -19,12 +19,20 @@ export function bin(name: keyof typeof TOOL_PACKAGES): Command {
 }
 
 /** Runs a program in the project's folder with its output shown; resolves with the exit code. */
-export function run([program = '', ...first]: Command, args: readonly string[]): Promise<number> {
+export function run(
+  [program = '', ...first]: Command,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv = {},
+): Promise<number> {
   return new Promise((resolve, reject) => {
     const child = spawn(program, [...first, ...args], {
       cwd: ROOT,
       stdio: ['ignore', 'inherit', 'inherit'],
-      env: { ...process.env, PATH: `${join(ROOT, 'node_modules', '.bin')}${delimiter}${process.env.PATH}` },
+      env: {
+        ...process.env,
+        ...env,
+        PATH: `${join(ROOT, 'node_modules', '.bin')}${delimiter}${process.env.PATH}`,
+      },
     });
     child.on('error', reject);
     child.on('exit', (code) => resolve(code ?? 1));

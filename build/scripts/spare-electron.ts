@@ -2,7 +2,7 @@
 // programs built on Electron, and one that is current is unpacked for what it stands on. Tests only: nothing is packed
 // for users with it.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ElectronBinary, installedElectron } from './electron-binary.ts';
 import { bin, ROOT } from './project.ts';
@@ -16,7 +16,7 @@ export const AS_USER = ['unshare', '--user', '--map-user=1000', '--map-group=100
 
 /** Vitest on Electron in a window of a display without a screen; `reason` completes "because ...". */
 export type OnElectron =
-  | { readonly command: readonly string[]; readonly files: readonly string[]; readonly dist: string }
+  | { readonly command: readonly string[]; readonly dist: string }
   | { readonly missing: true; readonly reason: string };
 
 /** `null` where the project's own Electron is installed. */
@@ -27,10 +27,8 @@ export function testsOnSpareElectron(): OnElectron | null {
   const dist = join(CACHE, 'dist');
   const electron = unpack(dist);
   if ('missing' in electron) return electron;
-  const files = readdirSync(join(ROOT, 'test', 'electron')).filter((name) => name.endsWith('.test.ts'));
   return {
     command: [...AS_USER, 'xvfb-run', '-a', ...bin('vitest')],
-    files: files.map((name) => `test/electron/${name}`),
     dist,
   };
 }

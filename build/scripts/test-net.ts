@@ -1,5 +1,5 @@
 // `npm run test:net [-- FILTER ...]`: all that the network laboratory has, the rows of its matrices that take minutes each
-// included (CI runs the quick ones). Half an hour and more; FILTER is a part of a file's path, `-t WORDS` of a
+// included (`test:release` runs the quick ones). Half an hour and more; FILTER is a part of a file's path, `-t WORDS` of a
 // test's name.
 import { ensureBuild } from './build-app.ts';
 import { bin, run } from './project.ts';
@@ -14,8 +14,8 @@ process.exitCode = await run(bin('vitest'), [
   'run',
   '--config',
   'build/vitest.config.ts',
-  '--project=core',
-  '--project=shell',
+  '--project=serial',
+  '--project=release',
   '--project=slow',
   '--project=opt-in',
   ...files,

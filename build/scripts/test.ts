@@ -1,47 +1,25 @@
-// `npm test`, `test:fast` and `test:slow` (see build/test-tiers.ts). Ends with `N passed, N failed[, N skipped]`.
+// `npm test`, `test:fast`, `test:slow` and `test:release` (see build/test-tiers.ts). Ends with `N passed, N failed[, N skipped]`.
 // Further arguments go to vitest. `npm test -- FILTER` looks in every tier and skips the lint and type checks.
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+
+import { globSync } from 'node:fs';
+import { RELEASE_TESTS, SHELL_TESTS } from '../test-tiers.ts';
 import { ensureBuild } from './build-app.ts';
 import { CHECK_STEPS, runSteps } from './check-steps.ts';
-import { bin, type Command, ROOT, run } from './project.ts';
+import { bin, ROOT } from './project.ts';
 import { installRecipientTools } from './recipient-tools.ts';
-import { type OnElectron, testsOnSpareElectron } from './spare-electron.ts';
-import { ensureTestTools, reportMissing } from './tools.ts';
-
-interface Report {
-  readonly numPassedTests: number;
-  readonly numFailedTests: number;
-  readonly numPendingTests: number;
-  readonly numTotalTests: number;
-  readonly success: boolean;
-  readonly testResults?: readonly FileReport[];
-}
-
-interface FileReport {
-  readonly name: string;
-  readonly startTime: number;
-  readonly endTime: number;
-  /** Why the file as a whole failed, as when it does not load. */
-  readonly message: string;
-  readonly assertionResults: readonly { fullName: string; failureMessages: readonly string[] | null }[];
-}
-
-const BROKEN_RUN: Report = {
-  numPassedTests: 0,
-  numFailedTests: 0,
-  numPendingTests: 0,
-  numTotalTests: 0,
-  success: false,
-};
+import { testsOnSpareElectron } from './spare-electron.ts';
+import { BROKEN_RUN, printFailures, printSlowestFiles, type Report, runTests } from './test-run.ts';
+import { ensureTestTools, optionalTool, reportMissing } from './tools.ts';
 
 /** Tier -> its vitest projects. */
 const TIERS: Readonly<Record<string, readonly string[]>> = {
-  fast: ['pure', 'fast'],
+  fast: ['pure', 'fast', 'simulation'],
   default: ['pure', 'fast', 'core'],
-  slow: ['parallel', 'shell', 'slow'],
+  slow: ['simulation', 'shell', 'full-browser', 'slow', 'serial'],
+  release: ['release'],
 };
+const VITEST = bin('vitest');
+const QUIET = ['--reporter=./build/progress-reporter.ts', '--silent=passed-only'];
 
 const [tier = 'default', ...filters] = process.argv.slice(2);
 const isWholeTier = filters.length === 0;
@@ -59,13 +37,7 @@ try {
 
 const steps = tier === 'default' && isWholeTier ? CHECK_STEPS : [];
 const failedSteps = await runSteps(steps);
-const electron = tier === 'slow' && isWholeTier ? testsOnSpareElectron() : null;
-const hasSpare = electron !== null && !('missing' in electron);
-const projects = (tier === 'default' && !isWholeTier ? [] : (TIERS[tier] ?? [tier])).filter(
-  (name) => !(hasSpare && name === 'shell'),
-);
-const reports = [await runTests(bin('vitest'), [...projects.map((name) => `--project=${name}`), ...filters])];
-if (electron) reports.push(...(await runShellOnElectron(electron)));
+const reports = await runTier();
 if (isWholeTier) printSlowestFiles(reports);
 printFailures(reports);
 const sum = (count: (report: Report) => number) => reports.reduce((all, report) => all + count(report), 0);
@@ -73,69 +45,54 @@ const passed = steps.length - failedSteps + sum((report) => report.numPassedTest
 // A run that broke without a failed test (a crash, a file that does not load) is a failure all the same.
 const failed = failedSteps + sum((report) => report.numFailedTests || (report.success ? 0 : 1));
 const pending = sum((report) => report.numPendingTests);
+if (failed > 0) console.log(`Random cases came from QUORUM_SEED=${process.env.QUORUM_SEED ?? 1}.`);
 process.exitCode = failed === 0 ? 0 : 1;
 console.log(`${passed} passed, ${failed} failed${pending > 0 ? `, ${pending} skipped` : ''}`);
 
-function printSlowestFiles(runs: readonly Report[]): void {
-  const files = runs
-    .flatMap((report) => report.testResults ?? [])
-    .map(({ name, startTime, endTime }) => ({ name, seconds: Math.round((endTime - startTime) / 1000) }))
-    .filter(({ seconds }) => seconds >= 3)
-    .sort((a, b) => b.seconds - a.seconds);
-  if (files.length > 0) console.log('Slowest files, from first test to last:');
-  for (const { name, seconds } of files)
-    console.log(`${String(seconds).padStart(5)} s  ${relative(ROOT, name)}`);
-}
-
-/** One line each, which `.ci/run` repeats at its end. */
-function printFailures(runs: readonly Report[]): void {
-  for (const { name, message, assertionResults } of runs.flatMap((report) => report.testResults ?? [])) {
-    const failures = assertionResults.flatMap(
-      ({ fullName, failureMessages }) => failureMessages?.map((why) => `${fullName}: ${why}`) ?? [],
-    );
-    for (const failure of [message, ...failures].filter(Boolean))
-      console.log(`FAILED ${relative(ROOT, name)} > ${failure.replace(/\s+/g, ' ').slice(0, 600)}`);
-  }
-}
-
-/** The shell's tests on a real Electron, where the first run had none and one can be had. */
-async function runShellOnElectron(electron: OnElectron): Promise<readonly Report[]> {
-  if ('missing' in electron) {
-    try {
-      reportMissing(`a real Electron, and there is none because ${electron.reason}`);
-      return [];
-    } catch (error) {
-      console.log(`FAILED ${error}`);
-      return [BROKEN_RUN];
-    }
-  }
-  process.env.ELECTRON_OVERRIDE_DIST_PATH = electron.dist;
+function select(projects: readonly string[]): string[] {
   return [
-    await runTests(electron.command, electron.files),
-    // The network laboratory needs root, and starts each Electron as a user itself.
-    await runTests(bin('vitest'), ['test/net/hosting.test.ts']),
+    ...projects.map((name) => `--project=${name}`),
+    ...(isWholeTier ? QUIET : ['--reporter=default', ...filters]),
   ];
 }
 
-async function runTests(vitest: Command, files: readonly string[]): Promise<Report> {
-  const folder = mkdtempSync(join(tmpdir(), 'quorum-test-'));
+function filesOf(patterns: readonly string[], exclude: readonly string[] = []): string[] {
+  return globSync(patterns, { cwd: ROOT }).filter((file) => !exclude.includes(file));
+}
+
+async function runTier(): Promise<readonly Report[]> {
+  const projects = tier === 'default' && !isWholeTier ? [] : (TIERS[tier] ?? [tier]);
+  const electron = isWholeTier && ['slow', 'release'].includes(tier) ? testsOnSpareElectron() : null;
+  if (!electron) return [await runTests(VITEST, select(projects))];
+  if ('missing' in electron)
+    return [await runTests(VITEST, select(projects)), ...withoutElectron(electron.reason)];
+  const env = { ELECTRON_OVERRIDE_DIST_PATH: electron.dist };
+  if (tier === 'release') {
+    // Electron's tests do not run as root, so they cannot install it.
+    optionalTool(['squid'], ['squid']);
+    const [proxy, hosting] = ['test/electron/proxy.test.ts', 'test/net/hosting.test.ts'];
+    return [
+      await runTests(VITEST, [...QUIET, ...filesOf(RELEASE_TESTS, [proxy, hosting])]),
+      await runTests(electron.command, [...QUIET, proxy], env),
+      // The network lab needs root, and starts each Electron as a user itself.
+      await runTests(VITEST, [...QUIET, hosting], env),
+    ];
+  }
+  // The shell's tests leave a core free. `window` is a core test, but has cases that only a real Electron runs.
+  const beside = await Promise.all([
+    runTests(electron.command, [...select(['shell', 'core']), ...filesOf(SHELL_TESTS)], env),
+    runTests(VITEST, [...select(['simulation']), '--maxWorkers=1']),
+  ]);
+  const rest = projects.filter((name) => name !== 'shell' && name !== 'simulation');
+  return [...beside, await runTests(VITEST, select(rest))];
+}
+
+function withoutElectron(reason: string): readonly Report[] {
   try {
-    const file = join(folder, 'report.json');
-    const code = await run(vitest, [
-      'run',
-      '--config',
-      'build/vitest.config.ts',
-      '--reporter=default',
-      '--reporter=json',
-      `--outputFile.json=${file}`,
-      ...files,
-    ]);
-    const report: Report = JSON.parse(readFileSync(file, 'utf8'));
-    return { ...report, success: report.success && code === 0 && report.numTotalTests > 0 };
+    reportMissing(`a real Electron, and there is none because ${reason}`);
+    return [];
   } catch (error) {
-    console.error('The test run gave no report:', error);
-    return BROKEN_RUN;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
+    console.log(`FAILED ${error}`);
+    return [BROKEN_RUN];
   }
 }

@@ -7,7 +7,10 @@ import { chromiumCandidates, pathCandidates } from './program-paths.ts';
 /** Flags for a Chromium that tests drive: root cannot have the sandbox; nothing is fetched or synced in the background. */
 export const CHROMIUM_FLAGS: readonly string[] = [
   ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+  // Compiling the whole app ahead is wasted on a page that lives for seconds.
+  ...(process.env.QUORUM_LEAN_BROWSER ? ['--js-flags=--max-lazy'] : []),
   '--disable-gpu',
+  '--disable-software-rasterizer',
   '--disable-quic',
   '--no-first-run',
   '--disable-background-networking',
@@ -23,6 +26,13 @@ export function findChromium(): string | null {
   const named = process.env.QUORUM_CHROMIUM;
   if (named) return existsSync(named) ? named : null;
   return chromiumCandidates(process).find(isProgram) ?? null;
+}
+
+/** Chromium without its own user interface, which needs about a quarter less processor time. `QUORUM_CHROMIUM` wins. */
+export function findHeadlessShell(): string | null {
+  // Not Debian's script on PATH, which stays between the browser and a test that kills it.
+  const debian = '/usr/lib/chromium/chromium-headless-shell';
+  return process.env.QUORUM_CHROMIUM || (isProgram(debian) ? debian : which(['chrome-headless-shell']));
 }
 
 /** The first of these programs that is on PATH. */
@@ -53,6 +63,7 @@ export function ensureTestTools(): void {
       `The tests need ${missing.join(' and ')}. Install ${missing.length > 1 ? 'them' : 'it'} (on Debian: sudo apt-get install ${missing.join(' ')}; for macOS and Windows see docs/contributing.md). \`npm run test:fast\` needs neither.`,
     );
   }
+  if (installs && !findHeadlessShell()) missing.push('chromium-headless-shell');
   // The laboratory needs root as well; where it cannot be, its tests say so and are skipped (test/net/lab/available.ts).
   if (installs && !which(['ip'])) missing.push('iproute2');
   if (installs && !which(['python3'])) missing.push('python3');
@@ -82,8 +93,10 @@ export function optionalTool(
 function install(packages: readonly string[]): void {
   console.error(`Installing ${packages.join(' and ')} with apt-get, once ...`);
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  spawnSync('apt-get', ['update', '-qq'], { stdio: ['ignore', 2, 2], env });
-  execFileSync('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...packages], {
+  // Test files run side by side, and apt refuses a second caller.
+  const apt = ['/run/quorum-apt.lock', 'apt-get'];
+  spawnSync('flock', ['--close', ...apt, 'update', '-qq'], { stdio: ['ignore', 2, 2], env });
+  execFileSync('flock', ['--close', ...apt, 'install', '-y', '-qq', '--no-install-recommends', ...packages], {
     stdio: ['ignore', 'ignore', 2],
     env,
   });
@@ -95,6 +108,8 @@ export function disableFeatures(...more: readonly string[]): string {
     'AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,PaintHolding,ThirdPartyStoragePartitioning',
     'HttpsUpgrades,HttpsFirstBalancedModeAutoEnable,AvoidCorsURLLoaderRestartOnRedirect',
     'LensOverlay,MediaRouter,OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch',
+    // A process started ahead for a next page, which most tests never open.
+    'SpareRendererForSitePerProcess',
     // The address bar's pop-ups are web pages, which each headless window would load too.
     'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,InitialWebUI,PreloadTopChromeWebUI',
   ];

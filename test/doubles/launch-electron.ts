@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { _electron, type Page } from 'playwright-core';
+import { watchContext } from '../support/page-evidence.ts';
 import type { Command, Started } from './started-app.ts';
 
 // Root cannot have Chromium's own sandbox; the app's settings are the same.
@@ -19,6 +20,7 @@ export async function startOnElectron(executablePath: string, { app, args }: Com
     executablePath,
     args: [...AS_ROOT, ...HOLD_START, app.folder, ...args],
   });
+  watchContext(running.context());
   // Asked for now: Playwright no longer tells once the app has ended.
   const child = running.process();
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));

@@ -2,6 +2,7 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { type Browser, chromium, type Page } from 'playwright-core';
+import { watchBrowser } from '../support/page-evidence.ts';
 import type { RemoteMessage } from './electron/remote.ts';
 import type { Command, Started } from './started-app.ts';
 
@@ -18,7 +19,7 @@ export async function startOnStandIn({ app, args }: Command): Promise<Started> {
   });
   const ended = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   const remote = callsTo(child);
-  const browser = remote.ready.then((endpoint) => chromium.connectOverCDP(endpoint));
+  const browser = remote.ready.then((endpoint) => chromium.connectOverCDP(endpoint)).then(watchBrowser);
   // An app that goes at once (a second start) never gets ready, and nobody may be waiting for it.
   browser.catch(() => undefined);
   await Promise.race([browser, ended]);

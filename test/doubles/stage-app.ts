@@ -6,6 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '../../build/scripts/project.ts';
 
+const COPY = { recursive: true, filter: (file: string): boolean => !/\.(map|br)$/.test(file) };
+
 export interface StagedApp {
   readonly folder: string;
   readonly mainFile: string;
@@ -17,8 +19,8 @@ export async function stageApp(renderer: string): Promise<StagedApp> {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-app-'));
   const dist = join(folder, 'dist');
   mkdirSync(dist);
-  cpSync(join(ROOT, 'dist', 'electron'), join(dist, 'electron'), { recursive: true });
-  cpSync(renderer, join(dist, 'renderer'), { recursive: true });
+  cpSync(join(ROOT, 'dist', 'electron'), join(dist, 'electron'), COPY);
+  cpSync(renderer, join(dist, 'renderer'), COPY);
   const { name, version, type, main } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ name, version, type, main }));
   return {

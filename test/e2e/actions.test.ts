@@ -1,14 +1,11 @@
 // Action items and decisions after the meeting: in its own register, and in the report over all meetings while it is closed.
 
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { runAxe } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
-
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 let app: App;
 let page: Page;
@@ -25,12 +22,7 @@ afterAll(async () => {
 
 async function axeFinds(): Promise<string[]> {
   await page.evaluate(() => Promise.all(document.getAnimations().map((animation) => animation.finished)));
-  await page.evaluate(axe);
-  return page.evaluate(async () => {
-    const run = (globalThis as unknown as { axe: { run(): Promise<{ violations: { id: string }[] }> } }).axe
-      .run;
-    return (await run()).violations.map(({ id }) => id);
-  });
+  return runAxe(page);
 }
 
 const row = (words: string | RegExp) => page.getByRole('row').filter({ hasText: words });

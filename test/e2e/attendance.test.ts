@@ -1,15 +1,12 @@
 // Attendance through the app's own window, by keyboard alone: the roll is taken, somebody comes late, somebody leaves, a
 // decision is made without them, and the minutes say so.
 
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
 import { startApp } from './support/app.ts';
+import { runAxe } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
 import { exportAs } from './support/meeting.ts';
 import { pdfText } from './support/publish.ts';
-
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 test('who was in the room, from the roll to the published page', async () => {
   const app = await startApp({ timezoneId: 'America/Phoenix' });
@@ -40,11 +37,7 @@ test('who was in the room, from the roll to the published page', async () => {
     await say('oskar');
     await attendance.getByRole('button', { name: 'Everyone else is here' }).press('Enter');
     await present('17 present');
-    await page.evaluate(AXE);
-    const found = await page.evaluate(async () => {
-      const { axe } = window as unknown as { axe: { run(): Promise<{ violations: { id: string }[] }> } };
-      return (await axe.run()).violations.map(({ id }) => id);
-    });
+    const found = await runAxe(page);
     expect(found).toEqual([]);
 
     // Wanda sent apologies and comes all the same, late; Jonas has to go.

@@ -8,6 +8,7 @@ import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../build/scripts/tools.ts';
 import type { Host } from '../../renderer/platform/host.ts';
 import { MAX_FILE_BYTES } from '../../shared/ipc/limits.ts';
+import { watchBrowser } from '../support/page-evidence.ts';
 
 let folder: string;
 let served: ServedApp;
@@ -41,6 +42,7 @@ beforeAll(async () => {
   await writeFile(join(site, 'inter.woff2'), await readFile(join(import.meta.dirname, font)));
   served = await serveApp(0, site);
   browser = await chromium.launch({ executablePath: findChromium() ?? '', args: [...CHROMIUM_FLAGS] });
+  watchBrowser(browser);
 });
 afterAll(async () => {
   await browser.close();

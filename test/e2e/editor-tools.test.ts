@@ -10,23 +10,24 @@ let problems: string[];
 
 beforeAll(async () => {
   bundled = await bundlePage('test/renderer/editor/carets/page');
+  // Loading a page again is much cheaper than starting a process for a new one.
+  page = await bundled.browser.newPage({ viewport: { width: 1200, height: 700 } });
+  page.on('pageerror', (error) => problems.push(String(error)));
+  page.on('console', (message) => {
+    if (['error', 'warning'].includes(message.type())) problems.push(message.text());
+  });
 });
 afterAll(async () => {
   await bundled?.close();
 });
 beforeEach(async () => {
-  page = await bundled.browser.newPage({ viewport: { width: 1200, height: 700 } });
   problems = [];
-  page.on('pageerror', (error) => problems.push(String(error)));
-  page.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type())) problems.push(message.text());
-  });
+  await page.mouse.move(0, 0);
   await page.goto(bundled.url);
   await ruya().waitFor();
   await mara().click();
 });
-afterEach(async () => {
-  await page.close();
+afterEach(() => {
   expect(problems).toEqual([]);
 });
 

@@ -9,22 +9,23 @@ let problems: string[];
 
 beforeAll(async () => {
   bundled = await bundlePage('test/renderer/editor/page');
+  // Loading a page again is much cheaper than starting a process for a new one.
+  page = await bundled.browser.newPage({ viewport: { width: 1280, height: 800 } });
+  page.on('pageerror', (error) => problems.push(String(error)));
+  page.on('console', (message) => {
+    if (['error', 'warning'].includes(message.type())) problems.push(message.text());
+  });
 });
 afterAll(async () => {
   await bundled?.close();
 });
 beforeEach(async () => {
-  page = await bundled.browser.newPage({ viewport: { width: 1280, height: 800 } });
   problems = [];
-  page.on('pageerror', (error) => problems.push(String(error)));
-  page.on('console', (message) => {
-    if (['error', 'warning'].includes(message.type())) problems.push(message.text());
-  });
+  await page.mouse.move(0, 0);
   await page.goto(bundled.url);
   await field().click();
 });
-afterEach(async () => {
-  await page.close();
+afterEach(() => {
   expect(problems).toEqual([]);
 });
 

@@ -2,18 +2,17 @@
 // look, and what axe has to say about every place in both themes.
 
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { type App, startApp } from './support/app.ts';
+import { runAxe } from './support/axe.ts';
 import { showPlan } from './support/import-page.ts';
 import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
 const PAGE = join(ROOT, 'test', 'fixtures', 'pages', 'spring-review.md');
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 let app: App;
 
@@ -289,12 +288,5 @@ async function violations(page: Page): Promise<readonly string[]> {
   await page.evaluate(() =>
     Promise.all(document.getAnimations().map((animation) => animation.finished.catch(() => {}))),
   );
-  await page.evaluate(`${AXE};0`);
-  return page.evaluate(async () => {
-    const axe = Reflect.get(window, 'axe');
-    const { violations: list } = await axe.run(document, { iframes: false });
-    return list.flatMap((entry: { id: string; nodes: { html: string }[] }) =>
-      entry.nodes.map((node) => `${entry.id} ${node.html.slice(0, 160)}`),
-    );
-  });
+  return runAxe(page, { iframes: false });
 }

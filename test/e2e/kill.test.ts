@@ -14,6 +14,7 @@ import { type ServedApp, serveApp } from '../../build/scripts/serve.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../build/scripts/tools.ts';
 import type { StorageHarness } from '../bench/storage-page/page.ts';
 import { serveStoragePage } from '../bench/storage-page/serve-storage-page.ts';
+import { watchBrowser } from '../support/page-evidence.ts';
 import { importPage } from './support/import-page.ts';
 
 declare const window: { readonly harness: StorageHarness; readonly tellSaved: (text: string) => void };
@@ -39,7 +40,7 @@ async function startBrowser(profile: string, url: string): Promise<Browser> {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
   running.add(child);
-  const browser = await chromium.connectOverCDP(await debuggerAddress(child));
+  const browser = await chromium.connectOverCDP(await debuggerAddress(child)).then(watchBrowser);
   const [context] = browser.contexts();
   if (!context) throw new Error('The browser has no profile');
   const page = await context.newPage();

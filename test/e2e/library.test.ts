@@ -1,13 +1,10 @@
 // Meetings made of others through the app's own window: of a template, of one that is held again, as the next of a series,
 // out of a pasted agenda. With what axe finds in each dialog on the way.
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { runAxe } from './support/axe.ts';
 import { openDetails } from './support/meeting.ts';
-
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 let app: App;
 let page: Page;
@@ -41,12 +38,7 @@ async function newFrom(template: string): Promise<void> {
 /** Axe looks at what is on screen once nothing moves any more. */
 async function axeFinds(): Promise<string[]> {
   await page.evaluate(() => Promise.all(document.getAnimations().map((animation) => animation.finished)));
-  await page.evaluate(axe);
-  return page.evaluate(async () => {
-    const run = (globalThis as unknown as { axe: { run(): Promise<{ violations: { id: string }[] }> } }).axe
-      .run;
-    return (await run()).violations.map(({ id }) => id);
-  });
+  return runAxe(page);
 }
 
 test('an empty library leads to the templates, one press and a date make a meeting', async () => {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type BundledPage, bundlePage } from './support/bundled-page.ts';
+import { type BundledPage, bundleProductionPage } from './support/bundled-page.ts';
 
 declare const window: { readonly play: (seed: number, acts: number) => Promise<string> };
 
@@ -10,7 +10,7 @@ const FIRST = Number(process.env.QUORUM_SEED ?? 1);
 
 let bundled: BundledPage;
 beforeAll(async () => {
-  bundled = await bundlePage('test/renderer/editor/at-random');
+  bundled = await bundleProductionPage('test/renderer/editor/at-random');
 });
 afterAll(async () => {
   await bundled?.close();

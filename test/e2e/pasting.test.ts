@@ -14,24 +14,16 @@ import { expectInExports } from '../shared/publish/expect-figures.ts';
 import { minuted } from '../shared/publish/export-samples.ts';
 import { anyLines, asHtml, asText, asWordClipboard, meant, SEED } from '../shared/text/figures.ts';
 import { HTML_FIGURES } from '../shared/text/html-figures.ts';
-import { type BundledPage, bundlePage } from './support/bundled-page.ts';
+import { type BundledPage, bundleProductionPage } from './support/bundled-page.ts';
 
 let bundled: BundledPage;
 let page: Page;
 /** Whatever was fetched, run or refused. */
-let noticed: string[];
+let noticed: string[] = [];
 
 beforeAll(async () => {
-  bundled = await bundlePage('test/renderer/editor/page');
-});
-afterAll(async () => {
-  await bundled?.close();
-});
-beforeEach(async () => {
+  bundled = await bundleProductionPage('test/renderer/editor/page');
   page = await bundled.browser.newPage();
-  await page.goto(bundled.url);
-  await field().click();
-  noticed = [];
   page.on('request', (request) => noticed.push(request.url()));
   page.on('pageerror', (error) => noticed.push(String(error)));
   page.on('console', (message) => {
@@ -39,8 +31,15 @@ beforeEach(async () => {
   });
   page.on('dialog', (dialog) => noticed.push(dialog.message()));
 });
-afterEach(async () => {
-  await page.close();
+afterAll(async () => {
+  await bundled?.close();
+});
+beforeEach(async () => {
+  await page.goto(bundled.url);
+  await field().click();
+  noticed = [];
+});
+afterEach(() => {
   expect(noticed).toEqual([]);
 });
 
@@ -502,6 +501,6 @@ test('any HTML gives a text as the schema wants it, with every word', async () =
       const words = plainText(await pasted());
       for (let i = 1; i <= count; i++) expect(words).toContain(`word${i}.`);
     }),
-    { numRuns: 150 },
+    { seed: SEED, numRuns: 150 },
   );
 });

@@ -703,7 +703,7 @@ describe('an agenda', () => {
     const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
     await page.evaluate(readFileSync(axe, 'utf8'));
     const faults =
-      await page.evaluate(`axe.run(document, { rules: { region: { enabled: false } } }).then((found) =>
+      await page.evaluate(`axe.run(document, { resultTypes: ['violations'], rules: { region: { enabled: false } } }).then((found) =>
       found.violations.map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html.slice(0, 200)).join(' | ')))`);
     expect(faults).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);

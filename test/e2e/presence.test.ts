@@ -1,15 +1,12 @@
 // What the Run view shows of other people, with the people in the test's hand: avatars, rail, list, following, the clock
 // moved on by somebody else.
 
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { Other } from '../renderer/features/run/page/other-people.ts';
+import { runAxe } from './support/axe.ts';
 import { type BundledPage, bundlePage } from './support/bundled-page.ts';
 import { shortcut } from './support/keys.ts';
-
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 let bundled: BundledPage;
 let context: BrowserContext;
@@ -268,15 +265,6 @@ test.each(['light', 'dark'] as const)('axe finds nothing with people everywhere:
   await minutes().pressSequentially('x');
   await page.evaluate(() => window.others.next('Tomo Kimura', 'search', 'rehearsals'));
   await page.getByText('Tomo moved on to Recovery rehearsals').waitFor();
-  await page.evaluate(AXE);
-  const found = await page.evaluate(async () => {
-    const { axe } = window as unknown as {
-      axe: { run: () => Promise<{ violations: { id: string; nodes: { html: string }[] }[] }> };
-    };
-    const { violations } = await axe.run();
-    return violations.map(
-      ({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' ; ')}`,
-    );
-  });
+  const found = await runAxe(page);
   expect(found).toEqual([]);
 });

@@ -1,12 +1,9 @@
 // The proposals of the Plan view in a real Chromium, on a meeting in real storage: by key, by pointer, and what can be
 // taken back.
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { runAxe } from './support/axe.ts';
 import { type BundledPage, bundlePage } from './support/bundled-page.ts';
-
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 let bundled: BundledPage;
 let context: BrowserContext;
@@ -366,12 +363,6 @@ describe('accessibility: axe finds nothing', () => {
 });
 
 async function expectNothing(where: string): Promise<void> {
-  await page.evaluate(AXE);
-  const found = await page.evaluate(async () => {
-    const { axe } = globalThis as unknown as {
-      axe: { run(): Promise<{ violations: { id: string; nodes: { html: string }[] }[] }> };
-    };
-    return (await axe.run()).violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html)}`);
-  });
+  const found = await runAxe(page);
   expect(found, where).toEqual([]);
 }

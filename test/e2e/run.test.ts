@@ -1,14 +1,12 @@
 // The Run view in a real Chromium on a meeting in real storage, with the clock in the test's hand.
 
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { startApp } from './support/app.ts';
-import { type BundledPage, bundlePage } from './support/bundled-page.ts';
+import { REDUCED_MOTION, startApp } from './support/app.ts';
+import { runAxe } from './support/axe.ts';
+import { type BundledPage, bundleProductionPage } from './support/bundled-page.ts';
 import { shortcut } from './support/keys.ts';
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** 11:29:24 in Phoenix; the item that is live began at 11:04 and has 30 minutes. */
 const MIDDLE = '2026-03-11T18:29:24Z';
 
@@ -18,7 +16,7 @@ let page: Page;
 let problems: string[] = [];
 
 beforeAll(async () => {
-  bundled = await bundlePage('test/renderer/features/run/page');
+  bundled = await bundleProductionPage('test/renderer/features/run/page');
 });
 afterAll(async () => {
   await bundled?.close();
@@ -39,6 +37,7 @@ async function open({ query = '', now = MIDDLE, width = 1440, height = 900, dark
   context = await bundled.browser.newContext({
     viewport: { width, height },
     colorScheme: dark ? 'dark' : 'light',
+    reducedMotion: REDUCED_MOTION,
     timezoneId: 'Europe/Berlin',
     locale: 'en-GB',
   });
@@ -72,16 +71,7 @@ const shown = async () => {
 async function violations(within = 'html'): Promise<readonly string[]> {
   // Axe yields by timers; they go on by themselves from here.
   await page.clock.resume();
-  await page.evaluate(AXE);
-  return page.evaluate(async (part) => {
-    const { axe } = window as unknown as {
-      axe: { run: (part: string) => Promise<{ violations: { id: string; nodes: { html: string }[] }[] }> };
-    };
-    const { violations } = await axe.run(part);
-    return violations.map(
-      ({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' ; ')}`,
-    );
-  }, within);
+  return runAxe(page, {}, within);
 }
 
 describe('the clock', () => {
@@ -139,7 +129,7 @@ describe('the clock', () => {
     await said(/ left of 30, paused\.$/);
     const stood = await numerals();
     await seconds(200);
-    await expect.poll(numerals).toBe(stood);
+    expect(await numerals()).toBe(stood);
     await page.getByText('Paused 3:20').waitFor();
     await page.keyboard.press(shortcut('pause'));
     await said(/ left of 30\./);

@@ -1,16 +1,13 @@
 // Search through the app's own window: from a few letters to the line that was found, and back.
 
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { runAxe } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
 import { appendToMinutes } from './support/meeting.ts';
 import { startNow } from './support/offline.ts';
 import { openSample } from './support/sample-meeting.ts';
-
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 let app: App;
 let page: Page;
@@ -26,11 +23,7 @@ afterAll(async () => {
 });
 
 async function axeFinds(): Promise<readonly string[]> {
-  await page.evaluate(axe);
-  return page.evaluate(async () => {
-    const { violations } = await (window as unknown as { axe: typeof import('axe-core') }).axe.run();
-    return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' ')}`);
-  });
+  return runAxe(page);
 }
 
 test('a slip of the pen leads to the line, marked in its text, and Back to what was asked', async () => {

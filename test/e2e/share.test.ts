@@ -1,8 +1,6 @@
 // Sharing, joining and the state of the connection as their user meets them: the screens with others played by a test
 // page, and the way in through the app itself.
 
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { helpPath } from '../../renderer/features/help/manual-page.ts';
@@ -10,11 +8,11 @@ import type { MeetingId } from '../../shared/domain/ids.ts';
 import { inviteLink } from '../../shared/invite/find-invite.ts';
 import { encodeInvite } from '../../shared/invite/invite-code.ts';
 import type { Fake } from '../renderer/features/share/page/page.tsx';
-import { type App, startApp } from './support/app.ts';
-import { type BundledPage, bundlePage } from './support/bundled-page.ts';
+import { type App, REDUCED_MOTION, startApp } from './support/app.ts';
+import { runAxe } from './support/axe.ts';
+import { type BundledPage, bundleProductionPage } from './support/bundled-page.ts';
 import { shortcut } from './support/keys.ts';
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** Half an hour into the live item of the page's meeting. */
 const NOW = '2026-03-11T18:29:24Z';
 const RELAY = 'wss://relay.example.org/signal';
@@ -24,7 +22,7 @@ let page: Page;
 let problems: string[];
 
 beforeAll(async () => {
-  bundled = await bundlePage('test/renderer/features/share/page');
+  bundled = await bundleProductionPage('test/renderer/features/share/page');
 });
 afterAll(async () => {
   await bundled?.close();
@@ -47,6 +45,7 @@ async function openMeeting(look: Look = {}): Promise<void> {
   const context = await bundled.browser.newContext({
     viewport: { width: look.width ?? 1440, height: 900 },
     colorScheme: look.colorScheme ?? 'light',
+    reducedMotion: REDUCED_MOTION,
     timezoneId: 'Europe/Berlin',
     locale: 'en-GB',
     permissions: ['clipboard-read', 'clipboard-write'],
@@ -261,7 +260,6 @@ describe('with others played by the test', () => {
       await openMeeting({ query: '?shared', width: 1440 });
       await live();
       await button(/^3 online/).click();
-      await dialog('Connection').waitFor();
       const minutes = page.getByRole('textbox', { name: /^Minutes/ });
       await minutes.click({ position: { x: 60, y: 12 } });
       await page.keyboard.type('Written beside the panel. ');
@@ -604,12 +602,5 @@ async function violations(on: Page): Promise<readonly string[]> {
   await on.evaluate(() =>
     Promise.all(document.getAnimations().map((animation) => animation.finished.catch(() => {}))),
   );
-  await on.evaluate(`${AXE};0`);
-  return on.evaluate(async () => {
-    const axe = Reflect.get(window, 'axe');
-    const { violations: list } = await axe.run(document, { iframes: false });
-    return list.flatMap((entry: { id: string; nodes: { html: string }[] }) =>
-      entry.nodes.map((node) => `${entry.id} ${node.html.slice(0, 160)}`),
-    );
-  });
+  return runAxe(on, { iframes: false });
 }

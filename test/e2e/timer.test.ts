@@ -1,14 +1,12 @@
 // The timer for a second screen, beside the window in which the meeting is run: both in one hand, with the clock.
 
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type App, startApp } from './support/app.ts';
+import { runAxe } from './support/axe.ts';
 import { shortcut } from './support/keys.ts';
 import { openSample } from './support/sample-meeting.ts';
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** Twenty minutes before the sample meeting's first item, in its zone. */
 const EARLY = '2026-03-10T15:40:00Z';
 
@@ -22,13 +20,7 @@ afterAll(() => app.close());
 const numerals = (page: Page) => page.getByRole('timer').textContent();
 
 async function violations(page: Page): Promise<readonly string[]> {
-  await page.evaluate(`${AXE};0`);
-  return page.evaluate(async () => {
-    const { violations: list } = await Reflect.get(window, 'axe').run();
-    return list.flatMap(({ id, nodes }: { id: string; nodes: { html: string }[] }) =>
-      nodes.map(({ html }) => `${id} ${html.slice(0, 160)}`),
-    );
-  });
+  return runAxe(page);
 }
 
 /** Whether the numerals are whole on the screen, which they fill. */
@@ -63,7 +55,7 @@ test('everybody in the room sees the clock that the chair has', async () => {
   const at = async (time: string, chip: string, counted: string, windows = [chair, wall]) => {
     await clock.pauseAt(`2026-03-10T${time}.100Z`);
     await wall.getByText(chip, { exact: true }).waitFor();
-    for (const page of windows) await expect.poll(() => numerals(page), { message: time }).toBe(counted);
+    for (const page of windows) expect(await numerals(page), time).toBe(counted);
     expect(await fits(wall), `${counted} fits`).toBe(true);
     await clock.resume();
     found.push(...(await violations(wall)).map((violation) => `${chip}: ${violation}`));

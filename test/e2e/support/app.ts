@@ -5,10 +5,14 @@ import { join } from 'node:path';
 import { type BrowserContext, chromium, type Page } from 'playwright-core';
 import { type ServedApp, serveApp } from '../../../build/scripts/serve.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../../build/scripts/tools.ts';
+import { watchContext } from '../../support/page-evidence.ts';
 import { withoutOfflineDownloads } from './no-offline-downloads.ts';
 
 /** Playwright injects its init scripts into every frame, and sandboxed previews rightly refuse them. */
 const BLOCKED_INIT_SCRIPT = /^Blocked script execution in 'about:srcdoc'/;
+
+/** Set for most slow tests: each frame of an animation is drawn in software, and each click waits for its end. */
+export const REDUCED_MOTION = process.env.QUORUM_LEAN_BROWSER ? 'reduce' : 'no-preference';
 
 export interface App {
   readonly url: string;
@@ -48,8 +52,10 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     viewport: options.viewport ?? { width: 1440, height: 900 },
     timezoneId: options.timezoneId ?? 'Europe/Berlin',
     locale: options.locale ?? 'en-GB',
+    reducedMotion: REDUCED_MOTION,
     serviceWorkers: options.keepsApp ? 'allow' : 'block',
   });
+  watchContext(context);
   if (!options.keepsApp) await withoutOfflineDownloads(context);
   const problems: string[] = [];
   context.on('weberror', (error) => problems.push(String(error.error())));

@@ -9,6 +9,7 @@ import { build, type InlineConfig } from 'vite';
 import { ROOT } from '../../../build/scripts/project.ts';
 import { serveApp } from '../../../build/scripts/serve.ts';
 import { CHROMIUM_FLAGS, disableFeatures, findChromium } from '../../../build/scripts/tools.ts';
+import { watchBrowser } from '../../support/page-evidence.ts';
 
 export interface BundledPage {
   readonly url: string;
@@ -34,7 +35,7 @@ export async function bundlePage(
     ...config,
     root: join(ROOT, root),
     logLevel: 'error',
-    build: { outDir: folder, emptyOutDir: true, sourcemap: false },
+    build: { outDir: folder, emptyOutDir: true, sourcemap: false, reportCompressedSize: false },
   });
   const served = await serveApp(0, folder);
   const browser = await chromium.launch({
@@ -43,11 +44,22 @@ export async function bundlePage(
   });
   return {
     url: served.url,
-    browser,
+    browser: watchBrowser(browser),
     close: async () => {
       await browser.close();
       await served.close();
       rmSync(folder, { recursive: true, force: true });
     },
   };
+}
+
+/** With React's production build, for long suites. Under Vitest `bundlePage` gives the slower one, which warns and mounts twice. */
+export async function bundleProductionPage(root: string): Promise<BundledPage> {
+  const mode = process.env.NODE_ENV ?? '';
+  process.env.NODE_ENV = 'production';
+  try {
+    return await bundlePage(root);
+  } finally {
+    process.env.NODE_ENV = mode;
+  }
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { type BrowserContext, type BrowserContextOptions, chromium } from 'playwright-core';
 import { CHROMIUM_FLAGS, disableFeatures, findChromium } from '../../../build/scripts/tools.ts';
 import { withoutOfflineDownloads } from '../../e2e/support/no-offline-downloads.ts';
+import { watchContext } from '../../support/page-evidence.ts';
 import type { Computer } from './lab.ts';
 import { cpuSecondsOf } from './processes.ts';
 
@@ -45,6 +46,7 @@ export function createProfile(on: Computer | null): Profile {
           headless: true,
           ...CONTEXT,
         })
+        .then(watchContext)
         .then(withoutOfflineDownloads),
     forget: () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }),
   };
@@ -66,7 +68,11 @@ export async function startSharedBrowser(): Promise<SharedBrowser> {
     args: [...CHROMIUM_FLAGS, ...NETWORK_FLAGS, mark],
   });
   return {
-    newContext: (more) => browser.newContext({ ...CONTEXT, ...more }).then(withoutOfflineDownloads),
+    newContext: (more) =>
+      browser
+        .newContext({ ...CONTEXT, ...more })
+        .then(watchContext)
+        .then(withoutOfflineDownloads),
     cpuSeconds: () =>
       cpuSecondsOf(mark, ['--type=renderer', '--utility-sub-type=network.mojom.NetworkService']),
     close: () => browser.close(),
