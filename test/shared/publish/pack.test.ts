@@ -35,6 +35,17 @@ async function packOf(papers: Uint8Array[], options: Parameters<typeof exported>
   return { bytes, warnings, pdf, textsOn };
 }
 
+test('the agenda’s page count includes the papers', async () => {
+  const { textsOn } = await packOf([await paper(2)]);
+  expect((await textsOn(1)).map(({ str }) => str).join(' ')).toMatch(/Page\s+1\s+of\s+3/);
+});
+
+test('a pack claims PDF/UA only without papers, whose pages are not tagged', async () => {
+  const claimsIt = async (papers: Uint8Array[]) =>
+    Buffer.from((await packOf(papers)).bytes).includes('<pdfuaid:part>');
+  expect([await claimsIt([]), await claimsIt([await paper(1)])]).toEqual([true, false]);
+});
+
 test('page numbers are upright in the bottom right corner of turned and cropped pages', async () => {
   const angles = [0, 90, 180, 270, -90];
   const { pdf, textsOn } = await packOf([

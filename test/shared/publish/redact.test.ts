@@ -61,3 +61,13 @@ test.each([
   expect(page).toContain('href="https://other.example.org/j/2?lang=en"');
   expect(await exportedText('html', record, { dialIn: true })).toContain(value);
 });
+
+test.each(['other', 'place', 'slides'])(
+  'with dial-in off, a passcode that only its label names is left out: %s',
+  async (kind) => {
+    const logistics = [{ id: 'w', kind, label: 'Passcode', value: 'ZZOTTER', details: '' }] as never;
+    const record = { ...minuted(para(text('Notes'))), logistics };
+    expect(await exportedText('html', record)).not.toContain('ZZOTTER');
+    expect(await exportedText('html', record, { dialIn: true })).toContain('ZZOTTER');
+  },
+);
