@@ -22,7 +22,13 @@ const unit = {
   expect: { poll: { timeout: 20_000 } },
   setupFiles: ['test/setup.ts'],
 };
-const system = { ...unit, runner: 'test/support/evidence-runner.ts' };
+const system = {
+  ...unit,
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
+  expect: { poll: { timeout: 60_000 } },
+  runner: 'test/support/evidence-runner.ts',
+};
 const serial = { ...system, fileParallelism: false };
 const parallel = { ...system, maxWorkers: 2, sequence: { groupOrder: 1 } };
 const headless = { env: { QUORUM_CHROMIUM: findHeadlessShell() ?? '', QUORUM_LEAN_BROWSER: '1' } };

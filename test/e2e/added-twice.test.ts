@@ -49,7 +49,7 @@ test('a person, a day and a next meeting that both added are there once', async 
     .actions.slice(-2)
     .flatMap(({ action }) => action.attrs.assignees);
   expect(assigned).toEqual([people[0]?.id, people[0]?.id]);
-}, 240_000);
+});
 
 async function shareMeeting(): Promise<[Page, Page]> {
   const served = await serveApp(0);

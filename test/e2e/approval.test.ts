@@ -88,4 +88,4 @@ test('minutes are approved in the next meeting, amended on purpose, and rid of a
   const erased = await markdown();
   expect(erased).toContain('The lamp is new.');
   expect(erased).not.toContain('8026');
-}, 90_000);
+});

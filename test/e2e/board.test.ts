@@ -91,7 +91,7 @@ test('the board template becomes a series, which has its rules on its page', asy
   await ada.keyboard.press('Escape');
   [ben, cy] = await Promise.all([apps[1].open(invite), apps[2].open(invite)]);
   await Promise.all([join(ben, 'Ben Osei'), join(cy, 'Cy Ferro')]);
-}, 90_000);
+});
 
 test('week 1: the roll call gives a quorum, and everybody sees the same votes', async () => {
   await button(ada, /^Start: Apologies/).click();
@@ -140,7 +140,7 @@ test('week 1: the roll call gives a quorum, and everybody sees the same votes', 
       .getByText(`Lost: 1 for, 1 against, 0 abstentions ${THIRDS}`)
       .waitFor();
   }
-}, 90_000);
+});
 
 test('a viewer reads the votes, and is no voting member', async () => {
   const app = await startApp({ served });
@@ -159,7 +159,7 @@ test('a viewer reads the votes, and is no voting member', async () => {
   await ada.getByRole('checkbox', { name: 'Vi Onlooker' }).press('Space');
   await ada.getByRole('checkbox', { name: 'Vi Onlooker', checked: true }).waitFor();
   await sees(ada, 'Quorum present: 3 of 4 voting members, 3 needed');
-}, 90_000);
+});
 
 test('afterwards: members comment offline while version 1 is published', async () => {
   await button(ada, 'More controls').click();
@@ -185,7 +185,7 @@ test('afterwards: members comment offline while version 1 is published', async (
   await expect
     .poll(() => ada.getByRole('row', { name: /^M\d/ }).allTextContents())
     .toEqual([expect.stringContaining('Lease a van')]);
-}, 90_000);
+});
 
 test('week 2: the minutes are corrected and approved, and version 1 exports as it did', async () => {
   for (const page of [ada, ben, cy]) await page.goto('about:blank');
@@ -209,4 +209,4 @@ test('week 2: the minutes are corrected and approved, and version 1 exports as i
   expect(await markdown(ben)).toContain('4500 euros');
   await pickVersion(ben, 'Version 1');
   expect(await markdown(ben)).toBe(published);
-}, 90_000);
+});

@@ -169,7 +169,10 @@ test('tables and the archive of files are named with the date', async () => {
   await openView(page, 'Run');
   await page.getByRole('link', { name: 'Planned vs. actual' }).click();
   await saved(saveCsv, 'times.csv');
-  await page.getByText(/times.csv, without \d confidential rows/).waitFor();
+  await page
+    .getByRole('region', { name: 'Messages' })
+    .getByText(/times.csv, without \d confidential rows/)
+    .waitFor();
   await openView(page, 'Plan');
   await page.getByRole('button', { name: '1 file' }).first().click();
   await saved(() => press('Save all as zip'), 'files.zip');

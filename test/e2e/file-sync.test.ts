@@ -25,9 +25,7 @@ async function openFile(page: Page, bytes: Uint8Array): Promise<void> {
   });
 }
 
-test('a returned file merges, also without deleted text, and one without history asks', {
-  timeout: 120_000,
-}, async () => {
+test('a returned file merges, also without deleted text, and one without history asks', async () => {
   const [anna, ben] = [await newPerson(), await newPerson()];
   await anna.getByText('sample meeting').last().click();
   await openFile(ben, await exportAs(anna, 'Quorum file'));

@@ -77,4 +77,4 @@ test('from the text through the whole meeting and back, replacing on the way', a
   await page.keyboard.type('!');
   await minutes().getByText('three zebras. Zebr!').waitFor();
   expect(app.problems).toEqual([]);
-}, 120_000);
+});

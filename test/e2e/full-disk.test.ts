@@ -46,4 +46,4 @@ test('a full disk is said aloud, and what was typed meanwhile is saved when ther
   await page.getByText(SAVED).first().waitFor();
   await page.reload();
   await page.getByText(`${words}And on.`).waitFor();
-}, 120_000);
+});

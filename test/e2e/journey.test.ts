@@ -74,7 +74,7 @@ describe.each(pages)('a meeting from $name', ({ file }) => {
     expect(printed).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
     expect(printed).toMatch(/Pay 40000 now and (?:2,600|1,800) \[disputed\] later/);
     expect(app.problems).toEqual([]);
-  }, 180_000);
+  });
 });
 
 /** Both add the same missing zero, and each changes another digit of a second figure. */

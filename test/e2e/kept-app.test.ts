@@ -36,7 +36,7 @@ beforeAll(async () => {
   await server.close();
   // Only what the app has stored counts.
   await (await app.context.newCDPSession(page)).send('Network.clearBrowserCache');
-}, 120_000);
+});
 
 afterAll(async () => {
   await app?.close();

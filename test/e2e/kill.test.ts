@@ -169,7 +169,7 @@ describe('the storage, killed while letters are typed', () => {
     await last.kill();
     expect(after.startsWith(called)).toBe(true);
     expect(called.length).toBeGreaterThan(ROUNDS * 60);
-  }, 120_000);
+  });
 });
 
 describe('the app, killed while its user writes minutes', () => {
@@ -205,7 +205,7 @@ describe('the app, killed while its user writes minutes', () => {
     const third = await open(hash);
     await third.page.getByRole('heading', { level: 1, name: /spring review/i }).waitFor();
     await third.kill();
-  }, 120_000);
+  });
 
   test(`shows every word again that stood beside "Saved on this device", ${ROUNDS} times`, async () => {
     const first = await start('#/');
@@ -240,5 +240,5 @@ describe('the app, killed while its user writes minutes', () => {
     await expectText(last.page, shown);
     expect(shown).toContain(`Round ${ROUNDS} begins`);
     await last.kill();
-  }, 120_000);
+  });
 });

@@ -99,9 +99,7 @@ const scriptOf = (page: Page) => page.locator('script[type=module]').getAttribut
 const scriptIn = (folder: string) =>
   /type="module".* src="(.*?)"/.exec(readFileSync(join(folder, 'index.html'), 'utf8'))?.[1];
 
-test('after an update, an offline reload never returns to the old release', {
-  timeout: 180_000,
-}, async () => {
+test('after an update, an offline reload never returns to the old release', async () => {
   const released = await releasedBuild();
   const server = await startServer(released);
   const app = await startBrowser({ served: server, keepsApp: true });
@@ -149,7 +147,7 @@ test('after an update, an offline reload never returns to the old release', {
   app.problems.splice(0, Infinity, ...app.problems.filter((problem) => !problem.includes('404')));
 });
 
-test('a guest on plain HTTP keeps every view when the host leaves', { timeout: 180_000 }, async () => {
+test('a guest on plain HTTP keeps every view when the host leaves', async () => {
   const server = await startServer(BUILD);
   const served = { ...server, url: server.url.replace('127.0.0.1', 'host.test') };
   const flags = ['--host-resolver-rules=MAP host.test 127.0.0.1', '--no-proxy-server', ...PEER_FLAGS];
@@ -205,9 +203,7 @@ test('a guest on plain HTTP keeps every view when the host leaves', { timeout: 1
   await shows(page, 'Einstellungen');
 });
 
-test('on a slow or metered connection the PDF tools are offered, not downloaded', {
-  timeout: 180_000,
-}, async () => {
+test('on a slow or metered connection the PDF tools are offered, not downloaded', async () => {
   const server = await startServer(BUILD);
   const app = await startBrowser({ served: server, keepsApp: true });
   const page = await app.open();

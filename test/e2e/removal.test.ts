@@ -59,9 +59,7 @@ function ignoreMessages(header: readonly number[]): void {
 
 const toggleLog = (page: Page): Promise<boolean> => page.evaluate(() => dispatchEvent(new Event('cut-log')));
 
-test('a removed editor’s changes reach nobody, and everyone else keeps theirs', {
-  timeout: 180_000,
-}, async () => {
+test('a removed editor’s changes reach nobody, and everyone else keeps theirs', async () => {
   const served = await serveApp(0);
   onTestFinished(served.close);
   const open = async (name: string, hash?: string): Promise<Page> => {

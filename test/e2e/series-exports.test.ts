@@ -50,4 +50,4 @@ test('next week’s agenda fixes the numbers that it prints, and the series reme
   await choose(page, 'Document', 'Minutes');
   await button(page, 'Send…').click();
   await expect.poll(() => page.getByRole('textbox', { name: 'To' }).inputValue()).toBe('board@example.org');
-}, 90_000);
+});

@@ -71,7 +71,7 @@ function storedText(page: Page): Promise<string> {
 }
 
 // One story: each step builds on the one before.
-describe('a distributed team', { timeout: 120_000 }, () => {
+describe('a distributed team', () => {
   let ana: Page;
   let ben: Page;
   let item: string;
@@ -100,7 +100,7 @@ describe('a distributed team', { timeout: 120_000 }, () => {
     await join(ben, 'Ben');
     await go(ben, item);
     await minutesOf(ben).getByText('Written before sharing.').waitFor();
-    await expect.poll(() => keptChecksum({ page: ben }, file), { timeout: 30_000 }).toBe(file.checksum);
+    await expect.poll(() => keptChecksum({ page: ben }, file)).toBe(file.checksum);
     await expect.poll(() => storedText(ben)).toContain('Written before sharing.');
     expect(await storedText(ben)).not.toContain('private remark');
   });

@@ -125,7 +125,7 @@ test('week 1: the default link shares the series, and who joins by name attends'
   await moveOn(host, /^End meeting/);
   expect(await mailOf(host)).toMatch(/A3 .*fix the chart/);
   expect(String(await exportAs(host, 'Markdown'))).toMatch(/Sam Lee.*Sam Ortiz.*Dana/s);
-}, 120_000);
+});
 
 test('afterwards: a correction, a deletion and a confidential mark are the same everywhere', async () => {
   await link(host, 'Home').click();
@@ -166,7 +166,7 @@ test('afterwards: a correction, a deletion and a confidential mark are the same 
   expect(mail).toMatch(/20 Oct A5 .*book the hall/);
   expect(mail).toContain('Dana: pay $5000');
   expect(mail).not.toMatch(/marco|lease|Ruth|Budget/i);
-}, 120_000);
+});
 
 test('week 2, with the host away and the clocks changed: the right Sam is reminded, and a typing guest stays', async () => {
   await later('2026-10-27T10:00+01:00', sam, namesake);
@@ -195,7 +195,7 @@ test('week 2, with the host away and the clocks changed: the right Sam is remind
   await region(namesake, 'Open tasks')
     .getByRole('checkbox', { name: 'Done: fix the chart', checked: true })
     .waitFor();
-}, 120_000);
+});
 
 test('week 3: the host opens Quorum offline, and has a new meeting beside the one that was held', async () => {
   await later('2026-11-03T10:00+01:00');
@@ -216,7 +216,7 @@ test('week 3: the host opens Quorum offline, and has a new meeting beside the on
   await meetings(host, 'Upcoming').click();
   await showItem(host, REVIEW);
   await expect.poll(() => ticks(host)).toEqual(['book the hall', 'offer Ruth a rise', 'pay $5000']);
-}, 120_000);
+});
 
 test('the calendar file is one series, in which a moved date is an exception', async () => {
   const calendar = async () => String(await exportAs(host, 'Calendar', 'Save calendar file'));
@@ -235,4 +235,4 @@ test('the calendar file is one series, in which a moved date is an exception', a
   expect(valuesOf(after, 'RRULE').join()).toMatch(/FREQ=YEARLY.*FREQ=WEEKLY/);
   expect(valuesOf(after, 'RECURRENCE-ID').join()).toContain('20261103T');
   expect(Number(valuesOf(after, 'SEQUENCE')[0])).toBeGreaterThan(Number(valuesOf(before, 'SEQUENCE')[0]));
-}, 120_000);
+});

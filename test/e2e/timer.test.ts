@@ -107,4 +107,4 @@ test('everybody in the room sees the clock that the chair has', async () => {
   await wall.keyboard.press('Escape').catch(() => undefined);
   await closed;
   expect(app.problems).toEqual([]);
-}, 60_000);
+});

@@ -123,7 +123,7 @@ test('two people write one meeting, and know of each other what is true', async 
   await guest.close();
   await chip(host, /^Nobody else here/).waitFor();
   expect(apps.flatMap(({ problems }) => problems)).toEqual([]);
-}, 120_000);
+});
 
 test('who writes on while another turns, indents or moves the line goes on in it, live and after a cut', async () => {
   const [host, guest] = [await apps[0]?.open(), await apps[1]?.open('#/join')] as [Page, Page];
@@ -171,7 +171,7 @@ test('who writes on while another turns, indents or moves the line goes on in it
   }
   expect(await minutesOf(guest).textContent()).toBe(await minutesOf(host).textContent());
   expect(apps.flatMap(({ problems }) => problems)).toEqual([]);
-}, 120_000);
+});
 
 /** Behind these words of the minutes. */
 async function placeCaret(page: Page, words: string): Promise<void> {

@@ -51,4 +51,4 @@ test('two windows write one text, and neither overwrites the other', async () =>
   await minutesOf(again).getByText('From the second window.').waitFor();
   await expect.poll(() => minutesOf(again).textContent()).toBe(text);
   expect(app.problems).toEqual([]);
-}, 120_000);
+});

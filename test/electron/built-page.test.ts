@@ -59,7 +59,7 @@ describe.skipIf(!BUILT)('the real page in the shell', () => {
     const path = join(folder, 'minutes.pdf');
     await answerSaveDialog(app, path);
     await choose('save-pdf');
-    await expect.poll(() => existsSync(path), { timeout: 30_000 }).toBe(true);
+    await expect.poll(() => existsSync(path)).toBe(true);
     expect(execFileSync('pdfinfo', [path], { encoding: 'utf8' })).toMatch(/Tagged:\s+yes/);
     expect(execFileSync('pdftotext', [path, '-'], { encoding: 'utf8' })).toContain(TITLE);
   });

@@ -53,7 +53,7 @@ async function select(page: Page, label: string, option: string): Promise<void> 
 
 const toggle = (page: Page, name: string | RegExp) => page.getByRole('switch', { name }).press('Space');
 
-describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', { timeout: 120_000 }, () => {
+describe.runIf(SHELL_RUNS_ON === 'electron')('on real Electron', () => {
   test('the menu and the tray follow the meeting and the language', async () => {
     const { app, page } = await startDesktop();
     await watchSystem(app);

@@ -6,9 +6,7 @@ import { startNow } from '../e2e/support/offline.ts';
 import { button, startDesktop, switchKeychain } from './support/desktop.ts';
 import { startTracker, TOKEN } from './support/tracker-server.ts';
 
-test('keys link, titles are fetched with a token, and a redirect takes it nowhere', {
-  timeout: 90_000,
-}, async () => {
+test('keys link, titles are fetched with a token, and a redirect takes it nowhere', async () => {
   const [jira, other] = [await startTracker(), await startTracker()];
   const { app, page } = await startDesktop();
   await switchKeychain(app, 42);

@@ -23,9 +23,7 @@ const hasCome = (peer: Peer, file: TestFile, megabytes: number) =>
 const isKept = (peer: Peer, file: TestFile) =>
   until('it is here', 120_000, async () => (await keptChecksum(peer, file)) === file.checksum);
 
-test('a file that one attaches another fetches, and a cut in the middle only delays it', {
-  timeout: 120_000,
-}, async () => {
+test('a file that one attaches another fetches, and a cut in the middle only delays it', async () => {
   const { peers } = await open('loopback', ['A', 'B'], 0, 'relay-log');
   const [a, b] = peers as [Peer, Peer];
   const file = testFile(30);

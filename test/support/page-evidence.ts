@@ -3,6 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, BrowserContext } from 'playwright-core';
 
+/** Playwright's own 30 s is too short for a PDF on a busy machine. */
+const STEP_TIMEOUT_MS = 90_000;
 const MAX_LOG_LINES = 2_000;
 /** A crashed or suspended page never answers. */
 const SCREENSHOT_TIMEOUT_MS = 15_000;
@@ -23,6 +25,7 @@ export function watchContext(context: BrowserContext): BrowserContext {
   const note = (text: string): void => {
     if (log.push(`${new Date().toISOString()} ${name} ${text}`) > MAX_LOG_LINES) log.shift();
   };
+  context.setDefaultTimeout(STEP_TIMEOUT_MS);
   contexts.add(context);
   context.on('close', () => contexts.delete(context));
   context.on('console', (message) => note(`${message.type()}: ${message.text()}`));

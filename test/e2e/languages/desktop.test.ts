@@ -12,7 +12,7 @@ const UPDATE_READY: ShellStatus = {
   proxy: { address: '10.0.0.1:3128', phase: 'signed-in' },
 };
 
-test('the screens that only the desktop app has', { timeout: 180_000 }, async () => {
+test('the screens that only the desktop app has', async () => {
   const { app, page } = await startDesktop();
   await page.addInitScript((locale) => {
     Object.defineProperties(navigator, { language: { value: locale }, languages: { value: [locale] } });

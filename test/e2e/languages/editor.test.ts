@@ -129,7 +129,7 @@ test('comments: on a motion, by touch, and on an item that is deleted', async ()
   await byRole(page, 'menuitem', 'comments.title').click();
   await threadOn(page, own('roof')).getByText(t('comments.itemDeleted')).waitFor();
   await checkEveryWay(page, 'comments-deleted-item');
-}, 120_000);
+});
 
 async function toggleOffline(page: Page): Promise<void> {
   await page.locator('[data-connection-chip]').click();

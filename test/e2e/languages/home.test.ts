@@ -78,7 +78,7 @@ test('settings, shortcuts and templates', async () => {
   await restore.click();
   await page.getByText(t('library.deleted.empty')).waitFor();
   await checkScreen(page, 'deleted-empty');
-}, 120_000);
+});
 
 test('meetings and search', async () => {
   const { app, page } = await startTour();
@@ -148,7 +148,7 @@ test('meetings and search', async () => {
   await page.getByText(t('search.noneFiltered')).waitFor();
   await byRole(page, 'button', 'search.filter.anyTime').click();
   await checkPopup(page, 'listbox', 'search-nothing');
-}, 120_000);
+});
 
 test('a viewer is mentioned, and reads the comment', async () => {
   const served = await serveApp(0);
@@ -183,4 +183,4 @@ test('a viewer is mentioned, and reads the comment', async () => {
   await checkEveryWay(page, 'home-mentions');
   await page.getByRole('link', { name: own('ask for a quote') }).click();
   await thread.waitFor();
-}, 120_000);
+});

@@ -219,4 +219,4 @@ test('versions and approval', async () => {
   await byRole(page, 'link', 'publish.whatChanged').click();
   await page.locator('main ins').first().waitFor();
   await checkEveryWay(page, 'versions-history', names);
-}, 180_000);
+});

@@ -28,7 +28,7 @@ async function checkBothSizes(page: Page, screen: string, key: MessageKey): Prom
   await page.setViewportSize(DESKTOP);
 }
 
-test('sharing, joining and removing', { timeout: 120_000 }, async () => {
+test('sharing, joining and removing', async () => {
   const { app, page } = await startTour();
   await tourSample(page);
   await tourView(page, 'actions');
@@ -91,7 +91,7 @@ test('sharing, joining and removing', { timeout: 120_000 }, async () => {
   }
 });
 
-test('hosting and connection states, with the others played by the test', { timeout: 120_000 }, async () => {
+test('hosting and connection states, with the others played by the test', async () => {
   const bundled = await bundlePage('test/renderer/features/share/page');
   onTestFinished(bundled.close);
   const page = await (await bundled.browser.newContext({ locale: LOCALE, viewport: DESKTOP })).newPage();

@@ -97,4 +97,4 @@ test('missing and damaged meetings, and storage failures', async () => {
   await page.getByText(t('app.storage.advice.unavailable')).waitFor();
   await checkScreen(page, 'storage-blocked');
   expect(app.problems.splice(0)).toHaveLength(1);
-}, 120_000);
+});
