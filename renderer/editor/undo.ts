@@ -2,7 +2,7 @@ import type { EditorState } from '@tiptap/pm/state';
 import * as Y from 'yjs';
 import { endUndoAtPurge } from '../../shared/doc/purge.ts';
 import type { SharedText } from '../../shared/text/crdt/model.ts';
-import { registerUndo, type UndoStep, undoInsertion } from '../../shared/text/crdt/write/undo.ts';
+import { OTHER_TEXT, registerUndo, type UndoStep, undoInsertion } from '../../shared/text/crdt/write/undo.ts';
 import { sharedTextOf, syncKey } from './binding/sync-state.ts';
 
 // Undo lives as long as its text, not as its editor: to look at another item and come back forgets nothing.
@@ -17,10 +17,16 @@ export function undoManagerOf(text: SharedText): Y.UndoManager {
     trackedOrigins: new Set([syncKey]),
     // What is one step, undo-steps.ts says.
     captureTimeout: Number.POSITIVE_INFINITY,
+    captureTransaction: ({ meta }) => meta.get(OTHER_TEXT) !== text,
     deleteFilter: (item) => !step || undoInsertion(item, step),
   });
   made.doc.on('beforeTransaction', ({ origin }: Y.Transaction) => {
     if (origin === made) step = (made.undoing ? made.undoStack : made.redoStack).at(-1);
+  });
+  made.doc.on('afterTransaction', ({ meta, changedParentTypes }: Y.Transaction) => {
+    const other: unknown = meta.get(OTHER_TEXT);
+    if (other && other !== text && changedParentTypes.has(text as never))
+      made.undoStack.at(-1)?.meta.set(OTHER_TEXT, other);
   });
   endUndoAtPurge(made);
   registerUndo(made);

@@ -2,6 +2,8 @@
 
 import { namesOf } from '../../../shared/doc/changes-between.ts';
 import { readMeeting } from '../../../shared/doc/read-meeting.ts';
+import { isRemoved } from '../../../shared/doc/removal.ts';
+import { allTexts } from '../../../shared/doc/texts.ts';
 import { readWriters } from '../../../shared/doc/writers.ts';
 import type { Person } from '../../../shared/domain/meeting.ts';
 import { findPerson } from '../../../shared/domain/people/aliases.ts';
@@ -130,11 +132,15 @@ function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: Na
     conflict.field
       ? [line.spans.length > 0 ? `${textOf(line.spans)}: ` : '', wordsOf(conflict.field, value), '']
       : [lastWords(before), say(own).replaceAll(new RegExp(`${LOST}+`, 'g'), '…'), firstWords(after)];
+  const item = conflict.kind === 'moved-away' ? pastedInto(text, conflict) : null;
   return {
     key: conflict.key,
-    title: t((isMotion && MOTION_TITLES[conflict.kind]) || TITLES[conflict.kind]),
+    title:
+      item === null
+        ? t((isMotion && MOTION_TITLES[conflict.kind]) || TITLES[conflict.kind])
+        : t('editor.review.movedTo', { item }),
     isConflict: true,
-    versions: conflict.readings.map((reading) => ({
+    versions: (item === null ? conflict.readings : []).map((reading) => ({
       name: nameOf(reading.client),
       client: reading.client,
       parts: partsOf(reading),
@@ -142,6 +148,18 @@ function ofConflict(text: SharedText, line: Line, conflict: Conflict, nameOf: Na
     })),
     choices: [],
   };
+}
+
+/** The title of the item in which the conflict's words stand now, disputed. Only a choice there decides both places. */
+function pastedInto(source: SharedText, { chars }: Conflict): string | null {
+  const found = allTexts(indexOf(source).doc).find(
+    ({ entity, text }) =>
+      !isRemoved(entity) &&
+      indexOf(text)
+        .layout()
+        .lines.some(({ copies }) => copies?.some(({ overlap }) => overlap.chars === chars)),
+  );
+  return found ? String(found.entity.get('title') || t('common.untitledItem')) : null;
 }
 
 function firstWords(text: string): string {

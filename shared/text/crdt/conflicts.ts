@@ -25,6 +25,7 @@ import { insertRuns } from './write/chars.ts';
 import { hideChars } from './write/deletions.ts';
 import { writeField } from './write/fields.ts';
 import { keepVersions, settle, settling } from './write/settle.ts';
+import { OTHER_TEXT } from './write/undo.ts';
 
 type StaleCopy = NonNullable<Line['copies']>[number];
 
@@ -109,6 +110,7 @@ export function resolveConflict(text: SharedText, conflict: Conflict, chosen: Re
 
 /** The chosen words stand where they were pasted, and the original goes. */
 function finishMove(index: TextIndex, { chars, text, overlap }: StaleCopy, chosen: Reading): void {
+  index.doc._transaction?.meta.set(OTHER_TEXT, text);
   const stored = chars.filter(({ ghost }) => !ghost);
   const words = chosen.chars
     .filter((char) => char.text !== LOST)

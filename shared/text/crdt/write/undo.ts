@@ -11,6 +11,9 @@ import { writableText } from './strands.ts';
 
 export type UndoStep = Y.UndoManager['undoStack'][number];
 
+/** Meta of a transaction, and of its undo step: a second text that the step changes. */
+export const OTHER_TEXT = 'otherText';
+
 const managers = new WeakMap<Y.Doc, readonly Y.UndoManager[]>();
 
 /** A Y.UndoManager's `deleteFilter`: takes back one inserted item of a text, and says whether Yjs may delete it. */
@@ -72,7 +75,12 @@ export function takeStep(manager: Y.UndoManager, way: 'undo' | 'redo', step: Und
   const { doc } = manager;
   const [steps, clock] = [manager[stack], Y.getState(doc.store, doc.clientID)];
   manager[stack] = [step];
+  const { scope } = manager;
+  const other: SharedText | undefined = step.meta.get(OTHER_TEXT);
+  if (other) manager.scope = [...scope, other];
   const isDone = manager[way]() !== null;
+  manager.scope = scope;
+  if (other) manager[way === 'undo' ? 'redoStack' : 'undoStack'].at(-1)?.meta.set(OTHER_TEXT, other);
   manager[stack] = steps.filter((other) => other !== step);
   return isDone || Y.getState(doc.store, doc.clientID) > clock;
 }

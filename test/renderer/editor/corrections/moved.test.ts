@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
 // A line that one person cuts into another text while a second edits it.
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { syncKey } from '../../../../renderer/editor/binding/sync-state.ts';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
+import { asOneStep } from '../../../../renderer/editor/undo.ts';
 import { countConflicts } from '../../../../shared/doc/conflicts.ts';
 import { purgeDeletedText } from '../../../../shared/doc/purge.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
@@ -44,7 +46,15 @@ describe.each([
       expect(readRecord(new Peer(a.saved, 3).doc)).toEqual(readRecord(b.doc));
       const versions = findFindings(text).flatMap((finding) => finding.versions);
       expect(versions.map(({ parts }) => parts.join(''))).toEqual([LINE, edited]);
-      b.doc.transact(() => versions[i]?.choice?.apply());
+      expect(findFindings(a.text)).toMatchObject([
+        { title: expect.stringContaining('Choose a version there'), versions: [] },
+      ]);
+      asOneStep(editor.state, () => b.doc.transact(() => versions[i]?.choice?.apply(), syncKey));
+      for (const _ of ['undo', 'undo of the redo']) {
+        editor.commands.undo();
+        expect([marked(), b.marked[1]]).toEqual([LINE, `«${edited}»`]);
+        editor.commands.redo();
+      }
       sync(a, b);
       expect([editor.state.doc.textContent, marked()]).toEqual([chosen, undefined]);
       expect([a.marked.join(''), countConflicts(a.doc, a.item)]).toEqual(['StartEnd', 0]);
