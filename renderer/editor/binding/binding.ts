@@ -11,7 +11,7 @@ import { undoManagerOf } from '../undo.ts';
 import { render } from './render.ts';
 import { caretAfter, restoreSelection, type SavedSelection, saveSelection } from './selection.ts';
 import type { Shown } from './shown.ts';
-import { isFromDocument, MERGED, type SyncSource, syncKey } from './sync-state.ts';
+import { isFromDocument, MERGED, PLACING, type SyncSource, syncKey } from './sync-state.ts';
 import { stayOutOfWords } from './word-gap.ts';
 import { EditWriter, isInline } from './writer.ts';
 
@@ -25,6 +25,8 @@ export class Binding {
   readonly #listening = new AbortController();
   #shown: Shown;
   #isWriting = false;
+  /** A colleague's edit was shown since the user last placed the caret. */
+  #hasMerged = false;
   /**
    * Drawing a change would break off the text that is being composed (Japanese, a dead key). Until the composition ends,
    * the editor stays as it is; this is the caret from before.
@@ -39,7 +41,7 @@ export class Binding {
     this.#undo = undoManagerOf(text);
     this.#shown = { layout: layoutOf(text), doc: view.state.doc };
     text.observeDeep(this.#onChange);
-    const listen = (type: string, listener: () => void): void =>
+    const listen = (type: string, listener: (event: Event) => void): void =>
       view.dom.addEventListener(type, listener, { signal: this.#listening.signal, capture: true });
     const afterComposing = (): void => {
       if (!view.composing) this.#release();
@@ -47,7 +49,13 @@ export class Binding {
     // ProseMirror reads the composed text after the event.
     listen('compositionend', () => setTimeout(afterComposing));
     for (const type of ['keydown', 'paste', 'mousedown']) listen(type, afterComposing);
-    listen('mousedown', () => this.#writer.endTyping());
+    const place = (): void => {
+      this.#writer.endTyping();
+      if (this.#hasMerged && !view.composing) view.dispatch(view.state.tr.setMeta(PLACING, true));
+      this.#hasMerged = false;
+    };
+    listen('mousedown', place);
+    listen('keydown', (event) => /^(Home|End)$/.test((event as KeyboardEvent).key) && place());
     listen('blur', () => {
       this.#writer.endTyping();
       if (this.#held) setTimeout(() => this.#release());
@@ -147,6 +155,7 @@ export class Binding {
     // Bold that was just switched on waits for one's own next letter.
     if (storedMarks) tr.setStoredMarks(storedMarks);
     if (source === 'undo') tr.scrollIntoView();
+    this.#hasMerged ||= source === 'remote';
     tr.setMeta(MERGED, source === 'remote' || !before);
     this.#view.dispatch(tr.setMeta(syncKey, source).setMeta('preventClearDocument', true));
     return true;

@@ -48,3 +48,10 @@ export function movedBy(tr: Transaction): readonly Node[] {
 
 /** Meta of a transaction that shows the result of a merge, as opposed to the user's own edit or undo. */
 export const MERGED = 'merged';
+
+/** Meta of a transaction that says that the user is placing the caret, which may be where it is already. */
+export const PLACING = 'placing';
+
+export function movesCaret(tr: Transaction): boolean {
+  return tr.selectionSet || tr.getMeta(PLACING) === true;
+}

@@ -3,6 +3,7 @@ import { Plugin } from '@tiptap/pm/state';
 import type { SharedText } from '../../../shared/text/crdt/model.ts';
 import { undoManagerOf } from '../undo.ts';
 import { Binding } from './binding.ts';
+import { ownLine } from './own-line.ts';
 import { type SyncSource, type SyncState, syncKey } from './sync-state.ts';
 import { wordGap } from './word-gap.ts';
 
@@ -51,6 +52,6 @@ export function syncWith(text: SharedText): Extension {
     // The document is written before any other plugin looks at it.
     priority: 2000,
     addCommands: () => ({ undo: command('undo'), redo: command('redo') }),
-    addProseMirrorPlugins: () => [plugin, wordGap()],
+    addProseMirrorPlugins: () => [plugin, ownLine(), wordGap()],
   });
 }

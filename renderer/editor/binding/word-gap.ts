@@ -4,7 +4,7 @@
 import { type EditorState, Plugin, PluginKey, TextSelection, type Transaction } from '@tiptap/pm/state';
 import { runsTogether } from '../../../shared/text/crdt/merge/words.ts';
 import { DISPUTED } from '../../../shared/text/runs.ts';
-import { MERGED } from './sync-state.ts';
+import { MERGED, movesCaret } from './sync-state.ts';
 
 /** `free`: the user left the caret between words. `spaced`: they are typing in front of a space that was added for them. */
 type Caret = 'free' | 'spaced' | null;
@@ -44,7 +44,7 @@ export function stayOutOfWords(tr: Transaction, before: EditorState): void {
 
 function nextCaret(tr: Transaction, caret: Caret, before: EditorState, state: EditorState): Caret {
   if (tr.getMeta(MERGED)) return sidesOf(before).join('').trim() === '' ? 'free' : caret;
-  if (!tr.docChanged) return state.selection.eq(before.selection) ? caret : null;
+  if (!tr.docChanged) return movesCaret(tr) ? null : caret;
   // A space or Enter does not begin the word yet.
   const isBegun = sidesOf(state)[0].trim() !== '';
   if (tr.doc.nodeSize <= tr.before.nodeSize) return null;

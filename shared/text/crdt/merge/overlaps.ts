@@ -150,7 +150,10 @@ function mayBeRivals(sequence: Sequence, range: Range, all: readonly Candidate[]
       pair.some((one) => hasChosen(sequence, range, one, pair))
     );
   };
+  const hasConflict = ({ chars, head }: Candidate): boolean =>
+    chars.some((char) => !char.ghost && !sequence.history.shows(char, head.view));
   return (
+    all.some(hasConflict) ||
     !areLive(all.map(({ head }) => head.view)) ||
     all.some((one, i) => all.slice(0, i).some((other) => bothCorrect([one, other]))) ||
     contestedDeletions(sequence, range).some((part) =>

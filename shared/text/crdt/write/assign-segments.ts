@@ -2,6 +2,7 @@
 
 import { containersOf, isLeaf, lineId } from '../../flatten.ts';
 import { keyOf } from '../char-ids.ts';
+import { recordedEpoch } from '../merge/epochs.ts';
 import { type Char, charsOf, type Line, type Segment } from '../model.ts';
 import type { TextIndex } from '../read/text-index.ts';
 import { splitBefore } from './chars.ts';
@@ -131,18 +132,22 @@ function claimHeads(
 }
 
 /**
- * Two people who start typing in one empty line get a line each: only its creator writes into the line itself.
+ * Two people who start typing in one empty line get a line each: only who made or emptied it writes into the line itself.
  * A table cell holds one answer, so what they type there meets.
  */
 function startsOwnLine(index: TextIndex, { segments, fields }: Line, draft: Draft): boolean {
   const [head] = segments;
   if (!head || draft.runs.length === 0 || lineId(fields) !== null) return false;
   if (Array.isArray(containersOf(fields).at(-1))) return false;
+  if (!segments.every(({ isEmpty }) => isEmpty)) return false;
   // A command writes the same whoever gives it, so that two restores make twins.
-  if (!isTyping(index)) return segments.every(({ isEmpty }) => isEmpty);
+  if (!isTyping(index)) return true;
   const { clientID } = index.doc;
-  const isOwn = segments.some(({ spans }) =>
-    spans.some(({ hiddenBy }) => hiddenBy.length === 0 || hiddenBy.some(({ client }) => client === clientID)),
-  );
-  return !isOwn && (head.marker ?? index.source(head.strand).child.id).client !== clientID;
+  const { child, contexts } = index.strand(head.strand);
+  const deletions = segments.flatMap(({ spans }) => spans.flatMap(({ hiddenBy }) => hiddenBy));
+  if (deletions.length === 0) return (head.marker ?? child.id).client !== clientID;
+  const others = contexts
+    .filter(({ client }) => client !== clientID)
+    .map((one) => recordedEpoch(one, contexts));
+  return !deletions.some((edit) => edit.client === clientID && !others.some((view) => view.sees(edit)));
 }

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // Two people type new words at one place, live. Both phrases stay whole, and there is no conflict at any time.
 import { describe, expect, test } from 'vitest';
-import { Room } from './room.ts';
+import { Room, type Typist } from './room.ts';
 
 const KEY = 110;
 const PAIRS = [
@@ -66,6 +66,36 @@ describe.each([
     expect(await typeTogether('Notes. |', ['Budget is next', 'Not approved'], 1, 5)).toBe(
       'Notes. Not approved Budget is next',
     );
+  });
+
+  test.each([
+    ['- first one', '- second two', '- first one', '- second two'],
+    ['- first one', 'We talked', '- first one', 'We talked'],
+    ['d: Buy chairs', 'a: Call bank', '! Buy chairs', '@ Call bank'],
+  ])('in one empty line, %j and %j get a line each', async (a, b, ...lines) => {
+    for (const late of [-6, -4, -3, 0, 3, 4, 5, 6]) {
+      const merged = await new Room(['Old'], clients).play(
+        function* (typist, i) {
+          typist.lag = 150;
+          // Each has deleted a part of the line.
+          yield i * 500;
+          typist.select(i ? 'O' : 'ld').press('Backspace');
+          yield 2000 + i * (late * KEY - 500);
+          for (const key of i ? b : a) {
+            typist.type(key);
+            yield KEY;
+          }
+        },
+        (typist) => expect(typist.offered, `${late} keys later`).toEqual([]),
+      );
+      expect(merged.marked.sort(), `${late} keys later`).toEqual(lines);
+    }
+  });
+
+  test('whoever places the caret after the other’s words have come types right there', () => {
+    const [a, b] = new Room([''], clients).typists as [Typist, Typist];
+    b.selectRange(1).receive(a.type('approve'));
+    expect(b.press('End').type('d').outline).toEqual(['approved']);
   });
 
   test('in a script without spaces', async () => {

@@ -92,8 +92,8 @@ test('D69: new words are all shown, whole and undisputed', LIMITS, () =>
         (typist) => check(typist, 'hears'),
       );
     },
-    [],
-    5,
+    [453],
+    3,
   ),
 );
 
@@ -164,10 +164,25 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
             else typist.type(key);
             const screen = onScreen(typist);
             const gone = (text: string) => lettersIn(text).filter((letter) => !screen.includes(letter));
-            if (key === 'undo') remove(gone(was + offered).filter((letter) => own.has(letter)));
+            // In a conflict, Backspace and undo act on one's own version, whichever is shown.
+            const withdrawn = findFindings(typist.text).flatMap(({ versions }) => {
+              const mine = versions.find(({ client }) => client === typist.doc.clientID)?.parts[1];
+              return lettersIn(versions.map(({ parts }) => parts[1]).join()).filter(
+                (letter) => mine?.includes(letter) === false,
+              );
+            });
+            if (key === 'undo')
+              remove([...gone(was + offered), ...withdrawn].filter((letter) => own.has(letter)));
             else {
+              if (key === 'Backspace')
+                remove(
+                  gone(offered)
+                    .filter((letter) => own.has(letter))
+                    .slice(-1),
+                );
               remove([...lettersIn(doc.textBetween(start, to)), ...(isOnDispute ? gone(offered) : [])]);
-              for (const word of wordsIn(screen)) written.add(word);
+              const meant = key.length === 1 ? before + key + after : '';
+              for (const word of wordsIn(`${screen} ${meant}`)) written.add(word);
             }
             if (ALPHABET.includes(key)) {
               letters.insert(0, key);
@@ -194,7 +209,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
         (typist) => check(typist, 'hears'),
       );
     },
-    [],
-    5,
+    [504, 589, 660, 20633],
+    3,
   ),
 );
