@@ -60,6 +60,16 @@ export function fromRelative(index: TextIndex, { item, type, assoc }: Y.Relative
   };
   if (!item)
     return assoc < 0 ? place(strand.segments[0], 0) : place(strand.segments.at(-1), Number.POSITIVE_INFINITY);
+  // Whoever is typing a version that is not shown has the caret behind the one that is.
+  const rival =
+    assoc < 0 &&
+    strand.overlaps.find(
+      ({ shown, versions }) =>
+        offsetOf(shown, item) < 0 && versions.some(({ chars }) => offsetOf(chars.slice(-1), item) === 0),
+    );
+  const last = rival ? rival.shown.at(-1) : undefined;
+  const holder = last && strand.segments.find(({ spans }) => offsetOf(spans, last) >= 0);
+  if (last && holder) return place(holder, offsetOf(holder.spans, last) + 1);
   // From an erased character, back to the nearest one that exists.
   for (let at: Y.Item | null = found; at; at = at.left) {
     if (at.deleted) continue;

@@ -1,10 +1,44 @@
 // Tells a correction of an existing word from new words, which are nobody's rivals.
 
 import { keyOf } from '../char-ids.ts';
-import type { Char, Version } from '../model.ts';
-import type { History } from './history.ts';
-import { say } from './sequence.ts';
+import type { Char, Edit, Version } from '../model.ts';
+import { contestedDeletions } from './cuts.ts';
+import { areLive, type History, isDeletedTwice } from './history.ts';
+import { type Range, type Sequence, say } from './sequence.ts';
+import { type Candidate, hasChosen } from './versions.ts';
 import { isInWord, isSeparator, REACH, runsTogether } from './words.ts';
+
+type BaseOf = (sequence: Sequence, range: Range, all: readonly Candidate[]) => readonly Char[];
+
+/** People who type live are rivals only if two change one word that both had, or one writes in a passage that another deletes. */
+export function mayBeRivals(
+  sequence: Sequence,
+  range: Range,
+  all: readonly Candidate[],
+  baseOf: BaseOf,
+): boolean {
+  const isPassage = ({ kind, ranges }: Edit): boolean =>
+    kind !== 'undo' && (ranges.length > 1 || ranges[0]?.[2] !== 1);
+  const bothCorrect = (pair: readonly Candidate[]): boolean => {
+    const base = baseOf(sequence, range, pair);
+    const [first = [], second] = pair.map((one) => correctedWords(sequence.history, one, base, all));
+    return (
+      [...first].some((word) => second?.has(word)) ||
+      pair.some((one) => hasChosen(sequence, range, one, pair))
+    );
+  };
+  const hasConflict = ({ chars, head }: Candidate): boolean =>
+    chars.some((char) => !char.ghost && !sequence.history.shows(char, head.view));
+  return (
+    all.some(hasConflict) ||
+    sequence.chars.slice(...range).some(isDeletedTwice) ||
+    !areLive(all.map(({ head }) => head.view)) ||
+    all.some((one, i) => all.slice(0, i).some((other) => bothCorrect([one, other]))) ||
+    contestedDeletions(sequence, range).some((part) =>
+      sequence.chars.slice(...part).some(({ hiddenBy }) => hiddenBy.some(isPassage)),
+    )
+  );
+}
 
 /**
  * The words of `base` that a version changes, by number. A line break changes none, and letters in front of a word may be a

@@ -3,6 +3,7 @@
 
 import { keyOf } from '../char-ids.ts';
 import type { Char, Overlap, Version } from '../model.ts';
+import { isDeletedTwice } from './history.ts';
 import { type Range, type Sequence, say, sumOf } from './sequence.ts';
 import { virtual } from './versions.ts';
 import { wordsOf } from './words.ts';
@@ -105,7 +106,8 @@ function isRepeat(
   const [words, rest] = [wordsOf(say(version)), wordsOf(say(version.filter((char) => !hidden.has(char))))];
   const readable = new Set([...wordsOf([...onScreen, say(base)].join('\n')), ...rest]);
   if (!words.every((word) => readable.has(word))) return false;
-  const isReplacement = base.some((char) => char.text.trim() !== '' && !version.includes(char));
+  const isReplacement =
+    stretch.some(isDeletedTwice) || base.some((char) => char.text.trim() !== '' && !version.includes(char));
   const modes = stretch.flatMap((char) =>
     hidden.has(char) || !view.sees(char) ? history.viewOf(char).context?.isLive : [],
   );

@@ -59,6 +59,11 @@ export function isVanished({ ghost, edits }: Span): boolean {
   return ghost === 'erased' && !edits?.some(({ isPurged }) => isPurged);
 }
 
+/** Its author erased it as a typo while another deleted it. No version can then tell that both had it. */
+export function isDeletedTwice(char: Span): boolean {
+  return isVanished(char) && char.edits?.some(({ client }) => client !== char.client) === true;
+}
+
 export class History {
   /** By client, in order. */
   readonly #epochs = new Map<number, Epoch[]>();

@@ -1,22 +1,14 @@
 // Merges a strand word by word. A word whose edits were all seen by its last editor is shown as it is. Where editors had
 // not seen each other, their versions are read back from the history: equal ones count once, and rivals are a conflict.
 
-import { type Char, type Edit, LOST } from '../model.ts';
-import { correctedWords, keepsEndings } from './corrections.ts';
+import { type Char, LOST } from '../model.ts';
+import { correctedWords, keepsEndings, mayBeRivals } from './corrections.ts';
 import { contestedDeletions, findCuts, hasConcurrentOps, isLostInMove, rivalChoices } from './cuts.ts';
 import { agreed, disputed, type Placed } from './hiding.ts';
 import { areLive, commonView, type Head, isVanished, type View } from './history.ts';
 import { withRivalInsertions } from './insertions.ts';
 import { type Range, type Sequence, say, splitsWord, sumOf, withOverlaps } from './sequence.ts';
-import {
-  arranged,
-  type Candidate,
-  continuing,
-  extending,
-  hasChosen,
-  rivalsAmong,
-  spaced,
-} from './versions.ts';
+import { arranged, type Candidate, continuing, extending, rivalsAmong, spaced } from './versions.ts';
 import { isInWord, wordsOf } from './words.ts';
 
 /** A version is what its writer's screen showed, with the overlaps that they knew. This bounds that nesting. */
@@ -32,7 +24,7 @@ export function merge(sequence: Sequence, range: Range): Placed[] {
     return placed;
   const all = candidatesOf(sequence, range, heads);
   const [first] = all;
-  if (!first || all.some(({ text }) => text !== first.text) || !mayBeRivals(sequence, range, all))
+  if (!first || all.some(({ text }) => text !== first.text) || !mayBeRivals(sequence, range, all, baseOf))
     return placed;
   const isSame =
     say(withOverlaps(sequence, range, placed)) === first.text &&
@@ -121,7 +113,7 @@ function decide(
         : arranged(sequence, range, all, base),
     );
   };
-  const free = !mayBeRivals(sequence, range, all) && sideBySide();
+  const free = !mayBeRivals(sequence, range, all, baseOf) && sideBySide();
   if (free) return free;
   const rivals = rivalsAmong(sequence, range, all, say(base));
   if (rivals.length === 0 || isDeletedAnyway(sequence, range, rivals)) return [];
@@ -135,30 +127,6 @@ function decide(
     show(continuing(sequence, range, all, base)) ??
     show(arranged(sequence, range, rivals, common)) ??
     disputed(sequence, range, rivals, { all, base })
-  );
-}
-
-/** People who type live are rivals only if two change one word that both had, or one writes in a passage that another deletes. */
-function mayBeRivals(sequence: Sequence, range: Range, all: readonly Candidate[]): boolean {
-  const isPassage = ({ kind, ranges }: Edit): boolean =>
-    kind !== 'undo' && (ranges.length > 1 || ranges[0]?.[2] !== 1);
-  const bothCorrect = (pair: readonly Candidate[]): boolean => {
-    const base = baseOf(sequence, range, pair);
-    const [first = [], second] = pair.map((one) => correctedWords(sequence.history, one, base, all));
-    return (
-      [...first].some((word) => second?.has(word)) ||
-      pair.some((one) => hasChosen(sequence, range, one, pair))
-    );
-  };
-  const hasConflict = ({ chars, head }: Candidate): boolean =>
-    chars.some((char) => !char.ghost && !sequence.history.shows(char, head.view));
-  return (
-    all.some(hasConflict) ||
-    !areLive(all.map(({ head }) => head.view)) ||
-    all.some((one, i) => all.slice(0, i).some((other) => bothCorrect([one, other]))) ||
-    contestedDeletions(sequence, range).some((part) =>
-      sequence.chars.slice(...part).some(({ hiddenBy }) => hiddenBy.some(isPassage)),
-    )
   );
 }
 

@@ -98,6 +98,36 @@ describe.each([
     expect(b.press('End').type('d').outline).toEqual(['approved']);
   });
 
+  test.each([-300, -150, 0, 150, 250, 350])(
+    'both retype a figure that one has just typed, %i ms apart',
+    async (late) => {
+      for (const [other, more, lines, offered] of [
+        ['500', '', ['Pay 500'], []],
+        ['650', '', ['Pay _'], ['500', '650']],
+        ['650', '⌫5\nNext', ['Pay _', 'Next'], ['505', '650']],
+      ] as const) {
+        const merged = await new Room([''], clients).play(function* (typist, i) {
+          typist.lag = 200;
+          if (i === 0) typist.type('Pay 400');
+          yield 1500 + i * late;
+          if (i === 1) typist.after('400');
+          for (const keys of i ? [`⌫⌫⌫${other}`] : ['⌫⌫⌫500', more]) {
+            for (const key of keys) {
+              if ('⌫\n'.includes(key)) typist.press(key === '⌫' ? 'Backspace' : 'Enter');
+              else typist.type(key);
+              yield KEY;
+            }
+            yield 1500;
+          }
+        });
+        expect([merged.marked.map((line) => line.replace(/«\d+»/, '_')), merged.offered.sort()]).toEqual([
+          lines,
+          offered,
+        ]);
+      }
+    },
+  );
+
   test('in a script without spaces', async () => {
     expect(await typeTogether('会议|', ['预算通过', '预计下周'], 2)).toBeOneOf([
       '会议预算通过预计下周',
