@@ -3,7 +3,7 @@
 import { keyOf } from '../char-ids.ts';
 import type { Char, Edit, Version } from '../model.ts';
 import { contestedDeletions } from './cuts.ts';
-import { areLive, type History, isDeletedTwice } from './history.ts';
+import { areLive, isDeletedTwice } from './history.ts';
 import { type Range, type Sequence, say } from './sequence.ts';
 import { type Candidate, hasChosen } from './versions.ts';
 import { isInWord, isSeparator, REACH, runsTogether } from './words.ts';
@@ -21,7 +21,7 @@ export function mayBeRivals(
     kind !== 'undo' && (ranges.length > 1 || ranges[0]?.[2] !== 1);
   const bothCorrect = (pair: readonly Candidate[]): boolean => {
     const base = baseOf(sequence, range, pair);
-    const [first = [], second] = pair.map((one) => correctedWords(sequence.history, one, base, all));
+    const [first = [], second] = pair.map((one) => correctedWords(sequence, range, one, base, all));
     return (
       [...first].some((word) => second?.has(word)) ||
       pair.some((one) => hasChosen(sequence, range, one, pair))
@@ -45,11 +45,19 @@ export function mayBeRivals(
  * new word without its space yet.
  */
 export function correctedWords(
-  history: History,
+  sequence: Sequence,
+  range: Range,
   { chars, client }: Version,
   base: readonly Char[],
   all: readonly Version[],
 ): Set<number> {
+  const { history } = sequence;
+  const hasReplaced = (who: number): boolean =>
+    sequence.chars
+      .slice(...range)
+      .some(
+        (char) => char.client !== who && char.text.trim() && char.edits?.some((edit) => edit.client === who),
+      );
   const places = new Map(chars.map((char, i) => [keyOf(char), i]));
   const old = new Set(base.map(keyOf));
   const corrected = new Set<number>();
@@ -65,7 +73,7 @@ export function correctedWords(
           one.client === other.client ? one.clock > other.clock : !history.viewOf(other).sees(one),
         );
     return (
-      all.some((typist) => typist.client === base[at]?.client) &&
+      all.some((typist) => typist.client === base[at]?.client && !hasReplaced(typist.client)) &&
       base.slice(at + 1, to).some((one) => !/\d/.test(one.text) && isOlder(one))
     );
   };

@@ -104,7 +104,7 @@ function decide(
   const show = (shown: readonly Char[] | null): Placed[] | null =>
     agreed(sequence, range, shown, { all, base });
   const base = baseOf(sequence, range, all);
-  const corrects = (one: Candidate): boolean => correctedWords(sequence.history, one, base, all).size > 0;
+  const corrects = (one: Candidate): boolean => correctedWords(sequence, range, one, base, all).size > 0;
   const sideBySide = (): Placed[] | null => {
     const sum = spaced(sequence, range, all);
     return show(

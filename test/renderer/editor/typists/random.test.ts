@@ -123,6 +123,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
       const isWritten = (word: string): boolean =>
         word === '' ||
         written.has(word) ||
+        written.has([...word].filter((letter) => !inFront.has(letter)).join('')) ||
         [...written].some((one) => one.endsWith(word) && inFront.has(one.at(-word.length - 1) ?? '')) ||
         (inFront.has(word.charAt(0)) && isWritten(word.slice(1)));
       const check = (typist: Typist, what: string) => {
@@ -140,7 +141,8 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
       await room.play(
         function* (typist) {
           const letters = typist.witness.getText();
-          const own = new Set<string>();
+          /** Each letter with its undo step. */
+          const own = new Map<string, number>();
           const remove = (gone: readonly string[]) => {
             for (const letter of gone) {
               const at = letters.toString().indexOf(letter);
@@ -152,7 +154,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
             const { doc, schema } = typist.editor.state;
             const start = key === 'Backspace' && from === to ? from - 1 : from;
             const before = $from.parent.textContent.slice(0, $from.parentOffset).split(' ').at(-1) ?? '';
-            const [was, offered] = [typist.shown, typist.offered.join()];
+            const offered = typist.offered.join();
             const reach = [Math.max(0, start - 2), Math.min(to + 1, doc.content.size)] as const;
             const isOnLetters = ALPHABET.includes(key) || doc.textBetween(start, to).trim() !== '';
             const isOnDispute = isOnLetters && doc.rangeHasMark(...reach, schema.mark('disputed'));
@@ -164,16 +166,10 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
             else typist.type(key);
             const screen = onScreen(typist);
             const gone = (text: string) => lettersIn(text).filter((letter) => !screen.includes(letter));
-            // In a conflict, Backspace and undo act on one's own version, whichever is shown.
-            const withdrawn = findFindings(typist.text).flatMap(({ versions }) => {
-              const mine = versions.find(({ client }) => client === typist.doc.clientID)?.parts[1];
-              return lettersIn(versions.map(({ parts }) => parts[1]).join()).filter(
-                (letter) => mine?.includes(letter) === false,
-              );
-            });
-            if (key === 'undo')
-              remove([...gone(was + offered), ...withdrawn].filter((letter) => own.has(letter)));
+            const steps = undoManagerOf(typist.text).undoStack.length;
+            if (key === 'undo') remove([...own].flatMap(([letter, step]) => (step > steps ? letter : [])));
             else {
+              // In a conflict, it acts on one's own version, whichever is shown.
               if (key === 'Backspace')
                 remove(
                   gone(offered)
@@ -186,7 +182,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
             }
             if (ALPHABET.includes(key)) {
               letters.insert(0, key);
-              own.add(key);
+              own.set(key, steps);
               const isBeforeWord = /\S/.test(doc.textBetween(to, to + 1));
               if (isBeforeWord && [...before].every((letter) => inFront.has(letter))) inFront.add(key);
             }
@@ -209,7 +205,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
         (typist) => check(typist, 'hears'),
       );
     },
-    [504, 589, 660, 20633],
+    [504, 589, 660, 20633, 70067, 70715, 90567, 90649],
     3,
   ),
 );
