@@ -61,7 +61,10 @@ export function isVanished({ ghost, edits }: Span): boolean {
 
 /** Its author erased it as a typo while another deleted it. No version can then tell that both had it. */
 export function isDeletedTwice(char: Span): boolean {
-  return isVanished(char) && char.edits?.some(({ client }) => client !== char.client) === true;
+  return (
+    isVanished(char) &&
+    char.edits?.some(({ client, kind }) => kind === 'delete' && client !== char.client) === true
+  );
 }
 
 export class History {

@@ -134,7 +134,11 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
           'lost',
         ).toEqual([]);
         const invented = wordsIn(typist.shown).filter(
-          (word) => !isWritten(word) && ![...word].some((letter) => broken.has(letter)),
+          (word) =>
+            !isWritten(word) &&
+            ![word, ...written].some(
+              (one) => one.includes(word) && [...one].some((letter) => broken.has(letter)),
+            ),
         );
         expect(invented, 'invented').toEqual([]);
       };
@@ -183,8 +187,11 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
             if (ALPHABET.includes(key)) {
               letters.insert(0, key);
               own.set(key, steps);
-              const isBeforeWord = /\S/.test(doc.textBetween(to, to + 1));
-              if (isBeforeWord && [...before].every((letter) => inFront.has(letter))) inFront.add(key);
+              const [left = '', right] =
+                wordsIn(screen)
+                  .find((word) => word.includes(key))
+                  ?.split(key) ?? [];
+              if (right && [...left].every((letter) => inFront.has(letter))) inFront.add(key);
             }
             check(typist, `[${key}]`);
             return wait();
@@ -205,7 +212,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
         (typist) => check(typist, 'hears'),
       );
     },
-    [504, 589, 660, 20633, 70067, 70715, 90567, 90649],
+    [504, 589, 660, 20633, 70067, 70715, 90567, 90649, 130585, 130630, 130798],
     3,
   ),
 );
