@@ -94,7 +94,10 @@ export function keepVersions(index: TextIndex, before: Layout): void {
     const rivals = versions.filter((one) =>
       one.chars.some((char) => char.hiddenBy.length === 0 && char.text.trim() && !shown.includes(char)),
     );
-    const last = chars.findLast(({ ghost, marker }) => !ghost && !marker);
+    // The edit may have erased some.
+    const last = chars.findLast((char) =>
+      index.strand(char.strand).spans.some((span) => !span.ghost && offsetOf([span], char) >= 0),
+    );
     if (!last || rivals.length === 0 || isOnWords) continue;
     const words = rivals.map((one) => say(one.chars).replaceAll(LOST, '').replaceAll('\n', ' ').trim());
     insertRuns(index, last, [{ text: ` ${words.join(' ')} `, formats: last.formats }]);

@@ -212,7 +212,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
         (typist) => check(typist, 'hears'),
       );
     },
-    [504, 589, 660, 20633, 70067, 70715, 90567, 90649, 130585, 130630, 130798],
+    [504, 589, 660, 20633, 70067, 70715, 90567, 90649, 130585, 130630, 130798, 200551],
     3,
   ),
 );
