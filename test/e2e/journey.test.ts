@@ -73,18 +73,19 @@ describe.each(pages)('a meeting from $name', ({ file }) => {
     const printed = pdfText(await exportAs(page, 'PDF'));
     expect(printed).toContain('Ærøskøbing votes for 3 × 5 and “quotes” it');
     expect(printed).toMatch(/Pay 40000 now and (?:2,600|1,800) \[disputed\] later/);
+    expect(printed).toContain('It was not ratified');
     expect(app.problems).toEqual([]);
   });
 });
 
-/** Both add the same missing zero, and each changes another digit of a second figure. */
+/** Both add the same missing zero and word, and each changes another digit of a second figure. */
 async function correctApart(host: Page, guest: Page): Promise<void> {
-  await appendToMinutes(host, '\nPay 4000 now and 1,600 later');
+  await appendToMinutes(host, '\nPay 4000 now and 1,600 later\nIt was ratified');
   await guest.getByRole('textbox', { name: 'Invite' }).fill(await inviteLink(host));
   await guest.getByRole('textbox', { name: 'Your name' }).fill('Ines');
   await guest.getByRole('button', { name: 'Join' }).click();
   await openView(guest, 'Run');
-  await minutesOf(guest).getByText('Pay 4000 now and 1,600 later').waitFor();
+  await minutesOf(guest).getByText('It was ratified').waitFor();
   await toggleOffline(guest);
   for (const [page, before, digit] of [
     [host, 'now and ', '2'],
@@ -95,6 +96,8 @@ async function correctApart(host: Page, guest: Page): Promise<void> {
     await select(page, before, 'end');
     await page.keyboard.press('Delete');
     await page.keyboard.type(digit);
+    await select(page, 'ratified', 'start');
+    await page.keyboard.type('not ');
   }
   await toggleOffline(guest);
   for (const page of [host, guest]) {

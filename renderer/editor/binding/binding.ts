@@ -121,7 +121,13 @@ export class Binding {
 
   readonly #onChange = (): void => {
     if (this.#isWriting || this.#held || layoutOf(this.#text) === this.#shown.layout) return;
-    this.#show('remote', this.#shown.layout, saveSelection(this.#shown, this.#view.state.selection));
+    // A merge may hide the typist's own letters for a moment. The caret returns to them.
+    const last = !this.#view.composing && this.#writer.last;
+    this.#show(
+      'remote',
+      this.#shown.layout,
+      last ? caretAfter(last) : saveSelection(this.#shown, this.#view.state.selection),
+    );
   };
 
   /** Returns whether anything looks different. */
@@ -151,7 +157,7 @@ export class Binding {
           ? selection
           : TextSelection.create(tr.doc, Math.min(selection.head + shift, selection.$head.end())),
       );
-    if (source === 'remote' && !composing && !this.#writer.isTyping) stayOutOfWords(tr, state);
+    if (source === 'remote' && !composing && !this.#writer.last) stayOutOfWords(tr, state);
     // Bold that was just switched on waits for one's own next letter.
     if (storedMarks) tr.setStoredMarks(storedMarks);
     if (source === 'undo') tr.scrollIntoView();

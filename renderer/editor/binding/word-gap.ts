@@ -43,7 +43,8 @@ export function stayOutOfWords(tr: Transaction, before: EditorState): void {
 }
 
 function nextCaret(tr: Transaction, caret: Caret, before: EditorState, state: EditorState): Caret {
-  if (tr.getMeta(MERGED)) return sidesOf(before).join('').trim() === '' ? 'free' : caret;
+  if (tr.getMeta(MERGED))
+    return sidesOf(before).join('').trim() === '' && !isAtConflict(before) ? 'free' : caret;
   if (!tr.docChanged) return movesCaret(tr) ? null : caret;
   // A space or Enter does not begin the word yet.
   const isBegun = sidesOf(state)[0].trim() !== '';

@@ -58,8 +58,9 @@ export class EditWriter {
     this.#text = text;
   }
 
-  get isTyping(): boolean {
-    return this.#last !== null;
+  /** The character that the user's last key left the caret behind, until the caret moves. */
+  get last(): CharId | null {
+    return this.#last;
   }
 
   endTyping(): void {

@@ -98,8 +98,8 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       at,
       now: now(),
     });
-    setOffline(options.doc, state.status.state !== 'live');
     if (current) lookAround(at, mesh?.forwarded);
+    setOffline(options.doc, !current || !reach.hearing);
     if (mesh) log.add(...meshWords(seenMesh, mesh));
     seenMesh = mesh;
     if (confirmedAt === null && state.status.state === 'live' && state.status.unsent === 0) noteConfirmed();

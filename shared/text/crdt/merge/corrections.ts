@@ -3,22 +3,35 @@
 import { keyOf } from '../char-ids.ts';
 import type { Char, Edit, Version } from '../model.ts';
 import { contestedDeletions } from './cuts.ts';
-import { areLive, isDeletedTwice } from './history.ts';
+import { areLive, areTyped, isDeletedTwice } from './history.ts';
 import { type Range, type Sequence, say } from './sequence.ts';
 import { type Candidate, hasChosen } from './versions.ts';
-import { isInWord, isSeparator, REACH, runsTogether } from './words.ts';
+import { isInWord, isSeparator, REACH, runsTogether, wordsOf } from './words.ts';
 
 type BaseOf = (sequence: Sequence, range: Range, all: readonly Candidate[]) => readonly Char[];
 
-/** People who type live are rivals only if two change one word that both had, or one writes in a passage that another deletes. */
+/** People who type live, or whole phrases, are rivals only if two change one old word, or one writes in what another deletes. */
 export function mayBeRivals(
   sequence: Sequence,
   range: Range,
   all: readonly Candidate[],
   baseOf: BaseOf,
 ): boolean {
+  const views = all.map(({ head }) => head.view);
+  const isLive = areLive(views);
+  if (!isLive) {
+    if (!sequence.hasPhrase || !areTyped(views)) return true;
+    const old = wordsOf(say(baseOf(sequence, range, all)));
+    const changed = all.filter(({ text }) => old.some((word) => !wordsOf(text).includes(word)));
+    // One of them may be finishing a word.
+    if (
+      changed.length > 1 ||
+      changed.some(({ text }) => old.some((word) => !` ${wordsOf(text).join(' ')}`.includes(` ${word}`)))
+    )
+      return true;
+  }
   const isPassage = ({ kind, ranges }: Edit): boolean =>
-    kind !== 'undo' && (ranges.length > 1 || ranges[0]?.[2] !== 1);
+    kind !== 'undo' && (!isLive || ranges.length > 1 || ranges[0]?.[2] !== 1);
   const bothCorrect = (pair: readonly Candidate[]): boolean => {
     const base = baseOf(sequence, range, pair);
     const [first = [], second] = pair.map((one) => correctedWords(sequence, range, one, base, all));
@@ -32,7 +45,6 @@ export function mayBeRivals(
   return (
     all.some(hasConflict) ||
     sequence.chars.slice(...range).some(isDeletedTwice) ||
-    !areLive(all.map(({ head }) => head.view)) ||
     all.some((one, i) => all.slice(0, i).some((other) => bothCorrect([one, other]))) ||
     contestedDeletions(sequence, range).some((part) =>
       sequence.chars.slice(...part).some(({ hiddenBy }) => hiddenBy.some(isPassage)),

@@ -7,6 +7,11 @@ import { type Epoch, type History, isVanished, NOW } from './history.ts';
 import { type Range, type Sequence, splitsWord } from './sequence.ts';
 import { isSeparator } from './words.ts';
 
+interface Chunk {
+  readonly range: Range;
+  readonly hasPhrase: boolean;
+}
+
 /** A place beside a space that is not in a figure. */
 const BREAK = /(?<=\s)(?=\D)|(?<=\D)(?=\s)/;
 
@@ -14,17 +19,22 @@ const BREAK = /(?<=\s)(?=\D)|(?<=\D)(?=\s)/;
  * The stretches, out to the nearest untouched spaces, in which several people did something concurrent. Only these are
  * taken apart into characters, so the cost does not grow with the text around them.
  */
-export function findChunks(history: History, spans: readonly Span[]): { chars: Char[]; chunks: Range[] } {
+export function findChunks(history: History, spans: readonly Span[]): { chars: Char[]; chunks: Chunk[] } {
   const since = contestedSince(history, spans);
-  const [chars, chunks]: [Char[], Range[]] = [[], []];
+  const [chars, chunks]: [Char[], Chunk[]] = [[], []];
   const writers = new Set<number>();
+  const typed = new Map<number, string>();
   let from = 0;
   const close = (): void => {
     if (writers.size > 1) {
       for (const char of unitsOf(chars.splice(from))) chars.push(char);
-      chunks.push([from, chars.length]);
+      chunks.push({
+        range: [from, chars.length],
+        hasPhrase: [...typed.values()].some((text) => /\S\s+\S/.test(text)),
+      });
     }
     writers.clear();
+    typed.clear();
     from = chars.length;
   };
   /** The last character, if it is shown and nobody contests it. */
@@ -48,7 +58,14 @@ export function findChunks(history: History, spans: readonly Span[]): { chars: C
     for (const { client } of records) writers.add(client);
     // Whoever erased it is not known, and is a rival of everyone.
     if (isVanished(span)) writers.add(-1).add(-2);
-    else if (lastOf(span).clock >= since(span)) writers.add(span.client);
+    else if (lastOf(span).clock >= since(span)) {
+      writers.add(span.client);
+      if (history.shows(span, NOW))
+        typed.set(
+          span.client,
+          (typed.get(span.client) ?? '') + (text || '\n').slice(Math.max(0, since(span) - clock)),
+        );
+    }
   }
   close();
   return { chars, chunks };

@@ -3,7 +3,7 @@
 
 import { keyOf } from '../char-ids.ts';
 import type { Char, Overlap, Version } from '../model.ts';
-import { isDeletedTwice } from './history.ts';
+import { areLive, areTyped, isDeletedTwice } from './history.ts';
 import { type Range, type Sequence, say, sumOf } from './sequence.ts';
 import { virtual } from './versions.ts';
 import { wordsOf } from './words.ts';
@@ -90,10 +90,10 @@ function unaccounted(
 
 /**
  * A repeat spells only words that are on screen, or that it replaces. It has no new word that was typed live, and at most
- * one that was typed offline: a missing "not" that two people put in is a correction too.
+ * a lone one typed offline: a missing "not" that two people put in is a correction too.
  */
 function isRepeat(
-  { history, chars }: Sequence,
+  { history, chars, hasPhrase }: Sequence,
   range: Range,
   version: readonly Char[],
   hidden: ReadonlySet<Char>,
@@ -108,10 +108,8 @@ function isRepeat(
   if (!words.every((word) => readable.has(word))) return false;
   const isReplacement =
     stretch.some(isDeletedTwice) || base.some((char) => char.text.trim() !== '' && !version.includes(char));
-  const modes = stretch.flatMap((char) =>
-    hidden.has(char) || !view.sees(char) ? history.viewOf(char).context?.isLive : [],
-  );
-  const isTyped = !modes.includes(null) && modes.some((mode) => mode !== undefined);
+  const views = stretch.flatMap((char) => (hidden.has(char) || !view.sees(char) ? history.viewOf(char) : []));
+  const isTyped = areTyped(views);
   if (isTyped && say(own).trim() === '') return words.length > 1 || onScreen.length > 1;
-  return isReplacement || !isTyped || words.length - rest.length <= Number(modes.includes(false));
+  return isReplacement || !isTyped || words.length - rest.length <= Number(!areLive(views) && !hasPhrase);
 }

@@ -49,9 +49,13 @@ export function commonView(views: readonly View[]): View {
   };
 }
 
-/** Whether people typed while they were in touch. The writer of a strand records nothing until somebody joins in. */
+/** Whether people typed, as opposed to commands and older releases. A strand's only writer records nothing. */
+export function areTyped(epochs: readonly Epoch[]): boolean {
+  return epochs.some(({ context }) => context) && epochs.every(({ context }) => context?.isLive !== null);
+}
+
 export function areLive(epochs: readonly Epoch[]): boolean {
-  return epochs.some(({ context }) => context) && epochs.every(({ context }) => !context || context.isLive);
+  return areTyped(epochs) && epochs.every(({ context }) => context?.isLive !== false);
 }
 
 /** Whether a character was erased without a record that says so: as a typo, or by an older release. */

@@ -2,7 +2,7 @@
 
 import type { Char } from '../model.ts';
 import { agreed, disputed, type Placed } from './hiding.ts';
-import { areLive } from './history.ts';
+import { areLive, areTyped } from './history.ts';
 import { beside, type Range, type Sequence, say, sumOf } from './sequence.ts';
 import { startsWithWords } from './versions.ts';
 import { isInWord, wordsOf } from './words.ts';
@@ -75,7 +75,14 @@ function* neighbours(sequence: Sequence, [from, to]: Range): Generator<readonly 
     const [left, right] = [charAt(i - 1) as Char, charAt(i) as Char];
     if (left.client === right.client || left.marker || right.marker || !history.areConcurrent(left, right))
       continue;
-    if (areLive([history.viewOf(left), history.viewOf(right)])) continue;
+    if ((sequence.hasPhrase ? areTyped : areLive)([history.viewOf(left), history.viewOf(right)])) continue;
+    // Somebody has kept both.
+    if (
+      left.edits?.some(
+        (edit) => edit.kind === 'settle' && right.edits?.includes(edit) && history.isLive(edit, scope),
+      )
+    )
+      continue;
     const [first, second] = [reach(i - 1, -1, right), reach(i, 1, left)];
     // Somebody who went on typing after seeing the other has only just begun.
     const goesOn =

@@ -29,7 +29,9 @@ export function mergeChars(
     history.viewOf(span) === history.viewOf(lastOf(span)) ? span : unitsOf([span]),
   );
   const { chars, chunks } = findChunks(history, parts);
-  const overlaps = chunks.flatMap((chunk) => merge({ history, chars, scope: NOW, depth: 0 }, chunk));
+  const overlaps = chunks.flatMap(({ range, hasPhrase }) =>
+    merge({ history, chars, scope: NOW, depth: 0, hasPhrase }, range),
+  );
   return { spans: overlaps.length === 0 ? summed : showOverlaps(chars, overlaps), overlaps };
 }
 

@@ -107,11 +107,7 @@ function decide(
   const corrects = (one: Candidate): boolean => correctedWords(sequence, range, one, base, all).size > 0;
   const sideBySide = (): Placed[] | null => {
     const sum = spaced(sequence, range, all);
-    return show(
-      all.filter(corrects).every((one) => keepsEndings(sum, one, base))
-        ? sum
-        : arranged(sequence, range, all, base),
-    );
+    return all.filter(corrects).every((one) => keepsEndings(sum, one, base)) ? show(sum) : null;
   };
   const free = !mayBeRivals(sequence, range, all, baseOf) && sideBySide();
   if (free) return free;

@@ -14,6 +14,8 @@ export interface Sequence {
   readonly scope: View;
   /** How many readings of a version this one is nested in. */
   readonly depth: number;
+  /** Somebody added several words here. That is taking notes, also offline, and no rival answer or missing word. */
+  readonly hasPhrase?: boolean;
 }
 
 export type Range = readonly [from: number, to: number];

@@ -44,13 +44,6 @@ const AGREED: readonly [name: string, start: string, a: Act, b: Act, merged: str
     'on the roof',
   ],
   ['the same fix, and more', 'Pay 4000', add('4000', '0 euros'), add('4000', '0'), 'Pay 40000 euros'],
-  [
-    'the same word, and more',
-    'It was so',
-    add('was ', 'not quite '),
-    add('was ', 'not '),
-    'It was not quite so',
-  ],
   ['a digit and a word at one place', 'Pay 4000', add('4000', '0'), add('4000', ' euros'), 'Pay 40000 euros'],
   ['the same comma', 'Yes we do', add('Yes', ','), add('Yes', ','), 'Yes, we do'],
   ['the same fix, one purged', 'Pay 1,500', purged(replace('1', '2')), replace('1', '2'), 'Pay 2,500'],
@@ -198,6 +191,13 @@ describe.each([
     const [a, b] = two('Start');
     for (const peer of [a, b]) peer.after('Start').press('Enter').type('Pay 300');
     expect(meet(a, b)).toEqual(['Start', 'Pay 300', 'Pay 300']);
+  });
+
+  test('a phrase does not swallow a word that it begins with', () => {
+    const [a, b] = two('It was so');
+    add('was ', 'not quite ')(a);
+    add('was ', 'not ')(b);
+    expect(meet(a, b)[0]).toBeOneOf(['It was not quite not so', 'It was not not quite so']);
   });
 
   test('the same new phrase, typed twice, is shown twice', () => {

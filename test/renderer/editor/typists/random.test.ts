@@ -33,7 +33,11 @@ function lineEnds({ editor }: Typist) {
 
 const WORDS = 'the The then a and Anna agreed not no now I we will 4 40 400 budget'.split(' ');
 
-test('D69: new words are all shown, whole and undisputed', LIMITS, () =>
+// Two lone words typed offline are rival answers, so there everybody types phrases, and the result counts.
+test.each([
+  ['new words typed live', false],
+  ['phrases typed offline', true],
+])('D69: %s are all shown, whole and undisputed', LIMITS, (_, isOffline) =>
   playMeetings(
     async (meeting) => {
       const { pick } = meeting;
@@ -42,6 +46,7 @@ test('D69: new words are all shown, whole and undisputed', LIMITS, () =>
       // Each typist's keys go into a Y.Text of their own.
       const check = (typist: Typist, what: string) => {
         note(typist, what);
+        if (isOffline && what !== 'ends') return;
         const typed = room.typists.map((_, i) => typist.witness.getText(`${i}`).toString());
         expect(wordsIn(typist.shown).sort().join(' ')).toBe(
           wordsIn([...lines, ...typed].join(' '))
@@ -67,12 +72,12 @@ test('D69: new words are all shown, whole and undisputed', LIMITS, () =>
           };
           for (let phrases = 1 + pick(3); phrases > 0; phrases -= 1) {
             yield pick(1500);
-            if (pick(6) === 0) room.drop(typist, pick(8000), false);
+            if (pick(isOffline ? 2 : 6) === 0) room.drop(typist, pick(isOffline ? 2500 : 8000), isOffline);
             typist.selectRange(any(lineEnds(typist)));
             yield pick(2) * pick(400);
             if (pick(5) === 0) yield press('Enter');
             else if (/\S$/.test(typist.editor.state.selection.$head.nodeBefore?.text ?? '')) yield press(' ');
-            for (let words = 1 + pick(3); words > 0; words -= 1) {
+            for (let words = (isOffline ? 2 : 1) + pick(3); words > 0; words -= 1) {
               for (const [at, key] of [...any(WORDS)].entries()) {
                 const lead = at === 0 ? ' ' : '';
                 if (pick(12) === 0) {
@@ -81,9 +86,9 @@ test('D69: new words are all shown, whole and undisputed', LIMITS, () =>
                 }
                 yield press(key, lead);
               }
-              if (words > 1) yield press(pick(8) === 0 ? 'Enter' : ' ');
+              if (words > 1) yield press(!isOffline && pick(8) === 0 ? 'Enter' : ' ');
             }
-            if (pick(6) > 0) continue;
+            if (isOffline || pick(6) > 0) continue;
             typist.editor.commands.undo();
             while (undo.undoStack.length > steps()) undo.undo();
             check(typist, 'undo');
@@ -91,8 +96,9 @@ test('D69: new words are all shown, whole and undisputed', LIMITS, () =>
         },
         (typist) => check(typist, 'hears'),
       );
+      check(any(room.typists), 'ends');
     },
-    [453],
+    isOffline ? [21, 35, 126] : [453],
     3,
   ),
 );

@@ -5,6 +5,9 @@ import { setOffline } from '../../../../shared/text/crdt/write/context.ts';
 import { Peer, type Start, startWith } from '../merge/peer.ts';
 import { expectShown } from '../merge/perform.ts';
 
+// The editors share one page here, but nobody loses the focus when another presses a key.
+window.addEventListener('blur', (event) => event.stopPropagation(), true);
+
 export class Typist extends Peer {
   /** Plain Yjs, which travels with the edits: what was typed and deleted, as far as this typist has heard. */
   readonly witness = new Y.Doc();
