@@ -22,12 +22,8 @@ export function mayBeRivals(
   if (!isLive) {
     if (!sequence.hasPhrase || !areTyped(views)) return true;
     const old = wordsOf(say(baseOf(sequence, range, all)));
-    const changed = all.filter(({ text }) => old.some((word) => !wordsOf(text).includes(word)));
-    // One of them may be finishing a word.
-    if (
-      changed.length > 1 ||
-      changed.some(({ text }) => old.some((word) => !` ${wordsOf(text).join(' ')}`.includes(` ${word}`)))
-    )
+    // An old word may have grown, since somebody was still typing it.
+    if (all.some(({ text }) => old.some((word) => !` ${wordsOf(text).join(' ')}`.includes(` ${word}`))))
       return true;
   }
   const isPassage = ({ kind, ranges }: Edit): boolean =>

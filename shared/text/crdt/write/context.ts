@@ -107,9 +107,9 @@ function seenIn(
   return { seen, base: base && seen.length < others.length ? base.key : null };
 }
 
-/** Copies characters that an undo brings back, in case somebody is purging them. What was seen stays as it is. */
-export function keepCopies(index: TextIndex, id: string, chars: readonly Char[]): void {
-  const { context } = currentView(index, index.strand(id));
+/** Copies characters that an undo brings back, in case somebody is purging them. What was seen stays as it was at `clock`. */
+export function keepCopies(index: TextIndex, id: string, chars: readonly Char[], clock?: number): void {
+  const { context } = currentView(index, index.strand(id), clock);
   const copies = [...(context?.copies ?? []), ...toCopies(chars)];
   const { seen = [], isLive = !offlineSince.has(index.doc), base = null } = context ?? {};
   writableText(index, id).setAttribute(CONTEXT + keyOf(nextId(index)), [seen, copies, isLive, base]);
@@ -142,8 +142,8 @@ export function toCopies(chars: readonly (CharId & { readonly text: string })[])
   });
 }
 
-function currentView(index: TextIndex, { contexts }: Strand): Epoch {
-  const own = contexts.filter(({ client }) => client === index.doc.clientID);
+function currentView(index: TextIndex, { contexts }: Strand, until = Number.POSITIVE_INFINITY): Epoch {
+  const own = contexts.filter(({ client, clock }) => client === index.doc.clientID && clock < until);
   const context = own.reduce<Context | null>(
     (last, one) => (last && last.clock > one.clock ? last : one),
     null,

@@ -4,6 +4,7 @@
 import * as Y from 'yjs';
 import { isPartOfCopy, overlayOf } from '../legacy/overlay.ts';
 import { CONTEXT, charsOf, DELETION, RESTORATION, type SharedText } from '../model.ts';
+import { findItem } from '../read/spans.ts';
 import { cachedIndexOf, isStrandText, strandIdOf } from '../read/text-index.ts';
 import { keepCopies } from './context.ts';
 import { writeDeletion } from './deletions.ts';
@@ -73,6 +74,7 @@ function isChangedSince(type: Y.Text, step: UndoStep): boolean {
 export function takeStep(manager: Y.UndoManager, way: 'undo' | 'redo', step: UndoStep): boolean {
   const stack = `${way}Stack` as const;
   const { doc } = manager;
+  returnToVersion(doc, step);
   const [steps, clock] = [manager[stack], Y.getState(doc.store, doc.clientID)];
   manager[stack] = [step];
   const { scope } = manager;
@@ -83,4 +85,16 @@ export function takeStep(manager: Y.UndoManager, way: 'undo' | 'redo', step: Und
   if (other) manager[way === 'undo' ? 'redoStack' : 'undoStack'].at(-1)?.meta.set(OTHER_TEXT, other);
   manager[stack] = steps.filter((other) => other !== step);
   return isDone || Y.getState(doc.store, doc.clientID) > clock;
+}
+
+/** Yjs brings an erased typo back as new text. In a conflict, that belongs to the version in which it was typed. */
+function returnToVersion(doc: Y.Doc, { deletions, insertions }: UndoStep): void {
+  for (const { clock } of deletions.clients.get(doc.clientID) ?? []) {
+    const item = findItem(doc, { client: doc.clientID, clock });
+    if (!item?.countable || item.parentSub || !isStrandText(item.parent) || Y.isDeleted(insertions, item.id))
+      continue;
+    const index = cachedIndexOf(item.parent.parent as SharedText);
+    const strand = index.find(strandIdOf(item.parent));
+    if (strand?.overlaps.some(({ versions }) => versions.length > 0)) keepCopies(index, strand.id, [], clock);
+  }
 }

@@ -98,7 +98,7 @@ test.each([
       );
       check(any(room.typists), 'ends');
     },
-    isOffline ? [21, 35, 126] : [453],
+    isOffline ? [21, 35, 126, 300046] : [453],
     3,
   ),
 );
@@ -218,7 +218,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
         (typist) => check(typist, 'hears'),
       );
     },
-    [504, 589, 660, 20633, 70067, 70715, 90567, 90649, 130585, 130630, 130798, 200551],
+    [504, 589, 660, 20633, 70067, 70715, 90567, 90649, 130585, 130630, 130798, 200551, 300131],
     3,
   ),
 );
