@@ -52,6 +52,8 @@ const CONFIRMED_EVERY = 10_000;
 const LOOK_EVERY = 500;
 /** A page that reloads or crashes has no time to write down whom it last saw. */
 const KEEP_SEEN_EVERY = 30_000;
+/** Through a shorter drop, people are still typing together, and may be back in the middle of a word. */
+const APART_AFTER = 60_000;
 
 export function createStatusMonitor(options: StatusMonitorOptions): StatusMonitor {
   const { me, memory, keeper, room, clock, log } = options;
@@ -63,6 +65,7 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
   let state: StatusMemory = NOT_SHARED;
   let confirmedAt = memory.confirmedAt;
   let reach: Reach = { hearing: false };
+  let heardAt: number | null = null;
   let seenKeptAt = now();
   const people = followPeople(memory.room ? memory.people : [], now());
   const status = createStore<SyncStatus>(() => state.status);
@@ -99,7 +102,9 @@ export function createStatusMonitor(options: StatusMonitorOptions): StatusMonito
       now: now(),
     });
     if (current) lookAround(at, mesh?.forwarded);
-    setOffline(options.doc, !current || !reach.hearing);
+    if (reach.hearing) heardAt = at;
+    const isApart = heardAt === null ? state.status.state === 'offline' : at - heardAt >= APART_AFTER;
+    setOffline(options.doc, !current || current.offline || isApart);
     if (mesh) log.add(...meshWords(seenMesh, mesh));
     seenMesh = mesh;
     if (confirmedAt === null && state.status.state === 'live' && state.status.unsent === 0) noteConfirmed();

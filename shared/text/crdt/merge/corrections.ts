@@ -94,7 +94,8 @@ export function correctedWords(
     let end = at ?? next;
     while (chars[end] && !old.has(keyOf(chars[end] as Char))) end += 1;
     const added = say(chars.slice(next, end));
-    const isEnding = !isSeparator(left.slice(-1)) && runsTogether(left, added);
+    const isEnding =
+      (!isSeparator(left.slice(-1)) || /^\d.\d/.test(left.slice(-2) + added)) && runsTogether(left, added);
     const isInFigure = /(?:^|\s)[^\s\p{L}]+$/u.test(added) && /^\d/.test(right);
     if (/^[^\n]/.test(added) && (runsTogether(left, right) || isEnding || isInFigure) && !isInFront(i - 1))
       corrected.add(word);
@@ -117,7 +118,9 @@ export function keepsEndings(shown: readonly Char[], { chars }: Version, base: r
   return chars.every((char, i) => {
     const [previous, at] = [chars[i - 1], shown.indexOf(char)];
     const isEnding =
-      previous && !base.includes(char) && runsTogether(previous.text, say(chars.slice(i, i + REACH)));
+      previous &&
+      !base.includes(char) &&
+      runsTogether(say(chars.slice(Math.max(0, i - REACH), i)), say(chars.slice(i, i + REACH)));
     return !isEnding || at < 0 || shown[at - 1] === previous;
   });
 }

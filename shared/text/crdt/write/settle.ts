@@ -98,7 +98,11 @@ export function keepVersions(index: TextIndex, before: Layout): void {
     const last = chars.findLast((char) =>
       index.strand(char.strand).spans.some((span) => !span.ghost && offsetOf([span], char) >= 0),
     );
-    if (!last || rivals.length === 0 || isOnWords) continue;
+    // One added letter can correct a word, but does not decide against a phrase.
+    const isLetter =
+      is.length === was.length + 1 &&
+      rivals.some((one) => wordsOf(say(one.chars.filter((char) => !shown.includes(char)))).length > 1);
+    if (!last || rivals.length === 0 || (isOnWords && !isLetter)) continue;
     const words = rivals.map((one) => say(one.chars).replaceAll(LOST, '').replaceAll('\n', ' ').trim());
     insertRuns(index, last, [{ text: ` ${words.join(' ')} `, formats: last.formats }]);
   }

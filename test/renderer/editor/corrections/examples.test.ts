@@ -200,6 +200,15 @@ describe.each([
     expect(meet(a, b)[0]).toBeOneOf(['It was not quite not so', 'It was not not quite so']);
   });
 
+  test('a letter typed at a conflict does not discard the other’s phrase', () => {
+    const [a, b] = two('Pay soon');
+    replace('soon', 'when the roof is done')(a);
+    replace('soon', 'in two parts')(b);
+    expect(meet(a, b)).toEqual(['Pay «when the roof is done»']);
+    a.before('when').type('only ');
+    expect(meet(a, b)).toEqual(['Pay only when the roof is done in two parts ']);
+  });
+
   test('the same new phrase, typed twice, is shown twice', () => {
     const [a, b] = two('Done.');
     for (const peer of [a, b]) add('Done.', ' We pay now')(peer);

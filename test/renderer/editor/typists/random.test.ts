@@ -33,7 +33,7 @@ function lineEnds({ editor }: Typist) {
 
 const WORDS = 'the The then a and Anna agreed not no now I we will 4 40 400 budget'.split(' ');
 
-// Two lone words typed offline are rival answers, so there everybody types phrases, and the result counts.
+// Two lone words typed offline are rival answers, so there everybody types phrases.
 test.each([
   ['new words typed live', false],
   ['phrases typed offline', true],
@@ -46,7 +46,6 @@ test.each([
       // Each typist's keys go into a Y.Text of their own.
       const check = (typist: Typist, what: string) => {
         note(typist, what);
-        if (isOffline && what !== 'ends') return;
         const typed = room.typists.map((_, i) => typist.witness.getText(`${i}`).toString());
         expect(wordsIn(typist.shown).sort().join(' ')).toBe(
           wordsIn([...lines, ...typed].join(' '))
@@ -72,7 +71,8 @@ test.each([
           };
           for (let phrases = 1 + pick(3); phrases > 0; phrases -= 1) {
             yield pick(1500);
-            if (pick(isOffline ? 2 : 6) === 0) room.drop(typist, pick(isOffline ? 2500 : 8000), isOffline);
+            const comeBack = isOffline && pick(2) === 0 ? room.leave(typist) : null;
+            if (pick(6) === 0) room.drop(typist, pick(8000), false);
             typist.selectRange(any(lineEnds(typist)));
             yield pick(2) * pick(400);
             if (pick(5) === 0) yield press('Enter');
@@ -88,6 +88,7 @@ test.each([
               }
               if (words > 1) yield press(!isOffline && pick(8) === 0 ? 'Enter' : ' ');
             }
+            comeBack?.();
             if (isOffline || pick(6) > 0) continue;
             typist.editor.commands.undo();
             while (undo.undoStack.length > steps()) undo.undo();
@@ -96,9 +97,8 @@ test.each([
         },
         (typist) => check(typist, 'hears'),
       );
-      check(any(room.typists), 'ends');
     },
-    isOffline ? [21, 35, 126, 300046] : [453],
+    isOffline ? [] : [453],
     3,
   ),
 );
@@ -164,7 +164,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
             const { doc, schema } = typist.editor.state;
             const start = key === 'Backspace' && from === to ? from - 1 : from;
             const before = $from.parent.textContent.slice(0, $from.parentOffset).split(' ').at(-1) ?? '';
-            const offered = typist.offered.join();
+            const [offered, earlier] = [typist.offered.join(), onScreen(typist)];
             const reach = [Math.max(0, start - 2), Math.min(to + 1, doc.content.size)] as const;
             const isOnLetters = ALPHABET.includes(key) || doc.textBetween(start, to).trim() !== '';
             const isOnDispute = isOnLetters && doc.rangeHasMark(...reach, schema.mark('disputed'));
@@ -193,11 +193,15 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
             if (ALPHABET.includes(key)) {
               letters.insert(0, key);
               own.set(key, steps);
+            }
+            // Undo puts letters in front of a word just as typing does.
+            for (const letter of lettersIn(screen).filter((one) => !earlier.includes(one))) {
               const [left = '', right] =
                 wordsIn(screen)
-                  .find((word) => word.includes(key))
-                  ?.split(key) ?? [];
-              if (right && [...left].every((letter) => inFront.has(letter))) inFront.add(key);
+                  .find((word) => word.includes(letter))
+                  ?.split(letter) ?? [];
+              const isFirst = [...left].every((one) => inFront.has(one));
+              if (isFirst && [...(right ?? '')].some((one) => earlier.includes(one))) inFront.add(letter);
             }
             check(typist, `[${key}]`);
             return wait();
@@ -218,7 +222,7 @@ test('D69: among corrections, each letter is shown or offered, in a word that so
         (typist) => check(typist, 'hears'),
       );
     },
-    [504, 589, 660, 20633, 70067, 70715, 90567, 90649, 130585, 130630, 130798, 200551, 300131],
+    [504, 589, 660, 20633, 70067, 70715, 90567, 90649, 130585, 130630, 130798, 200551, 300131, 500561],
     3,
   ),
 );

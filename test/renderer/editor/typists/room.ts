@@ -15,6 +15,8 @@ export class Typist extends Peer {
   lag = 0;
   /** The link is down until then. */
   backAt = 0;
+  /** Deliveries that wait while the typist works offline. */
+  held: (() => void)[] | null = null;
 
   constructor(start: Start, client: number) {
     super(start, client);
@@ -50,12 +52,23 @@ export class Room {
     this.#schedule(typist.backAt, () => setOffline(typist.doc, false));
   }
 
+  /** As under Work offline. The result switches that off again, and what was typed then travels as one update. */
+  leave(typist: Typist) {
+    setOffline(typist.doc, true);
+    typist.held = [];
+    return () => {
+      setOffline(typist.doc, false);
+      for (const deliver of typist.held?.splice(0) ?? []) this.#schedule(this.now, deliver);
+      typist.held = null;
+    };
+  }
+
   /** Runs until everything is delivered, and checks that all then read the same, also after a reload. */
   async play(scriptOf: (typist: Typist, i: number) => Script, onDelivery = (_: Typist) => {}) {
     for (const [i, typist] of this.typists.entries()) {
       const script = scriptOf(typist, i);
+      const updates: ['doc' | 'witness', Uint8Array][] = [];
       const step = () => {
-        const updates: ['doc' | 'witness', Uint8Array][] = [];
         const stops = (['doc', 'witness'] as const).map((name) => {
           const note = typist[name].on('update', (update) => updates.push([name, update]));
           return () => typist[name].off('update', note);
@@ -63,9 +76,15 @@ export class Room {
         const { done, value } = script.next();
         for (const stop of stops) stop();
         if (!done) this.#schedule(this.now + value, step);
-        if (updates.length === 0) return;
+        if (updates.length === 0 || typist.held) return;
+        const sent = updates.splice(0);
         this.#broadcast(typist, (to) => {
-          for (const [name, update] of updates) Y.applyUpdate(to[name], update, 'network');
+          Y.transact(
+            to.doc,
+            () => sent.map(([name, update]) => Y.applyUpdate(to[name], update)),
+            'network',
+            false,
+          );
           onDelivery(to);
         });
       };
@@ -87,7 +106,8 @@ export class Room {
 
   #broadcast(from: Typist, deliver: (to: Typist) => void) {
     this.#travel(from, 'up', () => {
-      for (const to of this.typists) if (to !== from) this.#travel(to, 'down', () => deliver(to));
+      for (const to of this.typists)
+        if (to !== from) this.#travel(to, 'down', () => to.held?.push(() => deliver(to)) ?? deliver(to));
     });
   }
 
