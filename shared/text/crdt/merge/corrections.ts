@@ -104,7 +104,7 @@ export function correctedWords(
       at === undefined &&
       isSpace &&
       !char?.marker &&
-      isInWord(sayBefore(chars, end), say(chars.slice(end, end + REACH)))
+      runsTogether(sayBefore(chars, end), say(chars.slice(end, end + REACH)))
     )
       corrected.add(word).add(word + 1);
     next = at === undefined ? end : at + 1;

@@ -48,18 +48,19 @@ export function insertAfter(index: TextIndex, point: InsertionPoint, runs: reado
   const rest = deletion
     ? segment.spans.slice(segment.spans.findIndex((span) => sameId(span, next as Char)))
     : [];
-  const hidden = rest.slice(0, rest.some(isVisible) ? rest.findIndex(isVisible) : undefined);
-  const isOwn = [previous, ...hidden.flatMap(({ hiddenBy }) => hiddenBy)].some(
-    (op) => op?.client === index.doc.clientID,
-  );
   // A new word goes behind all that somebody else is typing or retyping there.
   const startsWord =
     isTyping(index) &&
-    !isOwn &&
+    !replaces &&
+    previous?.client !== index.doc.clientID &&
     !previous?.hiddenBy.length &&
     !runsTogether(previous?.text ?? '', textOf(runs));
+  const end = rest.findIndex(
+    (span) => isVisible(span) || span.hiddenBy.some(({ client }) => client === index.doc.clientID),
+  );
+  const retyped = textOf(rest.slice(0, end < 0 ? undefined : end)).length;
   const inside = replaces ? (/[\uD800-\uDBFF]/.test(next.text) ? 2 : 1) : 0;
-  let { text, at } = locate(index, segment, offset + (startsWord ? textOf(hidden).length : inside));
+  let { text, at } = locate(index, segment, offset + (startsWord ? retyped : inside));
   // Among overlays, another one's text may be woven in before a tombstone.
   const isWoven = index.source(segment.strand).texts.length > 1;
   for (const run of runs) {

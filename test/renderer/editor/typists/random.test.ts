@@ -98,7 +98,7 @@ test.each([
         (typist) => check(typist, 'hears'),
       );
     },
-    isOffline ? [] : [453],
+    isOffline ? [500274] : [453, 500056, 810092],
     3,
   ),
 );

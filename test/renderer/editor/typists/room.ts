@@ -15,8 +15,9 @@ export class Typist extends Peer {
   lag = 0;
   /** The link is down until then. */
   backAt = 0;
-  /** Deliveries that wait while the typist works offline. */
-  held: (() => void)[] | null = null;
+  isAway = false;
+  /** Deliveries that wait, in order, while the typist is away. */
+  readonly held: (() => void)[] = [];
 
   constructor(start: Start, client: number) {
     super(start, client);
@@ -55,11 +56,11 @@ export class Room {
   /** As under Work offline. The result switches that off again, and what was typed then travels as one update. */
   leave(typist: Typist) {
     setOffline(typist.doc, true);
-    typist.held = [];
+    typist.isAway = true;
     return () => {
       setOffline(typist.doc, false);
-      for (const deliver of typist.held?.splice(0) ?? []) this.#schedule(this.now, deliver);
-      typist.held = null;
+      typist.isAway = false;
+      this.#schedule(this.now, () => this.#deliver(typist));
     };
   }
 
@@ -76,7 +77,7 @@ export class Room {
         const { done, value } = script.next();
         for (const stop of stops) stop();
         if (!done) this.#schedule(this.now + value, step);
-        if (updates.length === 0 || typist.held) return;
+        if (updates.length === 0 || typist.isAway) return;
         const sent = updates.splice(0);
         this.#broadcast(typist, (to) => {
           Y.transact(
@@ -107,8 +108,16 @@ export class Room {
   #broadcast(from: Typist, deliver: (to: Typist) => void) {
     this.#travel(from, 'up', () => {
       for (const to of this.typists)
-        if (to !== from) this.#travel(to, 'down', () => to.held?.push(() => deliver(to)) ?? deliver(to));
+        if (to !== from)
+          this.#travel(to, 'down', () => {
+            to.held.push(() => deliver(to));
+            this.#deliver(to);
+          });
     });
+  }
+
+  #deliver(to: Typist) {
+    if (!to.isAway) for (const deliver of to.held.splice(0)) deliver();
   }
 
   #travel({ doc, lag, backAt }: Typist, way: string, arrive: () => void) {
