@@ -12,6 +12,7 @@ import { ExportError } from '../../shared/publish/exported.ts';
 import type { Typesetter } from '../../shared/publish/pdf/write-pdf.ts';
 import { fitPicture } from '../../shared/publish/pictures/fit-picture.ts';
 import { CommandError } from './command-error.ts';
+import { addonError } from './native-addon.ts';
 import { redraw } from './redraw.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..');
@@ -32,10 +33,8 @@ const toBuffer = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.
 export const typesetter: Typesetter = {
   readFont: async (path) => readFile(fontFile(path)),
   compile: async (source, files, fonts) => {
-    const { NodeCompiler } = await import('@myriaddreamin/typst-ts-node-compiler').catch(() => {
-      throw new CommandError(
-        `The PDF typesetter is not installed for ${process.platform}-${process.arch}. Install Quorum with its optional dependencies.`,
-      );
+    const { NodeCompiler } = await import('@myriaddreamin/typst-ts-node-compiler').catch((error: unknown) => {
+      throw addonError('The PDF typesetter', error);
     });
     const compiler = NodeCompiler.create({
       workspace: WORKSPACE,
