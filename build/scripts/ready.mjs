@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runOnPinnedNode, stop } from './pinned-node.mjs';
+import { findNode, NODE_MISSING, runOnPinnedNode, stop } from './pinned-node.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const stampFile = join(root, 'node_modules', '.quorum-ready');
@@ -31,6 +31,7 @@ const cwd = process.env.INIT_CWD ?? process.cwd();
 
 if (!isEndOfInstall()) {
   installDependencies();
+  if (!findNode()) installNode();
   runOnPinnedNode([join(root, script), ...args], { cwd, env: { ...process.env, QUORUM_ROOT: root } });
 } else if (existsSync(join(root, 'node_modules', 'vite'))) {
   writeFileSync(stampFile, wanted);
@@ -51,22 +52,37 @@ function isEndOfInstall() {
 function installDependencies() {
   if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === wanted) return;
   console.error('Installing dependencies (npm ci), once for this version of the lock file ...');
-  const npm = process.env.npm_execpath;
-  const flags = ['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'];
-  // `npm install --global` and `npm pack --dry-run` pass their mode down to this script.
-  const env = { ...process.env, npm_config_global: 'false', npm_config_dry_run: 'false' };
-  const result = npm?.endsWith('.js')
-    ? spawnSync(process.execPath, [npm, ...flags], { cwd: root, env, stdio: ['ignore', 2, 2] })
-    : spawnSync('npm', flags, {
-        cwd: root,
-        env,
-        stdio: ['ignore', 2, 2],
-        shell: process.platform === 'win32',
-      });
-  if (result.status !== 0) {
+  if (npm(['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error']).status !== 0) {
     stop(
       'npm ci failed (see above). Quorum needs the npm registry once; check the network or your .npmrc, then run this again.',
     );
   }
   writeFileSync(stampFile, wanted);
+}
+
+/** The package "node" fetches its binary in an install script, which an earlier install may have skipped. */
+function installNode() {
+  if (String(npm(['config', 'get', 'ignore-scripts'], 'pipe').stdout).trim() === 'true') {
+    stop(
+      `${NODE_MISSING} npm did not fetch it, because ignore-scripts is true. Run this again with --ignore-scripts=false, or install Node 24.`,
+    );
+  }
+  console.error("Fetching Quorum's own copy of Node, once ...");
+  npm(['rebuild', 'node', '--loglevel=error']);
+}
+
+/**
+ * Runs the npm that started this script.
+ * @param {readonly string[]} flags
+ * @param {'pipe' | 2} [stdout]
+ */
+function npm(flags, stdout = 2) {
+  const program = process.env.npm_execpath;
+  // `npm install --global` and `npm pack --dry-run` pass their mode down to this script.
+  const env = { ...process.env, npm_config_global: 'false', npm_config_dry_run: 'false' };
+  /** @type {import('node:child_process').SpawnSyncOptions} */
+  const options = { cwd: root, env, stdio: ['ignore', stdout, 2] };
+  return program?.endsWith('.js')
+    ? spawnSync(process.execPath, [program, ...flags], options)
+    : spawnSync('npm', flags, { ...options, shell: process.platform === 'win32' });
 }
